@@ -284,6 +284,7 @@ const full: Queue = [
     formerName: 'lab-simulated',
     what: 'every `--bug` and `--mitigation` changes its experiment',
   },
+  { name: 'lab/studies', what: 'studies: their traces, crashes, Ctrl-C, a search, and one on real processes' },
   {
     name: 'lab/agreement',
     formerName: 'lab-agreement',

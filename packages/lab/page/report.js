@@ -31,6 +31,8 @@ function head() {
       { class: 'soft small' },
       make('strong', { class: `chip ${outcome}` }, outcome),
       `Wherry failure lab · ${run.experiment}${run.simulated ? ' · simulated' : ''}`,
+      run.failures && ` · failures ${run.failures}`,
+      ...Object.entries(run.parameters ?? {}).map(([name, value]) => ` · ${name}=${value}`),
     ),
     make('h1', {}, run.title),
     make('p', { class: 'point' }, run.point),
@@ -223,10 +225,16 @@ function steps() {
   return [make('h2', {}, 'Steps'), make('ol', { class: 'steps' }, ...items)];
 }
 
+const folded = (title, text) => make('details', {}, make('summary', {}, title), make('pre', { tabindex: 0 }, text));
+
 function rerunSection() {
   return [
     make('h2', {}, 'Run it again'),
     make('p', {}, make('code', {}, run.command)),
+    ...(run.file === undefined ? [] : [folded('The experiment file', run.file)]),
+    ...(run.manifests ?? []).map(({ source, text }) =>
+      folded(`Manifests: ${source}`, text ?? 'They were not recorded.'),
+    ),
     make(
       'p',
       { class: 'soft' },

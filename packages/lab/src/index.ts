@@ -18,8 +18,14 @@ export { readDrill } from './drills/read-drill.ts';
 export { drillOfSeed } from './drills/seed.ts';
 export { checkResourceInCluster } from './experiments/check-fault-resource.ts';
 export { allSteps, type Experiment, hasLimits, missingFlags } from './experiments/experiment.ts';
-export { describeValues, type GivenValues } from './experiments/parameters.ts';
-export { readExperiment } from './experiments/read-experiment.ts';
+export {
+  describeValue,
+  describeValues,
+  type GivenValues,
+  type ParameterValues,
+  withGiven,
+} from './experiments/parameters.ts';
+export { readExperiment, writtenExpectationNames } from './experiments/read-experiment.ts';
 export { BadExperiment } from './experiments/read-file.ts';
 export { experimentSchema } from './experiments/schema.ts';
 export { Coverage, type Exercised } from './explore/coverage.ts';
@@ -65,8 +71,10 @@ export { followLogs } from './record/follow-logs.ts';
 export { type Cpus, type HostLoad, measureLoad } from './record/host-load.ts';
 export { eventsOfLogs } from './record/log-event.ts';
 export { readLogs } from './record/read-logs.ts';
-export { compareRuns, describePrograms } from './report/compare.ts';
-export { type PageAssets, renderComparison, renderLive, renderReport } from './report/render-report.ts';
+export { compareRuns, controlPlaneOf, describePrograms } from './report/compare.ts';
+export type { PageAssets } from './report/html-page.ts';
+export { renderComparison, renderLive, renderReport } from './report/render-report.ts';
+export { renderStudy, renderStudyComparison } from './report/render-study.ts';
 export { describeFault, describeStep } from './run/describe.ts';
 export {
   describeObserved,
@@ -76,6 +84,8 @@ export {
   isTime,
   isWithinBounds,
 } from './run/evaluate.ts';
+export { ManifestRecord, manifestPaths } from './report/manifests.ts';
+export { describeMode } from './report/mode.ts';
 export { OpenRun } from './run/open-run.ts';
 export { type DoneStep, describeHits, type FaultTarget, injectAgain, perform, undo } from './run/perform-fault.ts';
 export { restartExitedDaemons } from './run/restart-exited.ts';
@@ -88,3 +98,13 @@ export { tellObserved } from './story/observed.ts';
 export { overloadCaveat, pointOf, sentenceOf } from './story/point.ts';
 export { counted, roughly } from './story/statement.ts';
 export { overlapping, tellStory } from './story/story.ts';
+export { answersOf } from './study/answer.ts';
+export { COMPARISON_RULE, compareStudies, conclusionsOf } from './study/compare-studies.ts';
+export { nextRound, planStudy, rejectRanges, type StudyPlan, sortRuns } from './study/plan-study.ts';
+export { SEARCH_VALUES_USUAL } from './study/search.ts';
+export { BadStudy, parseSettings, STUDY_RUNS_MAX, settingText } from './study/settings.ts';
+export { isFound, parseSought } from './study/sought.ts';
+export { formatPassed } from './study/statistics.ts';
+export { stepTimes } from './study/step-times.ts';
+export { crashOutcome, measurementsOf, outcomeOf, type RunSummary, type Study, type StudyRun } from './study/study.ts';
+export { fitColumns, rowsOf, studyCsv, studyRows, summaryTable } from './study/tables.ts';

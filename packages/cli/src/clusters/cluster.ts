@@ -4,7 +4,7 @@ import type { ConsoleFlags } from '../console/run-console.ts';
 import type { Context } from '../context/context.ts';
 import type { JoinFlags } from '../joining/join.ts';
 import type { SiteFlags } from '../lab/fault-actions.ts';
-import type { RunFlags } from '../lab/run-lab.ts';
+import type { RunFlags } from '../lab/prepare-run.ts';
 import type { WatchFlags } from '../lab/watch-lab.ts';
 import type { MachineFlags } from '../machines/settings.ts';
 import type { LogOptions } from '../operations/daemon-logs.ts';

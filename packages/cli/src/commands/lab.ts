@@ -3,7 +3,7 @@ import { Option } from 'commander';
 import { clusterEvenIfDamaged, openCluster, targetOf } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { ExploreFlags } from '../lab/explore.ts';
-import type { RunFlags } from '../lab/run-lab.ts';
+import type { RunFlags } from '../lab/prepare-run.ts';
 import type { WatchFlags } from '../lab/watch-lab.ts';
 import { challengeCommands } from './challenge.ts';
 import { clusterCommand, failureModeOptions, officialOptions, parsePort } from './options.ts';
@@ -36,10 +36,13 @@ export const labCommands: CommandDefinition = (parent, context) => {
   group
     .command('show <experiment>')
     .description('describe an experiment and its steps')
-    .action(async (name: string) => (await actions()).show(context, name));
+    .addOption(new Option('-o, --output <format>', 'print its file instead, to start your own from').choices(['yaml']))
+    .action(async (name: string, flags: { readonly output?: 'yaml' }) =>
+      (await actions()).show(context, name, flags.output),
+    );
   group
     .command('run <experiment>')
-    .description('run an experiment, by name or from a YAML file')
+    .description('run an experiment, by name or from a YAML file; with several values or seeds, as a study')
     .addOption(
       new Option('--profile <name>', "timing profile of the cluster: upstream's defaults, or shortened ones")
         .choices(['upstream', 'fast'])
@@ -52,7 +55,20 @@ export const labCommands: CommandDefinition = (parent, context) => {
       ).conflicts(['cluster', 'kubeconfig', 'official', 'keep']),
     )
     .option('--seed <number>', 'seed of the random waits, and with --simulate of everything, to repeat an earlier run')
-    .option('--set <name=value>', 'give a parameter of the experiment a value; can be repeated', collectArray)
+    .option(
+      '--set <name=value>',
+      'give a parameter a value, several as in name=a,b,c, or for --find a range as in name=1s..2m; can be repeated',
+      collectArray,
+    )
+    .option(
+      '--seeds <count>',
+      'run each combination of values with this many seeds, from 1 or from --seed (default: 1, and 5 with --find)',
+    )
+    .option(
+      '--find <what>',
+      'search the range for the value at which a fact begins, or the failure of a named step or expectation',
+    )
+    .option('--parallel <count>', 'play this many simulated runs of a study at once (default: one for each core)')
     .option('--cluster <name>', 'use this running cluster instead of creating one')
     .addOption(
       new Option(
@@ -69,13 +85,18 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .option('--keep', 'leave the cluster running afterwards')
     .option('--verbose', 'list every step and check in place of the story, as is done anyway without a terminal')
     .addOption(
-      new Option('-o, --output <format>', 'print the result as JSON, and the progress to stderr').choices(['json']),
+      new Option(
+        '-o, --output <format>',
+        'print the result, or a row for each run of a study, and the rest to stderr',
+      ).choices(['json', 'csv']),
     )
     .addOption(new Option('--own-cluster').hideHelp())
     .addOption(new Option('--print-clients').hideHelp())
     .addHelpText('after', outcome)
     .action(async (name: string, flags: RunFlags, command) => {
-      if (flags.cluster === undefined) await (await import('../lab/run-lab.ts')).runLab(context, name, flags);
+      const { isStudy } = await import('../lab/study/check-study.ts');
+      if (isStudy(flags)) await (await import('../lab/study/run-study.ts')).runStudy(context, name, flags);
+      else if (flags.cluster === undefined) await (await import('../lab/run-lab.ts')).runLab(context, name, flags);
       else await clusterEvenIfDamaged(targetOf(context, flags.cluster), command).runLab(name, flags);
     });
   group
@@ -94,7 +115,7 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .action(async (flags: ExploreFlags) => (await import('../lab/explore.ts')).exploreLab(context, flags));
   group
     .command('play-trials', { hidden: true })
-    .description('play the trials that "lab explore" sends')
+    .description('play the trials that "lab explore" or a study sends')
     .action(async () => (await import('../lab/trial-pool.ts')).playTrials(context));
   challengeCommands(group, context);
   clusterCommand(group, 'watch', 'stream the decisions and actions of all daemons of a cluster')
@@ -103,18 +124,25 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .option('--port <port>', "the page's port (default: a free one)", parsePort)
     .action((flags: WatchFlags, command) => openCluster(context, command).watchLab(flags));
   group
+    .command('runs')
+    .description('list the saved runs and studies')
+    .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
+    .action(async (flags: { readonly output?: 'json' }) =>
+      (await import('../lab/study/list-runs.ts')).listRuns(context, flags.output),
+    );
+  group
     .command('report [run]')
-    .description('print the path of the report of a run (default: the latest)')
+    .description('print the path of the report of a run or a study (default: the latest)')
     .option('--open', 'open it in a browser')
     .action(async (run: string | undefined, flags: { readonly open?: true }) =>
       (await actions()).report(context, run, flags.open === true),
     );
   group
     .command('compare <run> <run>')
-    .description('show the measurements, verdicts and stories of two runs on one time axis, and save them as a page')
+    .description('lay two runs or two studies over each other, and save that as a page')
     .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
     .action(async (first: string, second: string, flags: { readonly output?: 'json' }) =>
-      (await import('../lab/compare.ts')).compare(context, first, second, flags.output),
+      (await import('../lab/study/compare.ts')).compare(context, [first, second], flags.output),
     );
   group
     .command('results')
@@ -128,5 +156,6 @@ export const labCommands: CommandDefinition = (parent, context) => {
 
 const outcome = `
 Exit code: 0 if all checks passed, 2 if one failed, 1 if the experiment could not run.
+A study exits with 2 if one of its runs failed or crashed; with --find, a failed run does not count.
 A run that only misses times on an overloaded host is inconclusive; load does not change the exit code.
 The report is a self-contained HTML file; "wherry lab report" prints its path.`;

@@ -1,12 +1,8 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
-import { createInterface } from 'node:readline';
-import { text } from 'node:stream/consumers';
 import type { ClientsView, ConsoleCluster, RunOutcome } from '@wherry/console';
 import { type Experiment, missingFlags } from '@wherry/lab';
-import { commandLineFile } from '../bundles/programs.ts';
 import type { Context } from '../context/context.ts';
+import { runLabInChild } from '../lab/child-run.ts';
 import { clientsInLine } from '../lab/clients-lines.ts';
 import { allExperiments } from '../lab/experiments.ts';
 import type { ClusterLayout } from '../state/layout.ts';
@@ -64,16 +60,10 @@ export async function runInChild(
   onLine: (line: string) => void,
   signal: AbortSignal,
 ): Promise<RunOutcome> {
-  const child = spawn(context.node, [commandLineFile(context.root), 'lab', 'run', '-o', 'json', ...words], {
-    stdio: ['ignore', 'pipe', 'pipe'],
-    env: { ...context.environment, WHERRY_HOME: context.home },
-    // Ctrl-C must not reach it too: a second signal would end it before it has cleaned up.
-    detached: true,
-  });
-  signal.addEventListener('abort', () => child.kill('SIGINT'), { once: true });
-  createInterface({ input: child.stderr }).on('line', onLine);
-  const [output] = await Promise.all([text(child.stdout), once(child, 'close')]);
-  if (output === '') return { verdict: signal.aborted ? 'stopped' : 'could not run' };
-  const { verdict, report } = JSON.parse(output) as { readonly verdict: string; readonly report: string };
-  return { verdict: signal.aborted ? 'stopped' : verdict, report: await readFile(report, 'utf8') };
+  const result = await runLabInChild(context, words, onLine, signal);
+  if (result === undefined) return { verdict: signal.aborted ? 'stopped' : 'could not run' };
+  return {
+    verdict: signal.aborted ? 'stopped' : String(result.verdict),
+    report: await readFile(result.report, 'utf8'),
+  };
 }

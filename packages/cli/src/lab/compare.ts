@@ -1,10 +1,10 @@
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
 import { compareRuns, isVerdict, renderComparison } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
-import { findRun, pageAssets } from './runs.ts';
+import { pageAssets, readRun, type Saved } from './runs.ts';
 
 const sides = ['A', 'B'];
 
@@ -13,17 +13,20 @@ function yesOrNo(value: boolean | null): string {
   return value ? 'yes' : 'no';
 }
 
-/** `wherry lab compare`. The page is saved beside the second run's report. */
-export async function compare(
+/** The page is saved beside the second run's report. */
+export async function compareSavedRuns(
   context: Context,
-  first: string,
-  second: string,
+  first: Saved,
+  second: Saved,
   output: 'json' | undefined,
 ): Promise<void> {
   const { out } = context.terminal;
-  const both = [findRun(context, first), findRun(context, second)] as const;
+  const both = [
+    { name: first.name, result: readRun(first) },
+    { name: second.name, result: readRun(second) },
+  ] as const;
   const comparison = compareRuns(both);
-  const page = join(dirname(both[1].page), `compared-with-${first}.html`);
+  const page = join(second.folder, `compared-with-${first.name}.html`);
   const results = both.map(({ result }) => result);
   await writeAtomically(page, renderComparison(comparison, results, pageAssets(context, 'compare.js')), 0o600);
   if (output === 'json') return out(JSON.stringify({ page, ...comparison }, undefined, 2));
@@ -35,7 +38,7 @@ export async function compare(
   ]);
   out(
     table(
-      ['WHAT', first, second, 'EXPECTED'].map((name) => name.toUpperCase()),
+      ['WHAT', first.name, second.name, 'EXPECTED'].map((name) => name.toUpperCase()),
       figures,
     ),
   );

@@ -20,8 +20,9 @@ import { changeBugs } from '@wherry/presets';
 import { shellWord } from '../bundles/invocation.ts';
 import type { Context } from '../context/context.ts';
 import { readLabFile } from '../host/lab-file.ts';
-import { CHECK_FAILED, chooseSeed, runFolder, saveRun } from './runs.ts';
-import { TrialPool } from './trial-pool.ts';
+import { countOf } from './count-flag.ts';
+import { CHECK_FAILED, chooseSeed, createRunFolder, saveRun } from './runs.ts';
+import { PARALLEL_MAX, TrialPool } from './trial-pool.ts';
 
 export interface ExploreFlags {
   readonly bug?: readonly string[];
@@ -36,7 +37,6 @@ export interface ExploreFlags {
 const DEFAULT_DURATION = '1m';
 /** Each process takes about half a gigabyte. */
 const DEFAULT_PARALLEL_MAX = 8;
-const PARALLEL_MAX = 256;
 
 type Say = (line: string) => void;
 
@@ -98,14 +98,6 @@ export async function exploreLab(context: Context, flags: ExploreFlags): Promise
   if (flags.output === 'json') terminal.out(JSON.stringify({ ...summary, ...details }, undefined, 2));
 }
 
-function countOf(flag: string, text: string | undefined, most: number): number | undefined {
-  if (text === undefined) return undefined;
-  const count = Number(text);
-  if (Number.isInteger(count) && count >= 1 && count <= most) return count;
-  const range = most === Number.MAX_SAFE_INTEGER ? 'from 1 up' : `from 1 to ${most}`;
-  throw new Failure(`${flag} is "${text}", must be a whole number ${range}`);
-}
-
 function readFileOfUser(path: string): GivenFile {
   try {
     return readGivenFile(basename(path), readLabFile(path));
@@ -131,7 +123,7 @@ async function saveFinding(
   say: Say,
 ): Promise<object> {
   const { terminal } = context;
-  const folder = runFolder(context, found.result);
+  const folder = await createRunFolder(context, found.result);
   const file = join(folder, `${found.result.experiment}.yaml`);
   const command = [
     `wherry lab run ${shellWord(file)} --simulate --seed ${found.result.seed}`,

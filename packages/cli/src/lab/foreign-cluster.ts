@@ -46,3 +46,12 @@ export function foreignCluster(context: Context, kubeconfig: string): LabCluster
     logs: async () => [],
   };
 }
+
+/** @throws Failure for an experiment that needs more than the Kubernetes API */
+export function requireWorksAnywhere(name: string, experiment: Experiment): void {
+  if (!worksAnywhere(experiment)) {
+    throw new Failure(
+      `"${name}" breaks daemons or looks into them, which works with clusters that "wherry up" made only`,
+    );
+  }
+}

@@ -1,3 +1,4 @@
+import { pick } from '@wherry/formats';
 import { table, wrapAfter } from '@wherry/kubectl';
 import {
   describeObserved,
@@ -9,10 +10,11 @@ import {
 } from '@wherry/lab';
 import { bugs, mitigations } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
-import { allExperiments, findExperiment } from './experiments.ts';
+import { allExperiments, experimentOf, findExperimentFile } from './experiments.ts';
 import { observedIn, officialRuns, upstreamText, withMeasured } from './measured.ts';
 import { openBrowser } from './open-browser.ts';
-import { allRuns, findRun } from './runs.ts';
+import { hasDefaults } from './prepare-run.ts';
+import { allSaved, findSaved, mapSaved, readRun } from './runs.ts';
 import { topics } from './topics.ts';
 
 export function list(context: Context, output: 'json' | undefined): void {
@@ -51,8 +53,14 @@ export function listMitigations({ terminal }: Context, output: 'json' | undefine
   else terminal.out(table(['NAME', 'WHAT IT CHANGES', 'EXPERIMENT'], rows));
 }
 
-export function show(context: Context, name: string): void {
-  const { title, learn, incident, parameters, steps, expect } = findExperiment(context, name, true);
+export async function show(context: Context, name: string, output: 'yaml' | undefined): Promise<void> {
+  const file = findExperimentFile(context, name);
+  const experiment = experimentOf(file, true);
+  if (output === 'yaml') {
+    await context.terminal.write(file.text);
+    return;
+  }
+  const { title, learn, incident, parameters, steps, expect } = experiment;
   const { out } = context.terminal;
   const read = incident?.read === undefined ? '' : `What was read of it: ${incident.read.trim()}\n`;
   const origin =
@@ -83,16 +91,20 @@ function stepLines(step: Experiment['steps'][number]): readonly string[] {
 }
 
 export async function report(context: Context, run: string | undefined, open: boolean): Promise<void> {
-  const { page } = findRun(context, run);
+  const { page } = findSaved(context, run);
   context.terminal.out(page);
   if (open) await openBrowser(context, page);
 }
 
-/** Prints the latest real run of each experiment on Wherry's own programs as a Markdown table. */
+/** Prints the latest real run of each experiment on Wherry's own programs, with its default values, as a Markdown table. */
 export function results(context: Context): void {
-  const runs = allRuns(context).filter(({ result }) => !result.simulated);
-  const rows = allExperiments(context).flatMap(({ name, title }) => {
-    const run = runs.findLast(({ result }) => result.experiment === name && result.official === undefined)?.result;
+  const saved = allSaved(context).filter(({ kind }) => kind === 'run');
+  const runs = mapSaved(context, saved, (each) =>
+    pick(readRun(each), 'experiment', 'simulated', 'official', 'parameters', 'profile', 'expectations'),
+  ).filter(({ simulated, official }) => !simulated && official === undefined);
+  const rows = allExperiments(context).flatMap((experiment) => {
+    const { name, title } = experiment;
+    const run = runs.findLast((each) => each.experiment === name && hasDefaults(each, experiment));
     return (run === undefined ? [] : withMeasured(context.root, name, run.expectations)).map((each, index) => {
       const { what, held } = each;
       const observed = describeObserved(each);

@@ -12,6 +12,7 @@ import {
   tellStory,
 } from '@wherry/lab';
 import { bugs, mitigations } from '@wherry/presets';
+import { shellWord } from '../bundles/invocation.ts';
 import { expectationLine, invariantLines, stepLine } from './print-result.ts';
 
 /** Longer lines are hard to read. */
@@ -93,7 +94,7 @@ function checks(result: RunResult, width: number): readonly string[] {
 function suggestions(result: RunResult, { name, run, next }: StoryOptions, width: number): readonly string[] {
   const labRun = (experiment: string) => `wherry lab run ${experiment}${result.simulated ? ' --simulate' : ''}`;
   const entry = (why: string, command: string) => `${wrapAfter('  ', `${why}:`, width)}\n    ${command}`;
-  const entries = [entry('See this run on a timeline', `wherry lab report ${run} --open`)];
+  const entries = [entry('See this run on a timeline', `wherry lab report ${shellWord(run)} --open`)];
 
   const mitigation = mitigations.find((each) => each.experiment === name && !result.mitigations?.includes(each.name));
   const bug = bugs.find((each) => each.experiment === name && !result.bugs?.includes(each.name));

@@ -3,47 +3,61 @@ import { rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { seededRandom, writeAtomically } from '@wherry/daemon';
 import { formatDuration, omit, withoutUndefined } from '@wherry/formats';
+import { wrapAfter } from '@wherry/kubectl';
 import { Exit, Failure } from '@wherry/kubectl/failure';
 import {
   allSteps,
+  describeMode,
+  describeValues,
   type Experiment,
   type Faults,
+  type GivenValues,
   hasLimits,
   killsEngine,
   type LabCluster,
+  listed,
+  ManifestRecord,
   missingFlags,
   overloadCaveat,
+  parseSettings,
   type RunOptions,
   type RunResult,
+  rejectRanges,
   restartExitedDaemons,
   runExperiment,
 } from '@wherry/lab';
-import {
-  changeFailures,
-  type FailureChanges,
-  type FailureSettings,
-  failureOptions,
-  MITIGATED_NOTE,
-} from '@wherry/presets';
+import { type FailureSettings, failureOptions, MITIGATED_NOTE } from '@wherry/presets';
+import { shellWord } from '../bundles/invocation.ts';
 import { loadSimulation } from '../bundles/simulation.ts';
 import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { rejectDisplaced } from '../daemons/origin.ts';
 import { requireOwnEngine } from '../engine/crash.ts';
-import { quoted } from '../host/shell-quote.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import { holdsCluster, namesIn } from '../state/folder-contents.ts';
 import { type ClusterLayout, clusterLayout, commandFor } from '../state/layout.ts';
-import { chosenComponents, type OfficialFlags, officialVersions } from '../state/official.ts';
+import { chosenComponents, officialVersions } from '../state/official.ts';
 import { readConfig, requireConfig } from '../state/stored-config.ts';
 import { clusterNameFor, experimentOf, findExperiment, findExperimentFile, isExperimentFile } from './experiments.ts';
 import { beginFault, endFault } from './fault-lifecycle.ts';
-import { foreignCluster, noFaults, worksAnywhere } from './foreign-cluster.ts';
+import { foreignCluster, noFaults, requireWorksAnywhere } from './foreign-cluster.ts';
 import { hostCpus } from './host-cpus.ts';
 import { withMeasured } from './measured.ts';
+import {
+  experimentFor,
+  forPeople,
+  hasDefaults,
+  inMode,
+  MITIGATED_ADVICE,
+  onRealProcesses,
+  orFailure,
+  type RunFlags,
+  recordManifests,
+  setFlags,
+} from './prepare-run.ts';
 import { printResult, stepLine } from './print-result.ts';
 import { storyText } from './print-story.ts';
-import { CHECK_FAILED, chooseSeed, saveRun } from './runs.ts';
+import { CHECK_FAILED, chooseSeed, createRunFolder, saveRun } from './runs.ts';
 import { labCluster } from './sites/lab-cluster.ts';
 import { requireCgroups } from './sites/limit-faults.ts';
 import { ownSite } from './sites/local-cluster.ts';
@@ -52,56 +66,56 @@ import { experimentsAfter } from './topics.ts';
 
 const PROGRESS_EVERY_MS = 5_000;
 
-export interface RunFlags extends OfficialFlags, FailureChanges {
-  readonly yes?: true;
-  readonly profile: 'upstream' | 'fast';
-  readonly seed?: string;
-  readonly set?: readonly string[];
-  readonly simulate?: true;
-  readonly cluster?: string;
-  readonly kubeconfig?: string;
-  readonly keep?: true;
-  readonly bug?: readonly string[];
-  readonly output?: 'json';
-  readonly verbose?: true;
-  /** Set inside a container: the cluster of --cluster was created for this run. */
-  readonly ownCluster?: true;
-  /** Set by the console, which draws the clients. */
-  readonly printClients?: true;
-}
-
-/** `wherry lab run`: creates a cluster for the run, unless one is named. */
+/** `wherry lab run` with one value for each parameter. It creates a cluster for the run, unless one is named. */
 export async function runLab(context: Context, given: string, flags: RunFlags): Promise<void> {
   const name = flags.simulate ? given : onRealProcesses(context, given);
-  const values = Object.fromEntries((flags.set ?? []).map((each) => each.split(/=(.*)/s, 2)));
-  const isSized = flags.cluster === undefined && flags.kubeconfig === undefined;
-  const written = experimentOf(findExperimentFile(context, name), isSized, values);
-  const { failures, mitigations } = changeFailures(written.cluster, flags);
-  const experiment = {
-    ...inMode(written, { failures, mitigations }),
-    cluster: { ...written.cluster, failures, mitigations },
-  };
-  const seed = chooseSeed(context, flags.seed);
-  const run = { name, seed, flags };
+  const file = findExperimentFile(context, name);
+  const settings = orFailure(() => parseSettings(flags.set ?? []));
+  orFailure(() => rejectRanges(settings, () => experimentOf(file)));
+  const values = Object.fromEntries(settings.map(({ name, values: [value = ''] }) => [name, value]));
+  const chosen = experimentFor(file, flags, values);
+  const isChanged = settings.length > 0 && !hasDefaults(chosen, experimentOf(file));
+  // A summary without parameters in it was written for their defaults.
+  const experiment = isChanged && chosen.summary === experimentOf(file).summary ? omit(chosen, 'summary') : chosen;
+
+  const record = new ManifestRecord();
+  recordManifests(record, experiment);
+  const inputs = { file: file.text, manifests: record.manifests };
+  const run = { name, seed: chooseSeed(context, flags.seed), flags, values, isChanged, inputs };
   if (flags.simulate) await runSimulated(context, experiment, run);
   else if (flags.kubeconfig === undefined) await runHere(context, experiment, run);
   else await runElsewhere(context, experiment, run, flags.kubeconfig);
 }
 
-/** With other mitigations than its own, a run can pass and yet not go as the experiment's summary says. */
-const inMode = (experiment: Experiment, mode: FailureSettings): Experiment =>
-  failureOptions(mode) === failureOptions(experiment.cluster) ? experiment : omit(experiment, 'summary');
-
-/** The experiment that stands for this one where daemons are processes. */
-function onRealProcesses({ terminal }: Context, name: string): string {
-  if (name !== 'power-loss') return name;
-  terminal.err('Only with --simulate can a daemon lose power. This runs store-crash, which kills the members instead.');
-  return 'store-crash';
+/** The first lines of every run: its title, its mode and its values. */
+function announce(
+  context: Context,
+  experiment: Experiment,
+  { flags, seed }: RunRequest,
+  mode: string,
+  advice?: string,
+): void {
+  const { title, parameters } = experiment;
+  const lines = [title, `Mode: ${mode}, seed ${seed}`];
+  if (advice !== undefined) {
+    const columns = storyColumns(context, flags);
+    lines.push(columns === undefined ? advice : wrapAfter('', advice, columns));
+  }
+  if (parameters !== undefined) {
+    lines.push(`Values: ${describeValues(parameters)}`);
+  }
+  forPeople(context, flags).terminal.out(`${lines.join('\n')}\n`);
 }
 
-/** The context for text meant for people. With `-o json` it goes to stderr, so that stdout has the JSON alone. */
-const progress = (context: Context, { output }: RunFlags): Context =>
-  output === undefined ? context : { ...context, terminal: { ...context.terminal, out: context.terminal.err } };
+/** For a run that makes its cluster, before it does. */
+function announceOwn(context: Context, experiment: Experiment, run: RunRequest): void {
+  const { profile, simulate, official, bug: bugs = [] } = run.flags;
+  const { failures = 'mitigated', mitigations } = experiment.cluster;
+  const components = chosenComponents(official);
+  const programs = components.length === 0 ? 'Wherry' : `official ${listed(components)}`;
+  const mode = describeMode(programs, { profile, failures, mitigations, bugs, ...(simulate && { simulated: true }) });
+  announce(context, experiment, run, mode, failures === 'upstream' ? undefined : MITIGATED_ADVICE);
+}
 
 /** The width at which the run is told as a story. Undefined if its steps and checks are listed. */
 function storyColumns({ terminal, environment }: Context, { output, verbose }: RunFlags): number | undefined {
@@ -123,6 +137,11 @@ interface RunRequest {
   readonly name: string;
   readonly seed: number;
   readonly flags: RunFlags;
+  /** Those of `--set`. */
+  readonly values: GivenValues;
+  /** Whether one of them differs from its default. */
+  readonly isChanged: boolean;
+  readonly inputs: Required<Pick<RunResult, 'file' | 'manifests'>>;
 }
 
 async function runHere(context: Context, experiment: Experiment, run: RunRequest): Promise<void> {
@@ -136,15 +155,18 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
   // Without root, a cluster with nodes runs inside a container, which has cgroups of its own.
   const isOnHost = own ? experiment.cluster.nodes === 0 : readContainerRecord(layout) === undefined;
   if (isOnHost && hasLimits(experiment.steps)) requireCgroups(context);
-  if (own) await start(progress(context, flags), layout, experiment, flags);
+  if (own) {
+    announceOwn(context, experiment, run);
+    await start(forPeople(context, flags), layout, experiment, flags);
+  }
   // Ctrl-C aborts the experiment, but not the cleanup.
-  const cleanupContext: Context = { ...progress(context, flags), signal: new AbortController().signal };
+  const cleanupContext: Context = { ...forPeople(context, flags), signal: new AbortController().signal };
   const record = readContainerRecord(layout);
   if (record !== undefined) {
     const { forward } = await import('../container/forward.ts');
     const more = [...(own ? ['--own-cluster'] : []), ...(flags.output === undefined ? [] : ['-o', flags.output])];
     if (flags.verbose) more.push('--verbose');
-    more.push(...(flags.set ?? []).map((each) => `--set=${each}`));
+    more.push(...setFlags(run.values));
     const words = ['lab', 'run', '--cluster', layout.name, '--seed', String(run.seed), ...more, '--', run.name];
     const command = { words, changes: 'runs', ...(isExperimentFile(run.name) ? { reads: run.name } : {}) } as const;
     throw new Exit(
@@ -156,8 +178,12 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
   const before = keepCluster ? await cluster.members() : [];
   const { profile, bugs = [], official, failures = 'mitigated', mitigations } = requireConfig(layout);
   const mode = { failures, ...(mitigations && { mitigations }) };
+  if (!own && !flags.ownCluster) {
+    const described = describeMode(`cluster ${layout.name}`, { profile, bugs, ...mode });
+    announce(context, experiment, run, described, failures === 'upstream' ? undefined : MITIGATED_NOTE);
+  }
   if (experiment.cluster.failures === 'upstream' && failures !== 'upstream')
-    context.terminal.err(`${MITIGATED_NOTE} This experiment expects Kubernetes' failures.`);
+    context.terminal.err("This experiment expects Kubernetes' failures, and this cluster is mitigated.");
   const swapped = components.length === 0 ? [] : [`--official ${components}`];
   const clusterFlags = [
     `--profile ${profile}`,
@@ -194,8 +220,9 @@ async function runSimulated(context: Context, experiment: Experiment, run: RunRe
     failureOptions(experiment.cluster),
     ...bugs.map((bug) => `--bug ${bug}`),
   ].join(' ');
+  announceOwn(context, experiment, run);
   const nextTurn = (fn: () => void) => context.clock.setTimer(0, fn);
-  await report(context, experiment, run, { where, bugs }, (common) =>
+  await report(context, run, { where, bugs }, (common) =>
     simulate(experiment, { ...common, profile, bugs, nextTurn, files, onWait: virtualWaits(context, run.flags) }),
   );
 }
@@ -218,13 +245,10 @@ async function runElsewhere(
   run: RunRequest,
   kubeconfig: string,
 ): Promise<void> {
-  if (!worksAnywhere(experiment)) {
-    throw new Failure(
-      `"${run.name}" breaks daemons or looks into them, which works with clusters that "wherry up" made only`,
-    );
-  }
+  requireWorksAnywhere(run.name, experiment);
   const cluster = foreignCluster(context, resolve(kubeconfig));
-  const where = `--kubeconfig ${kubeconfig}`;
+  announce(context, experiment, run, `the cluster of ${kubeconfig}`);
+  const where = `--kubeconfig ${shellWord(kubeconfig)}`;
   await execute(context, experiment, run, { cluster, faults: noFaults, profile: 'upstream', where });
 }
 
@@ -234,8 +258,7 @@ async function start(
   { cluster }: Experiment,
   { profile, bug = [], official, officialDir, yes }: RunFlags,
 ): Promise<void> {
-  // Tells the cluster of a killed or kept run, whose state is unknown, from a user's cluster of this name.
-  const mark = join(layout.folder, 'made-by-lab-run');
+  const mark = markOf(layout);
   if (existsSync(mark)) {
     await remove(context, layout);
   } else if (namesIn(layout.folder).length > 0) {
@@ -260,6 +283,17 @@ async function start(
     if (!holdsCluster(layout)) await rm(layout.folder, { recursive: true, force: true });
     throw error;
   });
+}
+
+/** Tells the cluster of a killed or kept run, whose state is unknown, from a user's cluster of this name. */
+const markOf = (layout: ClusterLayout): string => join(layout.folder, 'made-by-lab-run');
+
+/** Removes the cluster of a run that could not start or was killed, if there is one. */
+export async function removeLeftCluster(context: Context, experiment: string): Promise<void> {
+  const layout = clusterLayout(context.home, clusterNameFor(experiment));
+  if (existsSync(markOf(layout))) {
+    await remove({ ...context, terminal: { ...context.terminal, out: () => undefined } }, layout);
+  }
 }
 
 async function remove(context: Context, layout: ClusterLayout): Promise<void> {
@@ -299,7 +333,7 @@ function execute(context: Context, experiment: Experiment, run: RunRequest, targ
   const parts = { cluster, faults, profile, clock: context.clock, cpus: hostCpus(), random: seededRandom(run.seed) };
   const onWait = (what: string, waitedMs: number) =>
     showProgress(context, run.flags, `  … ${what} (${formatDuration(waitedMs)} so far)`);
-  return report(context, experiment, run, target, async (common) => {
+  return report(context, run, target, async (common) => {
     const options = { ...common, ...parts, onWait, isOfficial: official !== undefined, ...target.mode };
     if (!run.flags.printClients) return runExperiment(experiment, options);
 
@@ -311,17 +345,16 @@ function execute(context: Context, experiment: Experiment, run: RunRequest, targ
 /** Prints the progress and the result of `play`, and saves the run. */
 async function report(
   context: Context,
-  experiment: Experiment,
-  { name, seed, flags }: RunRequest,
+  { name, seed, flags, values, isChanged, inputs }: RunRequest,
   { where, mode, bugs = [], official }: Pick<RunTarget, 'where' | 'mode' | 'bugs' | 'official'>,
   play: (common: Pick<RunOptions, 'seed' | 'command' | 'node' | 'signal' | 'onStep'>) => Promise<RunResult>,
 ): Promise<void> {
-  const { terminal } = progress(context, flags);
+  const { terminal } = forPeople(context, flags);
   const columns = storyColumns(context, flags);
-  terminal.out(`${experiment.title}\n`);
+  const set = setFlags(values).map(shellWord);
   const observed = await play({
     seed,
-    command: `wherry lab run ${name} ${where}${(flags.set ?? []).map((each) => ` --set ${quoted(each)}`).join('')} --seed ${seed}`,
+    command: ['wherry lab run', shellWord(name), where, ...set, `--seed ${seed}`].join(' '),
     node: process.version,
     signal: context.signal,
     onStep: (step) => {
@@ -330,14 +363,15 @@ async function report(
     },
   });
 
-  const expectations = isExperimentFile(name)
-    ? observed.expectations
-    : withMeasured(context.root, name, observed.expectations);
-  const result = { ...observed, ...mode, expectations, ...(official && { official }) };
-  const { run, page } = await saveRun(context, { ...result, bugs });
+  const expectations =
+    isExperimentFile(name) || isChanged
+      ? observed.expectations
+      : withMeasured(context.root, name, observed.expectations);
+  const result = { ...observed, ...mode, ...inputs, expectations, ...(official && { official }) };
+  const { run, page } = await saveRun(context, { ...result, bugs }, await createRunFolder(context, result, values));
 
   if (columns === undefined) {
-    printResult(progress(context, flags), result);
+    printResult(forPeople(context, flags), result);
     terminal.out(`\nReport: ${page}\nRun:    ${run}`);
   } else {
     const next = await nextExperiment(context, name, flags);

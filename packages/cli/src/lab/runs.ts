@@ -1,23 +1,34 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+// The saved runs and studies. Each has a folder with its record and its page.
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
+import { hasCode, isObject, messageOf } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
-import { type PageAssets, type RunResult, renderReport } from '@wherry/lab';
+import { type GivenValues, type PageAssets, type RunResult, renderReport, type Study } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 
 /** Cannot collide with a cluster's folder, because cluster names have no dot. */
 const runsFolder = (context: Context): string => join(context.home, '.lab');
 
-export interface SavedRun {
+export const recordFiles = { run: 'run.json', study: 'study.json' } as const;
+export const PAGE_FILE = 'report.html';
+
+export interface Saved {
+  readonly kind: keyof typeof recordFiles;
   readonly name: string;
+  readonly folder: string;
   readonly page: string;
-  readonly result: RunResult;
 }
 
 /** The exit code when a check fails. */
 export const CHECK_FAILED = 2;
 const SEEDS = 1_000_000;
+const STAMP_LENGTH = '20260101-120000'.length;
+/** The record has the values in full. */
+const VALUE_CHARACTERS_MAX = 24;
+const VALUES_CHARACTERS_MAX = 80;
+const NAMES_LISTED_MAX = 5;
 
 /**
  * The value of `--seed`, or a random one.
@@ -29,12 +40,31 @@ export function chooseSeed({ random }: Context, given: string | undefined): numb
   return seed;
 }
 
-export function runFolder(context: Context, result: RunResult): string {
+/** @param given the values of `--set`, which become a part of the name */
+export function createRunFolder(context: Context, result: RunResult, given: GivenValues = {}): Promise<string> {
+  const plain = (value: string) => value.replace(/[^\w.%+-]+/g, '_').slice(-VALUE_CHARACTERS_MAX);
+  const values = Object.entries(given).map(([name, value]) => `-${name}=${plain(value)}`);
+  const seed = result.simulated ? `-seed-${result.seed}` : '';
+  const stem = `${result.experiment}${values.join('').slice(0, VALUES_CHARACTERS_MAX)}${seed}`;
   // Every simulation begins at the same virtual time.
-  const atMs = result.simulated ? context.clock.now() : result.startedMs;
-  const stamp = new Date(atMs).toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-');
-  const seed = result.simulated ? `seed-${result.seed}-` : '';
-  return join(runsFolder(context), `${result.experiment}-${seed}${stamp}`);
+  return createFolder(context, stem, result.simulated ? context.clock.now() : result.startedMs);
+}
+
+/** Its name ends with the time, or with the next second that no other folder has. */
+export async function createFolder(context: Context, stem: string, atMs: number): Promise<string> {
+  await mkdir(runsFolder(context), { recursive: true, mode: 0o700 });
+  for (let stampMs = atMs; ; stampMs += 1000) {
+    const stamp = new Date(stampMs).toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-');
+    const folder = join(runsFolder(context), `${stem}-${stamp}`);
+    try {
+      await mkdir(folder, { mode: 0o700 });
+      return folder;
+    } catch (error) {
+      if (!hasCode(error, 'EEXIST')) {
+        throw error;
+      }
+    }
+  }
 }
 
 /**
@@ -44,42 +74,94 @@ export function runFolder(context: Context, result: RunResult): string {
 export async function saveRun(
   context: Context,
   result: RunResult,
-  folder = runFolder(context, result),
+  existingFolder?: string,
 ): Promise<{ readonly run: string; readonly page: string }> {
-  await mkdir(folder, { recursive: true, mode: 0o700 });
-  const page = join(folder, 'report.html');
-  await writeAtomically(join(folder, 'run.json'), JSON.stringify(result), 0o600);
+  const folder = existingFolder ?? (await createRunFolder(context, result));
+  const page = join(folder, PAGE_FILE);
+  await writeAtomically(join(folder, recordFiles.run), JSON.stringify(result), 0o600);
   await writeAtomically(page, renderReport(result, pageAssets(context, 'report.js')), 0o600);
   return { run: basename(folder), page };
 }
 
+const readAsset = (context: Context, name: string): string =>
+  readFileSync(join(context.root, 'packages/lab/page', name), 'utf8');
+
 /** @param script the page's own script, loaded after timeline.js */
 export function pageAssets(context: Context, script: string): PageAssets {
-  const read = (name: string) => readFileSync(join(context.root, 'packages/lab/page', name), 'utf8');
-  return { css: read('page.css'), scripts: [read('lanes.js'), read('load.js'), read('timeline.js'), read(script)] };
+  const scripts = ['lanes.js', 'load.js', 'timeline.js', script].map((name) => readAsset(context, name));
+  return { css: readAsset(context, 'page.css'), scripts };
 }
 
-/** Oldest first. */
-export function allRuns(context: Context): readonly SavedRun[] {
-  const folder = runsFolder(context);
-  const runs = existsSync(folder) ? readdirSync(folder).map(readRun(folder)) : [];
-  const stamp = ({ name }: SavedRun): string => name.slice(-'20260101-120000'.length);
-  return runs.sort((a, b) => stamp(a).localeCompare(stamp(b), 'en') || a.result.startedMs - b.result.startedMs);
+export function studyAssets(context: Context): PageAssets {
+  return { css: readAsset(context, 'page.css') + readAsset(context, 'study.css'), scripts: [] };
 }
 
-/** @param run the run's name; the latest run if undefined */
-export function findRun(context: Context, run: string | undefined): SavedRun {
-  const runs = allRuns(context);
-  const found = run === undefined ? runs.at(-1) : runs.find(({ name }) => name === run);
-  if (found !== undefined) return found;
-  if (runs.length === 0) throw new Failure('There is no run yet: see "wherry lab list"');
-  throw new Failure(`There is no run "${run}": there are ${runs.map(({ name }) => name).join(', ')}`);
-}
-
-const readRun =
-  (folder: string) =>
-  (name: string): SavedRun => ({
-    name,
-    page: join(folder, name, 'report.html'),
-    result: JSON.parse(readFileSync(join(folder, name, 'run.json'), 'utf8')) as RunResult,
+/** Oldest first. Whatever has no record is passed over, such as a stray file or the folder of an interrupted run. */
+export function allSaved(context: Context): readonly Saved[] {
+  const parent = runsFolder(context);
+  const found = (existsSync(parent) ? readdirSync(parent) : []).flatMap((name) => {
+    const folder = join(parent, name);
+    const kind = (['run', 'study'] as const).find((each) => existsSync(join(folder, recordFiles[each])));
+    if (kind === undefined) {
+      return [];
+    }
+    const saved = { kind, name, folder, page: join(folder, PAGE_FILE) };
+    return { saved, stamp: name.slice(-STAMP_LENGTH), writtenMs: statSync(join(folder, recordFiles[kind])).mtimeMs };
   });
+  // A study begins before its runs and ends after them, and its end counts.
+  const endMs = ({ saved, stamp, writtenMs }: (typeof found)[number]) =>
+    saved.kind === 'study' ? writtenMs : (timeOfStamp(stamp) ?? writtenMs);
+  const second = (each: (typeof found)[number]) => Math.floor(endMs(each) / 1000);
+  return found.sort((a, b) => second(a) - second(b) || a.writtenMs - b.writtenMs).map(({ saved }) => saved);
+}
+
+function timeOfStamp(stamp: string): number | undefined {
+  const iso = stamp.replace(/^(\d{4})(\d\d)(\d\d)-(\d\d)(\d\d)(\d\d)$/, '$1-$2-$3T$4:$5:$6Z');
+  return iso === stamp ? undefined : Date.parse(iso);
+}
+
+/** @param name that of a run or a study; the latest if undefined */
+export function findSaved(context: Context, name: string | undefined): Saved {
+  const all = allSaved(context);
+  const found = name === undefined ? all.at(-1) : all.find((each) => each.name === name);
+  if (found !== undefined) return found;
+  if (all.length === 0) throw new Failure('There is no run yet: see "wherry lab list"');
+  const latest = all.slice(-NAMES_LISTED_MAX).map((each) => each.name);
+  throw new Failure(`There is no run "${name}": the latest are ${latest.join(', ')}. "wherry lab runs" lists all`);
+}
+
+/** @throws Failure if the record is damaged */
+export const readRun = (saved: Saved): RunResult => readRecord(saved, 'steps') as RunResult;
+
+/** @throws Failure if the record is damaged */
+export const readStudy = (saved: Saved): Study => readRecord(saved, 'runs') as Study;
+
+/** @param list a member that every record of its kind has */
+function readRecord({ kind, folder }: Saved, list: string): unknown {
+  const path = join(folder, recordFiles[kind]);
+  let record: unknown;
+  try {
+    record = JSON.parse(readFileSync(path, 'utf8'));
+  } catch (cause) {
+    throw new Failure(`Cannot read ${path}`, { cause });
+  }
+  if (!isObject(record) || !Array.isArray(record[list])) {
+    throw new Failure(`Cannot read ${path}: it is not the record of a ${kind}`);
+  }
+  return record;
+}
+
+/** Reads one record at a time, because each can have many megabytes. A damaged one is reported and passed over. */
+export function mapSaved<T>(context: Context, all: readonly Saved[], read: (saved: Saved) => T): readonly T[] {
+  return all.flatMap((saved) => {
+    try {
+      return [read(saved)];
+    } catch (error) {
+      if (!(error instanceof Failure)) {
+        throw error;
+      }
+      context.terminal.err(`Warning: ${messageOf(error)}`);
+      return [];
+    }
+  });
+}

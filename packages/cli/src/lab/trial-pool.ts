@@ -1,10 +1,10 @@
-// Plays the trials of a search in processes of their own, one for each core. They exchange lines of JSON.
+// Plays the trials of a search, and the simulated runs of a study, in processes of their own, one for each core. They exchange lines of JSON.
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
-import { messageOf } from '@wherry/formats';
+import { messageOf, omit } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Experiment, Play, RunResult } from '@wherry/lab';
+import type { Experiment, Play, RunResult, RunSummary } from '@wherry/lab';
 import { commandLineFile } from '../bundles/programs.ts';
 import { loadSimulation } from '../bundles/simulation.ts';
 import type { Context } from '../context/context.ts';
@@ -15,13 +15,18 @@ import type { Context } from '../context/context.ts';
  */
 const TRIALS_PER_PROCESS = 15;
 
+export const PARALLEL_MAX = 256;
+
 interface TrialRequest {
   readonly experiment: Experiment;
   readonly seed: number;
   readonly bugs: readonly string[];
+  readonly profile: RunResult['profile'];
+  /** Leaves the timeline out of the reply, which is nearly all of it. */
+  readonly isSummary: boolean;
 }
 
-type TrialReply = { readonly result: RunResult } | { readonly error: string };
+type TrialReply = { readonly result: RunSummary } | { readonly error: string };
 
 interface Worker {
   readonly child: ChildProcessByStdio<Writable, Readable, null>;
@@ -33,31 +38,42 @@ interface Worker {
 export class TrialPool implements Disposable {
   readonly #context: Context;
   readonly #bugs: readonly string[];
+  readonly #profile: RunResult['profile'];
   readonly #all = new Set<Worker>();
   readonly #idle: Worker[] = [];
 
-  constructor(context: Context, bugs: readonly string[]) {
+  constructor(context: Context, bugs: readonly string[], profile: RunResult['profile'] = 'upstream') {
     this.#context = context;
     this.#bugs = bugs;
+    this.#profile = profile;
     context.signal.addEventListener('abort', () => this[Symbol.dispose](), { once: true });
   }
 
-  readonly play: Play = async (experiment, seed) => {
+  readonly play: Play = (experiment, seed) => this.#request(experiment, seed, false) as Promise<RunResult>;
+
+  /** @throws Failure if the run crashes */
+  summarize(experiment: Experiment, seed: number): Promise<RunSummary> {
+    return this.#request(experiment, seed, true);
+  }
+
+  async #request(experiment: Experiment, seed: number, isSummary: boolean): Promise<RunSummary> {
     this.#context.signal.throwIfAborted();
     const worker = this.#idle.pop() ?? this.#start();
-    const request: TrialRequest = { experiment, seed, bugs: this.#bugs };
+    const request: TrialRequest = { experiment, seed, bugs: this.#bugs, profile: this.#profile, isSummary };
     worker.child.stdin.write(`${JSON.stringify(request)}\n`);
     const { done, value } = await worker.replies.next();
     this.#context.signal.throwIfAborted();
-    if (done)
+    if (done) {
+      this.#end(worker);
       throw new Failure(`The process that played ${experiment.name} has ended; with little memory, try --parallel 1`);
+    }
     worker.trials++;
     if (worker.trials < TRIALS_PER_PROCESS) this.#idle.push(worker);
     else this.#end(worker);
     const reply = JSON.parse(value) as TrialReply;
     if ('error' in reply) throw new Failure(`Cannot play ${experiment.name}: ${reply.error}`);
     return reply.result;
-  };
+  }
 
   [Symbol.dispose](): void {
     for (const worker of this.#all) this.#end(worker);
@@ -73,6 +89,8 @@ export class TrialPool implements Disposable {
     const child = spawn(node, [commandLineFile(root), 'lab', 'play-trials'], {
       env: environment,
       stdio: ['pipe', 'pipe', 'inherit'],
+      // Ctrl-C must reach only this process, or the trial that it ends would look like a crash.
+      detached: true,
     });
     // Its output then ends too, and `play` reports that.
     child.stdin.on('error', () => child.kill('SIGKILL'));
@@ -90,15 +108,14 @@ export async function playTrials({ root, clock, signal }: Context): Promise<void
     nextTurn,
     signal,
     files,
-    profile: 'upstream',
     command: '',
     node: process.version,
     onStep() {},
   } as const;
   for await (const line of createInterface({ input: process.stdin, signal })) {
-    const { experiment, seed, bugs } = JSON.parse(line) as TrialRequest;
-    const reply: TrialReply = await simulate(experiment, { ...common, seed, bugs }).then(
-      (result) => ({ result }),
+    const { experiment, seed, bugs, profile, isSummary } = JSON.parse(line) as TrialRequest;
+    const reply: TrialReply = await simulate(experiment, { ...common, seed, bugs, profile }).then(
+      (result) => ({ result: isSummary ? omit(result, 'events', 'writes', 'traffic', 'spans', 'curves') : result }),
       (error: unknown) => ({ error: messageOf(error) }),
     );
     process.stdout.write(`${JSON.stringify(reply)}\n`);

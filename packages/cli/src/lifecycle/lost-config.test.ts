@@ -60,7 +60,12 @@ test.each(['data/store-1/member/0.wal', 'pki/ca.key', 'cluster.json.copy', 'cont
 test("lab run leaves a user's cluster with the name of its own alone", async () => {
   layout = clusterLayout(home, 'lab-quorum-lost');
   create('data/store-1/member/0.wal');
-  const context = { home, root: join(import.meta.dirname, '../../../..'), random: seededRandom(1) };
+  const context = {
+    home,
+    terminal: { out() {} },
+    root: join(import.meta.dirname, '../../../..'),
+    random: seededRandom(1),
+  };
   await expect(runLab(context, 'quorum-lost', {})).rejects.toThrow('Cannot make cluster "lab-quorum-lost"');
   expect(existsSync(layout.data)).toBe(true);
 });

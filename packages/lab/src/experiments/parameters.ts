@@ -29,6 +29,11 @@ export function chooseValues(declared: unknown, given: GivenValues, errorAt: Err
     throw errorAt(['parameters'], `there is no parameter "${unknown}"${advice}`);
   }
 
+  return withGiven(defaults, given);
+}
+
+/** A given value has the type of its default, if its text spells such a value. */
+export function withGiven(defaults: ParameterValues, given: GivenValues): ParameterValues {
   const values = { ...defaults };
   for (const [name, text] of Object.entries(given)) {
     const scalar = scalarOf(text);

@@ -1,3 +1,4 @@
+import { readDocuments } from '@wherry/client';
 import { isObject, omit, withoutUndefined } from '@wherry/formats';
 import { hideBraces, restoreBraces } from './bare-placeholders.ts';
 import { checkNames } from './check-names.ts';
@@ -62,4 +63,11 @@ export function readRawExperiment(
   };
   const { content, errorAt } = readFile<RawExperiment>(name, hideBraces(text), experimentFile, prepare);
   return { content, parameters, errorAt };
+}
+
+/** The names of a valid file's expectations, with `{{name}}` still in them. */
+export function writtenExpectationNames(text: string): readonly string[] {
+  const [document] = readDocuments(hideBraces(text)).map(restoreBraces);
+  const { expect = [] } = document as { readonly expect?: readonly { name?: string; what?: string }[] };
+  return expect.map(({ name, what }) => String(name ?? what));
 }

@@ -1,5 +1,7 @@
+import { describeValues } from '../experiments/parameters.ts';
 import { type FactRow, factRows } from '../facts/compare-facts.ts';
 import { describeObserved } from '../run/evaluate.ts';
+import { describeMode } from './mode.ts';
 import type { InvariantResult, RunResult } from '../run/result.ts';
 import type { Statement } from '../story/statement.ts';
 import { tellStory } from '../story/story.ts';
@@ -52,15 +54,7 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
   });
   const runs = stories.map(({ name, result, originMs }) => {
     const { experiment, profile, host, official = {}, bugs = [], held, simulated, failures, mitigations } = result;
-    const programs = Object.keys(official).length === 0 ? 'Wherry' : `official ${describePrograms(official)}`;
-    const where = result.command.includes(' --kubeconfig ') ? `Kubernetes ${result.server}` : programs;
-    const controlPlane = [
-      simulated ? `${where}, simulated` : where,
-      `profile ${profile}`,
-      ...(failures === undefined ? [] : [`failures ${failures}`]),
-      ...(mitigations ?? []).map((mitigation) => `mitigation ${mitigation}`),
-      ...bugs.map((bug) => `bug ${bug}`),
-    ].join(', ');
+    const controlPlane = [controlPlaneOf(result), describeValues(result.parameters ?? {})].filter(Boolean).join(', ');
     const verdict = result.verdict ?? (held ? 'passed' : 'failed');
     return {
       run: name,
@@ -109,6 +103,13 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
     facts,
     timeline: timeline.sort((a, b) => a.sinceOriginMs - b.sinceOriginMs),
   };
+}
+
+/** The programs and settings of a run in a few words. */
+export function controlPlaneOf(result: RunResult): string {
+  const { official = {}, command, server } = result;
+  const programs = Object.keys(official).length === 0 ? 'Wherry' : `official ${describePrograms(official)}`;
+  return describeMode(command.includes(' --kubeconfig ') ? `Kubernetes ${server}` : programs, result);
 }
 
 /** For each `what` of either run: its first entry, and each run's. */

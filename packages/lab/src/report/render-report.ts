@@ -5,16 +5,10 @@ import { mainPeriod } from '../story/marked-steps.ts';
 import { overloadCaveat, pointOf, sentenceOf } from '../story/point.ts';
 import { tellStory } from '../story/story.ts';
 import type { Comparison } from './compare.ts';
+import { type PageAssets, page } from './html-page.ts';
 
 /** The timeline shows this much of the set-up's end, so that the fault has something to stand out from. */
 const CALM_MS_MAX = 5_000;
-
-/** The stylesheet and scripts from packages/lab/page. */
-export interface PageAssets {
-  readonly css: string;
-  /** In load order. */
-  readonly scripts: readonly string[];
-}
 
 /** Renders a self-contained HTML file with the run's data and the scripts that draw it. */
 export function renderReport(result: RunResult, assets: PageAssets): string {
@@ -61,24 +55,3 @@ function dataBody(id: string, content: object): string {
 export function renderLive(cluster: string, assets: PageAssets): string {
   return page(`Cluster “${cluster}”`, '<main id="live"></main>', assets);
 }
-
-function page(title: string, body: string, { css, scripts }: PageAssets): string {
-  return `<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<link rel="icon" href="data:,">
-<title>${escapeHtml(title)}</title>
-<style>
-${css}</style>
-</head>
-<body>
-${body}
-${scripts.map((script) => `<script>\n${script}</script>`).join('\n')}
-</body>
-</html>
-`;
-}
-
-const escapeHtml = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');

@@ -11,6 +11,9 @@ export interface RunResult extends ClusterFailures {
   readonly title: string;
   /** The value of each parameter, if the experiment has any. */
   readonly parameters?: ParameterValues;
+  /** The text of the experiment's file, and the manifests that its steps apply. Absent in old records. */
+  readonly file?: string;
+  readonly manifests?: readonly Manifest[];
   /** The experiment's own. `pointOf` decides whether it describes this run. */
   readonly summary?: string;
   readonly learn: string;
@@ -61,6 +64,13 @@ export interface RunResult extends ClusterFailures {
   readonly bugs?: readonly string[];
   /** The versions of upstream's programs that ran in the place of Wherry's: `{ etcd: '3.4.23' }`. */
   readonly official?: Readonly<Record<string, string>>;
+}
+
+export interface Manifest {
+  /** A path or a URL as a command names it, or the description of an `apply` step. */
+  readonly source: string;
+  /** Absent for a URL, for a file that could not be read, and beyond the limit of a record. */
+  readonly text?: string;
 }
 
 interface Outcomes {

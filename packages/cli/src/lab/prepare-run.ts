@@ -1,0 +1,115 @@
+// What a single run and a study both make of the flags of `wherry lab run`.
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { jsonEqual, omit } from '@wherry/formats';
+import { Failure } from '@wherry/kubectl/failure';
+import {
+  BadStudy,
+  type Experiment,
+  type GivenValues,
+  type ManifestRecord,
+  manifestPaths,
+  settingText,
+} from '@wherry/lab';
+import { changeFailures, type FailureChanges, type FailureSettings, failureOptions } from '@wherry/presets';
+import type { Context } from '../context/context.ts';
+import { readLabFile } from '../host/lab-file.ts';
+import type { OfficialFlags } from '../state/official.ts';
+import { type ExperimentFile, experimentOf } from './experiments.ts';
+
+export interface RunFlags extends OfficialFlags, FailureChanges {
+  readonly yes?: true;
+  readonly profile: 'upstream' | 'fast';
+  readonly seed?: string;
+  readonly set?: readonly string[];
+  readonly seeds?: string;
+  readonly find?: string;
+  readonly parallel?: string;
+  readonly simulate?: true;
+  readonly cluster?: string;
+  readonly kubeconfig?: string;
+  readonly keep?: true;
+  readonly bug?: readonly string[];
+  readonly output?: 'json' | 'csv';
+  readonly verbose?: true;
+  /** Set inside a container: the cluster of --cluster was created for this run. */
+  readonly ownCluster?: true;
+  /** Set by the console, which draws the clients. */
+  readonly printClients?: true;
+}
+
+export const MITIGATED_ADVICE =
+  'Mitigated, the cluster fails more gently than Kubernetes. To get upstream\'s failures, add --failures upstream, or "failures: upstream" under "cluster" in the file.';
+
+export const makesItsCluster = ({ cluster, kubeconfig }: RunFlags): boolean =>
+  cluster === undefined && kubeconfig === undefined;
+
+/** The experiment that stands for this one where daemons are processes. */
+export function onRealProcesses({ terminal }: Context, name: string): string {
+  if (name !== 'power-loss') return name;
+  terminal.err('Only with --simulate can a daemon lose power. This runs store-crash, which kills the members instead.');
+  return 'store-crash';
+}
+
+/**
+ * The file with these values, in the mode that the flags ask for.
+ * @throws Failure for a mistake in the file, or a value that does not fit its place
+ */
+export function experimentFor(file: ExperimentFile, flags: RunFlags, values: GivenValues): Experiment {
+  const written = experimentOf(file, makesItsCluster(flags), values);
+  const { failures, mitigations } = changeFailures(written.cluster, flags);
+  return { ...inMode(written, { failures, mitigations }), cluster: { ...written.cluster, failures, mitigations } };
+}
+
+/** With other mitigations than its own, a run can pass and yet not go as the experiment's summary says. */
+export const inMode = (experiment: Experiment, mode: FailureSettings): Experiment =>
+  failureOptions(mode) === failureOptions(experiment.cluster) ? experiment : omit(experiment, 'summary');
+
+/** Only then do the experiment's summary and the times of the official programs describe the run. */
+export const hasDefaults = (run: Pick<Experiment, 'parameters'>, defaults: Pick<Experiment, 'parameters'>): boolean =>
+  run.parameters === undefined || jsonEqual(run.parameters, defaults.parameters);
+
+export const setFlags = (values: GivenValues): readonly string[] =>
+  Object.entries(values).flatMap(([name, value]) => ['--set', settingText(name, value)]);
+
+/** The context for text meant for people. With `-o` it goes to stderr, so that stdout has the data alone. */
+export const forPeople = (context: Context, { output }: RunFlags): Context =>
+  output === undefined ? context : { ...context, terminal: { ...context.terminal, out: context.terminal.err } };
+
+/** Runs a part of the lab that refuses bad input with a `BadStudy`. */
+export function orFailure<T>(work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    throw error instanceof BadStudy ? new Failure(error.message) : error;
+  }
+}
+
+/** Adds the objects of the `apply` steps, and the files that commands apply, as they are now. */
+export function recordManifests(record: ManifestRecord, { steps }: Experiment): void {
+  record.addObjects(steps);
+  for (const path of manifestPaths(steps).flatMap(filesAt)) {
+    record.add(path, textOf(path));
+  }
+}
+
+function filesAt(path: string): readonly string[] {
+  if (!existsSync(path) || !statSync(path).isDirectory()) {
+    return [path];
+  }
+  const names = readdirSync(path).filter((name) => /\.(ya?ml|json)$/.test(name));
+  return names.sort().map((name) => join(path, name));
+}
+
+/** @returns undefined for a URL, and for a pipe, which only the step may read */
+function textOf(path: string): string | undefined {
+  try {
+    return existsSync(path) && statSync(path).isFile() ? readLabFile(path) : undefined;
+  } catch (error) {
+    // The step reports an unreadable file, and can apply one that is too large for a record.
+    if (error instanceof Failure) {
+      return undefined;
+    }
+    throw error;
+  }
+}

@@ -1,0 +1,188 @@
+// Turns the flags of a study into its plan and its empty record. Every mistake is found here, before the first run.
+import { existsSync } from 'node:fs';
+import { jsonEqual } from '@wherry/formats';
+import { Failure } from '@wherry/kubectl/failure';
+import {
+  describeMode,
+  describePrograms,
+  describeValues,
+  type Experiment,
+  type GivenValues,
+  ManifestRecord,
+  manifestPaths,
+  measurementsOf,
+  type ParameterValues,
+  parseSettings,
+  parseSought,
+  planStudy,
+  rejectRanges,
+  STUDY_RUNS_MAX,
+  type Study,
+  type StudyPlan,
+  writtenExpectationNames,
+} from '@wherry/lab';
+import { changeBugs, failureOptions } from '@wherry/presets';
+import { shellWord } from '../../bundles/invocation.ts';
+import { loadSimulation } from '../../bundles/simulation.ts';
+import type { Context } from '../../context/context.ts';
+import { clusterLayout } from '../../state/layout.ts';
+import { chosenComponents, officialVersions } from '../../state/official.ts';
+import { requireConfig } from '../../state/stored-config.ts';
+import { countOf } from '../count-flag.ts';
+import { type ExperimentFile, experimentOf, findExperimentFile } from '../experiments.ts';
+import { requireWorksAnywhere } from '../foreign-cluster.ts';
+import {
+  experimentFor,
+  makesItsCluster,
+  onRealProcesses,
+  orFailure,
+  type RunFlags,
+  recordManifests,
+} from '../prepare-run.ts';
+import { chooseSeed } from '../runs.ts';
+import { checkOfficialExperiment } from '../sites/official-faults.ts';
+
+export interface CheckedStudy {
+  /** The experiment's name or file as given on the command line. */
+  readonly name: string;
+  readonly file: ExperimentFile;
+  readonly flags: RunFlags;
+  readonly plan: StudyPlan;
+  /** For the parameters that `--set` leaves alone, and the types of the others. */
+  readonly defaults: ParameterValues;
+  /** Without runs. */
+  readonly study: Study;
+  readonly isMitigated: boolean;
+}
+
+/** Whether these flags of `wherry lab run` ask for a study, and not for a single run. */
+export function isStudy({ set = [], seeds, find, output }: RunFlags): boolean {
+  const hasList = orFailure(() => parseSettings(set)).some(({ values }) => values.length > 1);
+  return hasList || seeds !== undefined || find !== undefined || output === 'csv';
+}
+
+/** @throws Failure */
+export async function checkStudy(context: Context, given: string, flags: RunFlags): Promise<CheckedStudy> {
+  const name = flags.simulate ? given : onRealProcesses(context, given);
+  const file = findExperimentFile(context, name);
+  const plan = planOf(context, file, flags);
+  const { manifests, first, differsIn } = await checkCombinations(context, { name, file, flags, plan });
+  if (differsIn.has('cluster') && !makesItsCluster(flags)) {
+    throw new Failure(
+      'These values change the experiment\'s "cluster", so each run needs a new one: leave out --cluster and --kubeconfig',
+    );
+  }
+
+  const writtenNames = writtenExpectationNames(file.text);
+  const expect = first.expect.map((each, index) =>
+    differsIn.has(`name ${index}`) ? { ...each, what: writtenNames[index] ?? each.what } : each,
+  );
+  const { find } = flags;
+  const sought = find === undefined ? undefined : orFailure(() => parseSought(find, { ...first, expect }));
+  const isMitigated = makesItsCluster(flags) && !differsIn.has('mode') && first.cluster.failures !== 'upstream';
+  const study: Study = {
+    experiment: first.name,
+    title: differsIn.has('title') ? experimentOf(file).title : first.title,
+    command: ['wherry', ...context.words].map(shellWord).join(' '),
+    mode: await modeOf(context, flags, differsIn.has('mode') ? undefined : first),
+    simulated: flags.simulate === true,
+    file: file.text,
+    manifests,
+    parameters: [...new Set([...plan.varied, ...Object.keys(first.parameters ?? {})])],
+    varied: plan.varied,
+    seeds: plan.seeds,
+    measurements: measurementsOf({ ...first, expect }),
+    ...(sought && { sought }),
+    runs: [],
+    isComplete: false,
+  };
+  return { name, file, flags, plan, defaults: first.parameters ?? {}, study, isMitigated };
+}
+
+function planOf(context: Context, file: ExperimentFile, flags: RunFlags): StudyPlan {
+  if (flags.keep) {
+    throw new Failure('A study cannot --keep its clusters: repeat one of its runs with that flag');
+  }
+  const firstSeed = chooseSeed(context, flags.seed ?? '1');
+  const seedCount = countOf('--seeds', flags.seeds, STUDY_RUNS_MAX);
+  const isSearch = flags.find !== undefined;
+  return orFailure(() => {
+    const settings = parseSettings(flags.set ?? []);
+    if (!isSearch) {
+      rejectRanges(settings, () => experimentOf(file));
+    }
+    return planStudy({ settings, firstSeed, seedCount, isSearch });
+  });
+}
+
+/** Holds one experiment at a time, because one with padded objects is large. */
+async function checkCombinations(
+  context: Context,
+  { name, file, flags, plan }: Pick<CheckedStudy, 'name' | 'file' | 'flags' | 'plan'>,
+): Promise<{ readonly manifests: Study['manifests']; readonly first: Experiment; readonly differsIn: Set<string> }> {
+  const simulation = flags.simulate && (await loadSimulation(context.root));
+  const check = (values: GivenValues): Experiment => {
+    const experiment = experimentFor(file, flags, values);
+    const withValues = Object.keys(values).length === 0 ? '' : ` (with ${describeValues(values)})`;
+    const obstacle = simulation?.whyNotSimulated(experiment);
+    if (obstacle) {
+      throw new Failure(`"${experiment.name}" needs real processes: ${obstacle}${withValues}`);
+    }
+    if (flags.kubeconfig !== undefined) {
+      requireWorksAnywhere(name, experiment);
+    } else if (!simulation) {
+      checkOfficialExperiment(context, experiment, chosenComponents(flags.official));
+    }
+    const missing = manifestPaths(experiment.steps).find((path) => !/^https?:/.test(path) && !existsSync(path));
+    if (missing !== undefined) {
+      throw new Failure(`There is no file ${missing}, which "${experiment.name}" applies${withValues}`);
+    }
+    return experiment;
+  };
+
+  const first = check(plan.combinations[0] ?? {});
+  const firstTraits = traitsOf(first);
+  const record = new ManifestRecord();
+  const differsIn = new Set<string>();
+  for (const values of plan.combinations) {
+    const experiment = check(values);
+    recordManifests(record, experiment);
+    for (const [trait, value] of Object.entries(traitsOf(experiment))) {
+      if (!jsonEqual(value, firstTraits[trait])) {
+        differsIn.add(trait);
+      }
+    }
+  }
+  return { manifests: record.manifests, first, differsIn };
+}
+
+/** What a study states once, although a parameter can change it. */
+function traitsOf({ title, cluster, expect }: Experiment): Readonly<Record<string, unknown>> {
+  const names = Object.fromEntries(expect.map(({ what }, index) => [`name ${index}`, what]));
+  return { title, cluster, mode: failureOptions(cluster), ...names };
+}
+
+/**
+ * It also fetches missing official programs, because the runs cannot ask the user.
+ * @param experiment undefined if the mode differs between the runs
+ */
+async function modeOf(context: Context, flags: RunFlags, experiment: Experiment | undefined): Promise<string> {
+  if (flags.kubeconfig !== undefined) {
+    return `the cluster of ${flags.kubeconfig}`;
+  }
+  if (flags.cluster !== undefined) {
+    const config = requireConfig(clusterLayout(context.home, flags.cluster));
+    return describeMode(`cluster ${flags.cluster}`, { failures: 'mitigated', ...config });
+  }
+  const { findOfficialPrograms } = await import('../../official/find-programs.ts');
+  const official = await findOfficialPrograms(context, flags, undefined, { say: context.terminal.err, yes: flags.yes });
+  const programs = official === undefined ? 'Wherry' : `official ${describePrograms(officialVersions(official))}`;
+  const { failures = 'mitigated', mitigations } = experiment?.cluster ?? {};
+  const mode = describeMode(programs, {
+    profile: flags.profile,
+    bugs: changeBugs([], flags.bug),
+    ...(flags.simulate && { simulated: true }),
+    ...(experiment && { failures, mitigations }),
+  });
+  return experiment === undefined ? `${mode}, failures and mitigations as each run's values say` : mode;
+}

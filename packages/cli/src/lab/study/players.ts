@@ -1,0 +1,88 @@
+// The two ways in which a study gets a run played: simulated in the pool, or on real processes by `wherry lab run`.
+import { availableParallelism, totalmem } from 'node:os';
+import { Failure } from '@wherry/kubectl/failure';
+import type { GivenValues, RunSummary } from '@wherry/lab';
+import { changeBugs } from '@wherry/presets';
+import { shellWord } from '../../bundles/invocation.ts';
+import type { Context } from '../../context/context.ts';
+import { runLabInChild } from '../child-run.ts';
+import { countOf } from '../count-flag.ts';
+import { experimentFor, makesItsCluster, type RunFlags, setFlags } from '../prepare-run.ts';
+import { removeLeftCluster } from '../run-lab.ts';
+import { PARALLEL_MAX, TrialPool } from '../trial-pool.ts';
+import type { CheckedStudy } from './check-study.ts';
+
+/** Leaves room for a run that is larger than most. */
+const BYTES_PER_PROCESS = 1 << 30;
+
+export interface Player extends Disposable {
+  /** How many runs may go on at once. */
+  readonly parallel: number;
+  /**
+   * @returns the result, with the name under which it was saved if it was
+   * @throws Error if the run crashes
+   */
+  play(values: GivenValues, seed: number): Promise<RunSummary & { readonly run?: string }>;
+}
+
+export function simulatedPlayer(context: Context, { file, flags }: CheckedStudy): Player {
+  const memoryBytes = Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
+  const fitting = Math.max(1, Math.floor(memoryBytes / BYTES_PER_PROCESS));
+  const parallel = countOf('--parallel', flags.parallel, PARALLEL_MAX) ?? Math.min(availableParallelism(), fitting);
+  const pool = new TrialPool(context, changeBugs([], flags.bug), flags.profile);
+  return {
+    parallel,
+    play: async (values, seed) => pool.summarize(experimentFor(file, flags, values), seed),
+    [Symbol.dispose]: () => pool[Symbol.dispose](),
+  };
+}
+
+/** @param onLine takes the progress of a run */
+export function realPlayer(context: Context, checked: CheckedStudy, onLine: (line: string) => void): Player {
+  const { name, file, flags } = checked;
+  if (flags.parallel !== undefined) {
+    throw new Failure('--parallel needs --simulate: runs on real processes would disturb each other');
+  }
+  const play: Player['play'] = async (values, seed) => {
+    const lines: string[] = [];
+    const take = (line: string) => {
+      // A failure can have several lines, of which the first begins with the program's name.
+      if (line.startsWith('wherry: ') || lines.length > 0) {
+        lines.push(line.replace(/^wherry: /, '').trim());
+      }
+      onLine(line);
+    };
+    const words = [...runFlags(flags, values, seed), '--', name];
+    const result = await runLabInChild(context, words, take, context.signal);
+    if (result !== undefined) {
+      return result;
+    }
+    if (makesItsCluster(flags)) {
+      await removeLeftCluster({ ...context, signal: new AbortController().signal }, file.name);
+    }
+    throw new Failure(lines.join(' ') || 'its process ended without a result');
+  };
+  return { parallel: 1, play, [Symbol.dispose]() {} };
+}
+
+/** The command that plays one run of the study alone. */
+export function runCommand({ name, flags }: CheckedStudy, values: GivenValues, seed: number): string {
+  return ['wherry', 'lab', 'run', name, ...runFlags(flags, values, seed)].map(shellWord).join(' ');
+}
+
+function runFlags(flags: RunFlags, values: GivenValues, seed: number): readonly string[] {
+  const option = (flag: string, value: string | undefined) => (value === undefined ? [] : [flag, value]);
+  return [
+    ...(flags.simulate ? ['--simulate'] : []),
+    ...option('--cluster', flags.cluster),
+    ...option('--kubeconfig', flags.kubeconfig),
+    ...option('--official', flags.official),
+    ...option('--official-dir', flags.officialDir),
+    ...option('--profile', flags.profile === 'upstream' ? undefined : flags.profile),
+    ...option('--failures', flags.failures),
+    ...option('--mitigation', flags.mitigation?.join()),
+    ...option('--bug', flags.bug?.join()),
+    ...setFlags(values),
+    ...option('--seed', String(seed)),
+  ];
+}

@@ -1,0 +1,48 @@
+// What a study prints when it is over.
+import { table } from '@wherry/kubectl';
+import { answersOf, counted, fitColumns, rowsOf, type Study, summaryTable } from '@wherry/lab';
+import { shellWord } from '../../bundles/invocation.ts';
+
+/** As `table` lays out its columns. */
+const COLUMN_GAP = 3;
+const PROBLEMS_SHOWN_MAX = 3;
+
+/**
+ * @param name the name under which it is saved
+ * @param width that of the terminal. A pipe gets one table, however wide.
+ */
+export function studyText(study: Study, name: string, width: number | undefined): string {
+  const tables = fitColumns(summaryTable(study), width ?? Number.POSITIVE_INFINITY, COLUMN_GAP).map((columns) =>
+    table(
+      columns.map(({ heading }) => heading.toUpperCase()),
+      rowsOf(columns),
+    ),
+  );
+  const parts = [...tables, ...problems(study), ...answersOf(study), ...caveats(study)];
+  return [...parts, `Plot: wherry lab report ${shellWord(name)} --open`].join('\n\n');
+}
+
+/** The first run with each kind of problem. Numbers do not make another kind. */
+function problems({ runs }: Study): readonly string[] {
+  const amiss = runs.filter(({ problem }) => problem !== undefined);
+  const kinds = [
+    ...Map.groupBy(amiss, ({ problem }) => problem?.replace(/[\d.hms]*\d[\d.hms]*/g, '').slice(0, 60)).values(),
+  ];
+  const lines = kinds.slice(0, PROBLEMS_SHOWN_MAX).flatMap(([first, ...others]) => {
+    const how = first?.verdict === 'crashed' ? 'crashed' : 'did not pass';
+    const subject = `${counted(1 + others.length, 'run')} ${how}${others.length === 0 ? '' : ', such as this one'}`;
+    return [`✗ ${subject}: ${first?.problem}`, `    ${first?.command}`];
+  });
+  if (kinds.length > PROBLEMS_SHOWN_MAX) {
+    lines.push("The study's page has the problems of the other runs.");
+  }
+  return lines.length === 0 ? [] : [lines.join('\n')];
+}
+
+function caveats({ isComplete, runs, seeds, varied }: Study): readonly string[] {
+  if (!isComplete) {
+    return [`The study was interrupted. It keeps ${counted(runs.length, 'finished run')}.`];
+  }
+  const isChancy = seeds.length === 1 && varied.length > 0;
+  return isChancy ? ['With one seed, a difference may be chance. --seeds 5 shows how much runs vary.'] : [];
+}

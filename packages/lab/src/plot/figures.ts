@@ -1,0 +1,112 @@
+// Which plots one study gets, or two studies that are laid over each other.
+import { describeValues } from '../experiments/parameters.ts';
+import { indexOfMeasurement } from '../study/compare-studies.ts';
+import { describeSought } from '../study/sought.ts';
+import { factsIn, groupsOf, keyOf } from '../study/statistics.ts';
+import type { Measurement, Study, StudyRun } from '../study/study.ts';
+import { type DotPlot, layOutDotPlot } from './dot-plot.ts';
+import { type HeatMap, heatMapOfMeasurement, heatMapOfShare } from './heat-map.ts';
+
+const unitNames: Readonly<Record<Measurement['unit'], string>> = { s: 'seconds', '%': 'percent', '': 'value' };
+
+/** A run, and the index of its study. */
+export interface PlottedRun {
+  readonly run: StudyRun;
+  readonly side: number;
+}
+
+export interface Series {
+  /** Empty if it is the only one. */
+  readonly label: string;
+  readonly colour: number;
+  readonly side: number;
+}
+
+export interface Figure {
+  readonly title: string;
+  readonly plot: DotPlot<PlottedRun>;
+  readonly heatMap?: HeatMap;
+}
+
+export const SIDES = ['A', 'B'];
+
+/** @param varied the first is on the x axis, and each combination of the others is a series */
+export function figuresOf(
+  studies: readonly Study[],
+  varied: readonly string[],
+): { readonly series: readonly Series[]; readonly figures: readonly Figure[] } {
+  const [parameter, ...others] = varied;
+  const plotted = studies.flatMap(({ runs }, side) => runs.map((run) => ({ run, side })));
+  const runs = plotted.map(({ run }) => run);
+  const groups = groupsOf(runs, others);
+  const groupIndexes = new Map(groups.map(({ key }, index) => [key, index]));
+  const series = groups.flatMap(({ values }, index) =>
+    studies.map((_, side) => ({
+      label: [studies.length > 1 ? SIDES[side] : '', describeValues(values)].filter(Boolean).join(': '),
+      colour: groups.length === 1 ? side : index,
+      side,
+    })),
+  );
+
+  /** @param yOf undefined leaves the run out */
+  const plot = (lanes: readonly string[], yOf: (each: PlottedRun) => number | string | undefined, yLabel?: string) => {
+    const marks = plotted.flatMap((subject) => {
+      const { run, side } = subject;
+      const y = run.verdict === 'crashed' ? 'crashed' : yOf(subject);
+      const x = parameter === undefined ? run.seed : (run.values[parameter] ?? '');
+      const index = (groupIndexes.get(keyOf(run.values, others)) ?? 0) * studies.length + side;
+      return y === undefined ? [] : [{ x, y, series: index, subject }];
+    });
+    const extraLanes = ['not reached', 'crashed'].filter((lane) => marks.some(({ y }) => y === lane));
+    return layOutDotPlot({
+      xLabel: parameter ?? 'seed',
+      ...(yLabel !== undefined && { yLabel }),
+      lanes: [...lanes, ...extraLanes],
+      marks,
+    });
+  };
+  const [first, second] = studies;
+  const mapped = second === undefined ? first : undefined;
+  const shareFigure = (title: string, lanes: readonly [string, string], answerOf: Answer): Figure => {
+    const laneOf = (answer: boolean | undefined) => (answer === undefined ? 'not reached' : lanes[answer ? 0 : 1]);
+    const heatMap = mapped && heatMapOfShare(mapped, answerOf, `runs: ${lanes[0]}`);
+    return { title, plot: plot(lanes, ({ run }) => laneOf(answerOf(run))), ...(heatMap && { heatMap }) };
+  };
+
+  const figures: Figure[] = [];
+  const sought = mapped?.sought;
+  if (sought !== undefined) {
+    const title = sought.kind === 'fact' ? sought.name : describeSought(sought);
+    figures.push(shareFigure(title, ['seen', 'not seen'], ({ found }) => found));
+  }
+  for (const measurement of measurementsIn(studies)) {
+    const indexes = studies.map((study) => indexOfMeasurement(study, measurement));
+    const yOf = ({ run, side }: PlottedRun) => {
+      const value = run.measured[indexes[side] ?? -1];
+      return value === null ? 'never' : value;
+    };
+    const heatMap = mapped && heatMapOfMeasurement(mapped, indexes[0] ?? 0, measurement.unit);
+    const drawn = plot(['never'], yOf, unitNames[measurement.unit]);
+    figures.push({ title: measurement.name, plot: drawn, ...(heatMap && { heatMap }) });
+  }
+  // A fact that every run showed says nothing about the parameters.
+  for (const fact of factsIn(runs)) {
+    const isEverywhere = runs.every(({ facts, verdict }) => verdict === 'crashed' || facts.includes(fact));
+    if (!isEverywhere && !(sought?.kind === 'fact' && sought.name === fact)) {
+      figures.push(shareFigure(fact, ['seen', 'not seen'], ({ facts }) => facts.includes(fact)));
+    }
+  }
+  if (figures.length === 0 || runs.some(({ verdict }) => verdict !== 'passed')) {
+    figures.push(shareFigure('verdict', ['failed', 'passed'], ({ verdict }) => verdict !== 'passed'));
+  }
+  return { series, figures };
+}
+
+type Answer = (run: StudyRun) => boolean | undefined;
+
+/** Those of the first study, and then those that only the second has. */
+function measurementsIn(studies: readonly Study[]): readonly Measurement[] {
+  return studies.flatMap(({ measurements }, side) =>
+    measurements.filter((each) => studies.slice(0, side).every((earlier) => indexOfMeasurement(earlier, each) === -1)),
+  );
+}

@@ -1,0 +1,71 @@
+// The manifests that an experiment applies, for its record.
+import { toYaml } from '@wherry/client';
+import { allSteps, type Step } from '../experiments/experiment.ts';
+import { splitArguments, substituteInObject } from '../steps/command-line.ts';
+import { describeStep } from '../run/describe.ts';
+import type { Manifest } from '../run/result.ts';
+
+const RECORDED_CHARACTERS_MAX = 4 << 20;
+const applyingCommands = ['apply', 'create', 'replace'];
+
+/** The files, folders and URLs that the commands of these steps apply. A path that a step saves is not known yet. */
+export function manifestPaths(steps: readonly Step[]): readonly string[] {
+  const commands = allSteps(steps).flatMap((step) => (step.kind === 'run' ? [step.command] : []));
+  const paths = commands.map(splitArguments).flatMap(pathsIn);
+  return [...new Set(paths)].filter((path) => path !== '-' && !/\{\{[a-z]+\}\}/.test(path));
+}
+
+function pathsIn(words: readonly string[]): readonly string[] {
+  if (!words.some((word) => applyingCommands.includes(word))) {
+    return [];
+  }
+  return words.flatMap((word, index) => {
+    const found = /^(?:-[fk]=?|--(?:filename|kustomize)(?:=|$))(.*)$/s.exec(word);
+    const value = found === null ? undefined : found[1] || words[index + 1];
+    return value?.split(',') ?? [];
+  });
+}
+
+/** Collects different manifests. Beyond a limit, only their sources are kept. */
+export class ManifestRecord {
+  readonly manifests: Manifest[] = [];
+  readonly #seen = new Set<string>();
+  #characters = 0;
+
+  add(source: string, text: string | undefined): void {
+    if (this.#seen.has(`${source}\n${text}`)) {
+      return;
+    }
+    if (text !== undefined && this.#characters + text.length <= RECORDED_CHARACTERS_MAX) {
+      this.#characters += text.length;
+      this.#seen.add(`${source}\n${text}`);
+      this.manifests.push({ source, text });
+    } else if (!this.#seen.has(source)) {
+      this.#seen.add(source);
+      this.manifests.push({ source });
+    }
+  }
+
+  /** Adds the objects of the `apply` steps. What a step saves for them stays `{{name}}`. */
+  addObjects(steps: readonly Step[]): void {
+    for (const step of allSteps(steps)) {
+      if (step.kind === 'apply') {
+        this.add(describeStep(step), this.#textOf(step.objects));
+      }
+    }
+  }
+
+  /** @returns undefined as soon as the text is too long, because padded objects can have a gigabyte */
+  #textOf(objects: readonly object[]): string | undefined {
+    const documents: string[] = [];
+    let characters = 0;
+    for (const object of objects) {
+      characters += JSON.stringify(object).length;
+      if (characters > RECORDED_CHARACTERS_MAX) {
+        return undefined;
+      }
+      documents.push(toYaml(substituteInObject(object, new Map())));
+    }
+    return documents.join('---\n');
+  }
+}

@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest';
+import { readExperiment } from '../experiments/read-experiment.ts';
+import { studyRun } from '../testing/studies.ts';
+import { planStudy, rejectRanges, sortRuns } from './plan-study.ts';
+import { parseSettings, settingText } from './settings.ts';
+import { stepTimes } from './step-times.ts';
+
+const plan = (flags: readonly string[], more = {}) =>
+  planStudy({ settings: parseSettings(flags), firstSeed: 1, seedCount: undefined, isSearch: false, ...more });
+const numbers = (count: number) => Array.from({ length: count }, (_, index) => index).join();
+
+test('lists multiply, and each combination has the same seeds', () => {
+  expect(plan(['a=1,2', 'b=x', 'c=5s,9s'], { firstSeed: 7, seedCount: 2 })).toMatchObject({
+    varied: ['a', 'c'],
+    seeds: [7, 8],
+    combinations: [
+      { a: '1', b: 'x', c: '5s' },
+      { a: '1', b: 'x', c: '9s' },
+      { a: '2', b: 'x', c: '5s' },
+      { a: '2', b: 'x', c: '9s' },
+    ],
+  });
+});
+
+test.each(['a,b', 'a=b', '', 'a\\,b', 'a\\', 'a\nb'])('the value %j can be given', (value) => {
+  expect(parseSettings([settingText('x', value)])).toEqual([{ name: 'x', values: [value] }]);
+});
+
+test.each([
+  [['a'], {}, '--set is "a", must be name=value'],
+  [['a=1', 'a=2'], {}, '--set names "a" twice'],
+  [['a=60s,1m'], {}, '--set has a value of "a" twice'],
+  [[`a=${numbers(40)}`, `b=${numbers(26)}`], {}, '1040 combinations of values, and the limit is 1000'],
+  [['a=1,2'], { seedCount: 5001 }, 'This study has 10002 runs, and the limit is 10000'],
+  [['a=1..9'], { isSearch: true, seedCount: 401 }, 'This study may need 10025 runs'],
+  [['a=1..9'], { isSearch: true, seedCount: 1 }, '--find claims nothing from one seed'],
+  [['a=9s..1s'], { isSearch: true }, 'must go from a lower value to a higher one'],
+  [['a=1..9', 'b=1..9'], { isSearch: true }, '--find searches one range'],
+  [['a=1s..9'], { isSearch: true }, '--find needs a range'],
+  [['a=x,y'], { isSearch: true }, '--find needs a range'],
+])('the settings %j with %j are refused', (flags, more, problem) => {
+  expect(() => plan(flags, more)).toThrow(problem);
+});
+
+test('a range needs --find only where the default is an amount', () => {
+  const check = (value) => () => rejectRanges(parseSettings(['a=1..5']), () => ({ parameters: { a: value } }));
+  expect(check(3)).toThrow('The range a=1..5 needs --find');
+  expect(check('text')).not.toThrow();
+});
+
+test('runs are sorted as their values were listed, along a range by size, and then by seed', () => {
+  const runs = [
+    studyRun({ a: '1m', b: 'x' }, 1),
+    studyRun({ a: '9s', b: 'x' }, 2, { seed: 2 }),
+    studyRun({ a: '9s', b: 'x' }, 3),
+    studyRun({ a: '1m', b: 'y' }, 4),
+  ];
+  const order = (flags, more?) => sortRuns(plan(flags, more), runs).flatMap(({ measured }) => measured);
+  expect(order(['a=1m,9s', 'b=y,x'])).toEqual([4, 1, 3, 2]);
+  expect(order(['b=y,x', 'a=1s..2m'], { isSearch: true })).toEqual([4, 3, 2, 1]);
+});
+
+test('steps take at least their waits, and at most their time limits', () => {
+  const until = { until: { writes: 'stopped' }, within: { upstream: '60s', fast: '5s' } };
+  const steps = [{ wait: ['1s', '3s'] }, { parallel: [until, { assert: { writes: 'stopped' }, for: '2s' }] }];
+  const experiment = readExperiment('a', JSON.stringify({ title: 'a', steps }));
+  expect(stepTimes(experiment.steps, 'fast')).toEqual({ leastMs: 3000, mostMs: 8000 });
+});

@@ -1,0 +1,88 @@
+// What `--find` looks for in a run.
+import { allSteps, type Experiment } from '../experiments/experiment.ts';
+import { FACT_PATTERN } from '../facts/names.ts';
+import { suggest } from '../faults/suggest.ts';
+import { describeStep } from '../run/describe.ts';
+import { isMeasurement } from '../run/evaluate.ts';
+import type { RunResult } from '../run/result.ts';
+import { BadStudy } from './settings.ts';
+
+export type Sought =
+  | { readonly kind: 'fact'; readonly name: string }
+  /** The step with this name, or with this description, fails. */
+  | { readonly kind: 'step'; readonly name: string }
+  /** The expectation misses its bound, or its value never comes. */
+  | { readonly kind: 'expectation'; readonly name: string; readonly index: number }
+  /** The run does not pass. */
+  | { readonly kind: 'failure' };
+
+const commonFacts = ['scheduler exited', 'controller-manager exited', 'a write hung', 'a watch got 410'];
+
+/**
+ * `step: ` or `expectation: ` before a name decides between two of one name.
+ * @throws BadStudy if the experiment has nothing of that name
+ */
+export function parseSought(text: string, { steps, expect }: Pick<Experiment, 'steps' | 'expect'>): Sought {
+  const [, kind, name = text] = /^(step|expectation): ?(.*)$/s.exec(text) ?? [];
+  // A run's facts leave restarts out, because they depend on when it ends.
+  const isFact = kind === undefined && new RegExp(FACT_PATTERN).test(name);
+  if (isFact && !name.endsWith(' was restarted')) {
+    return { kind: 'fact', name };
+  }
+  const index = expect.findIndex(({ what }) => what === name);
+  if (index !== -1 && kind !== 'step') {
+    return { kind: 'expectation', name, index };
+  }
+  const hasStep = allSteps(steps).some((step) => step.as === name || describeStep(step) === name);
+  if (hasStep && kind !== 'expectation') {
+    return { kind: 'step', name };
+  }
+  if (text === 'failed') {
+    return { kind: 'failure' };
+  }
+  if (isFact) {
+    throw new BadStudy(`Only a step can see "${name}": give --find the name of a step that waits for it`);
+  }
+  const names = [...allSteps(steps).flatMap(({ as }) => as ?? []), ...expect.map(({ what }) => what)];
+  const advice = suggest(name, [...names, 'failed', ...commonFacts]).replace('there are:', 'for example:');
+  throw new BadStudy(`--find is "${text}", must be a fact, the name of a step or an expectation, or "failed"${advice}`);
+}
+
+/** @returns undefined if the run ended before the step */
+export function isFound(
+  sought: Sought,
+  { facts, steps, expectations, held }: Pick<RunResult, 'facts' | 'steps' | 'expectations' | 'held'>,
+): boolean | undefined {
+  switch (sought.kind) {
+    case 'fact':
+      return facts?.observed.includes(sought.name);
+    case 'step': {
+      const played = steps.filter(({ name, what }) => name === sought.name || what === sought.name);
+      const hasFailed = played.some(({ problem, ignoredProblem }) => (problem ?? ignoredProblem) !== undefined);
+      return played.length === 0 ? undefined : hasFailed;
+    }
+    case 'expectation': {
+      const result = expectations[sought.index];
+      if (result === undefined) {
+        return undefined;
+      }
+      return isMeasurement(result) ? (result.observedMs ?? result.observed) === undefined : !result.held;
+    }
+    case 'failure':
+      return !held;
+  }
+}
+
+/** A noun, for headings and sentences. */
+export function describeSought(sought: Sought): string {
+  switch (sought.kind) {
+    case 'fact':
+      return `"${sought.name}"`;
+    case 'step':
+      return `a failure of the step "${sought.name}"`;
+    case 'expectation':
+      return `a failure of "${sought.name}"`;
+    case 'failure':
+      return 'a failed run';
+  }
+}

@@ -1,0 +1,102 @@
+// What the runs with one combination of values have in common.
+import { pick } from '@wherry/formats';
+import type { ParameterValues } from '../experiments/parameters.ts';
+import { canonicalValue, formatAmount } from './amount.ts';
+import type { Measurement, StudyRun } from './study.ts';
+
+/** The runs that have the same values for some parameters. */
+export interface Group {
+  readonly key: string;
+  readonly values: ParameterValues;
+  readonly runs: readonly StudyRun[];
+}
+
+/** In how many runs something happened, of those that could tell. */
+export interface Share {
+  readonly count: number;
+  readonly of: number;
+}
+
+export interface Spread {
+  /** Of the values that came; absent if none did. */
+  readonly range?: { readonly median: number; readonly least: number; readonly most: number };
+  /** A crashed run counts on neither side. */
+  readonly never: Share;
+}
+
+/** The groups are in the order of their first runs. */
+export function groupsOf(runs: readonly StudyRun[], names: readonly string[]): readonly Group[] {
+  const groups = Map.groupBy(runs, ({ values }) => keyOf(values, names));
+  return [...groups].map(([key, members]) => ({
+    key,
+    values: pick(members[0]?.values ?? {}, ...names),
+    runs: members,
+  }));
+}
+
+export const keyOf = (values: ParameterValues, names: readonly string[]): string =>
+  JSON.stringify(names.map((name) => canonicalValue(values[name] ?? '')));
+
+const withResult = (runs: readonly StudyRun[]): readonly StudyRun[] =>
+  runs.filter(({ verdict }) => verdict !== 'crashed');
+
+/** @param index that of the measurement in its study */
+export function spreadOf(runs: readonly StudyRun[], index: number): Spread {
+  const ended = withResult(runs);
+  const values = ended.flatMap(({ measured }) => measured[index] ?? []);
+  const never = { count: ended.length - values.length, of: ended.length };
+  const median = medianOf(values);
+  if (median === undefined) {
+    return { never };
+  }
+  return { range: { median, least: Math.min(...values), most: Math.max(...values) }, never };
+}
+
+/** Of an even number of values, it is the mean of the middle two. */
+export function medianOf(values: readonly number[]): number | undefined {
+  const sorted = values.toSorted((a, b) => a - b);
+  const lower = sorted[Math.ceil(sorted.length / 2) - 1];
+  const upper = sorted[Math.floor(sorted.length / 2)];
+  return lower === undefined || upper === undefined ? undefined : (lower + upper) / 2;
+}
+
+/** @param answerOf undefined for a run that cannot tell */
+export function shareOf(runs: readonly StudyRun[], answerOf: (run: StudyRun) => boolean | undefined): Share {
+  const answers = withResult(runs).flatMap((run) => answerOf(run) ?? []);
+  return { count: answers.filter((answer) => answer).length, of: answers.length };
+}
+
+export const factShare = (runs: readonly StudyRun[], fact: string): Share =>
+  shareOf(runs, ({ facts }) => facts.includes(fact));
+
+export const foundShare = (runs: readonly StudyRun[]): Share => shareOf(runs, ({ found }) => found);
+
+/** The facts that any of the runs showed, sorted. */
+export const factsIn = (runs: readonly StudyRun[]): readonly string[] =>
+  [...new Set(runs.flatMap(({ facts }) => facts))].sort();
+
+export const formatShare = ({ count, of }: Share): string => (of === 0 ? '-' : `${count}/${of}`);
+
+/** With three digits, and at least the whole units: `6.47s`, `5m52s`, `12.5%`. */
+export function formatFigure(value: number, unit: Measurement['unit']): string {
+  const rounded = Math.abs(value) < 100 ? Number(value.toPrecision(3)) : Math.round(value);
+  return formatAmount({ value: rounded, unit });
+}
+
+/** For example `6.6s (6.5s-6.7s), never 1/5`. */
+export function formatSpread({ range, never }: Spread, unit: Measurement['unit']): string {
+  const missing = `never ${formatShare(never)}`;
+  if (range === undefined) {
+    return never.of === 0 ? '-' : missing;
+  }
+  const [median, least, most] = [range.median, range.least, range.most].map((value) => formatFigure(value, unit));
+  const figures = least === most ? `${median}` : `${median} (${least}-${most})`;
+  return never.count === 0 ? figures : `${figures}, ${missing}`;
+}
+
+/** For example `3/5, 1 crashed`. */
+export function formatPassed(runs: readonly StudyRun[]): string {
+  const count = (wanted: StudyRun['verdict']) => runs.filter(({ verdict }) => verdict === wanted).length;
+  const others = (['crashed', 'inconclusive'] as const).filter((verdict) => count(verdict) > 0);
+  return [`${count('passed')}/${runs.length}`, ...others.map((verdict) => `${count(verdict)} ${verdict}`)].join(', ');
+}

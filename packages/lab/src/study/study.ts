@@ -1,0 +1,123 @@
+// The record of a study: an experiment that was run with several values and seeds.
+import type { Expectation, Experiment } from '../experiments/experiment.ts';
+import type { ParameterValues } from '../experiments/parameters.ts';
+import { describeObserved, isAsExpected, isTime } from '../run/evaluate.ts';
+import type { Manifest, RunResult } from '../run/result.ts';
+import type { Sought } from './sought.ts';
+
+/** It is stored as JSON, and every output is made from it alone. */
+export interface Study {
+  readonly experiment: string;
+  readonly title: string;
+  /** The command that repeats the study. */
+  readonly command: string;
+  /** The programs and their settings, in the words of `describeMode`. */
+  readonly mode: string;
+  readonly simulated: boolean;
+  /** The text of the experiment's file. */
+  readonly file: string;
+  readonly manifests: readonly Manifest[];
+  /** The names of all parameters: first those of `varied`, and then the others as in the file. */
+  readonly parameters: readonly string[];
+  /** The parameters that have several values. A search goes along the first. */
+  readonly varied: readonly string[];
+  /** Each combination of values is run with each of them. */
+  readonly seeds: readonly number[];
+  readonly measurements: readonly Measurement[];
+  readonly sought?: Sought;
+  /** The finished runs, in the order of their values, and then of their seeds. */
+  readonly runs: readonly StudyRun[];
+  /** False while it runs, and if it was interrupted. */
+  readonly isComplete: boolean;
+}
+
+/** What an expectation measures, with or without a bound. */
+export interface Measurement {
+  /** No other column of the study has it. */
+  readonly name: string;
+  readonly unit: 's' | '%' | '';
+}
+
+export interface StudyRun {
+  /** Of all parameters. */
+  readonly values: ParameterValues;
+  readonly seed: number;
+  /** `crashed`: the run ended without a result. */
+  readonly verdict: NonNullable<RunResult['verdict']> | 'crashed';
+  /** Why it crashed, or its first failed check. */
+  readonly problem?: string;
+  /** One for each of the study's measurements, in its unit; null if the value never came. */
+  readonly measured: readonly (number | null)[];
+  readonly facts: readonly string[];
+  /** Whether it showed what `--find` looks for. Absent if the run did not get far enough to tell. */
+  readonly found?: boolean;
+  readonly trace?: string;
+  /** The name under which it was saved with its report. A simulated run is not saved, because its command repeats it. */
+  readonly run?: string;
+  readonly command: string;
+}
+
+/** The parts of a run's result that a study reads. */
+export type RunSummary = Pick<
+  RunResult,
+  'steps' | 'expectations' | 'invariants' | 'facts' | 'held' | 'verdict' | 'trace' | 'startedMs' | 'endedMs'
+>;
+
+const PROBLEM_CHARACTERS_MAX = 500;
+
+/** A name that a parameter or an earlier expectation has too gets a number, as in `outage (2)`. */
+export function measurementsOf({ expect, parameters = {} }: Pick<Experiment, 'expect' | 'parameters'>): Measurement[] {
+  const taken = new Set([...Object.keys(parameters), 'seed', 'verdict']);
+  return expect.map(({ what, measure }) => {
+    let name = what;
+    for (let number = 2; taken.has(name); number++) {
+      name = `${what} (${number})`;
+    }
+    taken.add(name);
+    return { name, unit: unitOf(measure) };
+  });
+}
+
+function unitOf(measure: Expectation['measure']): Measurement['unit'] {
+  if (isTime(measure)) {
+    return 's';
+  }
+  return measure === 'errorRate' ? '%' : '';
+}
+
+type Outcome = Pick<StudyRun, 'verdict' | 'problem' | 'measured' | 'facts' | 'trace'>;
+
+export function outcomeOf(result: RunSummary): Outcome {
+  const { expectations, facts, trace, held, verdict = held ? 'passed' : 'failed' } = result;
+  const measured = expectations.map(({ observedMs, observed }) =>
+    observedMs === undefined ? (observed ?? null) : observedMs / 1000,
+  );
+  return {
+    verdict,
+    ...(!held && { problem: firstProblem(result).slice(0, PROBLEM_CHARACTERS_MAX) }),
+    measured,
+    facts: facts?.observed ?? [],
+    ...(trace !== undefined && { trace }),
+  };
+}
+
+export function crashOutcome(problem: string, measurements: readonly Measurement[]): Outcome {
+  const measured = measurements.map(() => null);
+  return { verdict: 'crashed', problem: problem.slice(0, PROBLEM_CHARACTERS_MAX), measured, facts: [] };
+}
+
+function firstProblem({ steps, expectations, invariants }: RunSummary): string {
+  const invariant = invariants.find((each) => !isAsExpected(each) && !each.isViolationExpected);
+  if (invariant !== undefined) {
+    return `${invariant.id} is violated: ${invariant.problems[0]}`;
+  }
+  const step = steps.find(({ problem }) => problem !== undefined);
+  if (step !== undefined) {
+    return `${step.what}: ${step.problem}`;
+  }
+  const missed = expectations.find(({ held }) => !held);
+  if (missed !== undefined) {
+    return `${missed.what}: ${describeObserved(missed)} (${missed.wanted})`;
+  }
+  return 'the violation that the experiment expects did not occur';
+}

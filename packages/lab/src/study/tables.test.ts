@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest';
+import { studyOf, studyRun } from '../testing/studies.ts';
+import { formatSpread, spreadOf } from './statistics.ts';
+import { crashOutcome, measurementsOf, outcomeOf } from './study.ts';
+import { fitColumns, rowsOf, studyCsv, studyRows, summaryTable } from './tables.ts';
+
+test.each([
+  [[3, 1, 2], 's', '2s (1s-3s)'],
+  [[10, 9, 100, 20], '', '15 (9-100)'],
+  [[0, 0], '%', '0%'],
+  [[0.0123456, null], 's', '12.3ms, never 1/2'],
+  [[352.4, 360], 's', '5m56s (5m52s-6m)'],
+  [[null, null], 's', 'never 2/2'],
+])('the values %j in %j are summed up as %s', (values, unit, text) => {
+  const runs = values.map((value) => studyRun({}, value));
+  expect(formatSpread(spreadOf(runs, 0), unit)).toBe(text);
+});
+
+const study = studyOf([
+  studyRun({ outage: '5s' }, null, { verdict: 'failed' }),
+  studyRun({ outage: '5s' }, 6.5, { seed: 2, facts: ['scheduler exited'] }),
+  studyRun({ outage: 'a, "b"' }, 7),
+  studyRun({ outage: 'a, "b"' }, null, { seed: 2, ...crashOutcome('no memory', [{ name: 'exit' }]) }),
+]);
+
+test('the table counts values that never came, and crashed runs apart from them', () => {
+  const { values, results } = summaryTable(study);
+  const columns = [...values, ...results];
+  expect([columns.map(({ heading }) => heading), ...rowsOf(columns)]).toEqual([
+    ['outage', 'passed', 'exit: median (range)', 'scheduler exited'],
+    ['5s', '1/2', '6.5s, never 1/2', '1/2'],
+    ['"a, \\"b\\""', '1/2, 1 crashed', '7s', '0/1'],
+  ]);
+});
+
+test('a table that is too wide is split, and each part has the values', () => {
+  const headings = fitColumns(summaryTable(study), 50, 3).map((columns) => columns.map(({ heading }) => heading));
+  expect(headings).toEqual([
+    ['outage', 'passed', 'exit: median (range)'],
+    ['outage', 'scheduler exited'],
+  ]);
+});
+
+test('CSV and JSON have a row for each run', () => {
+  expect(studyCsv(study)).toBe(
+    'outage,seed,verdict,exit\n5s,1,failed,\n5s,2,passed,6.5\n"a, ""b""",1,passed,7\n"a, ""b""",2,crashed,\n',
+  );
+  expect(studyRows(study, 'name')).toMatchObject([
+    { outage: '5s', seed: 1, verdict: 'failed', exit: null, study: 'name' },
+    { exit: 6.5, facts: ['scheduler exited'] },
+    { outage: 'a, "b"' },
+    { verdict: 'crashed', problem: 'no memory' },
+  ]);
+});
+
+test('no two columns have one name', () => {
+  const expectations = ['outage', 'seed', 'x', 'x'].map((what) => ({ what, measure: 'errorRate' }));
+  const names = measurementsOf({ expect: expectations, parameters: { outage: 1 } }).map(({ name }) => name);
+  expect(names).toEqual(['outage (2)', 'seed (2)', 'x', 'x (2)']);
+  const [row] = studyRows(studyOf([studyRun({ command: 'mine' }, 1)]), 'name');
+  expect(row).toMatchObject({ command: 'mine' });
+});
+
+test('times become seconds, and a failed run keeps its first problem', () => {
+  const expectations = [{ observedMs: 1500 }, { observed: 0 }, {}];
+  const result = { held: false, expectations, invariants: [], steps: [{ what: 'until x', problem: 'not in time' }] };
+  expect(outcomeOf(result)).toMatchObject({
+    verdict: 'failed',
+    measured: [1.5, 0, null],
+    problem: 'until x: not in time',
+  });
+});
