@@ -2,7 +2,9 @@ import { realpathSync } from 'node:fs';
 import { delimiter, join, relative, sep } from 'node:path';
 import { findProgram } from '@wherry/daemon';
 import type { Context } from '../context/context.ts';
-import { quoted } from '../host/shell-quote.ts';
+import { shellWord } from '../host/shell-quote.ts';
+
+export { shellWord };
 
 type Installation = Pick<Context, 'root' | 'environment'>;
 
@@ -26,9 +28,4 @@ export function typedCommand({ root, environment }: Installation, cwd = process.
 export function shippedPath({ root }: Pick<Context, 'root'>, path: string, cwd = process.cwd()): string {
   const absolute = join(root, path);
   return shellWord(absolute.startsWith(cwd + sep) ? relative(cwd, absolute) : absolute);
-}
-
-/** Quotes text for a POSIX shell, unless it needs no quotes. */
-export function shellWord(text: string): string {
-  return /^[\w@%+=:,./-]+$/.test(text) ? text : quoted(text);
 }

@@ -1,4 +1,4 @@
-import { shellWord } from '../bundles/invocation.ts';
+import { shellWord } from '../host/shell-quote.ts';
 import type { ProgramKind } from '../state/daemon-spec.ts';
 import { daemonSettings, nodeFlags } from './node-flags.ts';
 

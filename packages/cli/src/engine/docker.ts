@@ -10,6 +10,7 @@ import { describeError, Failure, hasCode, isUnreachable } from '@wherry/kubectl/
 import Docker from 'dockerode';
 import type { Context } from '../context/context.ts';
 import { waitLimitMs } from '../context/wait-limit.ts';
+import { quoted } from '../host/shell-quote.ts';
 import type { Endpoint } from './endpoint.ts';
 
 const SOCKET = 'unix://';
@@ -76,7 +77,7 @@ const STDERR_CHARACTERS_MAX = 1000;
 function sshConnection({ username, port, pathname }: URL, hostname: string): Duplex {
   const socket = pathname.length > 1 ? ['--host', `${SOCKET}${pathname}`] : [];
   const login = [...(username ? ['-l', decodeURIComponent(username)] : []), ...(port ? ['-p', port] : [])];
-  const command = ['docker', ...socket, 'system', 'dial-stdio'].map((word) => `'${word.replaceAll("'", "'\\''")}'`);
+  const command = ['docker', ...socket, 'system', 'dial-stdio'].map(quoted);
   const ssh = spawn('ssh', [...login, '-o', 'ConnectTimeout=30', '-T', '--', hostname, command.join(' ')]);
   let stderr = '';
   ssh.stderr.setEncoding('utf8').on('data', (text: string) => {

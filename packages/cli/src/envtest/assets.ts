@@ -3,9 +3,9 @@ import { join, resolve } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { userCache } from '../bundles/cache-folders.ts';
-import { shellWord } from '../bundles/invocation.ts';
 import type { Context } from '../context/context.ts';
 import { daemonProgram } from '../daemons/start.ts';
+import { shellWord } from '../host/shell-quote.ts';
 
 /** The programs that envtest looks for, and the arguments of `wherry` that each stands for. */
 const programs: Readonly<Record<string, readonly string[]>> = {

@@ -1,4 +1,5 @@
 // What `up` does first in a folder that was copied or moved.
+
 import { globSync, lstatSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -16,6 +17,7 @@ import { readCheckedConfig } from '../state/config-schema.ts';
 import { finishDataSwitch } from '../state/data-switch.ts';
 import { removeFaultRecords } from '../state/fault-records.ts';
 import { hasRecord, membersWithData, readRemains } from '../state/folder-contents.ts';
+import { addFormerFolder, withMovedPaths } from '../state/former-place.ts';
 import { type ClusterLayout, commandFor } from '../state/layout.ts';
 import { writeLocation } from '../state/location.ts';
 import { keepStoreToken } from '../state/store-token.ts';
@@ -51,7 +53,10 @@ export async function takeOverFolder(
   await down(context, layout, false, progress);
   await finishDataSwitch(layout);
   await keepStoreToken(layout, origin.layout.name);
-  const config = readCheckedConfig(layout);
+  const recorded = readCheckedConfig(layout);
+  const config = recorded && withMovedPaths(recorded, origin.layout.folder, layout.folder);
+  if (config !== undefined) await writeConfig(layout, config);
+  await addFormerFolder(layout, origin.layout.folder);
   const keepsPorts = origin.kind === 'moved' || (config !== undefined && hasFixedPorts(config));
   const port = keepsPorts ? flags.port : await replacePorts(context, layout, origin.layout, config, flags.port);
   if (origin.kind !== 'moved' && config?.etcd === undefined) await separateStore(layout);

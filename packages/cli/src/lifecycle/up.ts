@@ -50,6 +50,7 @@ import { configure } from './configure.ts';
 import { prepareContainerd, writeContainerdFiles } from './containerd.ts';
 import { removeSurplusNodes, waitForHollowNodes } from './hollow-nodes.ts';
 import { flagsFromRemains, reportLostConfig } from './lost-config.ts';
+import { moveVolumes } from './moved-volumes.ts';
 import { ensureNodePrograms, setCniSample } from './node-programs.ts';
 import { removeFolder } from './remove-folder.ts';
 import { ensureServerAddresses, removeAddresses } from './server-addresses.ts';
@@ -347,6 +348,9 @@ class Startup {
 
   async #addons(client: ApiClient, config: ClusterConfig, isNewCluster: boolean, signal: AbortSignal): Promise<void> {
     const context = { ...this.#context, signal };
+    // Before the kubelets and the provisioner start, which would use the former paths.
+    const notes = isNewCluster ? [] : await moveVolumes(client, this.#layout, config, signal);
+    for (const note of notes) this.#progress.note(note);
     const info = await this.#clusterInfo(config);
     await ensureAddons({ ...context, isNewCluster }, client, info, config.disabled);
     if (config.official?.apiserver !== undefined) await ensureAddon(context, client, 'official-apiserver');

@@ -44,6 +44,11 @@ export async function hostPath(source: HostPathVolumeSource): Promise<string> {
   return path;
 }
 
+/** Whether a container may start without the path, which the runtime then creates. */
+export function mayBeMissing({ type = '' }: HostPathVolumeSource): boolean {
+  return requiredKinds[type] === undefined;
+}
+
 function mismatch(path: string, kind: string): VolumeError {
   return new VolumeError(`hostPath type check failed: ${path} is not a ${kind}`);
 }

@@ -6,7 +6,7 @@ import { hasCode } from '@wherry/formats';
 import type { RunCommand } from '../host/commands.ts';
 import { namesIn } from '../host/files.ts';
 import type { DeviceVolume } from './device-mounts.ts';
-import { hostPath } from './host-path.ts';
+import { hostPath, mayBeMissing } from './host-path.ts';
 import { files, type HostVolume } from './mount/host-volume.ts';
 import { mountsBelow } from './mount/mounts.ts';
 import { podPaths, podsRoot } from './mount/paths.ts';
@@ -28,7 +28,9 @@ export async function localVolume(
   const path = spec?.local?.path ?? (spec?.hostPath === undefined ? undefined : await hostPath(spec.hostPath));
   if (path === undefined) return undefined;
   // Like a pod's own hostPath, it need not exist: the runtime creates a directory.
-  if (spec?.hostPath !== undefined && spec.volumeMode !== 'Block') return { ...files(path, readOnly), relabel: false };
+  if (spec?.hostPath !== undefined && spec.volumeMode !== 'Block') {
+    return { ...files(path, readOnly), relabel: false, mayBeMissing: mayBeMissing(spec.hostPath) };
+  }
   const stats = await stat(path).catch((error: unknown) => {
     if (!hasCode(error, 'ENOENT')) throw error;
     throw new VolumeError(`path "${path}" does not exist`, { cause: error });

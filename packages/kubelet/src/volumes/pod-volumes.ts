@@ -11,7 +11,7 @@ import { type ImageInfo, type Runtime, RuntimeError } from '../runtime/runtime.t
 import { currentVersion, syncLinks, writeAtomically } from './atomic-writer.ts';
 import type { CsiVolumes } from './csi/csi-volumes.ts';
 import { emptyDir } from './empty-dir.ts';
-import { hostPath } from './host-path.ts';
+import { hostPath, mayBeMissing } from './host-path.ts';
 import { unpackImage } from './image-archive.ts';
 import { mountedImage, mountLayers } from './image-volume.ts';
 import { files, type HostVolume, type HostVolumes, relabelled } from './mount/host-volume.ts';
@@ -157,12 +157,12 @@ export class DiskVolumes implements PodVolumes {
       const asked = realPath(volume.hostPath.path, rootDirectory);
       const path = this.#options.logPath?.(asked) ?? asked;
       await assertResponsive(run, [path]);
-      return files(await hostPath({ ...volume.hostPath, path }));
+      return { ...files(await hostPath({ ...volume.hostPath, path })), mayBeMissing: mayBeMissing(volume.hostPath) };
     }
     if (volume.emptyDir !== undefined) {
       const path = podPaths(rootDirectory, uid).volume('empty-dir', volume.name);
       await emptyDir(run, pod, volume.emptyDir, path, sources.allocatable().memoryBytes);
-      return relabelled(files(path));
+      return { ...relabelled(files(path)), mayBeMissing: true };
     }
     const payload = await volumePayload(pod, volume, sources, notOlderThanMs);
     // As upstream, these volumes are always mounted read-only.

@@ -60,3 +60,15 @@ it('callers share a read of the mount table, but none that is older than their c
   await mountTable();
   expect(reads()).toBe(2);
 });
+
+it.runIf(process.platform === 'linux')('a volume that has gone since its set-up is not made anew', async () => {
+  const mount = (volume) =>
+    volumeMounts({
+      container: { name: 'c', volumeMounts: [{ name: 'data', mountPath: '/data' }] },
+      volumes: new Map([['data', volume]]),
+    });
+  await expect(mount(files('/no/such/folder'))).rejects.toThrow(
+    'cannot mount volume "data": path "/no/such/folder" does not exist',
+  );
+  expect(await mount({ ...files('/no/such/folder'), mayBeMissing: true })).toHaveLength(1);
+});

@@ -1,5 +1,6 @@
 // Converts a container's volumeMounts and volumeDevices for the runtime.
 // Upstream: pkg/kubelet/kubelet_pods.go, makeMounts.
+import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { Container, Pod, VolumeMount } from '@wherry/api';
 import { messageOf } from '@wherry/formats';
@@ -12,7 +13,7 @@ import { makeMountPoints, visibleMounts } from './mount/mount-points.ts';
 import { mountTable } from './mount/mounts.ts';
 import { assertResponsive } from './mount/network-filesystem.ts';
 import type { PodPaths } from './mount/paths.ts';
-import { mountSubPath } from './mount/sub-path.ts';
+import { mountSubPath, unlessUnresolvable } from './mount/sub-path.ts';
 import { subPathOf } from './plan/sub-path.ts';
 import { VolumeError } from './plan/volume-payload.ts';
 
@@ -79,6 +80,7 @@ async function volumeMount(mount: VolumeMount, index: number, inputs: Prepared):
     const problem = `volume "${mount.name}" requested recursive read-only mode, but it is not supported by the runtime`;
     throw new ContainerConfigError(`failed to resolve recursive read-only mode: ${problem}`);
   }
+  await assertPresent(volume, mount);
   return {
     hostPath: await hostPathOf(volume, mount, index, inputs),
     containerPath: resolve('/', mount.mountPath),
@@ -86,6 +88,16 @@ async function volumeMount(mount: VolumeMount, index: number, inputs: Prepared):
     propagation: propagationOf(mount, volume.path, await inputs.table),
     relabel: volume.relabel === true,
   };
+}
+
+/**
+ * Docker and containerd create a missing source, and the container would run on an empty directory. Upstream's kubelet
+ * is safe from that, since it gives the runtime a mount of the volume, not the volume's own path.
+ */
+async function assertPresent({ path, mayBeMissing }: HostVolume, { name }: VolumeMount): Promise<void> {
+  if (mayBeMissing !== true && (await stat(path).catch(unlessUnresolvable)) === undefined) {
+    throw new ContainerConfigError(`cannot mount volume "${name}": path "${path}" does not exist`);
+  }
 }
 
 async function hostPathOf(volume: HostVolume, mount: VolumeMount, index: number, inputs: Prepared): Promise<string> {

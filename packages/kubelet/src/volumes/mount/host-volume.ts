@@ -12,6 +12,8 @@ export interface HostVolume {
   readonly relabel?: boolean;
   /** The kubelet writes its files: a ConfigMap, Secret, downward API or projected volume. */
   readonly hasPayload?: boolean;
+  /** The runtime may create it as a directory if it is missing. Any other volume must exist when a container starts. */
+  readonly mayBeMissing?: boolean;
   /** A supplemental group for the pod's containers. */
   readonly group?: number;
 }
