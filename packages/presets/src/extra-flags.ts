@@ -1,3 +1,5 @@
+import { listSeparator, splitRepeated } from './list-flags.ts';
+
 /** Flags that the user set for all daemons of a kind: by kind, then by flag name without dashes. */
 export type ExtraFlags = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
@@ -18,9 +20,10 @@ export type ExtraFlagChanges = { readonly [Key in (typeof extraFlagOptions)[numb
 const changeForm = /^(?:--)?([a-z][a-z0-9-]*)(?:=(.*)|-)$/s;
 /**
  * Flags that set a daemon's identity or data. With a wrong value it would start normally, so nothing would roll it
- * back.
+ * back. With `config-file`, etcd ignores all other flags.
  */
-const protectedFlags = /^(name|data-dir|initial-.*|etcd-servers|etcd-prefix|hostname-override|root-dir|cluster-name)$/;
+const protectedFlags =
+  /^(name|data-dir|config-file|initial-.*|etcd-servers|etcd-prefix|hostname-override|root-dir|cluster-name)$/;
 
 /** The flags that name configuration files. */
 export const configFlags: readonly string[] = ['config', 'config-dir'];
@@ -29,7 +32,7 @@ export const configFlags: readonly string[] = ['config', 'config-dir'];
  * Applies the changes to the recorded flags.
  * @returns undefined when no flags remain
  * @param resolve makes the path of a configuration file absolute
- * @throws Error for a malformed change or a protected flag
+ * @throws Error for a malformed change, a protected flag, or two values of a flag that is not a list
  */
 export function changeExtraFlags(
   recorded: ExtraFlags | undefined,
@@ -51,30 +54,43 @@ function changeFlagsOfKind(
   resolve: (path: string) => string,
 ): ReadonlyMap<string, string> {
   const flags = new Map(Object.entries(recorded));
-  const requiredClaims: string[] = [];
+  /** The values of this command line. They replace the recorded one, but not each other. */
+  const given = new Map<string, readonly string[]>();
   for (const change of changes) {
     const [, name, value] = changeForm.exec(change) ?? [];
     const invalid = (why: string) => new Error(`Cannot use --${option} "${change}": ${why}`);
     if (name === undefined) throw invalid('write flag=value, or flag- to remove one');
     if (value === undefined) {
       flags.delete(name);
+      given.delete(name);
       continue;
     }
     if (protectedFlags.test(name)) throw invalid('"wherry up" manages the identity and data location of daemons');
-    if (name === 'oidc-required-claim') {
-      // Upstream has this flag repeated. Keeping only the last would admit more tokens than the user meant to.
-      requiredClaims.push(value);
-      flags.set(name, requiredClaims.join());
-    } else {
-      const isPath = configFlags.includes(name) && value !== '';
-      flags.set(name, isPath ? resolve(value) : value);
-    }
+    const isPath = configFlags.includes(name) && value !== '';
+    const values = [...(given.get(name) ?? []), isPath ? resolve(value) : value];
+    given.set(name, values);
+    flags.set(name, joinValues(option, name, values));
   }
   return flags;
+}
+
+/**
+ * The value of a flag that one command line may have given several times.
+ * @param option the option that gave it, such as `kubelet-arg`
+ * @throws Error for different values of a flag that is not a list
+ */
+export function joinValues(option: string, name: string, values: readonly string[]): string {
+  const distinct = [...new Set(values)];
+  const separator = listSeparator(option, name);
+  if (separator === undefined && distinct.length > 1) {
+    const [first, second] = distinct;
+    throw new Error(`Cannot use --${option} ${name} twice, with "${first}" and "${second}": it takes one value`);
+  }
+  return distinct.filter((value) => value !== '').join(separator);
 }
 
 /** Replaces flags of the same name, because repeating a list flag would append to it. Each is `--name=value`. */
 export function replaceFlags(flags: readonly string[], by: readonly string[]): readonly string[] {
   const names = by.map((flag) => flag.split('=')[0]);
-  return [...flags.filter((flag) => !names.includes(flag.split('=')[0])), ...by];
+  return [...flags.filter((flag) => !names.includes(flag.split('=')[0])), ...by.flatMap(splitRepeated)];
 }

@@ -15,6 +15,7 @@ export {
   type ExtraFlagChanges,
   type ExtraFlags,
   extraFlagOptions,
+  joinValues,
   replaceFlags,
 } from './extra-flags.ts';
 export { faultOptions } from './fault-options.ts';

@@ -20,12 +20,17 @@ export function clusterCommand(
   return parent.command(usage, options).description(description).addOption(clusterOption());
 }
 
+/** For a repeatable flag whose value is one text, with commas. */
+export function joinRepeats(value: string, earlier: string | undefined): string {
+  return earlier === undefined ? value : `${earlier},${value}`;
+}
+
 /** `--official` and `--official-dir`, for `up` and `lab run`. */
 export const officialOptions = (): readonly [Option, Option] => [
   new Option(
     '--official <components>',
     "run upstream's programs in the place of Wherry's: some of scheduler,controller-manager,apiserver,etcd, or all of these, or none; also kubelet, on containerd",
-  ).argParser((value, earlier: string | undefined) => (earlier === undefined ? value : `${earlier},${value}`)),
+  ).argParser(joinRepeats),
   new Option(
     '--official-dir <folder>',
     'look for those programs here first, then on PATH, then fetch them with micromamba',

@@ -13,6 +13,7 @@ import {
   clusterCommand,
   failureModeOptions,
   officialOptions,
+  joinRepeats,
   parseCount,
   parsePort,
 } from './options.ts';
@@ -142,7 +143,7 @@ export const upCommand: CommandDefinition = (parent, context) => {
     )
     .optionsGroup('Store:')
     .option('--secrets-encryption', 'encrypt Secrets at rest from now on; see "wherry secrets-encrypt"')
-    .option('--etcd-servers <urls>', 'use this etcd instead of the built-in store')
+    .option('--etcd-servers <urls>', 'use this etcd instead of the built-in store', joinRepeats)
     .option('--etcd-cafile <file>', 'CA certificate of the etcd (PEM)')
     .option('--etcd-certfile <file>', 'client certificate for the etcd (PEM)')
     .option('--etcd-keyfile <file>', 'key of that certificate (PEM)')
@@ -173,7 +174,8 @@ Profiles:
             a deleted namespace is emptied after 1 s instead of 5 s.
 
 Flags for daemons:
-  --etcd-arg pre-vote=false  sets a flag, replacing a generated one; later runs keep it. May be repeated.
+  --etcd-arg pre-vote=false  sets a flag, replacing a generated one; later runs keep it.
+                             A list flag may be given several times, any other only once.
   --etcd-arg pre-vote-       removes it. Use absolute paths for files.
 
 "wherry up" is idempotent: it starts what is not running, restarts what changed, and leaves the rest alone.

@@ -2,6 +2,7 @@
 
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { byBytes } from '@wherry/formats';
 import { hasCode } from '@wherry/kubectl/failure';
 import { configFlags } from '@wherry/presets';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
@@ -17,22 +18,32 @@ export function configPaths({ kind, flags }: DaemonSpec): readonly string[] {
   });
 }
 
-/**
- * Names and contents of these files, so that a change restarts the daemon. One that is missing is left out: the daemon
- * reports it.
- */
+/** Names and contents of these files, so that a change restarts the daemon. */
 export async function configContents(spec: DaemonSpec): Promise<readonly string[]> {
-  const read = async (path: string, isNamed: boolean): Promise<readonly string[]> => {
+  const files = await Promise.all(configPaths(spec).map((path) => readConfigFiles(path)));
+  return files.flat().flatMap(({ path, text }) => [path, text]);
+}
+
+export interface ConfigFile {
+  readonly path: string;
+  readonly text: string;
+}
+
+/** A file, or the drop-ins of a folder in the kubelet's order. One that is missing is left out: the daemon reports it. */
+export async function readConfigFiles(named: string): Promise<readonly ConfigFile[]> {
+  const read = async (path: string): Promise<readonly ConfigFile[]> => {
     try {
       const found = await stat(path);
-      if (found.isFile() && found.size <= FILE_BYTES_MAX) return [path, await readFile(path, 'utf8')];
-      if (!isNamed || !found.isDirectory()) return [];
-      const names = (await readdir(path, { recursive: true })).filter((name) => name.endsWith('.conf')).sort();
-      return (await Promise.all(names.map((name) => read(join(path, name), false)))).flat();
+      if (found.isFile() && found.size <= FILE_BYTES_MAX) return [{ path, text: await readFile(path, 'utf8') }];
+      if (path !== named || !found.isDirectory()) return [];
+      const names = (await readdir(path, { recursive: true })).filter((name) => name.endsWith('.conf'));
+      // The files of a subfolder stand in its place.
+      names.sort((a, b) => byBytes(a.replaceAll('/', '\0'), b.replaceAll('/', '\0')));
+      return (await Promise.all(names.map((name) => read(join(path, name))))).flat();
     } catch (error) {
       if (hasCode(error, 'ENOENT')) return [];
       throw error;
     }
   };
-  return (await Promise.all(configPaths(spec).map((path) => read(path, true)))).flat();
+  return read(named);
 }

@@ -3,12 +3,14 @@ import { createClient, readConnection } from '@wherry/client';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
+import { isolationWarnings } from '../daemons/isolation.ts';
 import { lastLogMessage } from '../daemons/logs.ts';
 import { TimedOut } from '../daemons/wait-for-progress.ts';
 import { startDaemons } from '../lifecycle/start-daemons.ts';
 import { Undo } from '../lifecycle/undo.ts';
 import { waitUntil } from '../lifecycle/wait.ts';
-import { type JoinedNode, joinedFiles, joinedSpecs } from '../specs/joined-node.ts';
+import { type JoinedNode, joinedFiles, joinedSpecs, usersFlags } from '../specs/joined-node.ts';
+import { flagName } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { hasCertificate } from './bootstrap-files.ts';
 
@@ -28,6 +30,10 @@ export async function runJoinedNode(
   progress: Progress,
 ): Promise<void> {
   const specs = joinedSpecs(node, layout);
+  for (const spec of specs) {
+    const warnings = await isolationWarnings(spec, usersFlags(node, spec).map(flagName));
+    for (const warning of warnings) progress.note(warning);
+  }
   const { certificate } = joinedFiles(layout);
   const kubelets = specs.filter(({ kind }) => kind === 'kubelet');
   await startDaemons(context, layout, kubelets, new Map(), new Undo());

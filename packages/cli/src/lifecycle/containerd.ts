@@ -1,4 +1,5 @@
 // Starts and stops the nodes of `--runtime containerd`.
+
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -12,10 +13,11 @@ import { runtimeWrapper } from '../engine/runtime-wrapper.ts';
 import { runProgram } from '../host/run-program.ts';
 import { endContainers, ensureNodeImages, waitForContainerd } from '../nodes/containerd.ts';
 import { containerdConfigFiles } from '../specs/containerd.ts';
-import { officialKubeletFiles } from '../specs/official-kubelet.ts';
+import { officialKubeletFiles, officialKubeletPaths } from '../specs/official-kubelet.ts';
 import { type ClusterConfig, nodeAddresses, nodeNames, nodeNetwork } from '../state/config.ts';
 import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
 import { cniFolderWith } from './node-programs.ts';
+import { readUsersKubeletFiles } from './official-kubelet-files.ts';
 import { removeFolder } from './remove-folder.ts';
 
 /** containerd's limit for a socket's path, less the ".ttrpc" of its second socket. */
@@ -27,6 +29,7 @@ export async function writeContainerdFiles(layout: ClusterLayout, config: Cluste
   const runc = missing.length === 0 ? undefined : runtimeWrapper(missing);
   const program = config.official?.kubelet?.path;
   const plugins = program === undefined ? undefined : cniFolderWith('ptp');
+  const user = program === undefined ? undefined : await readUsersKubeletFiles(config);
   for (const [index, node] of nodeNames(config).entries()) {
     const { socket } = containerdFiles(layout, node);
     if (Buffer.byteLength(socket) > SOCKET_BYTES_MAX)
@@ -37,8 +40,9 @@ export async function writeContainerdFiles(layout: ClusterLayout, config: Cluste
       ...containerdConfigFiles(layout, node, nodeAddresses(config, index)[0] ?? '', runc, plugins),
       ...(program === undefined
         ? []
-        : officialKubeletFiles(config, layout, node, { program, timings: timings[config.profile].kubelet })),
+        : officialKubeletFiles(config, layout, node, { program, timings: timings[config.profile].kubelet, user })),
     ];
+    await rm(officialKubeletPaths(layout, node).dropIns, { recursive: true, force: true });
     for (const [path, text] of files) {
       if (existsSync(path) && readFileSync(path, 'utf8') === text) continue;
       await mkdir(dirname(path), { recursive: true });

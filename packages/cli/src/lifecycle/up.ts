@@ -21,6 +21,7 @@ import type { Context } from '../context/context.ts';
 import { tryFlags } from '../daemons/check-flags.ts';
 import { configPaths } from '../daemons/config-files.ts';
 import { FileWarnings } from '../daemons/file-warnings.ts';
+import { isolationWarnings } from '../daemons/isolation.ts';
 import { lastWarning, logPath, withoutLogPaths } from '../daemons/logs.ts';
 import type { DaemonAction } from '../daemons/plan.ts';
 import { observeDaemons } from '../daemons/records.ts';
@@ -52,6 +53,7 @@ import { removeSurplusNodes, waitForHollowNodes } from './hollow-nodes.ts';
 import { flagsFromRemains, reportLostConfig } from './lost-config.ts';
 import { moveVolumes } from './moved-volumes.ts';
 import { ensureNodePrograms, setCniSample } from './node-programs.ts';
+import { checkUsersKubeletFiles } from './official-kubelet-files.ts';
 import { removeFolder } from './remove-folder.ts';
 import { ensureServerAddresses, removeAddresses } from './server-addresses.ts';
 import { startDaemons, stopObsoleteDaemons } from './start-daemons.ts';
@@ -181,6 +183,14 @@ class Startup {
   async #tryExtraFlags(config: ClusterConfig, flags: UpFlags): Promise<readonly DaemonSpec[]> {
     const kinds = changedKinds(flags);
     const specs = daemonSpecs(config, this.#layout, readHostInfo(this.#context));
+    for (const [kind, own] of Object.entries(config.extraFlags ?? {})) {
+      const first = specs.find((spec) => spec.kind === kind);
+      const warnings = first === undefined ? [] : await isolationWarnings(first, Object.keys(own));
+      for (const warning of warnings) this.#progress.note(warning);
+    }
+    if (config.official?.kubelet !== undefined) {
+      for (const warning of await checkUsersKubeletFiles(config, this.#layout)) this.#progress.note(warning);
+    }
     // A configuration file may have changed although no flag has.
     const withFiles = specs.filter((spec) => configPaths(spec).length > 0).map(({ kind }) => kind);
     for (const kind of new Set([...kinds, ...withFiles])) {

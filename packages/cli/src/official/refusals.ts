@@ -47,6 +47,11 @@ function checkKubelet(isOfficial: boolean, flags: UpFlags, recorded: ClusterConf
       'Cannot run the official kubelet without a CRI runtime: add --runtime containerd to a new cluster',
     );
   }
+  if (isOfficial && flags.kubeletArg?.some((change) => /^(--)?cgroup-root=/.test(change))) {
+    throw new Failure(
+      'Cannot give the official kubelet a cgroup-root: it ends all pods below that cgroup that are not its own, so each node has one to itself',
+    );
+  }
   if (recorded !== undefined && recorded.nodes > 0 && isOfficial !== (recorded.official?.kubelet !== undefined)) {
     throw new Failure(
       `Cannot swap the kubelets of cluster "${recorded.name}": neither takes over the other's containers, so nothing was changed. Use another --name`,

@@ -14,6 +14,14 @@ const node: JoinedNode = {
   proxyArgs: ['--v=4'],
 };
 
+it("replaces a generated list with the user's", () => {
+  const [kubelet] = joinedSpecs({ ...node, kubeletArgs: ['--cluster-dns=10.0.0.1', '--cluster-dns=10.0.0.2'] }, layout);
+  expect(kubelet.flags.filter((flag) => flag.startsWith('--cluster-dns='))).toEqual([
+    '--cluster-dns=10.0.0.1',
+    '--cluster-dns=10.0.0.2',
+  ]);
+});
+
 it('runs a kubelet that requests its certificates, and a proxy with the same credentials', () => {
   const [kubelet, proxy] = joinedSpecs(node, layout);
   expect(kubelet?.flags).toEqual(

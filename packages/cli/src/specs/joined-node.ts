@@ -1,6 +1,7 @@
 import { join } from 'node:path';
+import { replaceFlags } from '@wherry/presets';
 import { CLUSTER_CIDR, CLUSTER_DOMAIN, clusterCidrFlag, DNS_IP } from '../state/config.ts';
-import type { DaemonSpec } from '../state/daemon-spec.ts';
+import { type DaemonSpec, flagName } from '../state/daemon-spec.ts';
 import { configOverrides } from '../state/extra-flags.ts';
 import { readVersionedIfExists, writeVersioned } from '../state/format-version.ts';
 import type { Shape } from '../state/json-file.ts';
@@ -73,7 +74,12 @@ export function joinedFiles(layout: ClusterLayout) {
 
 /** The daemons of a joined node. Its containers are labelled with the folder's name. */
 export function joinedSpecs(node: JoinedNode, layout: ClusterLayout): readonly DaemonSpec[] {
-  return [kubelet(node, layout), ...(node.runtime === 'docker' ? [proxy(node, layout)] : [])];
+  const specs = [kubelet(node, layout), ...(node.runtime === 'docker' ? [proxy(node, layout)] : [])];
+  return specs.map((spec) => ({ ...spec, flags: replaceFlags(spec.flags, usersFlags(node, spec)) }));
+}
+
+export function usersFlags(node: JoinedNode, { kind }: DaemonSpec): readonly string[] {
+  return kind === 'kubelet' ? node.kubeletArgs : node.proxyArgs;
 }
 
 function kubelet(node: JoinedNode, layout: ClusterLayout): DaemonSpec {
@@ -101,8 +107,7 @@ function kubelet(node: JoinedNode, layout: ClusterLayout): DaemonSpec {
       `--cluster-domain=${CLUSTER_DOMAIN}`,
       `--client-ca-file=${files.authority}`,
       ...(enforcesPolicies(node.proxyArgs) ? ['--network-policy-wait=30s'] : []),
-      ...configOverrides(node.kubeletArgs.map((flag) => flag.replace(/^--|=.*/gs, ''))),
-      ...node.kubeletArgs,
+      ...configOverrides(node.kubeletArgs.map(flagName)),
     ],
     files: [files.authority],
     addresses: [`${primaryAddress(node)}:${portFlag(node.kubeletArgs, 'port', KUBELET_PORT)}`],
@@ -123,7 +128,6 @@ function proxy(node: JoinedNode, layout: ClusterLayout): DaemonSpec {
       `--cluster-cidr=${podNetworks(node)}`,
       `--healthz-bind-address=0.0.0.0:${PROXY_HEALTH_PORT}`,
       `--metrics-bind-address=${LOOPBACK}:${PROXY_METRICS_PORT}`,
-      ...node.proxyArgs,
     ],
     files: [],
     addresses: [`${primaryAddress(node)}:${PROXY_HEALTH_PORT}`],

@@ -35,6 +35,9 @@ export const KUBELET_HEALTH_PORT = 10248;
 export const PROXY_HEALTH_PORT = 10256;
 export const PROXY_METRICS_PORT = 10249;
 
+/** A developer's disk is usually mostly full, so a kubelet evicts only when it is nearly out of space. */
+export const evictionThresholds = { 'memory.available': '100Mi', 'nodefs.available': '1%', 'nodefs.inodesFree': '1%' };
+
 /** Where a node listens: on its own address or, with the hollow runtime, on its own ports of this host. */
 interface NodeEndpoint {
   readonly name: string;
@@ -111,8 +114,7 @@ function kubelet(config: ClusterConfig, layout: ClusterLayout, host: HostInfo, n
       ...(node.isVirtual ? [`--healthz-socket=${socket}`] : []),
       `--capacity-divisor=${config.nodes}`,
       `--pod-manifest-path=${join(layout.data, node.name, 'manifests')}`,
-      // A developer's disk is usually mostly full, so evict only when it is nearly out of space.
-      '--eviction-hard=memory.available<100Mi,nodefs.available<1%,nodefs.inodesFree<1%',
+      `--eviction-hard=${Object.entries(evictionThresholds).map((threshold) => threshold.join('<'))}`,
       ...timings[config.profile].kubelet,
       ...configOverrides(Object.keys(config.extraFlags?.kubelet ?? {})),
     ],

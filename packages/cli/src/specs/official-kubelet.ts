@@ -1,30 +1,51 @@
 // Upstream's kubelet on a virtual node. It needs the node's containerd, which then runs real CNI plugins, and a script
 // that keeps it from what belongs to the whole machine.
+
 import { join } from 'node:path';
+import type { JsonObject } from '@wherry/formats';
 import { quoted } from '../host/shell-quote.ts';
 import { CLUSTER_DOMAIN, type ClusterConfig, DNS_IP } from '../state/config.ts';
 import { type DaemonSpec, flagValue } from '../state/daemon-spec.ts';
 import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
+import { evictionThresholds } from './node-specs.ts';
 
 /** The flags of Wherry's kubelet that upstream's takes as they are. The others are fields of its file, or Wherry's own. */
 const sharedFlags =
   /^--(kubeconfig|hostname-override|node-ip|root-dir|container-runtime-endpoint|client-ca-file|tls-[a-z-]+|address|port|healthz-port|pod-manifest-path|eviction-hard|node-status-update-frequency)=/;
 
-function filesOf(layout: ClusterLayout, node: string) {
+/** Of those flags, the defaults. A flag would win over the user's files, so with such files they are fields too. */
+const defaultFlags = /^--(pod-manifest-path|eviction-hard|node-status-update-frequency)=/;
+
+export function officialKubeletPaths(layout: ClusterLayout, node: string) {
   const { folder } = containerdFiles(layout, node);
-  return { script: join(folder, 'bin', 'kubelet'), configuration: join(folder, 'kubelet.json') };
+  return {
+    script: join(folder, 'bin', 'kubelet'),
+    configuration: join(folder, 'kubelet.json'),
+    dropIns: join(folder, 'kubelet.conf.d'),
+  };
 }
 
+/** The paths of the user's `config` and `config-dir`; empty if not given. */
+export function usersPaths({ extraFlags }: Pick<ClusterConfig, 'extraFlags'>) {
+  const { config: file = '', 'config-dir': folder = '' } = extraFlags?.['kubelet'] ?? {};
+  return { file, folder, hasAny: file !== '' || folder !== '' };
+}
+
+/** The result has the user's `config` and `config-dir` already. */
 export function officialKubelet(
   spec: DaemonSpec,
   { version }: NonNullable<DaemonSpec['official']>,
+  config: ClusterConfig,
   layout: ClusterLayout,
 ): DaemonSpec {
   const node = flagValue(spec, 'hostname-override');
   const [address = ''] = flagValue(spec, 'node-ip').split(',');
-  const { script, configuration } = filesOf(layout, node);
+  const { script, configuration, dropIns } = officialKubeletPaths(layout, node);
+  const user = usersPaths(config);
+  const shared = spec.flags.filter((flag) => sharedFlags.test(flag) && !(user.hasAny && defaultFlags.test(flag)));
   const own = [
-    `--config=${configuration}`,
+    `--config=${user.file || configuration}`,
+    ...(user.hasAny ? [`--config-dir=${dropIns}`] : []),
     `--cert-dir=${join(flagValue(spec, 'root-dir'), 'pki')}`,
     // cAdvisor would ask the machine's own containerd.
     `--containerd=${containerdFiles(layout, node).socket}`,
@@ -35,38 +56,56 @@ export function officialKubelet(
   return {
     ...spec,
     official: { path: script, version },
-    flags: [...spec.flags.filter((flag) => sharedFlags.test(flag)), ...own],
+    flags: [...shared, ...own],
     files: [...spec.files, script, configuration],
     probe: { scheme: 'http', host: address, port: spec.probe.port },
   };
 }
 
+/** The fields that keep the kubelet inside its node. No file of the user's changes them. */
+export function isolatingFields(cluster: string, layout: ClusterLayout, node: string): JsonObject {
+  return {
+    podLogsDir: join(layout.data, node, 'log', 'pods'),
+    volumePluginDir: join(layout.data, node, 'volume-plugins'),
+    cgroupDriver: 'cgroupfs',
+    cgroupRoot: `/wherry/${cluster}/${node}`,
+    // With these it would move or limit the processes of the whole machine.
+    systemCgroups: '',
+    kubeletCgroups: '',
+    systemReservedCgroup: '',
+    kubeReservedCgroup: '',
+  };
+}
+
+export interface OfficialKubeletInputs {
+  readonly program: string;
+  /** The profile's flags for a kubelet. */
+  readonly timings: readonly string[];
+  /** The fields that the user's `config` sets, and the texts of the drop-ins in their `config-dir`. */
+  readonly user?: { readonly fields: readonly string[]; readonly dropIns: readonly string[] } | undefined;
+}
+
 /**
- * The script and the KubeletConfiguration, by path.
- * @param timings the profile's flags for a kubelet
+ * The script, the KubeletConfiguration and the drop-ins, by path. The kubelet takes only one folder of drop-ins, so that
+ * has Wherry's defaults, then copies of the user's drop-ins, and last the fields that keep it inside its node.
  */
 export function officialKubeletFiles(
   config: Pick<ClusterConfig, 'name'>,
   layout: ClusterLayout,
   node: string,
-  { program, timings }: { readonly program: string; readonly timings: readonly string[] },
+  { program, timings, user }: OfficialKubeletInputs,
 ): ReadonlyMap<string, string> {
-  const { script, configuration } = filesOf(layout, node);
+  const { script, configuration, dropIns } = officialKubeletPaths(layout, node);
   const root = join(layout.data, node);
-  const leaseSeconds = /--node-lease-duration-seconds=(\d+)/.exec(timings.join(' '))?.[1];
-  const fields = {
-    apiVersion: 'kubelet.config.k8s.io/v1beta1',
-    kind: 'KubeletConfiguration',
+  const timing = (name: string) => timings.find((flag) => flag.startsWith(`--${name}=`))?.split('=')[1];
+  const leaseSeconds = timing('node-lease-duration-seconds');
+  const defaults = {
     clusterDNS: [DNS_IP],
     clusterDomain: CLUSTER_DOMAIN,
     ...(leaseSeconds !== undefined && { nodeLeaseDurationSeconds: Number(leaseSeconds) }),
     authentication: { anonymous: { enabled: false }, webhook: { enabled: true } },
     authorization: { mode: 'Webhook' },
     readOnlyPort: 0,
-    podLogsDir: join(root, 'log', 'pods'),
-    volumePluginDir: join(root, 'volume-plugins'),
-    cgroupDriver: 'cgroupfs',
-    cgroupRoot: `/wherry/${config.name}/${node}`,
     failCgroupV1: false,
     failSwapOn: false,
     protectKernelDefaults: true,
@@ -74,10 +113,32 @@ export function officialKubeletFiles(
     // No registry has the sample images.
     imageGCHighThresholdPercent: 100,
   };
-  return new Map([
+  const isolating = isolatingFields(config.name, layout, node);
+  const files = new Map([
     [script, scriptOf(program, root, ['wherry', config.name, node])],
-    [configuration, JSON.stringify(fields, undefined, 2)],
+    [configuration, textOf({ ...defaults, ...isolating })],
   ]);
+  if (user === undefined) {
+    return files;
+  }
+  const ofFlags = {
+    staticPodPath: join(root, 'manifests'),
+    nodeStatusUpdateFrequency: timing('node-status-update-frequency'),
+    // A drop-in is merged with upstream's thresholds, and null removes one.
+    evictionHard: { ...evictionThresholds, 'imagefs.available': null, 'imagefs.inodesFree': null },
+  };
+  const unset = Object.entries({ ...defaults, ...ofFlags }).filter(([field]) => !user.fields.includes(field));
+  files.set(join(dropIns, '1-defaults.conf'), textOf(Object.fromEntries(unset)));
+  for (const [index, text] of user.dropIns.entries()) {
+    files.set(join(dropIns, `2-copy-${String(index + 1).padStart(4, '0')}.conf`), text);
+  }
+  files.set(join(dropIns, '3-isolation.conf'), textOf(isolating));
+  return files;
+}
+
+function textOf(fields: object): string {
+  const type = { apiVersion: 'kubelet.config.k8s.io/v1beta1', kind: 'KubeletConfiguration' };
+  return JSON.stringify({ ...type, ...fields }, undefined, 2);
 }
 
 const scriptOf = (program: string, root: string, cgroup: readonly string[]): string => `#!/bin/sh -e

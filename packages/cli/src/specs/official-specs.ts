@@ -26,7 +26,7 @@ export function withOfficialProgram(
   const component = componentOfKind(spec.kind, chosenComponents(undefined, config.official));
   const official = component && config.official?.[component];
   if (component === undefined || official === undefined) return [spec];
-  if (component === 'kubelet') return [officialKubelet(spec, official, layout)];
+  if (component === 'kubelet') return [officialKubelet(spec, official, config, layout)];
   const flags = spec.flags.filter((flag) => !ownFlags.test(flag));
   const probe = component === 'etcd' ? { path: '/health' } : { scheme: 'https' as const };
   const replaced = withFlags(

@@ -4,6 +4,7 @@ import { type ClusterConfig, defaultPorts } from '../state/config.ts';
 import { clusterLayout } from '../state/layout.ts';
 import { clusterCertificates } from './certificates.ts';
 import { surplusNodes } from './hollow-nodes.ts';
+import { officialKubeletFiles } from './official-kubelet.ts';
 import { daemonSpecs } from './specs.ts';
 
 const config: ClusterConfig = {
@@ -364,4 +365,42 @@ test("the user's flags for login replace the authorization mode, and give health
   expect(find({}, 'apiserver').probe.client).toBeUndefined();
   const { cert } = find({ 'anonymous-auth': 'false' }, 'apiserver').probe.client;
   expect(find({ 'anonymous-auth': 'false' }, 'balancer').flags).toContain(`--health-check-cert-file=${cert}`);
+});
+
+describe("the user's flags and files for official programs", () => {
+  const program = { path: '/bin/program', version: 'v1.34.3' };
+  const flagsOf = (kind, changes, prefix) => {
+    const official = { apiserver: program, kubelet: program };
+    const specs = specsOf({ official, extraFlags: changeExtraFlags(undefined, changes, (path) => path) });
+    return specs.find((spec) => spec.kind === kind).flags.filter((flag) => flag.startsWith(prefix));
+  };
+
+  test('a flag that upstream does not split is given once for each value', () => {
+    const kubeApiserverArg = ['service-account-issuer=new', 'service-account-issuer=old'];
+    expect(flagsOf('apiserver', { kubeApiserverArg }, '--service-account-issuer')).toEqual(
+      kubeApiserverArg.map((flag) => `--${flag}`),
+    );
+  });
+
+  test.each([
+    ['enable-admission-plugins=AlwaysPullImages', 'NodeRestriction,AlwaysPullImages'],
+    ['disable-admission-plugins=NodeRestriction', ''],
+  ])('%s leaves "%s" enabled', (change, enabled) => {
+    expect(flagsOf('apiserver', { kubeApiserverArg: [change] }, '--enable-admission')).toEqual([
+      `--enable-admission-plugins=${enabled}`,
+    ]);
+  });
+
+  test("the kubelet's files override Wherry's defaults, but not what keeps it inside its node", () => {
+    const changes = { kubeletArg: ['config=/mine.yaml', 'config-dir=/mine.d'] };
+    const folder = '/home/lab/containerd/node-1/kubelet.conf.d';
+    expect(flagsOf('kubelet', changes, '--config')).toEqual(['--config=/mine.yaml', `--config-dir=${folder}`]);
+    expect(flagsOf('kubelet', changes, '--eviction')).toEqual([]);
+    const user = { fields: ['clusterDomain'], dropIns: ['{"cgroupRoot":"/","failSwapOn":true}'] };
+    const files = officialKubeletFiles(config, layout, 'node-1', { program: 'kubelet', timings: [], user });
+    const dropIns = [...files.keys()].filter((path) => path.startsWith(folder)).sort();
+    const merged = Object.assign({}, ...dropIns.map((path) => JSON.parse(files.get(path))));
+    expect(merged).toMatchObject({ cgroupRoot: '/wherry/lab/node-1', failSwapOn: true, clusterDNS: ['10.96.0.10'] });
+    expect(merged).not.toHaveProperty('clusterDomain');
+  });
 });

@@ -77,3 +77,6 @@ export function flagValue(spec: DaemonSpec, name: string): string {
   if (flag === undefined) throw new Failure(`${spec.name} has no flag --${name}`);
   return flag.slice(prefix.length);
 }
+
+/** The name in `--name=value`. */
+export const flagName = (flag: string): string => flag.replace(/^--|=.*/gs, '');

@@ -12,7 +12,13 @@ test.each([
   [{ etcdArg: ['v='] }, { store: { v: '' } }],
   [
     { kubeApiserverArg: ['oidc-required-claim=a=1', 'oidc-required-claim=b=2'] },
-    { store: { v: '4' }, apiserver: { 'oidc-required-claim': 'a=1,b=2' } },
+    { store: { v: '4' }, apiserver: { 'oidc-required-claim': 'a=1\nb=2' } },
+  ],
+  [{ etcdArg: ['v=5', '--v=5'] }, { store: { v: '5' } }],
+  [{ etcdArg: ['v=5', 'v-', 'v=6'] }, { store: { v: '6' } }],
+  [
+    { etcdArg: ['cipher-suites=', 'cipher-suites=a,b', 'cipher-suites=c'] },
+    { store: { v: '4', 'cipher-suites': 'a,b,c' } },
   ],
   [{ etcdArg: ['v-', 'never-given-'] }, undefined],
 ])('changeExtraFlags: %j', (changes, wanted) => {
@@ -25,6 +31,19 @@ test.each([
   ['data-dir=/tmp', 'manages the identity and data location'],
 ])('changeExtraFlags refuses %s', (change, why) => {
   expect(() => changeExtraFlags(undefined, { etcdArg: [change] })).toThrow(why);
+});
+
+test('two values of a flag that is not a list are refused', () => {
+  expect(() => changeExtraFlags(undefined, { etcdArg: ['v=2', 'v=4'] })).toThrow(
+    'Cannot use --etcd-arg v twice, with "2" and "4": it takes one value',
+  );
+});
+
+test('a later command line replaces a recorded list', () => {
+  const recorded = { kubelet: { 'node-labels': 'a=1' } };
+  expect(changeExtraFlags(recorded, { kubeletArg: ['node-labels=b=2'] })).toEqual({
+    kubelet: { 'node-labels': 'b=2' },
+  });
 });
 
 test('withExtraFlags replaces flags of the same name, for that kind alone', () => {

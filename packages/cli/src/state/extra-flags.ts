@@ -1,6 +1,7 @@
+import { omit } from '@wherry/formats';
 import { configFlags, type ExtraFlagChanges, type ExtraFlags, extraFlagOptions, replaceFlags } from '@wherry/presets';
 import type { UpFlags } from './config.ts';
-import type { DaemonKind, DaemonSpec } from './daemon-spec.ts';
+import { type DaemonKind, type DaemonSpec, flagValue } from './daemon-spec.ts';
 
 /** Flags of a kubelet that `up` and `join` set as defaults. The others connect it to its cluster. */
 const kubeletDefaults = [
@@ -38,8 +39,25 @@ export function changedKinds(changes: ExtraFlagChanges): readonly DaemonKind[] {
   return extraFlagOptions.filter(({ key }) => changes[key] !== undefined).map(({ kind }) => kind);
 }
 
-export const withExtraFlags = (spec: DaemonSpec, all: ExtraFlags | undefined): DaemonSpec =>
-  withFlags(spec, all?.[spec.kind] ?? {});
+export function withExtraFlags(spec: DaemonSpec, all: ExtraFlags | undefined): DaemonSpec {
+  const flags = all?.[spec.kind] ?? {};
+  if (spec.official === undefined) {
+    return withFlags(spec, flags);
+  }
+  if (spec.kind === 'kubelet') {
+    // `officialKubelet` has combined the user's files with its own.
+    return withFlags(spec, omit(flags, ...configFlags));
+  }
+  const { 'enable-admission-plugins': enabled, 'disable-admission-plugins': disabled } = flags;
+  if (spec.kind !== 'apiserver' || (enabled === undefined && disabled === undefined)) {
+    return withFlags(spec, flags);
+  }
+  // Wherry's API server has these plugins by default, so with either server they stay on until they are disabled.
+  const defaults = flagValue(spec, 'enable-admission-plugins').split(',');
+  const kept = defaults.filter((plugin) => !disabled?.split(',').includes(plugin));
+  const plugins = new Set([...kept, ...(enabled ? enabled.split(',') : [])]);
+  return withFlags(spec, { ...flags, 'enable-admission-plugins': [...plugins].join() });
+}
 
 export const withFlags = (spec: DaemonSpec, flags: Readonly<Record<string, string>>): DaemonSpec => ({
   ...spec,

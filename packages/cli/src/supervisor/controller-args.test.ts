@@ -13,6 +13,8 @@ test.each([
   [{ controllers: ['*', '-job'] }, [list('*,-job')]],
   [{ controllers: ['*', '-serviceaccount'] }, [list('*,-serviceaccount'), NO_ACCOUNTS]],
   [{ controllerManagers: 0 }, [NO_ACCOUNTS]],
+  [{ controllerManagers: 0, kubeApiserverArg: ['disable-admission-plugins='] }, []],
+  [{ controllers: ['job'], kubeControllerManagerArg: ['controllers=*'] }, []],
   [{ kubeControllerManagerArg: ['controllers=-job-controller'] }, [NO_ACCOUNTS]],
   [
     { controllers: ['none'], hollowNodes: 1 },

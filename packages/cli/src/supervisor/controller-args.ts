@@ -7,9 +7,10 @@ export interface ControllerFlags extends UpFlags {
   readonly controllers?: readonly string[];
 }
 
-/** The arguments of `up` for the controllers that a test has chosen. The test's own arguments follow, and override them. */
+/** The arguments of `up` for the controllers that a test has chosen. The test's own arguments override them. */
 export function controllerArgs(flags: ControllerFlags): readonly string[] {
-  const chosen = flags.controllers === undefined ? [] : [`controllers=${controllerList(flags)}`];
+  const isChosen = flags.controllers !== undefined && !sets(flags.kubeControllerManagerArg, 'controllers');
+  const chosen = isChosen ? [`controllers=${controllerList(flags)}`] : [];
   const kubeControllerManagerArg = [...chosen, ...(flags.kubeControllerManagerArg ?? [])];
   const cluster = {
     controllerManagers: flags.controllerManagers ?? 1,
@@ -17,9 +18,16 @@ export function controllerArgs(flags: ControllerFlags): readonly string[] {
   };
   const args = chosen.map((flag) => `--kube-controller-manager-arg=${flag}`);
   // As in envtest. The plugin would refuse every pod, since nothing makes the ServiceAccount "default".
-  if (!runsController(cluster, 'serviceaccount-controller'))
+  if (
+    !runsController(cluster, 'serviceaccount-controller') &&
+    !sets(flags.kubeApiserverArg, 'disable-admission-plugins')
+  )
     args.push('--kube-apiserver-arg=disable-admission-plugins=ServiceAccount');
   return args;
+}
+
+function sets(changes: readonly string[] | undefined, name: string): boolean {
+  return (changes ?? []).some((change) => change.replace(/^--/, '').startsWith(`${name}=`));
 }
 
 function controllerList({ controllers = [], nodes = 0, hollowNodes = 0 }: ControllerFlags): string {

@@ -1,4 +1,5 @@
 import type { Experiment } from '@wherry/lab';
+import { replaceFlags } from '@wherry/presets';
 import { lessons } from '../course/lessons.ts';
 
 type Step = Experiment['steps'][number];
@@ -14,7 +15,7 @@ export function withFlagsAtStart(experiment: Experiment): Experiment {
   const flags = serverFlags(steps[0]);
   if (flags.length === 0 || serverFlags(steps.at(-1)).length === 0) return experiment;
 
-  const kubeApiserverArg = [...(cluster.kubeApiserverArg ?? []), ...flags];
+  const kubeApiserverArg = replaceFlags(cluster.kubeApiserverArg ?? [], flags);
   return { ...experiment, cluster: { ...cluster, kubeApiserverArg }, steps: steps.slice(1, -1) };
 }
 
