@@ -321,7 +321,7 @@ const full: Queue = [
   {
     name: 'processes/api-servers',
     formerName: 'api-servers',
-    what: "the official API server on Wherry's store, encryption at rest, and load",
+    what: "the official API server on Wherry's store, encryption at rest, load, and upstream's TLS and list flags",
     needsKubectl: true,
   },
   {

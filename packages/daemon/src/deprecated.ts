@@ -35,3 +35,7 @@ export function faultyConnection(target: Target): { readonly socket?: Socket } {
   const socket = runningHost?.faults?.connect(target);
   return socket === undefined ? {} : { socket };
 }
+export {
+  /** @deprecated Use `tlsDefaults`. */
+  tlsDefaults as withoutRenegotiation,
+} from './tls/options.ts';

@@ -52,6 +52,7 @@ export {
 export { isKubernetesGate } from './flags/known-gates.ts';
 export type { StandIn } from './flags/stand-in.ts';
 export { parseBoolean, UsageError } from './flags/upstream-syntax.ts';
+export { isClosedByPeer, isReplayable } from './host/closed-connection.ts';
 export type { CommandLine } from './host/command-line.ts';
 export { endOfTurn } from './host/end-of-turn.ts';
 export { findProgram, findSystemProgram, isExecutable, requireProgram } from './host/find-program.ts';
@@ -116,6 +117,6 @@ export { type OnFailure, Scope, ScopeClosed, SHUTDOWN_MS_MAX } from './scope/sco
 export { readAtMost } from './streams/read-at-most.ts';
 export { refusePlainHttp, type TlsAlert, TlsAlerts } from './tls/alert.ts';
 export { checkSignature, newPrivateKey, signerOf } from './tls/keys.ts';
-export { contextOptions, serverOptions, withoutRenegotiation } from './tls/options.ts';
+export { contextOptions, serverOptions, tlsDefaults } from './tls/options.ts';
 export { type TlsPolicy, tlsPolicyFlags, tlsPolicyOf } from './tls/policy.ts';
 export { readEtcdBundle, readPeerCertificates } from './tls/verify-peer.ts';

@@ -7,10 +7,17 @@ import { text } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
 import { pump, sendRequest } from './send-request.ts';
 
+const reset = expect.stringContaining('ECONNRESET');
+
 it.each([
-  ['GET', 'ok'],
-  ['POST', expect.stringContaining('ECONNRESET')],
-])('only a GET is retried when its reused connection is reset: %s', async (method, outcome) => {
+  ['GET', undefined, {}, 'ok'],
+  ['GET', [], {}, 'ok'],
+  ['OPTIONS', [], {}, 'ok'],
+  ['GET', ['body'], {}, reset],
+  ['POST', undefined, {}, reset],
+  ['DELETE', [], {}, reset],
+  ['DELETE', [], { 'idempotency-key': 'a' }, 'ok'],
+])('a %s with the body %j and %j, when its reused connection is reset', async (method, chunks, headers, outcome) => {
   const used = new Set();
   const server = createServer({ keepAliveTimeout: 0 }, ({ socket }, response) => {
     if (used.has(socket)) socket.resetAndDestroy();
@@ -21,8 +28,12 @@ it.each([
   onTestFinished(() => server.close().closeAllConnections());
   const { address: host, port } = server.address() as AddressInfo;
   const agent = Object.assign(new Agent({ keepAlive: true }), { createConnection: () => connect(port, host) });
-  const request = { host, port, method, path: '/', headers: {}, signal: new AbortController().signal };
-  const send = () => sendRequest('https', request, { agent }).then(text, (error) => error.message);
+  const request = { host, port, method, path: '/', headers, signal: new AbortController().signal };
+  const send = () =>
+    sendRequest('https', { ...request, body: chunks && Readable.from(chunks) }, { agent }).then(
+      text,
+      (error) => error.message,
+    );
   await Promise.all([once(agent, 'free'), send()]);
   expect(await send()).toEqual(outcome);
 });

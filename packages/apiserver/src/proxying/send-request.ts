@@ -1,6 +1,7 @@
 import { type ClientRequest, request as httpRequest, type IncomingMessage, type OutgoingHttpHeaders } from 'node:http';
 import { request as httpsRequest, type RequestOptions } from 'node:https';
-import { HEADER_BYTES_MAX, withLengthLast } from '@wherry/formats';
+import { isClosedByPeer, isReplayable } from '@wherry/daemon';
+import { HEADER_BYTES_MAX, omit, withLengthLast } from '@wherry/formats';
 import { drained } from '../request/drained.ts';
 import type { OutgoingRequest } from './outbound.ts';
 
@@ -13,11 +14,13 @@ export function sendRequest(
   const { body, onConnect, headers, ...target } = request;
   return new Promise((resolve, reject) => {
     const options = { ...target, ...connection, headers: headers as OutgoingHttpHeaders };
-    // A stream cannot be sent a second time.
-    let canRetry = body === undefined ? target.method === 'GET' : typeof body === 'string';
+    const isSafe = isReplayable(target.method, headers);
+    // A stream cannot be sent a second time, unless it turns out to be empty.
+    let canRetry = body === undefined ? isSafe : typeof body === 'string';
+    let isAnswered = false;
     const outgoing = openRequest(scheme, options);
     outgoing.once('response', (response) => {
-      canRetry = false;
+      isAnswered = true;
       resolve(response);
     });
     if (onConnect !== undefined) {
@@ -26,14 +29,20 @@ export function sendRequest(
         else socket.once('secureConnect', onConnect);
       });
     }
-    outgoing.on('error', (error: NodeJS.ErrnoException) => {
+    outgoing.on('error', (error) => {
       // The server may close an idle connection just as it is reused. Each retry uses up one pooled connection.
-      const isStale = outgoing.reusedSocket && error.code === 'ECONNRESET';
-      if (isStale && canRetry && !target.signal.aborted) resolve(sendRequest(scheme, request, connection));
+      const isStale = outgoing.reusedSocket && !isAnswered && isClosedByPeer(error);
+      const again = typeof body === 'string' ? request : omit(request, 'body');
+      if (isStale && canRetry && !target.signal.aborted) resolve(sendRequest(scheme, again, connection));
       else reject(error);
     });
-    if (typeof body === 'string') outgoing.end(body);
-    else void pump(body, outgoing);
+    if (typeof body === 'string') {
+      outgoing.end(body);
+      return;
+    }
+    void pump(body, outgoing).then((wasEmpty) => {
+      canRetry = isSafe && wasEmpty;
+    });
   });
 }
 
@@ -47,10 +56,15 @@ export function openRequest(scheme: 'http' | 'https', options: RequestOptions): 
   return outgoing;
 }
 
-/** Streams a body to a request and ends it. */
-export async function pump(body: AsyncIterable<Uint8Array> | undefined, outgoing: ClientRequest): Promise<void> {
+/**
+ * Streams a body to a request and ends it.
+ * @returns whether the body has ended without a byte
+ */
+export async function pump(body: AsyncIterable<Uint8Array> | undefined, outgoing: ClientRequest): Promise<boolean> {
+  let isEmpty = true;
   try {
     for await (const chunk of body ?? []) {
+      isEmpty &&= chunk.length === 0;
       // Keep draining the body, because the client's connection may be reused.
       if (outgoing.destroyed) continue;
       // Otherwise Node sends a GET's body without framing, and the backend reads it as further requests from this
@@ -59,7 +73,9 @@ export async function pump(body: AsyncIterable<Uint8Array> | undefined, outgoing
       if (!outgoing.write(chunk)) await drained(outgoing);
     }
     outgoing.end();
+    return isEmpty;
   } catch (error) {
     outgoing.destroy(error as Error);
+    return false;
   }
 }

@@ -161,7 +161,6 @@ function isUpgrade({ headers }: IncomingMessage): boolean {
 function tlsOptions({ certificate, key, authorities, tlsPolicy }: ServerOptions): TlsOptions {
   return {
     ...serverOptions({ cert: certificate, key }, Object.values(authorities)),
-    minVersion: 'TLSv1.2',
     ...tlsPolicy,
   };
 }

@@ -4,7 +4,16 @@
 import { Agent as HttpAgent, request as httpRequest, type IncomingMessage, type RequestOptions } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { readConnection, type ServerConnection } from '@wherry/client';
-import { type Clock, goErrorText, type Logger, type Metrics, pause, TlsAgent, TlsClient } from '@wherry/daemon';
+import {
+  type Clock,
+  goErrorText,
+  isClosedByPeer,
+  type Logger,
+  type Metrics,
+  pause,
+  TlsAgent,
+  TlsClient,
+} from '@wherry/daemon';
 import { formatDuration, HEADER_BYTES_MAX, isObject, type JsonObject, messageOf } from '@wherry/formats';
 import { ClientMetrics } from '../request/client-metrics.ts';
 import { cleanPath } from './address.ts';
@@ -140,9 +149,9 @@ export class Endpoint {
       };
       const request = (url.protocol === 'http:' ? httpRequest : httpsRequest)(url, options, done);
       if (body !== undefined) request.setHeader('content-type', 'application/json');
-      request.on('error', (error: NodeJS.ErrnoException) => {
+      request.on('error', (error) => {
         // The server closed an idle connection just as it was reused. Each retry uses up one pooled connection.
-        if (request.reusedSocket && error.code === 'ECONNRESET' && !signal.aborted) done(this.#send(url, body, signal));
+        if (request.reusedSocket && isClosedByPeer(error) && !signal.aborted) done(this.#send(url, body, signal));
         else fail(error);
       });
       request.end(body);

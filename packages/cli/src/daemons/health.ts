@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { request as httpRequest } from 'node:http';
 import { request as httpsRequest } from 'node:https';
-import { shortSocketPath, withoutRenegotiation } from '@wherry/daemon';
+import { shortSocketPath, tlsDefaults } from '@wherry/daemon';
 import type { Restarts } from '@wherry/presets';
 import type { DaemonSpec, Probe } from '../state/daemon-spec.ts';
 import { listeningOn } from './listening.ts';
@@ -106,7 +106,7 @@ export async function requestProbe(
     path,
     agent: false as const,
     rejectUnauthorized: false,
-    ...withoutRenegotiation(),
+    ...tlsDefaults(),
     signal: typeof limit === 'number' ? AbortSignal.timeout(limit) : limit,
   };
   return await new Promise((resolve) => {

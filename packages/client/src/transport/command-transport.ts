@@ -1,6 +1,6 @@
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
-import { TlsAgent, TlsClient } from '@wherry/daemon';
+import { isClosedByPeer, TlsAgent, TlsClient } from '@wherry/daemon';
 import { HEADER_BYTES_MAX } from '@wherry/formats';
 import {
   type ApiRequest,
@@ -68,8 +68,15 @@ function getWhole(agent: TlsAgent, connection: ServerConnection, request: ApiReq
   const abort = (): void => fail(signal?.reason);
   signal?.addEventListener('abort', abort);
   limitWaiting(sent, fail);
-  sent.on('error', fail);
+  let isAnswered = false;
+  sent.on('error', (error) => {
+    // The server may close a kept connection just as it is used again. Each retry uses up one of them.
+    const isStale = sent.reusedSocket && !isAnswered && isClosedByPeer(error) && signal?.aborted !== true;
+    if (isStale) resolve(getWhole(agent, connection, request));
+    else fail(error);
+  });
   sent.on('response', (response) => {
+    isAnswered = true;
     agent.maxSockets = CONNECTIONS_MAX;
     readWhole(response).then(resolve, fail);
   });

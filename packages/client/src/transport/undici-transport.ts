@@ -1,8 +1,8 @@
-import { type FaultInjector, TlsClient } from '@wherry/daemon';
+import { type FaultInjector, isClosedByPeer, TlsClient } from '@wherry/daemon';
 import type { Agent } from 'undici';
 import { ProxyDialer } from './proxy.ts';
 import type { SharedConnections } from './shared-connections.ts';
-import { HEADERS_TIMEOUT_MS, type Transport } from './transport.ts';
+import { type ApiResponse, HEADERS_TIMEOUT_MS, type Transport } from './transport.ts';
 import { requestWhole } from './whole-request.ts';
 
 export interface ServerConnection {
@@ -86,9 +86,15 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
       agent ??= import('./agent.ts').then(({ createAgent }) => createAgent(options));
       // By default undici closes the connection after a DELETE with a body, which costs a TLS handshake.
       const sent = { origin, method, path, headers, body: body ?? null, reset: false };
-      if (request.whole === true) return requestWhole(await agent, { ...sent, bodyTimeout: responseTimeoutMs }, signal);
-      const response = await (await agent).request({ ...sent, signal: signal ?? null });
-      return { status: response.statusCode, headers: response.headers, body: response.body };
+      const pool = await agent;
+      const send = async (): Promise<ApiResponse> => {
+        if (request.whole === true) return requestWhole(pool, { ...sent, bodyTimeout: responseTimeoutMs }, signal);
+        const response = await pool.request({ ...sent, signal: signal ?? null });
+        return { status: response.statusCode, headers: response.headers, body: response.body };
+      };
+      if (method !== 'GET') return send();
+      // The server may close a kept connection just as it is used again. undici does not tell whether it was kept.
+      return send().catch((error: unknown) => (isClosedByPeer(error) && !isClosed ? send() : Promise.reject(error)));
     },
     closeIdleConnections() {
       const old = agent;

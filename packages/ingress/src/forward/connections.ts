@@ -1,4 +1,4 @@
-import { withoutRenegotiation } from '@wherry/daemon';
+import { tlsDefaults } from '@wherry/daemon';
 import { Agent } from 'undici';
 import { HEAD_BYTES_MAX } from './headers.ts';
 
@@ -21,6 +21,6 @@ export function openConnections(answerMsMax: number): Agent {
     // A streaming response may be idle for a long time.
     bodyTimeout: 0,
     // Backend certificates are not verified, as in other ingress controllers: they rarely name the pod's IP.
-    connect: { timeout: CONNECT_MS_MAX, rejectUnauthorized: false, ...withoutRenegotiation() },
+    connect: { timeout: CONNECT_MS_MAX, rejectUnauthorized: false, ...tlsDefaults() },
   });
 }

@@ -1,7 +1,7 @@
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { type Duplex, pipeline } from 'node:stream';
-import { withoutRenegotiation } from '@wherry/daemon';
+import { tlsDefaults } from '@wherry/daemon';
 import { responseHead } from '@wherry/formats';
 import type { Message } from './forward.ts';
 import { HEAD_BYTES_MAX, responseHeaders } from './headers.ts';
@@ -35,7 +35,7 @@ export function forwardUpgrade(
       headers: [...headers, ...upgradeHeaders],
       agent: false,
       rejectUnauthorized: false,
-      ...withoutRenegotiation(),
+      ...tlsDefaults(),
       timeout: ANSWER_MS_MAX,
     });
     // 0 lifts Node's limit on the number of headers.

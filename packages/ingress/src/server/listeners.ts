@@ -2,7 +2,7 @@ import { createServer, type IncomingMessage, type Server } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
 import type { SecureContext } from 'node:tls';
-import { type Clock, listenOn, withoutRenegotiation } from '@wherry/daemon';
+import { type Clock, listenOn, tlsDefaults } from '@wherry/daemon';
 import { HEAD_BYTES_MAX } from '../forward/headers.ts';
 import type { CertificatePair } from '../tls/certificates.ts';
 import type { RequestRouter } from './request-router.ts';
@@ -82,14 +82,14 @@ export class Listeners {
     const server = createTlsServer({
       ALPNProtocols: ['http/1.1'],
       ...HTTP_OPTIONS,
-      ...withoutRenegotiation(),
+      ...tlsDefaults(),
       SNICallback: (name, done) => done(null, this.#options.certificateFor(name.toLowerCase())),
     });
     // SNICallback is not called without SNI, so the server's default context is refreshed on each connection.
     let shown: CertificatePair | undefined;
     server.prependListener('connection', () => {
       const current = this.#options.unnamedCertificate();
-      if (current !== shown) server.setSecureContext({ ...withoutRenegotiation(), ...current });
+      if (current !== shown) server.setSecureContext({ ...tlsDefaults(), ...current });
       shown = current;
     });
     return server;

@@ -2,6 +2,7 @@ import { type IncomingMessage, type ServerResponse, STATUS_CODES } from 'node:ht
 import type { Duplex } from 'node:stream';
 import { TLSSocket } from 'node:tls';
 import type { Clock, Logger, Random } from '@wherry/daemon';
+import { isClosedByPeer } from '@wherry/daemon';
 import { responseHead } from '@wherry/formats';
 import type { Dispatcher } from 'undici';
 import { forward, type Message, type Outcome } from '../forward/forward.ts';
@@ -72,6 +73,10 @@ export class RequestRouter {
       if (outcome.kind !== 'failed' || !outcome.maySendAgain || outcome.error instanceof RouteTimeoutError) break;
     }
     if (outcome === undefined) return;
+    // An endpoint may close a kept connection just as it is used again, so the last one gets a second attempt.
+    if (outcome.kind === 'failed' && outcome.maySendAgain && isClosedByPeer(outcome.error)) {
+      outcome = await this.#attempt(outcome.origin, request, routed, message, response);
+    }
     if (outcome.kind !== 'failed') {
       const error = outcome.kind === 'broken' ? outcome.error : undefined;
       this.#record(request, routed, outcome.status, outcome.origin, error);

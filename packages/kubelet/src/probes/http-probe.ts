@@ -7,7 +7,7 @@ import { connect, isIP, type Socket } from 'node:net';
 import { addAbortSignal } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
 import { quote } from '@wherry/api';
-import { connectionMessage, HEADERS_TIMEOUT, withoutRenegotiation } from '@wherry/daemon';
+import { connectionMessage, HEADERS_TIMEOUT, tlsDefaults } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { MalformedResponse, type ResponseHead, ResponseReader } from './http-response.ts';
 import { type HttpRequest, type HttpResponse, redirected, requestText, requestUrl } from './plan/http-request.ts';
@@ -24,7 +24,7 @@ function headErrorMessage(error: unknown, { host, port }: HttpRequest, socket: S
 function open({ scheme, host, port }: HttpRequest): Socket {
   if (scheme !== 'https') return connect({ host, port });
   const name = isIP(host) === 0 && { servername: host };
-  return connectTls({ host, port, rejectUnauthorized: false, ...withoutRenegotiation(), ...name });
+  return connectTls({ host, port, rejectUnauthorized: false, ...tlsDefaults(), ...name });
 }
 
 async function readBody(reader: ResponseReader, head: ResponseHead, signal: AbortSignal): Promise<HttpResponse> {
