@@ -23,7 +23,8 @@ function handshake(port: number, options: ConnectionOptions): Promise<string | u
 
 /** The suites that the server accepts, in its order of preference. */
 async function preferred(port: number, offered: readonly string[], options: ConnectionOptions): Promise<string[]> {
-  const chosen = await handshake(port, { ...options, ciphers: [...offered, '@SECLEVEL=0'].join(':') });
+  const level = options.maxVersion === 'TLSv1.2' ? ['@SECLEVEL=0'] : [];
+  const chosen = await handshake(port, { ...options, ciphers: [...offered, ...level].join(':') });
   if (chosen === undefined) {
     return [];
   }

@@ -31,6 +31,7 @@ const exceptions = {
   'cli/src/nodes/containerd.ts': 'a temporary file',
   'kubectl/src/commands/cp': "the user's files, as tar writes them",
   'kubectl/src/machine/external-diff.ts': 'temporary files',
+  'kubectl/src/session/kubeconfig-lock.ts': 'an empty lock',
   'kubectl/src/machine/editor.ts': 'a temporary file',
 };
 

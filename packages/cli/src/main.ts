@@ -4,6 +4,8 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { systemClock, systemRandom } from '@wherry/daemon';
 import { nodeMachine, normalizeArguments, processTerminal } from '@wherry/kubectl';
 import { Exit, Failure } from '@wherry/kubectl/failure';
+import { DEFAULT_CLUSTER } from '@wherry/presets';
+import { takesClusterName } from './clusters/choosing-a-cluster.ts';
 import type { Context } from './context/context.ts';
 import { failureText } from './context/failure-text.ts';
 import { rejectCopy } from './daemons/origin.ts';
@@ -22,10 +24,13 @@ function interrupt(): void {
 for (const name of ['SIGINT', 'SIGTERM'] as const) process.on(name, interrupt);
 
 const terminal = processTerminal();
+const home = resolve(process.env['WHERRY_HOME'] ?? join(homedir(), '.wherry'));
+/** The cluster that the command has turned to, for the hints in its error. */
+let cluster = DEFAULT_CLUSTER;
 const context: Context = {
   // The file that Node was started with is three folders below the root, in a checkout and in a release.
   root: resolve(realpathSync(process.argv[1] ?? import.meta.filename), '../../../..'),
-  home: resolve(process.env['WHERRY_HOME'] ?? join(homedir(), '.wherry')),
+  home,
   words: process.argv.slice(2),
   environment: process.env,
   terminal,
@@ -34,7 +39,10 @@ const context: Context = {
   signal: interruption.signal,
   checkClusterFormat: checkFormat,
   checkKubeconfig(path) {
-    if (basename(path) === 'kubeconfig') rejectCopy(layoutAt(dirname(resolve(path))));
+    if (basename(path) !== 'kubeconfig') return;
+    const layout = layoutAt(dirname(resolve(path)));
+    if (dirname(layout.folder) === home) cluster = layout;
+    rejectCopy(layout);
   },
   machine: nodeMachine,
   userId: process.getuid?.(),
@@ -63,7 +71,9 @@ try {
     const release = releaseVersion(context.root);
     terminal.out(`wherry v${release.version} (${describeCommit(release)})`);
   } else {
-    const program = createProgram(context);
+    const program = createProgram(context).hook('preAction', (_, action) => {
+      if (takesClusterName(action)) cluster = { name: action.opts()['name'] };
+    });
     await program.parseAsync(normalizeArguments(words, program), { from: 'user' });
   }
 } catch (error) {
@@ -77,6 +87,6 @@ try {
 function report(error: unknown): number {
   if (error instanceof Exit) return error.code;
   const isInterrupted = interruption.signal.aborted;
-  terminal.err(isInterrupted ? 'wherry: interrupted' : failureText(error));
+  terminal.err(isInterrupted ? 'wherry: interrupted' : failureText(error, cluster));
   return isInterrupted ? INTERRUPTED : 1;
 }

@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import { explainName, takesClusterName } from './clusters/choosing-a-cluster.ts';
 import { warnAboutHollowNodes } from './clusters/open.ts';
 import type { ClusterFlag } from './commands/options.ts';
 import { commands, commandsByUse } from './commands/registry.ts';
@@ -9,11 +10,13 @@ import { clusterLayout } from './state/layout.ts';
 
 /** Builds the command tree. No command's implementation is loaded until it runs. */
 export function createProgram(context: Context): Command {
-  const program = new Command('wherry')
+  const program: Command = new Command('wherry')
     .description('Wherry is Kubernetes that you can read, run anywhere and break on purpose.')
     .helpOption('-h, --help', 'show help')
     .showHelpAfterError('(add --help for help)')
-    .configureOutput({ outputError: (text, write) => write(text.replace(/^error: /, 'wherry: ')) });
+    .configureOutput({
+      outputError: (text, write) => write(explainName(text, program, context).replace(/^error: /, 'wherry: ')),
+    });
   const { words = [] } = context;
   const [first = 'help'] = words;
   const mayListCommands = first === 'help' || first.startsWith('-');
@@ -25,9 +28,8 @@ export function createProgram(context: Context): Command {
     if (words[0] !== 'completion' && program.commands.some((command) => command.name() === words[0])) break;
   }
   return program.hook('preAction', (_, action) => {
-    // The --name of `expose` means something else. Such commands check the format when they read the kubeconfig.
-    if (action.options.some(({ flags }) => flags === '--name <cluster>'))
-      checkFormat(clusterLayout(context.home, action.opts<ClusterFlag>().name).folder);
+    // The other commands check the format when they read the kubeconfig.
+    if (takesClusterName(action)) checkFormat(clusterLayout(context.home, action.opts<ClusterFlag>().name).folder);
     else if (!withOwnCluster.some((command) => command === action || command === action.parent))
       warnAboutHollowNodes(context, clusterLayout(context.home, 'default'));
   });

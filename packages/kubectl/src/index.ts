@@ -44,6 +44,7 @@ export {
   waitCommand,
 } from './node-commands.ts';
 export * from './portable/index.ts';
+export { withKubeconfigLocks } from './session/kubeconfig-lock.ts';
 export { Progress } from './terminal/progress.ts';
 export { processTerminal } from './terminal/terminal.ts';
 export { wrapAfter } from './terminal/wrap.ts';

@@ -1,5 +1,6 @@
+import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { type Certificate, extendedUsageIds, messageOf, parseCertificates } from '@wherry/formats';
 import { type AuthorityName, authorities, type CertificateSpec } from './certificate-specs.ts';
 import { isSignedBy, type Pair } from './check-certificate.ts';
@@ -18,15 +19,24 @@ const purposes = ['server', 'client'] as const;
 
 /** Lists all certificates in a folder with kubeadm's `pki` layout, sorted by name. */
 export async function listTree(folder: string): Promise<readonly CertificateInfo[]> {
-  const files = (await readdir(folder, { recursive: true })).filter((file) => file.endsWith('.crt')).sort();
+  const names = await certificateNames(folder);
   const signers = await readAuthorities(folder);
   return Promise.all(
-    files.map(async (file) => {
-      const name = file.slice(0, -'.crt'.length);
+    names.map(async (name) => {
       const certificate = certificateIn(folder, name, await readPair(folder, name));
       return { name, endsAtMs: certificate.notAfterMs, signedBy: findSigner(certificate, signers) };
     }),
   );
+}
+
+/** The names of `listTree`, without reading the files. Hidden files, such as the `._ca.crt` of macOS, are none. */
+export async function certificateNames(folder: string): Promise<readonly string[]> {
+  const entries = existsSync(folder) ? await readdir(folder, { recursive: true, withFileTypes: true }) : [];
+  const files = entries
+    .filter((entry) => !entry.isDirectory() && entry.name.endsWith('.crt'))
+    .map((entry) => relative(folder, join(entry.parentPath, entry.name)))
+    .filter((file) => !/(^|\/)\./.test(file));
+  return files.sort().map((file) => file.slice(0, -'.crt'.length));
 }
 
 /**

@@ -1,5 +1,6 @@
 // What `wherry status` and `wherry daemon` say about daemons, real or simulated. The commands themselves differ: the
 // real ones take a cluster's name, send signals and know process IDs.
+import { DEFAULT_CLUSTER, hintFor } from './hints.ts';
 
 /** The exit code of `wherry status` if a daemon is not healthy. */
 export const NOT_HEALTHY_CODE = 2;
@@ -22,8 +23,8 @@ export function statusRow(daemon: DaemonStatus, { isGone, pid }: { isGone: boole
   return [name, kind, shownPid, healthy ? 'healthy' : problem, leader ? 'yes' : '', addresses.join(',')];
 }
 
-export const notRunningMessage = (name: string): string =>
-  `${name} does not run: start it with "wherry daemon start ${name}"`;
+export const notRunningMessage = (name: string, cluster = DEFAULT_CLUSTER): string =>
+  `${name} does not run: start it with ${hintFor(cluster, `daemon start ${name}`)}`;
 
 export const noDataMessage = (name: string): string => `${name} has no data to lose: only store members have data`;
 

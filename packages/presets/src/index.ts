@@ -20,6 +20,7 @@ export {
 } from './extra-flags.ts';
 export { faultOptions } from './fault-options.ts';
 export { type FaultStatus, faultLine, secondsLeft } from './fault-status.ts';
+export { commandFor, DEFAULT_CLUSTER, hintFor, type NamedCluster } from './hints.ts';
 export {
   changeFailures,
   describeFailures,
@@ -29,6 +30,7 @@ export {
   failureOptions,
   hasMitigation,
   MITIGATED_NOTE,
+  mitigatedNote,
   mitigations,
 } from './mitigations.ts';
 export {

@@ -1,4 +1,4 @@
-// The daemons' flags that may be given several times. Upstream: the types in each program's --help.
+// The daemons' flags that may be given several times. A test compares them with the official programs' --help.
 
 /** Their items are separated by commas: pflag's stringSlice, the maps of k8s.io/component-base/cli/flag, etcd's lists. */
 const commaSeparated = `

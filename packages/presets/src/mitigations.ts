@@ -1,4 +1,5 @@
 import type { FailureMode, Mitigation } from '@wherry/daemon';
+import { DEFAULT_CLUSTER, hintFor, type NamedCluster } from './hints.ts';
 
 export interface MitigationRow {
   readonly name: Mitigation;
@@ -249,8 +250,12 @@ export function hasMitigation({ failures, mitigations: names = [] }: FailureSett
 }
 
 /** What `fault` and `console` say on a mitigated cluster. */
-export const MITIGATED_NOTE =
-  'This cluster is mitigated, so it fails more gently than Kubernetes. "wherry up --failures upstream" changes that.';
+export function mitigatedNote(cluster: NamedCluster): string {
+  return `This cluster is mitigated, so it fails more gently than Kubernetes. ${hintFor(cluster, 'up --failures upstream')} changes that.`;
+}
+
+/** For a simulated cluster, which has no name. */
+export const MITIGATED_NOTE = mitigatedNote(DEFAULT_CLUSTER);
 
 /** The options that choose these settings, for a command that a user can repeat. */
 export function failureOptions({ failures = 'mitigated', mitigations: names = [] }: FailureSettings): string {

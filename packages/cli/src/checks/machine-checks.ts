@@ -1,12 +1,18 @@
 // Pure checks on the facts that machine-facts.ts reads.
 
+import { DEFAULT_CLUSTER, hintFor } from '@wherry/presets';
 import type { DataPlane } from '../daemons/data-plane.ts';
 import { type EngineDecision, oldKernel } from '../engine/decide.ts';
 import { WIDE_CLUSTER_CIDR } from '../state/config.ts';
 import { type Check, fail, ok, warn } from './check.ts';
 
 /** @param engine its name, version and address, if it responds */
-export function checkEngine(decision: EngineDecision, engine: string, isNeeded: boolean): Check {
+export function checkEngine(
+  decision: EngineDecision,
+  engine: string,
+  isNeeded: boolean,
+  cluster = DEFAULT_CLUSTER,
+): Check {
   switch (decision.kind) {
     case 'use':
       return ok('engine', `${engine}; nodes run on this host`);
@@ -14,7 +20,11 @@ export function checkEngine(decision: EngineDecision, engine: string, isNeeded: 
       return ok('engine', `${engine}; clusters run inside a container, as ${decision.reason}`);
     case 'start': {
       const install = decision.install.length === 0 ? '' : `, after installing ${decision.install.join(', ')}`;
-      return (isNeeded ? fail : warn)('engine', 'no Docker engine runs', `"wherry up" starts one${install}`);
+      return (isNeeded ? fail : warn)(
+        'engine',
+        'no Docker engine runs',
+        `${hintFor(cluster, 'up')} starts one${install}`,
+      );
     }
     case 'unavailable':
     case 'refused': {
@@ -163,12 +173,12 @@ export function checkDisk({ folder, freeBytes, sizeBytes, isWritable }: Disk): C
 }
 
 /** @param pinned the newest Node.js 24 that this release knows of */
-export function checkNodeJs(version: string, pinned: string): Check {
+export function checkNodeJs(version: string, pinned: string, cluster = DEFAULT_CLUSTER): Check {
   if (!version.startsWith('24.')) return ok('node.js', `${version}; Wherry is tested with ${pinned}`);
   if (version.localeCompare(pinned, 'en', { numeric: true }) >= 0) return ok('node.js', version);
   return warn(
     'node.js',
     `${version} is older than ${pinned}, and may lack security fixes`,
-    'install the latest Node.js 24 (https://nodejs.org), put it first on PATH, and run "wherry up" again',
+    `install the latest Node.js 24 (https://nodejs.org), put it first on PATH, and run ${hintFor(cluster, 'up')} again`,
   );
 }

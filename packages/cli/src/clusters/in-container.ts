@@ -1,4 +1,5 @@
 import { Exit, Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import type { Forwarded } from '../container/forward.ts';
 import { type ContainerRecord, hostPorts } from '../container/record.ts';
 import { rejectCopy } from '../daemons/origin.ts';
@@ -39,7 +40,7 @@ export function inContainer(target: Target, record: ContainerRecord): Cluster {
       request: () => inside(),
       printEnvironment() {
         throw new Failure(
-          'The store of a cluster inside a container is not published: use "wherry store", not etcdctl',
+          `The store of a cluster inside a container is not published: use ${hintFor(layout, 'store')}, not etcdctl`,
         );
       },
       save(file, given) {

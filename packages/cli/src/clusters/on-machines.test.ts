@@ -44,7 +44,7 @@ test.each([
   ['pki renew --name m', /"kubeadm certs renew all"/],
   ['secrets-encrypt status --name m', /--encryption-provider-config/],
   ['reset --force --name m', /"kubeadm reset"/],
-  ['lab run node-dies --cluster m', /"wherry fault add"/],
+  ['lab run node-dies --cluster m', /"wherry fault add --name m"/],
   ['up --control-planes 3 --name other', /need --kubeadm/],
   ['node shell node-1 --name other', /no cluster "other" whose nodes are machines/],
   ['status --name m', /no-engine.sock, which has the machines, does not answer/],

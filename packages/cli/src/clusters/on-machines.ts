@@ -1,4 +1,5 @@
 import { Exit, Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import type { Command } from 'commander';
 import type { Cluster, Target } from './cluster.ts';
 import { onHost } from './on-host.ts';
@@ -77,7 +78,7 @@ export function onMachines(target: Target, command: Command): Cluster {
       host.addFault(kind, targets, { ...flags, site: await faultSite(withEngine) }),
     listFaults: async (flags) => host.listFaults({ ...flags, site: await faultSite() }),
     clearFaults: async (id, all, flags) => host.clearFaults(id, all, { ...flags, site: await faultSite() }),
-    runLab: instead('break it by hand, or use "wherry fault add" from outside'),
+    runLab: instead(`break it by hand, or use ${hintFor(layout, 'fault add')} from outside`),
     watchLab: instead('run "kubectl get events -A --watch" or "journalctl -f"'),
 
     initPki: useCertsPhase,

@@ -15,7 +15,7 @@ import { nodeCommands } from './node.ts';
 import { pkiCommands } from './pki.ts';
 import { resetCommand } from './reset.ts';
 import { secretsEncryptCommands } from './secrets-encrypt.ts';
-import { statusCommand } from './status.ts';
+import { clustersCommand, statusCommand } from './status.ts';
 import { storeCommands } from './store.ts';
 import { tokenCommands } from './token.ts';
 import { upCommand } from './up.ts';
@@ -39,6 +39,7 @@ const ofClusters: readonly CommandDefinition[] = [
   faultCommands,
   consoleCommand,
   heading('Clusters on this computer:'),
+  clustersCommand,
   downCommand,
   envtestCommand,
   withClusterCommand,

@@ -3,7 +3,7 @@ import type { ApiClient } from '@wherry/client';
 import { type ConsoleCluster, type FaultView, faultView, Refused } from '@wherry/console';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { followLogs, historyText, httpVisit, nodePortUrl, parseFaultFlags } from '@wherry/lab';
-import { describeFailures, hasMitigation } from '@wherry/presets';
+import { commandFor, describeFailures, hasMitigation } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { findDaemon, observeDaemons } from '../daemons/records.ts';
 import { beginFault, endFault } from '../lab/fault-lifecycle.ts';
@@ -37,6 +37,7 @@ export function consoleCluster(context: Context, layout: ClusterLayout, client: 
   };
   return {
     name,
+    upCommand: commandFor(layout, 'up'),
     failures: () => describeFailures(readConfig(layout) ?? {}),
     asksAllMembers: () => !hasMitigation(readConfig(layout) ?? {}, 'leader-only'),
     cpus: hostCpus(),

@@ -3,7 +3,7 @@ import type { ApiClient } from '@wherry/client';
 import { type ConsoleCluster, consoleServer, Monitor } from '@wherry/console';
 import { describeError } from '@wherry/kubectl/failure';
 import { reloadingClient } from '@wherry/lab';
-import { MITIGATED_NOTE } from '@wherry/presets';
+import { mitigatedNote } from '@wherry/presets';
 import { programFile } from '../bundles/programs.ts';
 import type { Context } from '../context/context.ts';
 import { openBrowser } from '../lab/open-browser.ts';
@@ -23,7 +23,7 @@ export interface ConsoleFlags {
 export async function runConsole(context: Context, flags: ConsoleFlags): Promise<void> {
   const layout = clusterLayout(context.home, flags.name);
   const { failures } = requireConfig(layout);
-  const note = failures === 'upstream' ? undefined : MITIGATED_NOTE;
+  const note = failures === 'upstream' ? undefined : mitigatedNote(layout);
   await serveConsole(context, layout, flags, (client) => consoleCluster(context, layout, client), note);
 }
 

@@ -1,9 +1,11 @@
 // Commands that work on a cluster's processes and files run inside its container, with the user's arguments unchanged.
+
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { chooseApiserverPort } from '../specs/ports.ts';
 import type { ClusterLayout } from '../state/layout.ts';
@@ -42,7 +44,7 @@ export async function forward(
   const found = await container.inspect();
   if (found?.State.Running) return run(context, container, command);
   if (found === undefined || !command.worksWhenDown)
-    throw new Failure(`Cluster "${layout.name}" is down: "wherry up" resumes it`);
+    throw new Failure(`Cluster "${layout.name}" is down: ${hintFor(layout, 'up')} resumes it`);
   return withLock(layout, context.pid, async () => {
     await container.start();
     return run(context, container, command).finally(() => container.stop());

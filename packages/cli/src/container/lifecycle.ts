@@ -5,6 +5,7 @@ import { createReadStream } from 'node:fs';
 import { basename, join } from 'node:path';
 import { withoutUndefined } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
+import { withKubeconfigLocks } from '@wherry/kubectl';
 import { describeError, Exit, Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { killProcess } from '../daemons/stop.ts';
@@ -200,7 +201,9 @@ async function connectHost(context: Context, container: ClusterContainer, before
 }
 
 export const copyKubeconfig = (container: ClusterContainer): Promise<void> =>
-  container.copyOut(join(container.folder, 'kubeconfig'), container.layout.kubeconfig);
+  withKubeconfigLocks([container.layout.kubeconfig], () =>
+    container.copyOut(join(container.folder, 'kubeconfig'), container.layout.kubeconfig),
+  );
 
 /** Removes the container after a failed first `up`, unless that left a cluster in it for debugging. */
 async function rollBack(context: Context, container: ClusterContainer): Promise<void> {

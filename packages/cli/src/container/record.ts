@@ -1,11 +1,12 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
+import { hintFor } from '@wherry/presets';
 import type { Endpoint } from '../engine/endpoint.ts';
 import type { ProcessIdentity } from '../host/process-identity.ts';
 import type { PublishedPort } from '../state/config.ts';
 import { readVersionedIfExists, removeVersioned, writeVersioned } from '../state/format-version.ts';
 import type { Shape } from '../state/json-file.ts';
-import { type ClusterLayout, commandFor } from '../state/layout.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 
 /** container.json: the host's record of a cluster inside a container. All other state is in the container's volumes. */
 export interface ContainerRecord {
@@ -45,7 +46,7 @@ export const hostPorts = ({ port, published }: Pick<ContainerRecord, 'port' | 'p
 
 /** @returns undefined for a cluster that does not run inside a container, or does not exist */
 export function readContainerRecord(layout: ClusterLayout): ContainerRecord | undefined {
-  const advice = `The cluster's data is untouched in its volumes: "${commandFor(layout, 'up --in-container')}" writes the file anew`;
+  const advice = `The cluster's data is untouched in its volumes: ${hintFor(layout, 'up --in-container')} writes the file anew`;
   return readVersionedIfExists(recordFile(layout), recordShape, advice);
 }
 

@@ -1,5 +1,6 @@
 import { CommandError, errorText, isServerError } from '@wherry/kubectl';
 import { describeError, hasCode, isUnreachable, unixSocketOf } from '@wherry/kubectl/failure';
+import { DEFAULT_CLUSTER, hintFor } from '@wherry/presets';
 
 const remedies = [
   { codes: ['ENOSPC', 'EDQUOT'], text: 'Free some space, and run the command again' },
@@ -7,13 +8,14 @@ const remedies = [
 ];
 
 /** What a failed command prints. Only a mistake in the program has a stack trace. */
-export function failureText(error: unknown): string {
+export function failureText(error: unknown, cluster = DEFAULT_CLUSTER): string {
   if (isServerError(error) || error instanceof CommandError) return errorText(error);
   const message = describeError(error);
   const engine = unixSocketOf(error);
   if (engine !== undefined)
-    return `wherry: Cannot reach the Docker engine at ${engine}: ${message}. See "wherry doctor"`;
-  if (isUnreachable(error)) return `wherry: Cannot reach the API server: ${message}. Does it run? See "wherry status"`;
+    return `wherry: Cannot reach the Docker engine at ${engine}: ${message}. See ${hintFor(cluster, 'doctor')}`;
+  if (isUnreachable(error))
+    return `wherry: Cannot reach the API server: ${message}. Does it run? See ${hintFor(cluster, 'status')}`;
   const isBug = error instanceof TypeError || error instanceof RangeError || error instanceof ReferenceError;
   if (isBug) return `wherry: ${message}\n${error.stack}`;
   const remedy = remedies.find(({ codes }) => hasCode(error, ...codes));

@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
+import { shellWord } from '../host/shell-quote.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { daemonEnvironment, daemonProgram } from './start.ts';
 
@@ -29,7 +30,7 @@ export async function tryFlags(context: Context, { kind, flags, official }: Daem
     const problems = official ? lines.filter((line) => /^(Error:|flag |invalid )/.test(line)) : lines;
     if (problems.length === 0) throw error;
     throw new Failure(
-      `${problems.join('; ')}. Nothing was changed; "${official?.path ?? `wherry daemon exec ${kind}`} --help" lists its flags`,
+      `${problems.join('; ')}. Nothing was changed; "${official ? shellWord(official.path) : `wherry daemon exec ${kind}`} --help" lists its flags`,
     );
   }
 }

@@ -3,13 +3,14 @@
 import { accessSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import { folderId, isSameFolder } from '../host/same-folder.ts';
 import { unlessCode } from '../host/unless-code.ts';
 import { nodeNetwork } from '../state/config.ts';
 import { hasAnyRecord, hasRecord } from '../state/folder-contents.ts';
 import { unlessDamaged } from '../state/format-version.ts';
 import { readJsonFile } from '../state/json-file.ts';
-import { type ClusterLayout, commandFor, layoutAt } from '../state/layout.ts';
+import { type ClusterLayout, layoutAt } from '../state/layout.ts';
 import { readLocation } from '../state/location.ts';
 import { configShape, readConfig } from '../state/stored-config.ts';
 import { foreignDaemons, recordedFolder } from './records.ts';
@@ -42,8 +43,8 @@ export function rejectCopy(layout: ClusterLayout): void {
   const origin = findOrigin(layout);
   if (origin === undefined || origin.kind === 'moved') return;
   const way = hasRecord(layout, 'joined')
-    ? `"${commandFor(layout, 'reset --force')}" removes the copy`
-    : `"${commandFor(layout, 'up')}" starts it as a cluster of its own`;
+    ? `${hintFor(layout, 'reset --force')} removes the copy`
+    : `${hintFor(layout, 'up')} starts it as a cluster of its own`;
   throw new Failure(
     `${layout.folder} is a copy of ${origin.layout.folder}, and this would act on the original: ${way}`,
   );
@@ -56,7 +57,7 @@ export function rejectDisplaced(layout: ClusterLayout): void {
   const config = origin && unlessDamaged(() => readConfig(layout));
   if (origin === undefined || config === undefined || nodeNetwork(config) === undefined) return;
   throw new Failure(
-    `${layout.folder} was moved here from ${origin.layout.folder}: "${commandFor(layout, 'up')}" restarts its nodes here`,
+    `${layout.folder} was moved here from ${origin.layout.folder}: ${hintFor(layout, 'up')} restarts its nodes here`,
   );
 }
 

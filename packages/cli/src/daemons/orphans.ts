@@ -1,13 +1,15 @@
 import { readlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
+import { commandFor } from '@wherry/presets';
 import { daemonKindAt } from '../bundles/programs.ts';
 import { identify, type ProcessIdentity } from '../host/process-identity.ts';
 import { type ListedProcess, listProcesses } from '../host/process-list.ts';
 import { isSameFolder, UNREACHABLE } from '../host/same-folder.ts';
+import { shellWord } from '../host/shell-quote.ts';
 import { unlessCode } from '../host/unless-code.ts';
 import { layoutOfKubeconfig } from '../state/kubeconfig-cluster.ts';
-import { type ClusterLayout, commandFor } from '../state/layout.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 import { observeDaemons } from './records.ts';
 import { isRestarter } from './restarter.ts';
 
@@ -36,7 +38,7 @@ export function rejectMovedDaemon(layout: ClusterLayout, { pid }: ProcessIdentit
   const moved = layoutOfKubeconfig(join(folder, 'kubeconfig'));
   if (moved === undefined || !observeDaemons(moved).some(({ record }) => record.process.pid === pid)) return;
   throw new Failure(
-    `The cluster of ${layout.folder} was moved to ${folder}, and its daemons still use the old path: stop them with "WHERRY_HOME=${dirname(moved.folder)} ${commandFor(moved, 'down')}"`,
+    `The cluster of ${layout.folder} was moved to ${folder}, and its daemons still use the old path: stop them with "WHERRY_HOME=${shellWord(dirname(moved.folder))} ${commandFor(moved, 'down')}"`,
   );
 }
 

@@ -2,6 +2,7 @@ import { writeAtomically } from '@wherry/daemon';
 import { endsAtMs, readIfExists } from '@wherry/pki';
 import type { ClusterInfo } from '../addons/cluster-info.ts';
 import type { Context } from '../context/context.ts';
+import { replaceKubeconfig } from '../state/kubeconfig-file.ts';
 import { type TokenText, tokenText } from './bootstrap-token.ts';
 
 export interface BootstrapFiles {
@@ -12,7 +13,7 @@ export interface BootstrapFiles {
 /** Writes the CA and the bootstrap kubeconfig that a kubelet needs to request its own certificate. */
 export async function writeBootstrapFiles(files: BootstrapFiles, info: ClusterInfo, token: TokenText): Promise<void> {
   await writeAtomically(files.authority, info.authority, 0o644);
-  await writeAtomically(files.bootstrap, bootstrapKubeconfig(info, token), 0o600);
+  await replaceKubeconfig(files.bootstrap, bootstrapKubeconfig(info, token));
 }
 
 function bootstrapKubeconfig({ server, authority }: ClusterInfo, token: TokenText): string {

@@ -8,7 +8,7 @@ import { type ApiClient, createClient } from '@wherry/client';
 import { formatHostPort, messageOf } from '@wherry/formats';
 import { durationMs, Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import { joinValues } from '@wherry/presets';
+import { hintFor, joinValues } from '@wherry/presets';
 import type { ClusterInfo } from '../addons/cluster-info.ts';
 import { shippedPath } from '../bundles/invocation.ts';
 import type { Context } from '../context/context.ts';
@@ -98,7 +98,7 @@ async function joinHere(context: Context, attempt: Attempt, layout: ClusterLayou
   const files = joinedFiles(layout);
   const before = unlessDamaged(() => readJoined(layout));
   if (before !== undefined && before.name !== name)
-    throw new Failure(`This host is node "${before.name}" already: "wherry reset" undoes that`);
+    throw new Failure(`This host is node "${before.name}" already: ${hintFor(layout, 'reset')} undoes that`);
   const engine = await checkEngine(context, flags);
   const isCertified = await hasCertificate(context, files.certificate);
   const isNode = before !== undefined && isCertified;

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { findOrigin } from '../daemons/origin.ts';
 import { observeDaemons } from '../daemons/records.ts';
@@ -23,7 +24,9 @@ export async function reset(context: Context, name: string, force: boolean): Pro
   const { terminal, clock } = context;
   const layout = clusterLayout(context.home, name);
   if (holdsCluster(layout))
-    throw new Failure(`${layout.folder} holds a cluster of this machine: "wherry down --delete" removes it`);
+    throw new Failure(
+      `${layout.folder} holds a cluster of this machine: ${hintFor(layout, 'down --delete')} removes it`,
+    );
   if (!existsSync(layout.folder)) {
     terminal.err(`This host has not joined a cluster as "${name}"`);
     return;

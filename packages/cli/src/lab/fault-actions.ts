@@ -11,7 +11,7 @@ import {
   type FaultFlags,
   parseFaultFlags,
 } from '@wherry/lab';
-import { MITIGATED_NOTE, secondsLeft } from '@wherry/presets';
+import { hintFor, mitigatedNote, secondsLeft } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { isBackingOff, type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
@@ -57,7 +57,7 @@ export async function addFault(
     `${record.id}: ${describeFault(record.request)}; ends in ${ends}, or with "wherry fault clear ${record.id} ${site.flag}"`,
   );
   const config = layout && readConfig(layout);
-  if (config !== undefined && config.failures !== 'upstream') context.terminal.err(MITIGATED_NOTE);
+  if (config !== undefined && config.failures !== 'upstream') context.terminal.err(mitigatedNote(config));
 }
 
 function listDefinitions(layout: ClusterLayout): Promise<{ readonly items: readonly CustomResourceDefinition[] }> {
@@ -132,7 +132,7 @@ export async function clearFaults(
   for (const id of damaged) await removeFaultRecord(site, id);
   if (damaged.length > 0) {
     throw new Failure(
-      `Cannot undo fault ${damaged.join(', ')}: its record was damaged, and is removed. "wherry up" starts and resumes daemons`,
+      `Cannot undo fault ${damaged.join(', ')}: its record was damaged, and is removed. ${hintFor(flags, 'up')} starts and resumes daemons`,
     );
   }
   if (layout !== undefined) {

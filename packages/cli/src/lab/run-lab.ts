@@ -26,7 +26,7 @@ import {
   restartExitedDaemons,
   runExperiment,
 } from '@wherry/lab';
-import { type FailureSettings, failureOptions, MITIGATED_NOTE } from '@wherry/presets';
+import { type FailureSettings, failureOptions, hintFor, mitigatedNote } from '@wherry/presets';
 import { shellWord } from '../bundles/invocation.ts';
 import { loadSimulation } from '../bundles/simulation.ts';
 import { readContainerRecord } from '../container/record.ts';
@@ -35,7 +35,7 @@ import { rejectDisplaced } from '../daemons/origin.ts';
 import { requireOwnEngine } from '../engine/crash.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import { holdsCluster, namesIn } from '../state/folder-contents.ts';
-import { type ClusterLayout, clusterLayout, commandFor } from '../state/layout.ts';
+import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { chosenComponents, officialVersions } from '../state/official.ts';
 import { readConfig, requireConfig } from '../state/stored-config.ts';
 import { clusterNameFor, experimentOf, findExperiment, findExperimentFile, isExperimentFile } from './experiments.ts';
@@ -180,7 +180,7 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
   const mode = { failures, ...(mitigations && { mitigations }) };
   if (!own && !flags.ownCluster) {
     const described = describeMode(`cluster ${layout.name}`, { profile, bugs, ...mode });
-    announce(context, experiment, run, described, failures === 'upstream' ? undefined : MITIGATED_NOTE);
+    announce(context, experiment, run, described, failures === 'upstream' ? undefined : mitigatedNote(layout));
   }
   if (experiment.cluster.failures === 'upstream' && failures !== 'upstream')
     context.terminal.err("This experiment expects Kubernetes' failures, and this cluster is mitigated.");
@@ -263,7 +263,7 @@ async function start(
     await remove(context, layout);
   } else if (namesIn(layout.folder).length > 0) {
     throw new Failure(
-      `Cannot make cluster "${layout.name}" for this run: ${layout.folder} exists. Use --cluster ${layout.name}, or remove it with "${commandFor(layout, 'down --delete')}"`,
+      `Cannot make cluster "${layout.name}" for this run: ${layout.folder} exists. Use --cluster ${layout.name}, or remove it with ${hintFor(layout, 'down --delete')}`,
     );
   }
   await writeAtomically(mark, '');

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import type { Random } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
-import { changeBugs, changeExtraFlags, changeFailures, bugs as knownBugs } from '@wherry/presets';
+import { changeBugs, changeExtraFlags, changeFailures, hintFor, bugs as knownBugs } from '@wherry/presets';
 import type Docker from 'dockerode';
 import { dockerAt } from '../engine/docker.ts';
 import type { EngineOutcome } from '../engine/provider.ts';
@@ -91,7 +91,7 @@ export async function configure(
   const { runtime, hollowReason } =
     nodes === 0
       ? { runtime: 'docker' as const, hollowReason: undefined }
-      : await chooseRuntime(flags.runtime ?? (hadNodes ? recorded.runtime : undefined), engine);
+      : await chooseRuntime(name, flags.runtime ?? (hadNodes ? recorded.runtime : undefined), engine);
   const reason = hollowReason ?? (runtime === 'hollow' ? recorded?.hollowReason : undefined);
   const published = changePublished(recorded?.ports.published ?? [], flags.publish ?? []);
   const ports = await choosePorts({
@@ -183,6 +183,7 @@ async function ipv6Networks(
 }
 
 async function chooseRuntime(
+  name: string,
   wanted: Runtime | undefined,
   engine: () => Promise<EngineOutcome>,
 ): Promise<Pick<ClusterConfig, 'runtime' | 'hollowReason'>> {
@@ -191,7 +192,7 @@ async function chooseRuntime(
   if (outcome.kind === 'ready') return { runtime: wanted ?? 'docker' };
   if (outcome.kind === 'container') {
     throw new Failure(
-      `Cannot run this cluster's nodes on this host, as ${outcome.reason}. A new cluster runs inside a container: use another --name, or start over with "wherry down --delete"`,
+      `Cannot run this cluster's nodes on this host, as ${outcome.reason}. A new cluster runs inside a container: use another --name, or start over with ${hintFor({ name }, 'down --delete')}`,
     );
   }
   if (wanted === 'containerd')

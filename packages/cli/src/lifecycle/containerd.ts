@@ -108,5 +108,5 @@ export async function powerOff(
 /** The nodes that have a containerd folder. It needs no cluster.json, which may be damaged. */
 export function containerdNodes(layout: ClusterLayout): readonly string[] {
   const folder = dirname(containerdFiles(layout, 'node').folder);
-  return existsSync(folder) ? readdirSync(folder).filter((name) => name.startsWith('node-')) : [];
+  return existsSync(folder) ? readdirSync(folder).filter((name) => /^node-\d+$/.test(name)) : [];
 }

@@ -1,16 +1,17 @@
 // PersistentVolumes name their folders by absolute paths. In a cluster that was moved, copied, or restored from another
 // cluster's backup, these lead to nothing, or to that cluster's data.
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type PersistentVolume, PROVISIONED_BY, resources, StatusError } from '@wherry/api';
 import { type ApiClient, unlessNotFound } from '@wherry/client';
 import { omit } from '@wherry/formats';
-import { hollowNodeNames } from '@wherry/presets';
+import { hintFor, hollowNodeNames } from '@wherry/presets';
 import { getOrCreate } from '@wherry/presets/addons';
 import { shellWord } from '../host/shell-quote.ts';
 import { type ClusterConfig, nodeNames } from '../state/config.ts';
 import { movedPath, readFormerPlace, writeFormerPlace } from '../state/former-place.ts';
-import { type ClusterLayout, commandFor } from '../state/layout.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 
 const PROVISIONER = 'wherry.io/local-path';
 const PROVISIONED_PATH = /\/data\/local-path\/(pvc-[^/]+)$/;
@@ -82,9 +83,7 @@ export async function moveVolumes(
     if (!(error instanceof StatusError)) {
       throw error;
     }
-    notes.push(
-      `cannot check the paths of PersistentVolumes: ${error.message}. "${commandFor(layout, 'up')}" tries again`,
-    );
+    notes.push(`cannot check the paths of PersistentVolumes: ${error.message}. ${hintFor(layout, 'up')} tries again`);
   }
   return notes;
 }

@@ -75,7 +75,7 @@ const isNodeFolder = ({ data }: ClusterLayout, path: string): boolean =>
 
 function hasContents(path: string): boolean {
   if (!existsSync(path) || path.endsWith('/lost+found')) return false;
-  return !statSync(path).isDirectory() || namesIn(path).some((name) => name !== 'lost+found');
+  return !statSync(path).isDirectory() || namesIn(path).some((name) => name !== 'lost+found' && name !== '.DS_Store');
 }
 
 /** Removes a folder, first unmounting the pod volumes that kubelets mounted in it. */

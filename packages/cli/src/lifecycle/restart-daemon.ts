@@ -1,4 +1,5 @@
 import { Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { findDaemon } from '../daemons/records.ts';
 import { desiredDaemon, type RestartHistory, specProgram, startDaemon } from '../daemons/start.ts';
@@ -33,6 +34,7 @@ async function findAnchorPid(context: Context, layout: ClusterLayout, node: stri
   if ((await waitForEngineVersion(context, host)) === undefined)
     throw new Failure(`Cannot enter node ${node}: no Docker engine answers at ${host}. Try again when it is back`);
   const pid = await anchorPid(dockerAt(host), layout.name, node);
-  if (pid === undefined) throw new Failure(`Node ${node} is not running: start it with "wherry node start ${node}"`);
+  if (pid === undefined)
+    throw new Failure(`Node ${node} is not running: start it with ${hintFor(layout, `node start ${node}`)}`);
   return pid;
 }

@@ -12,6 +12,11 @@ interface CallingUser {
   readonly gid: number;
 }
 
+/** Under client-go's lock. With `set -C`, the redirection fails if that exists. */
+const WRITE_SCRIPT = `set -e; umask 077; mkdir -p "$(dirname "$1")"
+(set -C; : >"$1.lock"); trap 'rm -f "$1.lock"' EXIT
+cat >"$1.new"; mv "$1.new" "$1"`;
+
 /**
  * Hands the kubeconfig to the user who called sudo. If that user cannot reach the cluster's folder, as under /root, it
  * is copied to their ~/.wherry, where their `wherry` finds it.
@@ -25,8 +30,8 @@ export async function shareKubeconfig(context: Context, layout: ClusterLayout): 
   for (const folder of [context.home, layout.folder]) await chmod(folder, statSync(folder).mode | 0o011);
   if (asUser(user, 'test -r "$1"', layout.kubeconfig) === undefined) return layout.kubeconfig;
   const copy = copyPath(user, layout);
-  const write = 'umask 077; mkdir -p "$(dirname "$1")" && cat >"$1.new" && mv "$1.new" "$1"';
-  const problem = copy === undefined ? 'no home folder' : asUser(user, write, copy, readFileSync(layout.kubeconfig));
+  const problem =
+    copy === undefined ? 'no home folder' : asUser(user, WRITE_SCRIPT, copy, readFileSync(layout.kubeconfig));
   if (copy !== undefined && problem === undefined) return copy;
   context.terminal.err(`  ! cannot give the kubeconfig to user ${user.uid}, so only root can read it: ${problem}`);
   return layout.kubeconfig;

@@ -5,10 +5,12 @@ import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
+import { commandFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { findOrigin, type Origin } from '../daemons/origin.ts';
 import type { FindEngine } from '../engine/provider.ts';
 import { portsIn } from '../host/port-reservations.ts';
+import { shellWord } from '../host/shell-quote.ts';
 import { unlessCode } from '../host/unless-code.ts';
 import { networksInUse } from '../nodes/network.ts';
 import { chooseApiserverPort, choosePorts } from '../specs/ports.ts';
@@ -18,7 +20,7 @@ import { finishDataSwitch } from '../state/data-switch.ts';
 import { removeFaultRecords } from '../state/fault-records.ts';
 import { hasRecord, membersWithData, readRemains } from '../state/folder-contents.ts';
 import { addFormerFolder, withMovedPaths } from '../state/former-place.ts';
-import { type ClusterLayout, commandFor } from '../state/layout.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 import { writeLocation } from '../state/location.ts';
 import { keepStoreToken } from '../state/store-token.ts';
 import { writeConfig } from '../state/stored-config.ts';
@@ -125,7 +127,7 @@ function findObstacle(layout: ClusterLayout, config: ClusterConfig | undefined):
 }
 
 function cannotStart(layout: ClusterLayout, original: ClusterLayout, reason: string): Failure {
-  const save = `WHERRY_HOME=${dirname(original.folder)} ${commandFor(original, 'store snapshot save <file>')}`;
+  const save = `WHERRY_HOME=${shellWord(dirname(original.folder))} ${commandFor(original, 'store snapshot save <file>')}`;
   return new Failure(
     `Cannot start ${layout.folder}, a copy of ${original.folder}: ${reason}. For a cluster of its own, run "${save}", start a new cluster under another --name, and restore the file there. To go back to this copy, stop the original and put the copy in its place`,
   );

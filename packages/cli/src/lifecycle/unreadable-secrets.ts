@@ -1,9 +1,10 @@
 import { resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { describeError } from '@wherry/kubectl/failure';
+import { hintFor, type NamedCluster } from '@wherry/presets';
 
-export const MISSING_KEY_CURE =
-  '"wherry up" tries the keys that this cluster has had; add any other to its encryption configuration (docs/operate/encryption.md)';
+export const missingKeyCure = (cluster: NamedCluster): string =>
+  `${hintFor(cluster, 'up')} tries the keys that this cluster has had; add any other to its encryption configuration (docs/operate/encryption.md)`;
 
 /** @returns the API server's message on the first Secret that it cannot decrypt; undefined if it can read all */
 export async function findUnreadableSecret(client: ApiClient, signal: AbortSignal): Promise<string | undefined> {

@@ -1,9 +1,11 @@
 import type { Node } from '@wherry/api';
 import { table } from '@wherry/kubectl';
+import { commandFor } from '@wherry/presets';
 import { shippedPath, typedCommand } from '../bundles/invocation.ts';
 import type { Context } from '../context/context.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import type { ClusterConfig } from '../state/config.ts';
+import { exportKubeconfig } from '../state/kubeconfig-file.ts';
 import type { UpResult } from './up.ts';
 import { isReady } from './wait.ts';
 
@@ -39,7 +41,7 @@ export function showSummary(
 ): void {
   const { out } = context.terminal;
   const wherry = typedCommand(context);
-  const name = config.name === 'default' ? '' : ` --name ${config.name}`;
+  const typed = (words: string): string => commandFor(config, words, wherry);
   const published = config.ports.published ?? [];
   if (nodes.length > 0) out(`${table([...nodeColumns], nodes)}\n`);
   if (config.hollowNodes !== undefined)
@@ -47,11 +49,11 @@ export function showSummary(
   for (const { port, target } of published) out(`${LOOPBACK}:${port} leads to port ${target} of the cluster`);
   if (container !== undefined) {
     out(`The cluster runs inside container ${container}, and the addresses of nodes and pods are reached only there.`);
-    if (published.length === 0) out(`"${wherry} up${name} --publish 30080" publishes a NodePort on ${LOOPBACK}.`);
+    if (published.length === 0) out(`"${typed('up --publish 30080')}" publishes a NodePort on ${LOOPBACK}.`);
   }
   if (container !== undefined || published.length > 0) out('');
   out('Next:');
-  out(`  export KUBECONFIG=${kubeconfig}`);
+  out(`  ${exportKubeconfig(kubeconfig)}`);
   if (config.nodes > 0) {
     out(`  ${wherry} apply -f ${shippedPath(context, 'examples/echo.yaml')}    # or kubectl`);
     out(`  ${wherry} get pods -o wide`);
@@ -60,10 +62,10 @@ export function showSummary(
     out(`  ${wherry} get nodes -l type=hollow`);
   } else {
     out(`  ${wherry} get namespaces    # or kubectl`);
-    out(`  ${wherry} status${name}`);
+    out(`  ${typed('status')}`);
   }
   if (config.hollowReason === undefined) return;
   out('\nThe nodes are hollow: pods say Running, but no container runs.');
   out(`Why: ${config.hollowReason}.`);
-  out(`For real nodes, do that and then: ${wherry} down --delete${name} && ${wherry} up${name}`);
+  out(`For real nodes, do that and then: ${typed('down --delete')} && ${typed('up')}`);
 }

@@ -8,7 +8,7 @@ import { allSettledOrThrow, writeAtomically } from '@wherry/daemon';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { readIfExists } from '@wherry/pki';
-import { auditPolicy, hollowNodeNames } from '@wherry/presets';
+import { auditPolicy, hintFor, hollowNodeNames } from '@wherry/presets';
 import { deleteIfExists, ensureHollowRbac, ensureMetricsApi } from '@wherry/presets/addons';
 import { ensureAddons } from '../addons/addons.ts';
 import type { ClusterInfo } from '../addons/cluster-info.ts';
@@ -239,7 +239,9 @@ class Startup {
     const keys = await ensureEncryptionConfig(layout, () => newEncryptionKey(context.random, context.clock.now()));
     if (keys === 'repaired') progress.note(`${layout.encryptionConfig} is written anew from the keys that were kept`);
     if (keys === 'new' && !isFirst)
-      progress.note('existing Secrets are encrypted when they change, or by "wherry secrets-encrypt rotate-keys"');
+      progress.note(
+        `existing Secrets are encrypted when they change, or by ${hintFor(layout, 'secrets-encrypt rotate-keys')}`,
+      );
   }
 
   /**

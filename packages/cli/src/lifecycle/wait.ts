@@ -1,6 +1,7 @@
 import { isConditionTrue, type Lease, type Node, resources } from '@wherry/api';
 import { type ApiClient, createClient, readConnection } from '@wherry/client';
 import { Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { requestHealth } from '../daemons/health.ts';
 import { lastLogMessage } from '../daemons/logs.ts';
@@ -125,7 +126,7 @@ export class Unhealthy extends Failure {
   constructor(cluster: string, daemons: readonly DaemonProblem[]) {
     const lines = daemons.map(({ name, problem }) => `\n  ${name}: ${problem}`).join('');
     super(
-      `Cluster "${cluster}" is not healthy; it stays as it is for "wherry doctor" and "wherry daemon logs":${lines}`,
+      `Cluster "${cluster}" is not healthy; it stays as it is for ${hintFor({ name: cluster }, 'doctor')} and ${hintFor({ name: cluster }, 'daemon logs')}:${lines}`,
     );
   }
 }

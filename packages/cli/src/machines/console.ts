@@ -3,7 +3,7 @@ import type { ApiClient } from '@wherry/client';
 import { type ConsoleCluster, type DaemonView, Refused } from '@wherry/console';
 import { Failure } from '@wherry/kubectl/failure';
 import { httpVisit, nodePortUrl } from '@wherry/lab';
-import { describeFailures } from '@wherry/presets';
+import { commandFor, describeFailures } from '@wherry/presets';
 import { askWhy, consoleFaults, LOG_LINES, refusing } from '../console/console-cluster.ts';
 import { runInChild } from '../console/experiments.ts';
 import { podTraffic } from '../console/pod-traffic.ts';
@@ -44,6 +44,7 @@ function machineConsole(cluster: MachineCluster, client: ApiClient): ConsoleClus
   };
   return {
     name: layout.name,
+    upCommand: commandFor(layout, 'up'),
     failures: () => describeFailures({ failures: 'upstream' }),
     cpus: hostCpus(),
     async daemons() {

@@ -36,7 +36,7 @@ export async function checkMachines(cluster: MachineCluster): Promise<readonly C
     checkKernel(info.KernelVersion),
     ok('cgroups', `v${info.CgroupVersion}`),
     ...(running === undefined ? [] : [await checkInotifyOn(cluster.machine(running.name))]),
-    await checkPorts(hostPorts(record), isUp),
+    await checkPorts(layout, hostPorts(record), isUp),
   ];
   if (!isUp) return [...host, warn('cluster', `"${layout.name}" is down`, `${cluster.quote('up')} resumes it`)];
   const faults = await checkFaults(context, layout);
@@ -80,6 +80,7 @@ async function checkThroughApi(cluster: MachineCluster): Promise<readonly Check[
   if (!existsSync(layout.kubeconfig))
     return [skip('nodes', `this host has no kubeconfig: after "kubeadm init", ${cluster.quote('up')} fetches it`)];
   const cures: Cures = {
+    cluster: layout,
     api: `read the logs of kube-apiserver and etcd in /var/log/pods. After a change of the CA, ${cluster.quote('up')} fetches the kubeconfig again`,
     node: `in ${cluster.quote('node shell NODE')}, read "journalctl -u kubelet"`,
     service: () => 'read the logs of the pods of kube-proxy and CoreDNS in the namespace kube-system',

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import type Docker from 'dockerode';
 import type { Context } from '../context/context.ts';
 import { findOrigin } from '../daemons/origin.ts';
@@ -51,7 +52,9 @@ export async function runMachinesDown(
 ): Promise<void> {
   if (remove) rejectSecondLink(join(context.home, name), layout, 'down --delete');
   await downMachines(context, layout, remove);
-  context.terminal.err(remove ? `Cluster "${name}" is removed` : `Cluster "${name}" is down; "wherry up" resumes it`);
+  context.terminal.err(
+    remove ? `Cluster "${name}" is removed` : `Cluster "${name}" is down; ${hintFor({ name }, 'up')} resumes it`,
+  );
 }
 
 export async function deleteCluster(

@@ -1,11 +1,12 @@
 // Runs kubeadm on the machines, with the commands that a user would type.
+
 import { Readable } from 'node:stream';
 import { loadKubeconfig } from '@wherry/client';
-import { writeAtomically } from '@wherry/daemon';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { renderMergeableKubeconfig } from '@wherry/pki';
 import { LOOPBACK } from '../specs/addresses.ts';
+import { replaceKubeconfig } from '../state/kubeconfig-file.ts';
 import { CHECKS_OF_THE_HOST } from './installer/kubeadm-config.ts';
 import { ADMIN_KUBECONFIG, KUBEADM_CONFIG } from './installer/paths.ts';
 import type { Machine } from './machine.ts';
@@ -101,7 +102,7 @@ export async function copyAdminKubeconfig({ controlPlanes, layout, record }: Mac
       authority: ca,
       identity: { cert, key },
     });
-    await writeAtomically(layout.kubeconfig, kubeconfig);
+    await replaceKubeconfig(layout.kubeconfig, kubeconfig);
     return true;
   }
   return false;

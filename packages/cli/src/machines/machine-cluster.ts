@@ -1,8 +1,9 @@
 import { Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import type Docker from 'dockerode';
 import type { Context } from '../context/context.ts';
 import { connectEngine } from '../engine/docker.ts';
-import { type ClusterLayout, commandFor } from '../state/layout.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 import { Machine } from './machine.ts';
 import { type MachinesRecord, requireMachinesRecord } from './record.ts';
 
@@ -65,6 +66,6 @@ export class MachineCluster {
 
   /** A command line for this cluster, in quotation marks, for a message. */
   quote(words: string): string {
-    return `"${commandFor(this.layout, words)}"`;
+    return hintFor(this.layout, words);
   }
 }

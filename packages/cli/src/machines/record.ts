@@ -1,11 +1,12 @@
 import { join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import type { UpstreamProgram } from '../daemons/stand-ins.ts';
 import type { Endpoint } from '../engine/endpoint.ts';
 import type { PublishedPort } from '../state/config.ts';
 import { readVersionedIfExists, writeVersioned } from '../state/format-version.ts';
 import type { Shape } from '../state/json-file.ts';
-import { type ClusterLayout, commandFor } from '../state/layout.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 import type { Subnet } from '../state/subnet.ts';
 
 /** What the flags of `wherry up --kubeadm` ask for. */
@@ -54,7 +55,7 @@ const recordFile = ({ folder }: ClusterLayout): string => join(folder, 'machines
 
 /** @throws Damaged */
 export function readMachinesRecord(layout: ClusterLayout): MachinesRecord | undefined {
-  const advice = `The machines are untouched, and "docker exec" reaches them. "${commandFor(layout, 'down --delete')}" removes them`;
+  const advice = `The machines are untouched, and "docker exec" reaches them. ${hintFor(layout, 'down --delete')} removes them`;
   return readVersionedIfExists(recordFile(layout), recordShape, advice);
 }
 

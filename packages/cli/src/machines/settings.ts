@@ -1,4 +1,5 @@
 import { Failure } from '@wherry/kubectl/failure';
+import { DEFAULT_CLUSTER, hintFor, type NamedCluster } from '@wherry/presets';
 import { formatOfficial, isOfficialKubernetes, parseOfficial, upstreamPrograms } from '../official/outside-programs.ts';
 import { changePublished } from '../specs/published-ports.ts';
 import type { UpFlags } from '../state/config.ts';
@@ -22,8 +23,8 @@ const ownFlags = new Set([
 ]);
 
 const COUNT_ADVICE = 'each of --control-planes has etcd, an API server, a scheduler and a controller-manager';
-const FILE_ADVICE =
-  'change the files on a machine ("wherry node shell"), or start with --bare and edit the configuration of kubeadm';
+const fileAdvice = (cluster: NamedCluster): string =>
+  `change the files on a machine (${hintFor(cluster, 'node shell')}), or start with --bare and edit the configuration of kubeadm`;
 
 const adviceByFlag: Readonly<Record<string, string>> = {
   stores: COUNT_ADVICE,
@@ -43,8 +44,12 @@ const adviceByFlag: Readonly<Record<string, string>> = {
  * Applies the flags of `up` to the settings of the cluster, if it exists.
  * @throws Failure for a flag that machines do not have, or a change that they do not allow
  */
-export function applyFlags(flags: MachineFlags, before: MachineSettings | undefined): MachineSettings {
-  rejectOtherFlags(flags);
+export function applyFlags(
+  flags: MachineFlags,
+  before: MachineSettings | undefined,
+  cluster = DEFAULT_CLUSTER,
+): MachineSettings {
+  rejectOtherFlags(flags, cluster);
   if (flags.cni === 'bridge')
     throw new Failure('With --kubeadm, --cni is ptp, or none for a network add-on of your own');
   const isUpgradable = flags.upgradable ?? before?.upgradable ?? false;
@@ -65,18 +70,18 @@ export function applyFlags(flags: MachineFlags, before: MachineSettings | undefi
 
   const change = before && impossibleChange(before, settings);
   if (change !== undefined)
-    throw new Failure(`Cannot ${change}: use another --name, or start over with "wherry down --delete"`);
+    throw new Failure(`Cannot ${change}: use another --name, or start over with ${hintFor(cluster, 'down --delete')}`);
   if (isUpgradable && !isOfficialKubernetes(settings.official))
     throw new Failure('With --upgradable the cluster begins on the official programs: --official can omit only etcd');
   return settings;
 }
 
-function rejectOtherFlags(flags: MachineFlags): void {
+function rejectOtherFlags(flags: MachineFlags, cluster: NamedCluster): void {
   for (const [name, value] of Object.entries(flags)) {
     const isAlwaysSo = (name === 'failures' && value === 'upstream') || (name === 'runtime' && value === 'containerd');
     if (ownFlags.has(name) || isAlwaysSo) continue;
     const flag = name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
-    throw new Failure(`Cannot use --${flag} with --kubeadm: ${adviceByFlag[name] ?? FILE_ADVICE}`);
+    throw new Failure(`Cannot use --${flag} with --kubeadm: ${adviceByFlag[name] ?? fileAdvice(cluster)}`);
   }
 }
 

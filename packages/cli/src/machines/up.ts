@@ -2,6 +2,7 @@ import { resources } from '@wherry/api';
 import { withoutUndefined } from '@wherry/formats';
 import { Progress, table } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
+import { commandFor, hintFor } from '@wherry/presets';
 import { shippedPath, typedCommand } from '../bundles/invocation.ts';
 import { describeCheck } from '../checks/check.ts';
 import { hostPorts } from '../container/record.ts';
@@ -17,7 +18,8 @@ import { LOOPBACK } from '../specs/addresses.ts';
 import { chooseApiserverPort, isFree, portInUse } from '../specs/ports.ts';
 import { hasAnyRecord, holdsCluster } from '../state/folder-contents.ts';
 import { isForeignFolder } from '../state/foreign-folder.ts';
-import { type ClusterLayout, commandFor } from '../state/layout.ts';
+import { exportKubeconfig } from '../state/kubeconfig-file.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 import { withLockInTurn } from '../state/lock.ts';
 import { reserveSubnet } from '../state/subnet.ts';
 import { applyAddons, describeAbsentAddons, readWorkloads } from './addons.ts';
@@ -103,7 +105,7 @@ function rejectUsedFolder(layout: ClusterLayout): void {
   if (isForeignFolder(layout)) throw new Failure(`${layout.folder} has other files: choose another --name`);
   if (hasAnyRecord(layout) || holdsCluster(layout)) {
     throw new Failure(
-      `Cannot move cluster "${layout.name}" onto machines: use another --name, or start over with "${commandFor(layout, 'down --delete')}"`,
+      `Cannot move cluster "${layout.name}" onto machines: use another --name, or start over with ${hintFor(layout, 'down --delete')}`,
     );
   }
 }
@@ -115,13 +117,13 @@ async function nextRecord(
   before: MachinesRecord | undefined,
   progress: Progress,
 ): Promise<MachinesRecord> {
-  const settings = applyFlags(flags, before);
+  const settings = applyFlags(flags, before, layout);
   const engine = await machineEngine(context, before?.engine, flags.yes, progress);
   const docker = connectEngine(engine);
   const prefix = before?.prefix ?? machinesPrefix(layout);
   if (before === undefined && (await hasMachineData(docker, prefix))) {
     throw new Failure(
-      `The engine still has the machines of an earlier cluster "${layout.name}", whose folder is gone: put that back, or remove them with "${commandFor(layout, 'down --delete')}"`,
+      `The engine still has the machines of an earlier cluster "${layout.name}", whose folder is gone: put that back, or remove them with ${hintFor(layout, 'down --delete')}`,
     );
   }
   const options = {
@@ -217,7 +219,7 @@ async function keepStoreInUpgrades({ layout, context }: MachineCluster, progress
 
 /** A command for this cluster, as the user types it. */
 const typed = ({ context, layout }: MachineCluster, words: string): string =>
-  typedCommand(context) + commandFor(layout, words).slice('wherry'.length);
+  commandFor(layout, words, typedCommand(context));
 
 async function showCluster(cluster: MachineCluster, kubeconfig: string): Promise<void> {
   const { context, layout, record } = cluster;
@@ -237,7 +239,7 @@ async function showCluster(cluster: MachineCluster, kubeconfig: string): Promise
   if (record.cni === 'none') out('The nodes are Ready once you have applied a network add-on for 10.244.0.0/16.');
   if (record.published.length > 0 || record.cni === 'none') out('');
   out('Next:');
-  out(`  export KUBECONFIG=${kubeconfig}`);
+  out(`  ${exportKubeconfig(kubeconfig)}`);
   out(`  ${typedCommand(context)} get pods -n kube-system    # or kubectl`);
   out(`  ${typed(cluster, 'node shell control-plane-1')}`);
   out(`\nWhat to try there: ${shippedPath(context, 'docs/operate/kubeadm.md')}`);

@@ -1,4 +1,5 @@
 import { Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { dockerAt } from '../engine/docker.ts';
 import { dockerHost } from '../engine/provider.ts';
@@ -13,7 +14,8 @@ export async function plugNode(context: Context, cluster: string, node: string, 
   const pid = await anchorPid(dockerAt(dockerHost(context)), cluster, node);
   // A node that has died gets a new veth pair when it starts.
   if (pid === undefined && connected) return;
-  if (pid === undefined) throw new Failure(`Node ${node} is not running: start it with "wherry node start ${node}"`);
+  if (pid === undefined)
+    throw new Failure(`Node ${node} is not running: start it with ${hintFor({ name: cluster }, `node start ${node}`)}`);
   const run = (command: string, ...args: string[]) => runProgram(command, args, context);
   const inside = await run('nsenter', `--net=/proc/${pid}/ns/net`, '--', 'ip', '-o', 'link', 'show', 'eth0');
   const index = /eth0@if(\d+)/.exec(inside)?.[1] ?? '';

@@ -1,10 +1,11 @@
 // The faults of a cluster, for the commands whose findings they may explain.
+
 import type { FaultStep } from '@wherry/lab';
-import { type FaultStatus, faultLine, secondsLeft } from '@wherry/presets';
+import { type FaultStatus, faultLine, hintFor, secondsLeft } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { damagedFaults, type FaultRecord, readFaults } from '../state/fault-records.ts';
-import { type ClusterLayout, commandFor } from '../state/layout.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 
 export async function activeFaults({ clock }: Context, layout: ClusterLayout): Promise<readonly FaultStatus[]> {
   const records = readFaults(layout);
@@ -26,8 +27,7 @@ export async function faultLines(context: Context, layout: ClusterLayout): Promi
   return [...(await activeFaults(context, layout)).map(faultLine), ...damaged];
 }
 
-export const faultCure = (layout: ClusterLayout): string =>
-  `"${commandFor(layout, 'fault clear --all')}" ends all faults`;
+export const faultCure = (layout: ClusterLayout): string => `${hintFor(layout, 'fault clear --all')} ends all faults`;
 
 export async function warnOfFaults(context: Context, layout: ClusterLayout): Promise<void> {
   const lines = await faultLines(context, layout);

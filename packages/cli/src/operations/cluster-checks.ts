@@ -1,20 +1,22 @@
 import { getCondition, type Pod, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { describeError } from '@wherry/kubectl/failure';
-import { type Check, fail, ok, skip } from '../checks/check.ts';
+import { hintFor, type NamedCluster } from '@wherry/presets';
+import { type Check, fail, ok, skip, warn } from '../checks/check.ts';
 import { connectArguments } from '../checks/connect-script.ts';
 import { checkNetworkAddOns } from '../checks/network-add-ons.ts';
 import type { Context } from '../context/context.ts';
 import { waitLimitMs } from '../context/wait-limit.ts';
 import { isStandby } from '../daemons/health.ts';
-import type { ObservedDaemon } from '../daemons/records.ts';
-import { findUnreadableSecret, MISSING_KEY_CURE } from '../lifecycle/unreadable-secrets.ts';
+import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
+import { findUnreadableSecret, missingKeyCure } from '../lifecycle/unreadable-secrets.ts';
 import { diagnoseDaemon, isStoreAlarm, notReadyReason, withAdminClient } from '../lifecycle/wait.ts';
 import { CLUSTER_DOMAIN, SERVICE_IP } from '../state/config.ts';
 import { encryptionConfigInForce } from '../state/encryption-config.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
 import { allDaemons } from './all-daemons.ts';
+import { describeExpiry, expiredCertificates } from './expired-certificates.ts';
 
 const NAMED_MAX = 3;
 const REQUEST_MS_MAX = 10_000;
@@ -24,9 +26,10 @@ const POLL_MS = 200;
 const ELECTION_MS_MAX = 20_000;
 const ELECTION_POLL_MS = 1_000;
 
-const DAEMON_CURE = '"wherry up" starts and resumes daemons; see "wherry daemon logs <name>"';
-const ALARM_CURE =
-  'the store is full: delete what filled it and run "wherry store compact", or raise its quota or free its disk, and run "wherry store alarm disarm" (docs/operate/store.md)';
+const daemonCure = (layout: ClusterLayout): string =>
+  `${hintFor(layout, 'up')} starts and resumes daemons; see ${hintFor(layout, 'daemon logs <name>')}`;
+const alarmCure = (layout: ClusterLayout): string =>
+  `the store is full: delete what filled it and run ${hintFor(layout, 'store compact')}, or raise its quota or free its disk, and run ${hintFor(layout, 'store alarm disarm')} (docs/operate/store.md)`;
 
 export const summarize = (problems: readonly string[]): string =>
   problems.slice(0, NAMED_MAX).join('; ') +
@@ -34,6 +37,7 @@ export const summarize = (problems: readonly string[]): string =>
 
 /** Where to look when a check fails, which depends on the kind of cluster. */
 export interface Cures {
+  readonly cluster: NamedCluster;
   readonly api: string;
   readonly node: string;
   service(node: string | undefined): string;
@@ -45,16 +49,19 @@ export async function checkCluster(
   layout: ClusterLayout,
   hasRealNodes: boolean,
 ): Promise<readonly Check[]> {
+  const certificates = await checkCertificates(context, layout);
   const daemons = await checkDaemons(context, layout);
+  const expired = certificates.find(({ verdict }) => verdict === 'fail');
   const disabled = readConfig(layout)?.disabled ?? [];
   const addons = disabled.length === 0 ? [] : [skip('add-ons', `disabled: ${disabled.join(', ')}`)];
   // Whether the user has a DNS server is not ours to check.
   const target = disabled.includes('dns') ? SERVICE_IP : SERVICE;
-  const dnsLogs = target === SERVICE ? ' and "wherry daemon logs dns"' : '';
+  const dnsLogs = target === SERVICE ? ` and ${hintFor(layout, 'daemon logs dns')}` : '';
   const cures: Cures = {
-    api: 'see "wherry daemon logs apiserver"',
-    node: 'see "wherry daemon logs kubelet-<node>", or "wherry node start <node>"',
-    service: (node) => `see "wherry daemon logs proxy-${node}"${dnsLogs}`,
+    cluster: layout,
+    api: expired?.cure ?? `see ${hintFor(layout, 'daemon logs apiserver')}`,
+    node: `see ${hintFor(layout, 'daemon logs kubelet-<node>')}, or ${hintFor(layout, 'node start <node>')}`,
+    service: (node) => `see ${hintFor(layout, `daemon logs proxy-${node}`)}${dnsLogs}`,
   };
   return withAdminClient(layout, async (client) => {
     const nodes = await checkNodes(context, client, cures);
@@ -63,7 +70,9 @@ export async function checkCluster(
       : skip('service', 'no node runs containers');
     const secrets = await askApi(context, 'secrets', waitLimitMs(context, REQUEST_MS_MAX), cures, async (signal) => {
       const problem = await findUnreadableSecret(client, signal);
-      return problem === undefined ? ok('secrets', 'all can be read') : fail('secrets', problem, MISSING_KEY_CURE);
+      return problem === undefined
+        ? ok('secrets', 'all can be read')
+        : fail('secrets', problem, missingKeyCure(layout));
     });
     // The line is of interest only with encryption, or when something is wrong with it.
     const isShown =
@@ -72,8 +81,20 @@ export async function checkCluster(
       if (!hasRealNodes || nodes.verdict === 'fail') return undefined;
       return checkNetworkAddOns((await client.list(resources.daemonsets, { signal })).items);
     });
-    return [daemons, ...addons, nodes, service, ...(cni === undefined ? [] : [cni]), ...(isShown ? [secrets] : [])];
+    const optional = [...(cni === undefined ? [] : [cni]), ...(isShown ? [secrets] : [])];
+    return [...certificates, daemons, ...addons, nodes, service, ...optional];
   });
+}
+
+/** A cluster without an expired certificate has no such line. */
+export async function checkCertificates(context: Context, layout: ClusterLayout): Promise<readonly Check[]> {
+  const expired = await expiredCertificates(layout, observeDaemons(layout), context.clock.now());
+  if (expired.length === 0) {
+    return [];
+  }
+  const verdict = expired.some(({ inUse }) => inUse) ? fail : warn;
+  const repairs = new Set(expired.map(({ repair }) => repair));
+  return [verdict('pki', summarize(expired.map(describeExpiry)), summarize([...repairs]))];
 }
 
 function askApi<T>(
@@ -103,7 +124,7 @@ export async function checkDaemons(
   );
   const problems = found.filter((problem) => problem !== undefined);
   if (problems.length > 0) {
-    const cures = problems.map((problem) => (isStoreAlarm(problem) ? ALARM_CURE : DAEMON_CURE));
+    const cures = problems.map((problem) => (isStoreAlarm(problem) ? alarmCure(layout) : daemonCure(layout)));
     const texts = problems.map(({ name, problem }) => `${name}: ${problem}`);
     return fail('daemons', summarize(texts), [...new Set(cures)].join('; then '));
   }
@@ -112,7 +133,7 @@ export async function checkDaemons(
   return fail(
     'daemons',
     `no ${kinds.join(' and no ')} is the leader`,
-    `see who holds the Lease in "wherry get leases -n kube-system", and "wherry daemon logs ${kinds[0]}"`,
+    `see who holds the Lease in ${hintFor(layout, 'get leases -n kube-system')}, and ${hintFor(layout, `daemon logs ${kinds[0]}`)}`,
   );
 }
 
@@ -221,6 +242,8 @@ function checkProbeResult({ spec, status }: Pod, target: string, cures: Cures): 
     getCondition(status?.conditions, 'PodScheduled')?.message ??
     'no reason given';
   const cure =
-    waiting?.reason === 'ErrImageNeverPull' ? 'run "wherry image samples"' : `see "wherry events -n ${NAMESPACE}"`;
+    waiting?.reason === 'ErrImageNeverPull'
+      ? `run ${hintFor(cures.cluster, 'image samples')}`
+      : `see ${hintFor(cures.cluster, `events -n ${NAMESPACE}`)}`;
   return fail('service', `the probe pod did not run: ${why}`, cure);
 }

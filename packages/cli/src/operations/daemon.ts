@@ -1,6 +1,6 @@
 import { table } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import { noDataMessage, notRunningMessage, startMessage } from '@wherry/presets';
+import { hintFor, noDataMessage, notRunningMessage, startMessage } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { findDaemon, isBackingOff, type ObservedDaemon } from '../daemons/records.ts';
 import { killDaemon } from '../daemons/stop.ts';
@@ -11,7 +11,7 @@ import { readHostInfo } from '../specs/host-info.ts';
 import { knownSpecs, requireKnown } from '../specs/joined-node.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { finishDataSwitch } from '../state/data-switch.ts';
-import { type ClusterLayout, clusterLayout, commandFor } from '../state/layout.ts';
+import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import { setAsideData } from '../store/membership.ts';
 import { warnOfFaults } from './active-faults.ts';
@@ -64,7 +64,7 @@ export async function start(context: Context, cluster: string, name: string): Pr
     return restartDaemon(context, layout, find());
   });
   if (findDaemon(layout, own)?.state === 'paused')
-    throw new Failure(`${own} is paused: "${commandFor(layout, `daemon resume ${own}`)}" lets it run`);
+    throw new Failure(`${own} is paused: ${hintFor(layout, `daemon resume ${own}`)} lets it run`);
   if (started) await waitForStarted(context, layout, [own]).finally(() => warnOfFaults(context, layout));
   context.terminal.out(startMessage(own, started));
 }
@@ -85,7 +85,7 @@ function requireRunning(
   const spec = select(specs, name, layout);
   const daemon = daemons.find(({ record }) => record.spec.name === spec.name);
   if (daemon === undefined || (daemon.state === 'gone' && !countsAsRunning?.(daemon))) {
-    throw new Failure(notRunningMessage(spec.name));
+    throw new Failure(notRunningMessage(spec.name, layout));
   }
   return daemon;
 }

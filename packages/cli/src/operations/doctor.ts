@@ -1,4 +1,5 @@
 import { Exit } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import { type Check, describeCheck, fail, ok, skip, warn } from '../checks/check.ts';
 import * as checks from '../checks/machine-checks.ts';
 import * as facts from '../checks/machine-facts.ts';
@@ -25,7 +26,7 @@ import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { readConfig, requireConfig } from '../state/stored-config.ts';
 import { faultCure, faultLines } from './active-faults.ts';
 import { allDaemons } from './all-daemons.ts';
-import { checkCluster, checkDaemons } from './cluster-checks.ts';
+import { checkCertificates, checkCluster, checkDaemons } from './cluster-checks.ts';
 
 export interface DoctorFlags {
   readonly name: string;
@@ -66,7 +67,7 @@ async function runChecks(context: Context, layout: ClusterLayout): Promise<reado
   const info = state.kind === 'answers' ? state.info : undefined;
   const decision = decideEngine(host, endpoint, state);
   const where = `${productOf(info)} ${info?.ServerVersion} at ${describeEndpoint(endpoint)}`;
-  const engine = checks.checkEngine(decision, where, hasRealNodes || record !== undefined);
+  const engine = checks.checkEngine(decision, where, hasRealNodes || record !== undefined, layout);
   if (record !== undefined && info !== undefined) {
     const container = new ClusterContainer(context, layout, record);
     if (await container.isRunning()) return runChecksInContainer(container, where);
@@ -93,15 +94,17 @@ async function runChecks(context: Context, layout: ClusterLayout): Promise<reado
   const faults = await checkFaults(context, layout);
   const cluster = isRunning ? await checkCluster(context, layout, hasRealNodes) : [];
   // After the daemons: a connection to a published port that no Service has makes its balancer unready for a moment.
-  const ports = await checkPorts(chosenPorts(config, record), isRunning);
-  const nodeJs = checks.checkNodeJs(process.versions.node, pinnedNodeVersion(context.root));
+  const ports = await checkPorts(layout, chosenPorts(config, record), isRunning);
+  const nodeJs = checks.checkNodeJs(process.versions.node, pinnedNodeVersion(context.root), layout);
   const machine = [engine, ...nodeChecks, ports, checks.checkDisk(facts.readDisk(context.home)), nodeJs];
   if (isRunning) return [...machine, ...cluster, ...faults];
   // A joined host has no admin kubeconfig, so only its daemons can be checked.
-  if (readJoined(layout) !== undefined) return [...machine, await checkDaemons(context, layout), ...faults];
+  if (readJoined(layout) !== undefined) {
+    return [...machine, ...(await checkCertificates(context, layout)), await checkDaemons(context, layout), ...faults];
+  }
   if (config === undefined && record === undefined)
     return [...machine, skip('cluster', `there is no cluster "${layout.name}"`)];
-  return [...machine, warn('cluster', `"${layout.name}" is down`, '"wherry up" resumes it')];
+  return [...machine, warn('cluster', `"${layout.name}" is down`, `${hintFor(layout, 'up')} resumes it`)];
 }
 
 /** A cluster without faults has no such line. */
@@ -118,7 +121,7 @@ async function runChecksInContainer(container: ClusterContainer, engine: string)
   });
   if (code !== 0 && code !== FAILED) throw new Exit(code);
   const inside: readonly Check[] = JSON.parse(Buffer.concat(output).toString()).checks;
-  const ports = await checkPorts(hostPorts(container.record), true);
+  const ports = await checkPorts(container.layout, hostPorts(container.record), true);
   const runs = ok('engine', `${engine}; the cluster runs inside container ${container.record.container}`);
   return inside.map(
     (check) => (check.verdict === 'ok' && [runs, ports].find(({ name }) => name === check.name)) || check,
@@ -173,17 +176,23 @@ function chosenPorts(config: ClusterConfig | undefined, record: ContainerRecord 
     : [config.ports.apiserver, ...(config.ports.published ?? []).map(({ port }) => port)];
 }
 
-export async function checkPorts(ports: readonly number[], isRunning: boolean): Promise<Check> {
+export async function checkPorts(layout: ClusterLayout, ports: readonly number[], isRunning: boolean): Promise<Check> {
   const defaultPort = defaultPorts.apiserver;
   if (ports.length === 0)
     return ok(
       'ports',
-      (await isFree(defaultPort)) ? `${defaultPort} is free` : `${defaultPort} is in use; "wherry up" takes another`,
+      (await isFree(defaultPort))
+        ? `${defaultPort} is free`
+        : `${defaultPort} is in use; ${hintFor(layout, 'up')} takes another`,
     );
   const areGood = await Promise.all(ports.map((port) => (isRunning ? accepts(port) : port < 1024 || isFree(port))));
   const bad = ports.filter((_, index) => !areGood[index]).join(', ');
   if (bad === '') return ok('ports', `${isRunning ? 'listening on' : 'free'}: ${ports.join(', ')}`);
   return isRunning
-    ? fail('ports', `nothing listens on ${bad} of 127.0.0.1`, 'run "wherry up"')
-    : fail('ports', `another process listens on ${bad}`, 'stop it, or give "wherry up" another --port or --publish');
+    ? fail('ports', `nothing listens on ${bad} of 127.0.0.1`, `run ${hintFor(layout, 'up')}`)
+    : fail(
+        'ports',
+        `another process listens on ${bad}`,
+        `stop it, or give ${hintFor(layout, 'up')} another --port or --publish`,
+      );
 }

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import { ClusterContainer } from '../container/cluster-container.ts';
 import { downContainer, findLostContainer } from '../container/lifecycle.ts';
 import { readContainerRecord } from '../container/record.ts';
@@ -25,7 +26,7 @@ export async function runDown(context: Context, name: string, remove: boolean): 
   const { terminal, clock } = context;
   const layout = clusterLayout(context.home, name);
   if (hasRecord(layout, 'joined'))
-    throw new Failure(`"${name}" is a node that joined a cluster elsewhere: "wherry reset --name ${name}" undoes that`);
+    throw new Failure(`"${name}" is a node that joined a cluster elsewhere: ${hintFor({ name }, 'reset')} undoes that`);
   const noCluster = `There is no cluster "${name}" in ${context.home}`;
   const isForeign = isForeignFolder(layout);
   if (isForeign && remove) throw new Failure(`${noCluster}: ${layout.folder} is not a cluster's folder, and stays`);
@@ -61,7 +62,10 @@ export async function runDown(context: Context, name: string, remove: boolean): 
   };
   await withLock(layout, context.pid, stopCluster, { freesSpace: true });
   if (!hasFolder) terminal.err(noCluster);
-  else terminal.err(remove ? `Cluster "${name}" is removed` : `Cluster "${name}" is down; "wherry up" resumes it`);
+  else
+    terminal.err(
+      remove ? `Cluster "${name}" is removed` : `Cluster "${name}" is down; ${hintFor({ name }, 'up')} resumes it`,
+    );
 }
 
 /** @param former where the folder was when the cluster last started */

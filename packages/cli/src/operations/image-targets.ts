@@ -1,11 +1,11 @@
-import { existsSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync } from 'node:fs';
 import { ClusterContainer } from '../container/cluster-container.ts';
 import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { containerdNodes } from '../lifecycle/containerd.ts';
-import { layoutOfKubeconfig } from '../state/kubeconfig-cluster.ts';
+import { hasAnyRecord } from '../state/folder-contents.ts';
+import { layoutsIn } from '../state/kubeconfig-cluster.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 
 /**
@@ -16,9 +16,7 @@ export async function targetClusters(
   context: Context,
   hasRunningMachines: (context: Context, layout: ClusterLayout) => Promise<boolean>,
 ): Promise<readonly string[]> {
-  const layouts = (existsSync(context.home) ? readdirSync(context.home, { withFileTypes: true }) : [])
-    .filter((entry) => entry.isDirectory())
-    .flatMap(({ name }) => layoutOfKubeconfig(join(context.home, name, 'kubeconfig')) ?? []);
+  const layouts = layoutsIn(context.home).filter(hasAnyRecord);
   const onEngine = layouts.filter((layout) => existsSync(layout.config) && containerdNodes(layout).length === 0);
   const onContainerd = layouts.filter(
     (layout) => containerdNodes(layout).length > 0 && observeDaemons(layout).length > 0,

@@ -4,6 +4,7 @@ import { lstat, readdir, readFile, readlink } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
 import { ensureImages, type ImageSource, type LayerEntry, readProgress } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import type Docker from 'dockerode';
 import { ClusterContainer } from '../container/cluster-container.ts';
 import { dialIn } from '../container/exec.ts';
@@ -139,7 +140,8 @@ function containerdCluster(context: Context, cluster: string) {
   if (config?.runtime !== 'containerd') return undefined;
   const all = nodeNames(config);
   const nodes = all.filter((node) => findDaemon(layout, `containerd-${node}`)?.state === 'running');
-  if (nodes.length === 0) throw new Failure(`Cluster "${cluster}" is down: "wherry up" resumes it`);
+  if (nodes.length === 0)
+    throw new Failure(`Cluster "${cluster}" is down: ${hintFor({ name: cluster }, 'up')} resumes it`);
   for (const node of all.filter((name) => !nodes.includes(name)))
     context.terminal.err(`Warning: ${node} gets no image, because its containerd is not running`);
   return { layout, nodes };
@@ -161,7 +163,8 @@ async function clusterEngine(context: Context, cluster: string): Promise<Docker>
   const record = readContainerRecord(layout);
   if (record !== undefined) {
     const container = new ClusterContainer(context, layout, record);
-    if (!(await container.isRunning())) throw new Failure(`Cluster "${cluster}" is down: "wherry up" resumes it`);
+    if (!(await container.isRunning()))
+      throw new Failure(`Cluster "${cluster}" is down: ${hintFor({ name: cluster }, 'up')} resumes it`);
     return dockerThrough(() => dialIn(container.handle, '/var/run/docker.sock'));
   }
   const endpoint = findEndpoint(context);

@@ -2,6 +2,7 @@ import { table } from '@wherry/kubectl';
 import { Exit } from '@wherry/kubectl/failure';
 import {
   describeFailures,
+  hintFor,
   NOT_HEALTHY_CODE,
   restartColumns,
   restartRows,
@@ -14,10 +15,11 @@ import { dataPlaneNotes } from '../daemons/data-plane.ts';
 import { daemonStatuses } from '../daemons/health.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import { requireKnown } from '../specs/joined-node.ts';
-import { clusterLayout, commandFor } from '../state/layout.ts';
+import { clusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
 import { activeFaults, faultLines } from './active-faults.ts';
 import { allDaemons } from './all-daemons.ts';
+import { describeExpiry, expiredCertificates } from './expired-certificates.ts';
 
 export interface StatusFlags {
   readonly name: string;
@@ -47,24 +49,32 @@ export async function showStatus(context: Context, { name, output }: StatusFlags
     }
   }
   const known = allDaemons(context, layout);
-  const daemons = await daemonStatuses(known);
+  const expired = await expiredCertificates(layout, known, context.clock.now());
+  const daemons = (await daemonStatuses(known)).map((daemon) =>
+    expired.some((certificate) => certificate.daemons.includes(daemon.name)) ? { ...daemon, healthy: false } : daemon,
+  );
   const config = readConfig(layout);
   const { etcd, disabled, mitigations } = config ?? {};
   const failures = config && (config.failures ?? 'mitigated');
   const unrecorded = known.filter(({ recordProblem }) => recordProblem !== undefined);
   for (const daemon of unrecorded) {
     context.terminal.err(
-      `Warning: the record of ${daemon.record.spec.name} is ${daemon.recordProblem}: "${commandFor(layout, 'up')}" restarts that daemon`,
+      `Warning: the record of ${daemon.record.spec.name} is ${daemon.recordProblem}: ${hintFor(layout, 'up')} restarts that daemon`,
     );
   }
-  const healthy = unrecorded.length === 0 && daemons.length > 0 && daemons.every((daemon) => daemon.healthy);
+  const isIntact = unrecorded.length === 0 && !expired.some(({ inUse }) => inUse);
+  const healthy = isIntact && daemons.length > 0 && daemons.every((daemon) => daemon.healthy);
   if (output === 'json') {
     const faults = await activeFaults(context, layout);
-    return out(JSON.stringify({ healthy, daemons, etcd, disabled, failures, mitigations, faults }, undefined, 2));
+    const status = { healthy, daemons, etcd, disabled, failures, mitigations, faults, expiredCertificates: expired };
+    return out(JSON.stringify(status, undefined, 2));
   }
   const rows = daemons.map((daemon) => statusRow(daemon, { isGone: daemon.pid === 0, pid: daemon.pid }));
-  if (rows.length === 0) out(`Cluster "${name}" is down: "wherry up" resumes it`);
+  if (rows.length === 0) out(`Cluster "${name}" is down: ${hintFor({ name }, 'up')} resumes it`);
   else out(table([...statusColumns], rows));
+  if (expired.length > 0) {
+    out(`\n${expired.map((each) => `The ${describeExpiry(each)}: ${each.repair}`).join('\n')}`);
+  }
   const exited = restartRows(daemons, context.clock.now());
   if (exited.length > 0) out(`\n${table([...restartColumns], exited)}`);
   const official = daemons.flatMap(({ name, official }) => (official ? [[name, official.version, official.path]] : []));

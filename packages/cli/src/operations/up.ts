@@ -1,5 +1,6 @@
 import { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { dataPlaneNotes } from '../daemons/data-plane.ts';
@@ -11,7 +12,7 @@ import { imageLoader } from '../lifecycle/containerd.ts';
 import { recordLocation } from '../lifecycle/record-location.ts';
 import { shareKubeconfig } from '../lifecycle/sudo-user.ts';
 import { takeOverFolder } from '../lifecycle/take-over.ts';
-import { findUnreadableSecret, MISSING_KEY_CURE } from '../lifecycle/unreadable-secrets.ts';
+import { findUnreadableSecret, missingKeyCure } from '../lifecycle/unreadable-secrets.ts';
 import { up } from '../lifecycle/up.ts';
 import { showSummary, summarizeUp, type UpSummary } from '../lifecycle/up-summary.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
@@ -82,7 +83,7 @@ async function containerEngine(
   if (hasRecord(layout, 'cluster') || hasClusterData(layout)) {
     if (flags.inContainer !== true) return undefined;
     throw new Failure(
-      `Cannot move cluster "${layout.name}" into a container: use another --name, or start over with "wherry down --delete"`,
+      `Cannot move cluster "${layout.name}" into a container: use another --name, or start over with ${hintFor(layout, 'down --delete')}`,
     );
   }
   checkFlags(flags, undefined);
@@ -135,7 +136,7 @@ async function checkSecrets(
     await restart();
     problem = await find();
   }
-  if (problem !== undefined) context.terminal.err(`Warning: ${problem}. ${MISSING_KEY_CURE}`);
+  if (problem !== undefined) context.terminal.err(`Warning: ${problem}. ${missingKeyCure(layout)}`);
 }
 
 function describeActions(actions: readonly DaemonAction[]): readonly string[] {

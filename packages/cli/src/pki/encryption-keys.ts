@@ -4,6 +4,7 @@ import type { ApiClient } from '@wherry/client';
 import { writeAtomically } from '@wherry/daemon';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { up } from '../lifecycle/up.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
@@ -17,7 +18,7 @@ import {
   usesEncryption,
   writeEncryptionKeys,
 } from '../state/encryption-config.ts';
-import { type ClusterLayout, clusterLayout, commandFor } from '../state/layout.ts';
+import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import { requireConfig } from '../state/stored-config.ts';
 
@@ -28,7 +29,7 @@ export async function showEncryption({ home, terminal }: Context, name: string):
   const layout = clusterLayout(home, name);
   const keys = await readKeys(layout);
   if (keys === undefined)
-    return terminal.out('Secrets are not encrypted: "wherry up --secrets-encryption" turns it on');
+    return terminal.out(`Secrets are not encrypted: ${hintFor({ name }, 'up --secrets-encryption')} turns it on`);
   terminal.out(`Secrets are encrypted with secretbox, by ${layout.encryptionConfig}`);
   for (const key of keys) terminal.out(`${key.name}: ${key === keys[0] ? 'encrypts and decrypts' : 'only decrypts'}`);
 }
@@ -42,7 +43,8 @@ export async function rotateEncryptionKeys(context: Context, name: string): Prom
   const layout = clusterLayout(context.home, name);
   await withLock(layout, context.pid, async () => {
     const old = await readKeys(layout);
-    if (old === undefined) throw new Failure('Cannot rotate the key: run "wherry up --secrets-encryption" first');
+    if (old === undefined)
+      throw new Failure(`Cannot rotate the key: run ${hintFor({ name }, 'up --secrets-encryption')} first`);
     const key = newEncryptionKey(random, clock.now());
     /** `up` restarts the API servers, because their file has changed. */
     const apply = async (goal: string, keys: readonly EncryptionKey[]): Promise<void> => {
@@ -102,7 +104,7 @@ async function readKeys(layout: ClusterLayout): Promise<readonly EncryptionKey[]
   if (state === 'edited') throw own(`${layout.encryptionConfig} was changed by hand`);
   if (state !== 'whole') {
     throw new Failure(
-      `${layout.encryptionConfig} is ${state}: "${commandFor(layout, 'up')}" writes it anew from the kept keys`,
+      `${layout.encryptionConfig} is ${state}: ${hintFor(layout, 'up')} writes it anew from the kept keys`,
     );
   }
   return keysInFile(layout.encryptionConfig);

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { clusterLayout } from '../state/layout.ts';
 
@@ -17,11 +18,11 @@ export function pkiHome(context: Context, options: PkiFolderOptions): string {
 }
 
 /** @throws Failure if there is no CA yet. Creating one here would yield certificates that nothing trusts. */
-export function requireAuthorities(folder: string): string {
-  const pki = join(folder, 'pki');
+export function requireAuthorities(context: Context, options: PkiFolderOptions): string {
+  const pki = join(pkiHome(context, options), 'pki');
   if (!existsSync(join(pki, 'ca.key')))
     throw new Failure(
-      `${pki} holds no authority that could sign: make it with "wherry pki init", or name it with --out`,
+      `${pki} holds no authority that could sign: make it with ${hintFor(options, 'pki init')}, or name it with --out`,
     );
   return pki;
 }

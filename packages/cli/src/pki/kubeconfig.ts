@@ -1,10 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { clientIdentities, nodeClientName, readPair, renderMergeableKubeconfig } from '@wherry/pki';
+import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
-import { type PkiFolderOptions, pkiHome, requireAuthorities } from './folder.ts';
+import { replaceKubeconfig } from '../state/kubeconfig-file.ts';
+import { type PkiFolderOptions, requireAuthorities } from './folder.ts';
 
 export interface KubeconfigOptions extends PkiFolderOptions {
   /** URL of the API server. */
@@ -19,17 +20,17 @@ export async function writeKubeconfig(
   identityName: string,
   options: KubeconfigOptions,
 ): Promise<void> {
-  const pki = requireAuthorities(pkiHome(context, options));
+  const pki = requireAuthorities(context, options);
   const { certificate, user } = resolveIdentity(identityName);
   const identity = await readPair(pki, certificate);
   if (identity === undefined) {
     const command = identityName.startsWith(NODE) ? `pki node ${identityName.slice(NODE.length)}` : 'pki init';
-    throw new Failure(`${pki} has no certificate ${certificate}: make it with "wherry ${command}"`);
+    throw new Failure(`${pki} has no certificate ${certificate}: make it with ${hintFor(options, command)}`);
   }
   const authority = await readFile(join(pki, 'ca.crt'), 'utf8');
   const { name, server } = options;
   const text = renderMergeableKubeconfig({ cluster: `wherry-${name}`, user, server, authority, identity });
-  await writeAtomically(options.file, text, 0o600);
+  await replaceKubeconfig(options.file, text);
   context.terminal.out(`${options.file}: written`);
 }
 

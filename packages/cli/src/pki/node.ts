@@ -21,7 +21,7 @@ export async function nodePki(context: Context, node: string, options: NodeOptio
   const invalid = dnsNames.find((name) => name !== node);
   if (invalid !== undefined)
     throw new Failure(`Cannot use --address ${invalid}: give IP addresses; the node's own name is always included`);
-  const pki = requireAuthorities(pkiHome(context, options));
+  const pki = requireAuthorities(context, options);
   const specs = [...nodeCertificates({ name: node, ipAddresses }), clientIdentities.proxy];
   report(context, pki, await ensureTree(pki, specs, context.clock.now()));
   if (options.server !== undefined) await writeNodeFolder(context, node, { ...options, server: options.server });

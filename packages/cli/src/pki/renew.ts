@@ -1,12 +1,14 @@
-import { existsSync } from 'node:fs';
-import { readdir, readFile } from 'node:fs/promises';
+import { statSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
-import { table } from '@wherry/kubectl';
+import { table, withKubeconfigLocks } from '@wherry/kubectl';
 import { type CertificateInfo, listTree, type Pair, readPair, renew } from '@wherry/pki';
+import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
-import { type PkiFolderOptions, pkiHome, requireAuthorities } from './folder.ts';
+import { visibleNamesIn } from '../state/folder-contents.ts';
+import { type PkiFolderOptions, requireAuthorities } from './folder.ts';
 
 export interface RenewOptions extends PkiFolderOptions {
   readonly validity: number;
@@ -16,7 +18,7 @@ const DAY_MS = 86_400_000;
 
 /** Prints when each certificate expires, soonest first. */
 export async function showExpiration(context: Context, options: PkiFolderOptions): Promise<void> {
-  const all = [...(await listTree(requireAuthorities(pkiHome(context, options))))];
+  const all = [...(await listTree(requireAuthorities(context, options)))];
   const nowMs = context.clock.now();
   const row = ({ name, endsAtMs, signedBy }: CertificateInfo) => {
     const leftMs = endsAtMs - nowMs;
@@ -33,7 +35,7 @@ export async function renewCertificates(
   names: readonly string[],
   options: RenewOptions,
 ): Promise<void> {
-  const pki = requireAuthorities(pkiHome(context, options));
+  const pki = requireAuthorities(context, options);
   const all = async () =>
     (await listTree(pki)).filter(({ signedBy }) => signedBy !== undefined).map(({ name }) => name);
   const wanted = names.length > 0 ? names : await all();
@@ -44,21 +46,28 @@ export async function renewCertificates(
     if (before !== undefined && after !== undefined) await updateKubeconfigs(dirname(pki), before, after);
   }
   context.terminal.out(`${wanted.length === 1 ? wanted[0] : `${wanted.length} certificates`}: renewed`);
-  context.terminal.err('Daemons read them when they start: "wherry up" restarts those whose files have changed.');
+  context.terminal.err(
+    `Daemons read them when they start: ${hintFor(options, 'up')} restarts those whose files have changed.`,
+  );
 }
 
 /** A cluster's kubeconfigs embed their certificates, so they must be updated too. */
 async function updateKubeconfigs(folder: string, before: Pair, after: Pair): Promise<void> {
   const conf = join(folder, 'kubeconfigs');
-  const files = existsSync(conf) ? (await readdir(conf)).map((file) => join(conf, file)) : [];
-  const base64 = (text: string) => Buffer.from(text).toString('base64');
-  for (const path of [join(folder, 'kubeconfig'), ...files].filter(existsSync)) {
-    const text = await readFile(path, 'utf8');
-    // After an interrupted renewal the key may be another one. `up` rewrites such a file.
-    if (!text.includes(base64(before.cert)) || !text.includes(base64(before.key))) continue;
-    const renewed = text
-      .replaceAll(base64(before.cert), () => base64(after.cert))
-      .replaceAll(base64(before.key), () => base64(after.key));
-    await writeAtomically(path, renewed, 0o600);
+  const files = visibleNamesIn(conf);
+  const paths = [join(folder, 'kubeconfig'), ...files.map((name) => join(conf, name))];
+  for (const path of paths.filter((each) => statSync(each, { throwIfNoEntry: false })?.isFile())) {
+    await withKubeconfigLocks([path], () => updateKubeconfig(path, before, after));
   }
+}
+
+async function updateKubeconfig(path: string, before: Pair, after: Pair): Promise<void> {
+  const base64 = (text: string) => Buffer.from(text).toString('base64');
+  const text = await readFile(path, 'utf8');
+  // After an interrupted renewal the key may be another one. `up` rewrites such a file.
+  if (!text.includes(base64(before.cert)) || !text.includes(base64(before.key))) return;
+  const renewed = text
+    .replaceAll(base64(before.cert), () => base64(after.cert))
+    .replaceAll(base64(before.key), () => base64(after.key));
+  await writeAtomically(path, renewed, 0o600);
 }

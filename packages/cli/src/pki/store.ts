@@ -1,7 +1,7 @@
 import { ensureTree, storeCertificates } from '@wherry/pki';
 import type { Context } from '../context/context.ts';
 import { serverNames } from './addresses.ts';
-import { type PkiFolderOptions, pkiHome, requireAuthorities } from './folder.ts';
+import { type PkiFolderOptions, requireAuthorities } from './folder.ts';
 import { report } from './init.ts';
 
 export interface MemberOptions extends PkiFolderOptions {
@@ -10,7 +10,7 @@ export interface MemberOptions extends PkiFolderOptions {
 
 /** Creates a store member's server and peer certificates. */
 export async function storePki(context: Context, member: string, options: MemberOptions): Promise<void> {
-  const pki = requireAuthorities(pkiHome(context, options));
+  const pki = requireAuthorities(context, options);
   const specs = storeCertificates({ name: member, ...serverNames(options.address) });
   report(context, pki, await ensureTree(pki, specs, context.clock.now()));
 }

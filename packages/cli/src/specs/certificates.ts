@@ -26,6 +26,7 @@ import {
   nodeNetworks,
   SERVICE_IP,
 } from '../state/config.ts';
+import { replaceKubeconfig } from '../state/kubeconfig-file.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { ALL_ADDRESSES, kubeconfigFile, LOOPBACK, localServer, nodeServer, serverAddresses } from './addresses.ts';
 import { hollowCertificates, hollowKubeconfigs } from './hollow-nodes.ts';
@@ -111,7 +112,7 @@ async function writeKubeconfigs(config: ClusterConfig, layout: ClusterLayout): P
       if (pair === undefined) throw new Failure(`Cannot write ${path}: certificate ${identity} is missing`);
       const render = path === layout.kubeconfig ? renderMergeableKubeconfig : renderKubeconfig;
       const text = render({ cluster: `wherry-${config.name}`, user, server, authority, identity: pair });
-      if ((await readIfExists(path)) !== text) await writeAtomically(path, text, 0o600);
+      if ((await readIfExists(path)) !== text) await replaceKubeconfig(path, text);
     }),
   );
 }

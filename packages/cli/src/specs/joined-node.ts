@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { replaceFlags } from '@wherry/presets';
+import { hintFor, replaceFlags } from '@wherry/presets';
 import { CLUSTER_CIDR, CLUSTER_DOMAIN, clusterCidrFlag, DNS_IP } from '../state/config.ts';
 import { type DaemonSpec, flagName } from '../state/daemon-spec.ts';
 import { configOverrides } from '../state/extra-flags.ts';
@@ -40,7 +40,7 @@ const recordFile = (layout: ClusterLayout): string => join(layout.folder, 'joine
 
 /** @returns undefined when this folder holds no joined node */
 export function readJoined(layout: ClusterLayout): JoinedNode | undefined {
-  const advice = 'The same "wherry join" line writes it anew; "wherry reset --force" removes the node';
+  const advice = `The same ${hintFor(layout, 'join')} line writes it anew; ${hintFor(layout, 'reset --force')} removes the node`;
   return readVersionedIfExists(recordFile(layout), recordShape, advice);
 }
 

@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { timings } from '@wherry/presets';
 import { CLUSTER_DOMAIN, type ClusterConfig, nodeNetwork, type StorePorts, serviceCidrFlag } from '../state/config.ts';
 import type { DaemonSpec, Probe } from '../state/daemon-spec.ts';
@@ -133,7 +133,8 @@ function apiserver(config: ClusterConfig, layout: ClusterLayout, listener: Liste
       `--client-ca-file=${file('ca.crt')}`,
       `--tls-cert-file=${file('apiserver.crt')}`,
       `--tls-private-key-file=${file('apiserver.key')}`,
-      `--service-account-key-file=${file('sa.pub')}`,
+      // Wherry's API server splits this flag at commas. A daemon runs in the cluster's folder.
+      `--service-account-key-file=${layout.folder.includes(',') ? relative(layout.folder, file('sa.pub')) : file('sa.pub')}`,
       `--service-account-signing-key-file=${file('sa.key')}`,
       `--service-account-issuer=https://kubernetes.default.svc.${CLUSTER_DOMAIN}`,
       `--service-cluster-ip-range=${serviceCidrFlag(config)}`,

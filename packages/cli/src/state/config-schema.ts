@@ -1,4 +1,5 @@
 import { Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import { Ajv, type JSONSchemaType } from 'ajv';
 import {
   type ClusterConfig,
@@ -197,6 +198,6 @@ export function readCheckedConfig(layout: ClusterLayout): ClusterConfig | undefi
   if (ajv.validate(schema, config)) return config as ClusterConfig;
   const errors = ajv.errorsText(ajv.errors, { dataVar: 'cluster', separator: '; ' });
   throw new Failure(
-    `${layout.config} is damaged: ${errors}. Repair it, or delete it: "wherry up" then writes it anew and keeps the cluster's data`,
+    `${layout.config} is damaged: ${errors}. Repair it, or delete it: ${hintFor(layout, 'up')} then writes it anew and keeps the cluster's data`,
   );
 }

@@ -1,5 +1,6 @@
 import { Failure } from '@wherry/kubectl/failure';
 import type { ExtraFlagChanges, ExtraFlags, FailureChanges, FailureSettings, Profile } from '@wherry/presets';
+import { hintFor } from '@wherry/presets';
 import { changeDisabled, type OptionalAddon } from './disabled-addons.ts';
 import type { EtcdFlags, ExternalEtcd } from './external-etcd.ts';
 import type { OfficialFlags, OfficialPrograms } from './official.ts';
@@ -212,18 +213,18 @@ export function checkFlags(flags: UpFlags, recorded: ClusterConfig | undefined):
   if (recorded === undefined) return;
   if (nodes !== undefined && nodes < recorded.nodes) {
     throw new Failure(
-      `Cannot shrink cluster "${recorded.name}" from ${recorded.nodes} nodes to ${nodes}: stop one with "wherry node kill", or start over with "wherry down --delete"`,
+      `Cannot shrink cluster "${recorded.name}" from ${recorded.nodes} nodes to ${nodes}: stop one with ${hintFor(recorded, 'node kill')}, or start over with ${hintFor(recorded, 'down --delete')}`,
     );
   }
   const family: IpFamily = recorded.ipv6 === undefined ? 'ipv4' : 'dual';
   if (flags.ipFamily !== undefined && flags.ipFamily !== family) {
     throw new Failure(
-      `Cannot change the IP family of cluster "${recorded.name}" from ${family} to ${flags.ipFamily}: it is fixed when the cluster is made. Use another --name, or start over with "wherry down --delete"`,
+      `Cannot change the IP family of cluster "${recorded.name}" from ${family} to ${flags.ipFamily}: it is fixed when the cluster is made. Use another --name, or start over with ${hintFor(recorded, 'down --delete')}`,
     );
   }
   if (flags.runtime !== undefined && flags.runtime !== recorded.runtime && recorded.nodes > 0) {
     throw new Failure(
-      `Cannot change the runtime of cluster "${recorded.name}" from ${recorded.runtime} to ${flags.runtime}: take it down with "wherry down --delete" first, or use another --name`,
+      `Cannot change the runtime of cluster "${recorded.name}" from ${recorded.runtime} to ${flags.runtime}: take it down with ${hintFor(recorded, 'down --delete')} first, or use another --name`,
     );
   }
 }
@@ -237,7 +238,7 @@ function checkStores(stores: number | undefined, recorded: ClusterConfig | undef
     );
   if (recorded === undefined || stores === recorded.stores) return;
   throw new Failure(
-    `Cannot change the store of cluster "${recorded.name}" from ${recorded.stores} to ${stores} members: its members are fixed when it is made. Use another --name, or start over with "wherry down --delete"`,
+    `Cannot change the store of cluster "${recorded.name}" from ${recorded.stores} to ${stores} members: its members are fixed when it is made. Use another --name, or start over with ${hintFor(recorded, 'down --delete')}`,
   );
 }
 

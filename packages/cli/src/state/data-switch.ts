@@ -1,10 +1,12 @@
 // A restore or a recovery renames several data directories and changes cluster.json. Stopped halfway, it would leave
 // members that start empty or belong to different stores. So the steps are recorded first, and a later command ends them.
+
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { renameDurably, writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import type { ClusterConfig } from './config.ts';
 import { readJsonFile } from './json-file.ts';
 import type { ClusterLayout } from './layout.ts';
@@ -22,7 +24,7 @@ const switchFile = ({ data }: ClusterLayout): string => join(data, 'switch.json'
 export async function switchData(layout: ClusterLayout, change: DataSwitch): Promise<void> {
   await writeAtomically(switchFile(layout), JSON.stringify(change));
   await finishDataSwitch(layout).catch((cause: unknown) => {
-    throw new Failure('Cannot put the new data in place; the next "wherry up" does it', { cause });
+    throw new Failure(`Cannot put the new data in place; the next ${hintFor(layout, 'up')} does it`, { cause });
   });
 }
 

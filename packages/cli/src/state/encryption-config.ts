@@ -1,10 +1,12 @@
 // The EncryptionConfiguration of `wherry up --secrets-encryption`. Every key is also kept in a file of its own, which
 // no command changes, so the configuration can be replaced, damaged or lost.
+
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type Random, renameDurably, writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import { unlessCode } from '../host/unless-code.ts';
 import { namesIn } from './folder-contents.ts';
 import { unlessDamaged } from './format-version.ts';
@@ -116,7 +118,7 @@ export function usesEncryption(layout: ClusterLayout, isAsked: boolean, wasOn: b
     return true;
   if (state === 'missing' && !wasOn) return false;
   throw new Failure(
-    `Cannot read this cluster's Secrets without their key, as its file is ${state}: put ${layout.encryptionConfig} back. "wherry up --secrets-encryption" would make a new key, which cannot read them`,
+    `Cannot read this cluster's Secrets without their key, as its file is ${state}: put ${layout.encryptionConfig} back. ${hintFor(layout, 'up --secrets-encryption')} would make a new key, which cannot read them`,
   );
 }
 

@@ -8,9 +8,13 @@ import type { ClusterLayout } from './layout.ts';
 export const namesIn = (folder: string): readonly string[] =>
   unlessCode(['ENOENT', 'ENOTDIR'], () => readdirSync(folder)) ?? [];
 
+/** Without hidden files, such as the `.DS_Store` and `._cluster.json` of macOS. */
+export const visibleNamesIn = (folder: string): readonly string[] =>
+  namesIn(folder).filter((name) => !name.startsWith('.'));
+
 /** The names of the JSON files in a folder, without their extension. */
 export function jsonNamesIn(folder: string): readonly string[] {
-  const files = namesIn(folder).filter((file) => file.endsWith('.json'));
+  const files = visibleNamesIn(folder).filter((file) => file.endsWith('.json'));
   return files.map((file) => file.slice(0, -'.json'.length));
 }
 
@@ -31,7 +35,7 @@ export const membersWithData = ({ data }: ClusterLayout): readonly string[] =>
 
 /** Whether each member's data directory is missing or empty. */
 export const isStoreEmpty = (layout: ClusterLayout): boolean =>
-  membersWithData(layout).every((name) => namesIn(join(layout.data, name)).length === 0);
+  membersWithData(layout).every((name) => visibleNamesIn(join(layout.data, name)).length === 0);
 
 /** Whether a cluster of this host has data here. One on an external etcd has only its daemons' kubeconfigs. */
 export const hasClusterData = (layout: ClusterLayout): boolean =>

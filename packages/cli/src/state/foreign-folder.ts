@@ -1,18 +1,22 @@
 // What `down` and `reset` must not take for a cluster's folder.
+
 import { existsSync, lstatSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
+import { commandFor } from '@wherry/presets';
 import { isSameFolder } from '../host/same-folder.ts';
+import { shellWord } from '../host/shell-quote.ts';
 import { unlessCode } from '../host/unless-code.ts';
 import { hasAnyRecord, holdsCluster, membersWithData, namesIn } from './folder-contents.ts';
 import { withCopy } from './format-version.ts';
 import { readJsonFile, type Shape } from './json-file.ts';
-import { type ClusterLayout, commandFor } from './layout.ts';
+import type { ClusterLayout } from './layout.ts';
 import { readLocation } from './location.ts';
 import { configShape } from './stored-config.ts';
 
-/** What a command may leave that is killed before it has written anything of the cluster. */
-const TRACE = /^((drill\.)?lock(\.stale)*|\..+\.tmp|made-by-lab-run|challenge\.json(\.copy)?|removal-error\.log)$/;
+/** What a command may leave that is killed before it has written anything of the cluster, and what macOS leaves. */
+const TRACE =
+  /^((drill\.)?lock(\.stale)*|\..+\.tmp|made-by-lab-run|challenge\.json(\.copy)?|removal-error\.log|\.DS_Store|\._.*)$/;
 /** The names of a cluster's parts. Any other program could use them too. */
 const PART =
   /^(pki|data|logs|runs?|faults|cni|containerd|kubeconfigs?|audit-policy\.yaml|tunnel\.log|(cluster|container|joined|machines|location)\.json.*)$/;
@@ -60,6 +64,6 @@ export function rejectSecondLink(path: string, layout: ClusterLayout, removal: s
   const home = dirname(layout.folder);
   if (basename(path) === layout.name && isSameFolder(dirname(path), home)) return;
   throw new Failure(
-    `${path} is only a link to ${realpathSync(path)}: "rm ${path}" deletes the link, and "WHERRY_HOME=${home} ${commandFor(layout, removal)}" the folder`,
+    `${path} is only a link to ${realpathSync(path)}: "rm ${shellWord(path)}" deletes the link, and "WHERRY_HOME=${shellWord(home)} ${commandFor(layout, removal)}" the folder`,
   );
 }

@@ -1,5 +1,7 @@
-import { basename, dirname, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
+import { byBytes } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
+import { namesIn } from './folder-contents.ts';
 import { type ClusterLayout, clusterLayout } from './layout.ts';
 
 /**
@@ -14,4 +16,11 @@ export function layoutOfKubeconfig(kubeconfig: string): ClusterLayout | undefine
     if (error instanceof Failure) return undefined;
     throw error;
   }
+}
+
+/** The folders in $WHERRY_HOME that may be clusters', by name. One that has a second name through a link counts once. */
+export function layoutsIn(home: string): readonly ClusterLayout[] {
+  const layouts = namesIn(home).flatMap((name) => layoutOfKubeconfig(join(home, name, 'kubeconfig')) ?? []);
+  const byFolder = new Map(layouts.map((layout) => [layout.folder, layout]));
+  return [...byFolder.values()].sort((a, b) => byBytes(a.name, b.name));
 }

@@ -69,10 +69,6 @@ export function layoutAt(folder: string): ClusterLayout {
   };
 }
 
-/** The command line for this cluster, for a message. */
-export const commandFor = ({ name }: Pick<ClusterLayout, 'name'>, words: string): string =>
-  `wherry ${words}${name === 'default' ? '' : ` --name ${name}`}`;
-
 /** Where the keys of a backup from a cluster inside a container are written. */
 export const keysFileOf = (backup: string): string => `${backup}.keys.json`;
 

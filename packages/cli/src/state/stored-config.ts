@@ -1,5 +1,6 @@
 import { accessSync, constants } from 'node:fs';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import type { ClusterConfig } from './config.ts';
 import { hasClusterData } from './folder-contents.ts';
 import {
@@ -11,7 +12,7 @@ import {
   writeVersioned,
 } from './format-version.ts';
 import type { Shape } from './json-file.ts';
-import { type ClusterLayout, commandFor } from './layout.ts';
+import type { ClusterLayout } from './layout.ts';
 
 /** `up` checks the whole schema, which takes too long for every command. */
 export const configShape: Shape = {
@@ -25,7 +26,7 @@ export const configShape: Shape = {
 };
 
 const recoveryAdvice = (layout: ClusterLayout): string =>
-  `The cluster's data is untouched. For a backup, run "${commandFor(layout, 'down')}" and copy ${layout.folder}. "${commandFor(layout, 'up')}", with the flags that the cluster had, writes the file anew`;
+  `The cluster's data is untouched. For a backup, run ${hintFor(layout, 'down')} and copy ${layout.folder}. ${hintFor(layout, 'up')}, with the flags that the cluster had, writes the file anew`;
 
 /**
  * Reads cluster.json, or its copy; undefined if there is neither.
@@ -54,7 +55,7 @@ export function requireConfig(layout: ClusterLayout): ClusterConfig {
   if (config !== undefined) return config;
   if (hasClusterData(layout)) throw new Damaged(`${layout.config} is missing. ${recoveryAdvice(layout)}`);
   throw new Failure(
-    `There is no cluster "${layout.name}" in ${layout.folder}: start one with "${commandFor(layout, 'up')}"`,
+    `There is no cluster "${layout.name}" in ${layout.folder}: start one with ${hintFor(layout, 'up')}`,
   );
 }
 

@@ -3,7 +3,7 @@ import { rm } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { Progress, type RestoreFlags, reportRestore } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import { defaultRevisionBump, type FailureSettings } from '@wherry/presets';
+import { defaultRevisionBump, type FailureSettings, hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { killOrphans } from '../daemons/stop.ts';
@@ -13,7 +13,7 @@ import { storeSpecs } from '../specs/server-specs.ts';
 import type { ClusterConfig } from '../state/config.ts';
 import { flagValue } from '../state/daemon-spec.ts';
 import { finishDataSwitch, switchData } from '../state/data-switch.ts';
-import { type ClusterLayout, clusterLayout, commandFor } from '../state/layout.ts';
+import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { ENCRYPTED_VALUE, keysOfBackup, restoreBackupKeys } from './backup-keys.ts';
@@ -65,7 +65,7 @@ async function restoreCluster(
   const isRunning = observeDaemons(layout).some(({ record, state }) => record.spec.kind === writer && state !== 'gone');
   if (isRunning && flags.restart !== true) {
     throw new Failure(
-      `Cannot restore the store of cluster "${layout.name}" while it runs: add --restart, or stop it first with "wherry down --name ${layout.name}"`,
+      `Cannot restore the store of cluster "${layout.name}" while it runs: add --restart, or stop it first with ${hintFor(layout, 'down')}`,
     );
   }
 
@@ -101,7 +101,7 @@ async function restoreCluster(
       `Cluster "${layout.name}" has a store of its own now; what is in ${etcd.servers.join(', ')} stays there`,
     );
   }
-  if (!isRunning) return terminal.out(`"${commandFor(layout, 'up')}" starts the cluster`);
+  if (!isRunning) return terminal.out(`${hintFor(layout, 'up')} starts the cluster`);
   await up(context, layout, {}, progress);
   terminal.out(`Cluster "${layout.name}" is up`);
 }

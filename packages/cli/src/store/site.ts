@@ -1,9 +1,10 @@
 import { resolve } from 'node:path';
 import type { StoreFlags, StoreSite } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
+import { commandFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { quoted } from '../host/shell-quote.ts';
-import { clusterLayout, commandFor } from '../state/layout.ts';
+import { clusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import { saveBackupKeys } from './backup-keys.ts';
 import { storeConnection } from './connection.ts';

@@ -6,6 +6,7 @@ import { writeAtomically } from '@wherry/daemon';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type { Manifest } from '@wherry/kubectl/lazy';
 import type { OpenRun } from '@wherry/lab';
+import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { killDaemon, killProcess } from '../daemons/stop.ts';
@@ -110,7 +111,7 @@ export class SupervisedCluster {
     try {
       await this.#killProcesses(this.#started).finally(() => this.#down());
     } catch (cause) {
-      const failure = new Failure(`Cannot remove the cluster; try "wherry down --delete --name ${name}"`, { cause });
+      const failure = new Failure(`Cannot remove the cluster; try ${hintFor({ name }, 'down --delete')}`, { cause });
       // The test's process may be gone, and then the reply has no reader.
       if (existsSync(folder)) await writeAtomically(join(folder, 'removal-error.log'), `${describeError(failure)}\n`);
       throw failure;

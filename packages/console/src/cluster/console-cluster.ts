@@ -22,6 +22,8 @@ export interface RunOutcome {
  * simulation. The methods marked "for a page" are called whenever a page asks. In a simulation they only read memory.
  */
 export interface ConsoleCluster {
+  /** The command that starts it, if not plain `wherry up`. */
+  readonly upCommand?: string;
   readonly name: string;
   /** @deprecated It is never called: the Monitor takes a client. */
   connection?(): unknown;

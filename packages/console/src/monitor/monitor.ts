@@ -110,7 +110,10 @@ export class Monitor {
     const probe = this.traffic.probe(map);
     const { load } = this.daemons;
     return {
-      problems: [...(daemons === undefined ? [] : daemonProblems(daemons)), ...this.#readProblems(daemons ?? [])],
+      problems: [
+        ...(daemons === undefined ? [] : daemonProblems(daemons, this.cluster.upCommand)),
+        ...this.#readProblems(daemons ?? []),
+      ],
       delays: this.#delays(),
       ...(load?.overloaded && {
         overload: `This machine is overloaded: ${load.load} threads want its ${load.cores} cores. Daemons may look unhealthy, and timeouts may expire, without any fault.`,
@@ -153,7 +156,7 @@ export class Monitor {
         ...(next !== undefined && { next }),
       },
       problems: [
-        ...(daemons.length === 0 ? [] : daemonProblems(daemons)),
+        ...(daemons.length === 0 ? [] : daemonProblems(daemons, this.cluster.upCommand)),
         ...outage.map((each) => outageText(each, daemons)),
       ],
       delays: [],

@@ -3,10 +3,10 @@ import type { DaemonView } from '../view/view.ts';
 const names = (daemons: readonly DaemonView[]): string => daemons.map(({ name }) => name).join(', ');
 
 /** Says what is down, the most fundamental first. */
-export function daemonProblems(daemons: readonly DaemonView[]): readonly string[] {
+export function daemonProblems(daemons: readonly DaemonView[], upCommand = 'wherry up'): readonly string[] {
   const backingOff = daemons.filter((daemon) => daemon.backingOff);
   if (backingOff.length === 0 && daemons.every(({ state }) => state === 'gone'))
-    return ['No daemon of this cluster runs. “wherry up” starts it.'];
+    return [`No daemon of this cluster runs. “${upCommand}” starts it.`];
   const inState = (state: DaemonView['state'], words: string) => {
     const found = daemons.filter((daemon) => daemon.state === state && !daemon.backingOff);
     return found.length === 0 ? [] : [`${words}: ${names(found)}.`];

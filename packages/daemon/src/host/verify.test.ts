@@ -262,11 +262,16 @@ describe('a server', () => {
     ['an issuer of 8193 bits', belowKeyOf(8193), 'client sent certificate containing RSA key larger than 8192 bits'],
     ['the wrong signature of an issuer of 8192 bits', belowKeyOf(8192), 'crypto/rsa: verification error'],
     ['768 bits', holding(keyOf('rsa', { modulusLength: 768 })), 'crypto/rsa: 768-bit keys are insecure'],
-    ['an RSA-PSS key', holding(keyOf('rsa-pss', { modulusLength: 2048 })), 'contains an unsupported public key'],
   ])('does not trust a client with %s', async (_, pair, problem) => {
     const { ask, seen } = await listen(serving, root.cert);
     await ask(new Agent({ ...pair, rejectUnauthorized: false, ciphers: 'DEFAULT:@SECLEVEL=0' }));
     expect(seen.clients).toMatchObject([{ kind: 'untrusted', reason: expect.stringContaining(problem) }]);
+  });
+
+  it('gets no certificate from a client with an RSA-PSS key, for which Go names no signature algorithm', async () => {
+    const { ask, seen } = await listen(serving, root.cert);
+    await ask(new Agent({ ...holding(keyOf('rsa-pss', { modulusLength: 2048 })), rejectUnauthorized: false }));
+    expect(seen.clients).toMatchObject([{ kind: 'none' }]);
   });
 
   it('knows a client below many intermediates', async () => {

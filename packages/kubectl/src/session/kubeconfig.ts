@@ -89,6 +89,18 @@ function selectedContext(file: KubeconfigFile, flags: ConnectionFlags): ContextE
   return file.contexts?.find(({ name }) => name === (flags.context || file['current-context']));
 }
 
+/** The files of $KUBECONFIG. Unlike kubectl, it takes the path of one file whole, also if that has a colon. */
+function listedKubeconfigs({ environment }: Pick<Context, 'environment'>): readonly string[] {
+  const text = environment['KUBECONFIG'] ?? '';
+  return existsSync(text) ? [text] : text.split(delimiter).filter((path) => path !== '');
+}
+
+/** The files that a change of the kubeconfig locks. As in client-go, those of $KUBECONFIG need not exist. */
+export function kubeconfigsToLock(context: Omit<Context, 'machine'>, flags: ConnectionFlags): readonly string[] {
+  const listed = flags.kubeconfig ? [] : listedKubeconfigs(context).filter((path) => existsSync(dirname(path)));
+  return [...listed, ...kubeconfigPaths(context, flags, true)];
+}
+
 /** At least one path. */
 function kubeconfigPaths(
   context: Omit<Context, 'machine'>,
@@ -96,7 +108,7 @@ function kubeconfigPaths(
   mayBeMissing: boolean,
 ): readonly string[] {
   if (flags.kubeconfig) return [flags.kubeconfig];
-  const listed = context.environment['KUBECONFIG']?.split(delimiter).filter((path) => path !== '') ?? [];
+  const listed = listedKubeconfigs(context);
   const existing = listed.filter((path) => existsSync(path));
   if (existing.length > 0) return existing;
   if (listed.length > 0 && mayBeMissing) return listed.slice(-1);

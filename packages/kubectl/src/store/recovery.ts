@@ -31,7 +31,7 @@ export async function confirmRecovery(
   for (const each of statuses) {
     terminal.out(`${each.endpoint}: ${each.error ?? `answers, and has ${hasLeader(each) ? 'a' : 'no'} leader`}`);
   }
-  const why = whyNotRecover(dataDirs, statuses, complete);
+  const why = whyNotRecover(dataDirs, statuses, complete, site.commandFor);
   const survivors = findSurvivors(dataDirs);
   const newest = newestSurvivor(survivors);
   if (why !== undefined || newest === undefined) throw new Failure(`Nothing to recover: ${why}`);

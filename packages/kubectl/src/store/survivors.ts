@@ -57,18 +57,20 @@ export function whyNotRecover(
   dataDirs: readonly MemberData[],
   statuses: readonly MemberHealth[],
   complete: boolean,
+  commandFor = (words: string) => `wherry ${words}`,
 ): string | undefined {
   const withLeader = statuses.find(hasLeader);
   if (withLeader !== undefined) {
     return (
       `${withLeader.member || withLeader.endpoint} ${withLeader.leader ? 'leads' : 'has a leader'}, so a majority lives and nothing is lost. ` +
-      'A member that is gone is replaced with "wherry store member remove" and "member add". If the others have only just ' +
+      `A member that is gone is replaced with "${commandFor('store member remove')}" and "member add". If the others have only just ` +
       'died, it notices within seconds: try again'
     );
   }
   const survivors = findSurvivors(dataDirs);
   const newest = newestSurvivor(survivors);
-  if (newest === undefined) return 'no member has its data. A backup can be restored: "wherry store snapshot restore"';
+  if (newest === undefined)
+    return `no member has its data. A backup can be restored: "${commandFor('store snapshot restore')}"`;
   const members = newest.held.members.length;
   if (!complete || survivors.length < quorumSize(members)) return undefined;
   const names = survivors.map(({ name }) => name);

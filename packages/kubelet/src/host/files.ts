@@ -1,5 +1,6 @@
 import { open, readdir, readFile } from 'node:fs/promises';
 import { writeAtomically } from '@wherry/daemon';
+import { hasCode } from '@wherry/formats';
 import { unlessMissing } from './errors.ts';
 import type { StateFile } from './state-file.ts';
 
@@ -10,9 +11,11 @@ export function stateFile(
   return { path, read: () => readFile(path, 'utf8').catch(unlessMissing), write: (text) => write(path, text) };
 }
 
-/** The entries of a directory; none if it does not exist. */
+/** The entries of a directory; none if it does not exist, or is a stray file among directories. */
 export async function namesIn(folder: string): Promise<readonly string[]> {
-  return (await readdir(folder).catch(unlessMissing)) ?? [];
+  return (
+    (await readdir(folder).catch((error: unknown) => (hasCode(error, 'ENOTDIR') ? [] : unlessMissing(error)))) ?? []
+  );
 }
 
 /** The last `bytesMax` bytes of a file. */

@@ -78,7 +78,9 @@ export class Cni {
    */
   async network(): Promise<CniNetwork | undefined> {
     const { configDirectory, cacheDirectory } = this.#options;
-    const [name] = (await namesIn(configDirectory)).filter((file) => /\.(conf|conflist|json)$/.test(file)).sort();
+    const [name] = (await namesIn(configDirectory))
+      .filter((file) => /^[^.].*\.(conf|conflist|json)$/.test(file))
+      .sort();
     if (name === undefined) return undefined;
     const path = join(configDirectory, name);
     try {

@@ -47,7 +47,7 @@ export async function mountDevice(
 /** Unmounts the devices that no pod uses. */
 export async function releaseDevices(run: RunCommand, rootDirectory: string): Promise<void> {
   const folder = globalFolder(rootDirectory);
-  const names = await namesIn(folder);
+  const names = (await namesIn(folder)).filter((name) => !name.startsWith('.'));
   if (names.length === 0) return;
   const table = await mountTable();
   const pods = `${podsRoot(rootDirectory)}/`;

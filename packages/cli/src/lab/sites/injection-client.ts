@@ -1,6 +1,7 @@
 import { request } from 'node:http';
 import { type ActiveFault, type Fault, shortSocketPath } from '@wherry/daemon';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
+import { DEFAULT_CLUSTER, hintFor, type NamedCluster } from '@wherry/presets';
 import type { Context } from '../../context/context.ts';
 
 const REQUEST_TIMEOUT_MS = 5000;
@@ -16,6 +17,7 @@ interface FaultResponse {
 
 export interface InjectionTarget {
   readonly name: string;
+  readonly cluster?: NamedCluster;
   readonly socket: string;
   /** Whether it was started with --enable-fault-injection. A killed predecessor's socket file may be there anyway. */
   readonly isInjectable: boolean;
@@ -29,12 +31,12 @@ export interface InjectionTarget {
  */
 export async function injectFault(
   { clock, signal }: Pick<Context, 'clock' | 'signal'>,
-  { name, socket, isInjectable, isAlive }: InjectionTarget,
+  { name, cluster = DEFAULT_CLUSTER, socket, isInjectable, isAlive }: InjectionTarget,
   injection: { readonly fault: Fault; readonly owner: string; readonly forMs: number },
 ): Promise<string> {
   if (!isInjectable) {
     throw new Failure(
-      `Cannot break ${name} from inside: it runs without --enable-fault-injection. Allow it with "wherry up --enable-fault-injection"`,
+      `Cannot break ${name} from inside: it runs without --enable-fault-injection. Allow it with ${hintFor(cluster, 'up --enable-fault-injection')}`,
     );
   }
   const deadlineMs = clock.monotonicMs() + START_MS_MAX;
@@ -46,7 +48,8 @@ export async function injectFault(
     } catch (error) {
       if (!hasCode(error, ...ABSENT)) throw error;
     }
-    if (!isAlive()) throw new Failure(`Cannot break ${name}: it has exited. See "wherry daemon logs ${name}"`);
+    if (!isAlive())
+      throw new Failure(`Cannot break ${name}: it has exited. See ${hintFor(cluster, `daemon logs ${name}`)}`);
     if (clock.monotonicMs() > deadlineMs)
       throw new Failure(`Cannot break ${name}: it has not opened ${socket} within ${START_MS_MAX / 1000} s`);
     await clock.sleep(POLL_MS, signal);

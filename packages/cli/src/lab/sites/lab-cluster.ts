@@ -79,7 +79,7 @@ export function labCluster(context: Context, layout: ClusterLayout): LabCluster 
         isInjectable: spec?.flags.some((flag) => flag.startsWith('--enable-fault-injection')) === true,
         isAlive: () => process !== undefined && stateOf(process) !== 'gone',
       };
-      return injectFault(context, target, { fault, owner, forMs });
+      return injectFault(context, { ...target, cluster: layout }, { fault, owner, forMs });
     },
     withdraw: (member, id) => withdrawFault(faultSocket(layout, member), id),
     command: (words) =>

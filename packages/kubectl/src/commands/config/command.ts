@@ -41,6 +41,8 @@ export interface SetEntryFlags extends ConfigFlags {
 export const configCommand: CommandDefinition = (parent, context) => {
   const config = parent.command('config').description('View and modify the kubeconfig');
   const load = () => import('./config.ts');
+  const locked = async (flags: ConfigFlags, change: () => Promise<void>) =>
+    (await load()).locked(context, flags, change);
   const define = (usage: string, description: string) =>
     config
       .command(usage)
@@ -67,22 +69,24 @@ export const configCommand: CommandDefinition = (parent, context) => {
     );
   define('use-context <name>', 'Set the current context')
     .alias('use')
-    .action(async (name: string, flags: ConfigFlags) => (await load()).useContext(context, name, flags));
+    .action(async (name: string, flags: ConfigFlags) =>
+      locked(flags, async () => (await load()).useContext(context, name, flags)),
+    );
   define('set-context [name]', 'Modify or create a context: wherry config set-context --current --namespace=web')
     .option('--current', 'modify the current context')
     .option('-n, --namespace <name>', 'namespace of the context')
     .option('--cluster <name>', 'cluster of the context')
     .option('--user <name>', 'user of the context')
     .action(async (name: string | undefined, flags: SetContextFlags) =>
-      (await load()).setContext(context, name, flags),
+      locked(flags, async () => (await load()).setContext(context, name, flags)),
     );
   define('rename-context <name> <new-name>', 'Rename a context').action(
     async (name: string, newName: string, flags: ConfigFlags) =>
-      (await load()).renameContext(context, name, newName, flags),
+      locked(flags, async () => (await load()).renameContext(context, name, newName, flags)),
   );
   for (const kind of ['context', 'cluster', 'user'] as const) {
     define(`delete-${kind} <name>`, `Delete a ${kind}`).action(async (name: string, flags: ConfigFlags) =>
-      (await load()).deleteEntry(context, `${kind}s`, name, flags),
+      locked(flags, async () => (await load()).deleteEntry(context, `${kind}s`, name, flags)),
     );
   }
   const entries = () => import('./entries.ts');
@@ -92,7 +96,9 @@ export const configCommand: CommandDefinition = (parent, context) => {
     .option('--embed-certs', 'store the content of the file, not its path')
     .option('--tls-server-name <name>', 'name to expect in its certificate')
     .option('--insecure-skip-tls-verify <boolean>', 'trust any certificate')
-    .action(async (name: string, flags: SetEntryFlags) => (await entries()).setCluster(context, name, flags));
+    .action(async (name: string, flags: SetEntryFlags) =>
+      locked(flags, async () => (await entries()).setCluster(context, name, flags)),
+    );
   define('set-credentials <name>', 'Modify or create a user')
     .option('--token <token>', 'bearer token')
     .option('--client-certificate <file>', 'client certificate')
@@ -103,13 +109,16 @@ export const configCommand: CommandDefinition = (parent, context) => {
     .option('--exec-arg <argument>', 'argument of the program; may be repeated', collect)
     .option('--exec-env <name=value>', 'variable of the program; may be repeated', collectArray)
     .option('--exec-interactive-mode <mode>', 'Never, IfAvailable or Always')
-    .action(async (name: string, flags: SetEntryFlags) => (await entries()).setCredentials(context, name, flags));
+    .action(async (name: string, flags: SetEntryFlags) =>
+      locked(flags, async () => (await entries()).setCredentials(context, name, flags)),
+    );
   define('set <property> <value>', 'Set one field: wherry config set clusters.lab.server https://lab:6443').action(
     async (property: string, value: string, flags: ConfigFlags) =>
-      (await entries()).setProperty(context, property, value, flags),
+      locked(flags, async () => (await entries()).setProperty(context, property, value, flags)),
   );
   define('unset <property>', 'Remove one field or entry: wherry config unset users.ann').action(
-    async (property: string, flags: ConfigFlags) => (await entries()).setProperty(context, property, undefined, flags),
+    async (property: string, flags: ConfigFlags) =>
+      locked(flags, async () => (await entries()).setProperty(context, property, undefined, flags)),
   );
   define('get-clusters', 'List clusters').action(async (flags: ConfigFlags) =>
     (await load()).getNames(context, 'clusters', flags),

@@ -1,4 +1,5 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/config/config.go and its subcommands.
+
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { byBytes, withoutUndefined } from '@wherry/formats';
@@ -10,15 +11,22 @@ import { printDocument } from '../../printers/printer.ts';
 import type { Fields, SECTIONS } from '../../session/kubeconfig.ts';
 import {
   type KubeconfigFile,
+  kubeconfigsToLock,
   type MergedKubeconfig,
   mergeKubeconfigs,
   readKubeconfigFile,
   withPathsFrom,
 } from '../../session/kubeconfig.ts';
+import { withKubeconfigLocks } from '../../session/kubeconfig-lock.ts';
 import type { ConfigFlags, GetContextsFlags, SetContextFlags, ViewFlags } from './command.ts';
 import { canonical, embedded, minified, redacted, writeKubeconfigFile } from './kubeconfig-file.ts';
 
-/** Rewrites one of the merged files. */
+/** Runs a command that changes the kubeconfig. The lock covers its reading too, so that no other's change is lost. */
+export function locked(context: Context, flags: ConfigFlags, change: () => Promise<void>): Promise<void> {
+  return withKubeconfigLocks(kubeconfigsToLock(context, flags), change, context.clock);
+}
+
+/** Rewrites one of the merged files. The caller holds the lock. */
 export async function update(path: string, change: (file: KubeconfigFile) => Partial<KubeconfigFile>): Promise<void> {
   const file = existsSync(path) ? readKubeconfigFile(path) : {};
   await writeKubeconfigFile(path, { ...file, ...change(file) });

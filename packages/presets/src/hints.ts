@@ -1,0 +1,27 @@
+// The commands that messages suggest. Each must act on the cluster that the message is about.
+
+export interface NamedCluster {
+  readonly name: string;
+}
+
+export const DEFAULT_CLUSTER: NamedCluster = { name: 'default' };
+
+/** The first words of the commands that take `--name`. The others find their cluster in a kubeconfig. */
+const TAKES_NAME =
+  /^(up|down|status|doctor|console|daemon|node|image|fault|pki|secrets-encrypt|store|join|reset|lab watch)( |$)/;
+
+/**
+ * The command line that acts on this cluster.
+ * @param program what the user types to run Wherry
+ */
+export function commandFor({ name }: NamedCluster, words: string, program = 'wherry'): string {
+  if (name === DEFAULT_CLUSTER.name) {
+    return `${program} ${words}`;
+  }
+  return TAKES_NAME.test(words) ? `${program} ${words} --name ${name}` : `WHERRY_CLUSTER=${name} ${program} ${words}`;
+}
+
+/** The same in quotation marks, for a sentence. */
+export function hintFor(cluster: NamedCluster, words: string): string {
+  return `"${commandFor(cluster, words)}"`;
+}
