@@ -9,7 +9,14 @@ description: |
 
   The followers notice only by their election timeout, after a second or two. Until then they forward writes to the dead
   leader. Nothing tells them that those are lost, so each fails after 7 s with "etcdserver: request timed out".
-cluster: { stores: 3, failures: upstream }
+parameters:
+  stores: 3 # or 5, or 7
+  electionTimeout: 1000 # in milliseconds, at least 500
+assumesDefaults: true
+cluster:
+  stores: '{{stores}}'
+  failures: upstream
+  etcdArg: ['election-timeout={{electionTimeout}}']
 steps:
   - wait: [1s, 2s]
   - fault: kill
@@ -25,7 +32,7 @@ steps:
     name: later
   - stop: killed
     note: it comes back as a follower and catches up
-  - until: { run: store status, matches: '(\nstore-\d +\S+ +(leader|follower) .*){3}' }
+  - until: { run: store status, matches: '(\nstore-\d +\S+ +(leader|follower) .*){{{stores}}}' }
   - until: { writes: acknowledged }
 expect:
   - name: until another member leads

@@ -9,7 +9,14 @@ description: |
 
   The API server still reaches all three members, and uses them in turn. So a third of its requests go on waiting at the
   old leader, 7 s each, for as long as the partition lasts.
-cluster: { stores: 3, failures: upstream }
+parameters:
+  stores: 3 # or 5, or 7
+  electionTimeout: 1000 # in milliseconds, at least 500
+assumesDefaults: true
+cluster:
+  stores: '{{stores}}'
+  failures: upstream
+  etcdArg: ['election-timeout={{electionTimeout}}']
 steps:
   - wait: [1s, 2s]
   - fault: partition

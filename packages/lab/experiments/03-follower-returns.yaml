@@ -9,7 +9,14 @@ description: |
 
   Its absence is not harmless, though. The API server sends requests to all members in turn, and those that go to this
   one wait there. The writes that it still forwards to the leader are lost, and fail after 7 s.
-cluster: { stores: 3, failures: upstream }
+parameters:
+  outage: 8s # how long the follower is cut off, up to 3m
+  preVote: true
+assumesDefaults: true
+cluster:
+  stores: 3
+  failures: upstream
+  etcdArg: ['pre-vote={{preVote}}']
 steps:
   - wait: [1s, 2s]
   - fault: partition
@@ -17,7 +24,7 @@ steps:
     for: 3m
     name: cut
     note: one follower is partitioned; the other two members have a quorum
-  - wait: 8s
+  - wait: '{{outage}}'
     note: several election timeouts
   - stop: cut
     name: back
@@ -25,6 +32,7 @@ steps:
   - until: { writes: acknowledged }
     name: later
   - assert: { event: '^store.*: (candidate|leader) in term', logged: false }
+    assumesDefaults: true
     for: 3s
     phase: recovery
     note: No member starts a new term.

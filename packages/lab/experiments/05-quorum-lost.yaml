@@ -10,7 +10,11 @@ description: |
   The longer it lasts, the more is lost. After 10 s the scheduler and the controller-manager have not renewed their
   Leases, and exit. After about 35 s the API server gives up its watch cache: it ends all watches, and answers even
   cached lists with 429. When a second member returns, the cluster recovers by itself, and every client lists again.
-cluster: { stores: 3, nodes: 1, failures: upstream }
+parameters:
+  stores: 3 # or 5, or 7
+  killed: store-followers # all but the leader; store-follower is one of them
+assumesDefaults: true
+cluster: { stores: '{{stores}}', nodes: 1, failures: upstream }
 steps:
   - run: create deployment lab-alive --image wherry/echo:1 --replicas 1
   - until: { pods: app=lab-alive, ready: 1 }
@@ -23,23 +27,29 @@ steps:
     note: An application runs, and users send requests to its Service.
   - wait: [1s, 2s]
   - fault: kill
-    target: store-followers
+    target: '{{killed}}'
     for: 5m
     name: lost
   - until: { writes: stopped }
+    assumesDefaults: true
   - run: get --raw /api/v1/namespaces/default/pods?timeout=2s
+    assumesDefaults: true
     fails: true
     note: a linearizable read needs a quorum too
   - run: get --raw /api/v1/namespaces/default/pods?resourceVersion=0
     matches: lab-alive
     note: reads from the API server's watch cache still work
   - until: { fact: scheduler exited }
+    assumesDefaults: true
   - until: { fact: controller-manager exited }
+    assumesDefaults: true
   - until: { fact: a watch ended }
+    assumesDefaults: true
     name: emptied
     phase: impact
     note: The API server has given up its watch cache.
   - until: { fact: a read got 429 }
+    assumesDefaults: true
     within: 150s
     phase: impact
     note: The API server answers even cached lists with 429.
@@ -51,10 +61,13 @@ steps:
   - until: { writes: acknowledged }
     name: written
   - until: { fact: scheduler listed again, since: back }
+    assumesDefaults: true
     within: 150s
   - until: { fact: controller-manager listed again, since: back }
+    assumesDefaults: true
     within: 150s
   - until: { fact: kubelet listed again, since: back }
+    assumesDefaults: true
     within: 150s
   - stop: users
     phase: cleanup

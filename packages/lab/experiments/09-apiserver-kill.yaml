@@ -6,11 +6,14 @@ description: |
   API servers are stateless, so any number can run side by side. When one dies, its clients connect to another and
   resume their watches from their last resourceVersion. The dead server stays in the endpoints of the Service
   "kubernetes" until its lease has expired and another server has renewed its own.
+parameters:
+  fault: kill # or pause, or in a simulation power-loss: the server then does not even close its connections
+assumesDefaults: true
 cluster: { stores: 1, apiservers: 2, failures: upstream }
 steps:
   - until: { endpoints: default/kubernetes, count: 2 }
   - wait: [1s, 2s]
-  - fault: kill
+  - fault: '{{fault}}'
     target: apiserver-1
     for: 120s
     name: killed

@@ -8,7 +8,15 @@ description: |
   seconds. Only then are they evicted and replaced, almost six minutes after the failure.
 
   The old pods stay Terminating, because only their kubelet can confirm that their containers have stopped.
-cluster: { nodes: 2, failures: upstream }
+parameters:
+  grace: { upstream: 50s, fast: 4s } # how long a node may be silent
+  toleration: { upstream: 300, fast: 2 } # how many seconds a pod then stays on it, up to 780
+assumesDefaults: true
+cluster:
+  nodes: 2
+  failures: upstream
+  kubeControllerManagerArg: ['node-monitor-grace-period={{grace}}']
+  kubeApiserverArg: ['default-unreachable-toleration-seconds={{toleration}}']
 steps:
   - apply:
       - apiVersion: apps/v1

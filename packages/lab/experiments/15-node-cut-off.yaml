@@ -9,7 +9,14 @@ description: |
 
   When the network returns, the kubelet sees that its pods were deleted and stops them. That can take a minute, since its
   watch is backing off. If it never returns, an operator must power the machine off and add the out-of-service taint.
-cluster: { nodes: 2, failures: upstream }
+parameters:
+  grace: { upstream: 50s, fast: 4s } # how long a node may be silent
+  toleration: 10 # how many seconds a pod then stays on it, up to 780
+assumesDefaults: true
+cluster:
+  nodes: 2
+  failures: upstream
+  kubeControllerManagerArg: ['node-monitor-grace-period={{grace}}']
 steps:
   - apply:
       - apiVersion: apps/v1
@@ -24,7 +31,7 @@ steps:
             metadata: { labels: { app: lab-db } }
             spec:
               # By default a pod stays on an unreachable node for 300 s.
-              tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 10 }]
+              tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: '{{toleration}}' }]
               topologySpreadConstraints:
                 - maxSkew: 1
                   topologyKey: kubernetes.io/hostname

@@ -6,7 +6,15 @@ description: |
   Of two controller-managers, one leads and the other is a standby. The leader renews a Lease every two seconds. When it
   dies, the standby takes over once the Lease expires. Until then nothing is reconciled: a Deployment created now gets
   its pods later.
-cluster: { stores: 1, controllerManagers: 2, failures: upstream }
+parameters:
+  lease: { upstream: 15s, fast: 6s } # must be longer than renewDeadline
+  renewDeadline: { upstream: 10s, fast: 4500ms }
+assumesDefaults: true
+cluster:
+  stores: 1
+  controllerManagers: 2
+  failures: upstream
+  kubeControllerManagerArg: ['leader-elect-lease-duration={{lease}}', 'leader-elect-renew-deadline={{renewDeadline}}']
 steps:
   - until: { leader: controller-manager }
   - wait: [1s, 2s]
@@ -20,6 +28,7 @@ steps:
         metadata: { name: made-meanwhile }
     note: a controller creates its service account, so there is none yet
   - assert: { object: serviceaccounts/made-meanwhile/default, exists: false }
+    assumesDefaults: true
     for: { upstream: 8s, fast: 1s }
     phase: impact
     note: A namespace that was created meanwhile has no service account.

@@ -9,7 +9,15 @@ description: |
 
   A Lease is no fencing. Both schedulers send a Binding for the same pod, and the API server refuses the second with
   409 Conflict only because the pod already has a node.
-cluster: { stores: 1, schedulers: 2, failures: upstream }
+parameters:
+  lease: { upstream: 15s, fast: 6s } # must be longer than renewDeadline
+  renewDeadline: { upstream: 10s, fast: 4500ms }
+assumesDefaults: true
+cluster:
+  stores: 1
+  schedulers: 2
+  failures: upstream
+  kubeSchedulerArg: ['leader-elect-lease-duration={{lease}}', 'leader-elect-renew-deadline={{renewDeadline}}']
 steps:
   - until: { leader: scheduler }
   - apply:
@@ -39,9 +47,11 @@ steps:
                 containers: [{ name: web, image: "wherry/echo:1" }]
           times: 10
         - until: { event: 'create pods/default/lab-contested-\d+/binding, answered with 409', logged: true }
+          assumesDefaults: true
           within: 30s
           note: both schedulers have bound the same pod, and the slower one is refused
       - until: { run: status, matches: 'scheduler-1 .* yes .*\nscheduler-2 .* yes ' }
+        assumesDefaults: true
         within: 30s
         note: two leaders
       - until: { event: '^scheduler.*: (leaderelection lost|starting anew)', logged: true }

@@ -5,6 +5,9 @@ summary: >-
 description: |
   Deleting a namespace deletes everything in it: pods first, then the rest. Its finalizer keeps the namespace
   Terminating until it is empty. A deletion cannot be undone except from a backup (see the experiment backup-restored).
+parameters:
+  services: 50
+assumesDefaults: true
 cluster: { failures: upstream }
 steps:
   - apply:
@@ -15,7 +18,7 @@ steps:
         kind: Service
         metadata: { name: service-$n, namespace: lab-doomed }
         spec: { selector: { app: "app-$n" }, ports: [{ port: 80 }] }
-    times: 50
+    times: '{{services}}'
   - apply:
       - apiVersion: v1
         kind: Pod
@@ -27,12 +30,12 @@ steps:
     note: a finalizer that is never removed blocks its object, and so the namespace
   - wait: 1s
     phase: setup
-    note: A namespace has fifty Services, and a pod and a ConfigMap with a finalizer.
+    note: A namespace has {{services}} Services, and a pod and a ConfigMap with a finalizer.
   - delete: namespaces/lab-doomed
     phase: fault
     note: The namespace is deleted. Its pod and its ConfigMap have a finalizer that no controller removes.
   - until: { run: get pod slow -n lab-doomed, matches: Terminating }
-  - assert: { object: services/lab-doomed/service-50, exists: true }
+  - assert: { object: 'services/lab-doomed/service-{{services}}', exists: true }
     for: 2s
     phase: impact
     note: The pod is Terminating, and the Services stay. Pods go first, so that none runs on without its network policies.
@@ -41,7 +44,7 @@ steps:
     name: deleted
     phase: recovery
     note: An operator removes the pod's finalizer.
-  - until: { object: services/lab-doomed/service-50, exists: false }
+  - until: { object: 'services/lab-doomed/service-{{services}}', exists: false }
     name: emptied
     phase: recovery
     note: The Services are deleted.

@@ -5,11 +5,14 @@ summary: >-
 description: |
   Nothing brings a deleted pod back. A ReplicaSet counts the pods that match its selector, and creates another when one
   is missing. That pod has a new name and a new address. A pod that has no controller is not replaced.
+parameters:
+  replicas: 2
+assumesDefaults: true
 cluster: { nodes: 2, failures: upstream }
 steps:
-  - run: create deployment lab-web --image wherry/echo:1 --replicas 2
+  - run: create deployment lab-web --image wherry/echo:1 --replicas {{replicas}}
   - run: run lab-single --image wherry/echo:1
-  - until: { pods: app=lab-web, ready: 2 }
+  - until: { pods: app=lab-web, ready: '{{replicas}}' }
     within: 90s
   - until: { pods: run=lab-single, ready: 1 }
     within: 90s
@@ -18,19 +21,19 @@ steps:
     saveAs: pod
   - wait: 3s
     phase: setup
-    note: The Deployment lab-web has two pods, and lab-single was created by hand.
+    note: The Deployment lab-web has {{replicas}} pods, and lab-single was created by hand.
   - run: delete pod {{pod}} lab-single --wait=false
     name: deleted
     phase: fault
     note: A pod of the Deployment and the pod lab-single are deleted.
-  - until: { run: get pods -l app=lab-web, matches: '(lab-web-[^\n]*\n){2}lab-web-' }
+  - until: { run: get pods -l app=lab-web, matches: '(lab-web-[^\n]*\n){{{replicas}}}lab-web-' }
     name: created
     phase: reaction
     note: The ReplicaSet has created a pod with a new name, while the old one is still Terminating.
-  - until: { run: get pods -l app=lab-web, matches: '^NAME.*(\nlab-web-\S+ +1/1 +Running .*){2}\n?$' }
+  - until: { run: get pods -l app=lab-web, matches: '^NAME.*(\nlab-web-\S+ +1/1 +Running .*){{{replicas}}}\n?$' }
     within: 90s
     phase: recovery
-    note: The old pod is gone, and the Deployment has two ready pods again.
+    note: The old pod is gone, and the Deployment has all its pods again.
   - run: get pod {{pod}}
     fails: true
     matches: NotFound

@@ -6,7 +6,13 @@ description: |
   The kubelet starts a container that has exited again, in the same pod and on the same node. The first restart is
   immediate, and then it waits 10 s, 20 s, 40 s and so on, up to five minutes. The pod still exists, so its ReplicaSet
   creates no other.
-cluster: { nodes: 2, failures: upstream }
+parameters:
+  backOffMax: 5m # the kubelet's longest pause before a restart, from 1s; not for the official kubelet
+assumesDefaults: true
+cluster:
+  nodes: 2
+  failures: upstream
+  kubeletArg: ['max-container-restart-period={{backOffMax}}']
 steps:
   - run: create deployment lab-app --image wherry/client:1
     phase: fault
@@ -22,11 +28,11 @@ steps:
   - run: wait pod/{{pod}} --for=jsonpath={.status.containerStatuses[0].restartCount}=2 --timeout=60s
     name: second
     phase: reaction
-    note: The second restart, after a back-off of 10 s.
+    note: The second restart, after a back-off, which is 10 s by default.
   - run: wait pod/{{pod}} --for=jsonpath={.status.containerStatuses[0].restartCount}=3 --timeout=90s
     name: third
     phase: reaction
-    note: The third restart, after a back-off of 20 s.
+    note: The third restart, after a back-off, which is 20 s by default.
   - until: { run: 'logs {{pod}}', matches: 'usage: client' }
   - run: get pods -l app=lab-app -o name
     matches: '^pod/\S+\n?$'

@@ -5,7 +5,11 @@ summary: >-
 description: |
   A Deployment of four pods may have one pod too many and one too few during a rollout. It removes further old pods only
   when new ones are ready. If those never are, three old pods go on serving. After its progress deadline (600 s by
-  default, 30 s here) the Deployment reports the failure, and does nothing about it.
+  default, {{deadline}} s here) the Deployment reports the failure, and does nothing about it.
+parameters:
+  deadline: 30 # progressDeadlineSeconds, from 10
+  timeout: 90s # of "rollout status"; must be longer than the deadline
+assumesDefaults: true
 cluster: { nodes: 2, failures: upstream }
 steps:
   - apply:
@@ -24,7 +28,7 @@ steps:
     within: 90s
   - run: expose deployment lab-web --type NodePort --port 80 --target-port 8080
   - run: >-
-      patch deployment lab-web -p '{"spec":{"progressDeadlineSeconds":30}}'
+      patch deployment lab-web -p '{"spec":{"progressDeadlineSeconds":{{deadline}}}}'
   - traffic: default/lab-web
     name: users
   - until: { traffic: users, is: succeeding }
@@ -39,7 +43,7 @@ steps:
     note: The Deployment has removed one old pod and created two new ones, which do not become ready.
   - assert: { traffic: users, is: succeeding }
     for: 10s
-  - run: rollout status deployment/lab-web --timeout=90s
+  - run: rollout status deployment/lab-web --timeout={{timeout}}
     fails: true
     matches: exceeded its progress deadline
     name: stuck
@@ -56,7 +60,7 @@ steps:
     note: After "rollout undo", four pods are ready again.
   - stop: users
 expect:
-  - name: until ProgressDeadlineExceeded, with a deadline of 30 s
+  - name: until ProgressDeadlineExceeded, with a deadline of {{deadline}} s
     from: changed
     to: stuck
     atLeast: 28s

@@ -9,6 +9,10 @@ description: |
 
   This herd passes. The clients wait for their answers and back off after errors, so each list that is served is one
   client less. With --mitigation history-at-start they resume their watches, and there is no herd.
+parameters:
+  clients: 200
+  cpu: 20 # the API server's share of a core, in percent
+assumesDefaults: true
 cluster: { failures: upstream }
 steps:
   - apply:
@@ -21,7 +25,7 @@ steps:
       - { apiVersion: v1, kind: ConfigMap, metadata: { name: lab-data-$n, labels: { lab: data } }, data: { text: $padding } }
     times: 40
     padding: 150
-  - clients: 200
+  - clients: '{{clients}}'
     pattern: informer
     request: /api/v1/namespaces/default/configmaps
     over: 20s
@@ -30,25 +34,27 @@ steps:
     within: 120s
   - fault: limit-cpu
     target: apiserver
-    percent: 20
+    percent: '{{cpu}}'
     for: 30m
     name: limit
   - assert: { clients: agents, are: succeeding }
     for: 5s
     phase: setup
-    note: 200 clients watch 6 MB of ConfigMaps. The API server has a fifth of a core, which is plenty for that.
+    note: >-
+      {{clients}} clients watch 6 MB of ConfigMaps. The API server has {{cpu}} % of a core, which is plenty for that.
   - fault: kill
     target: apiserver
     for: 5s
     name: killed
     phase: fault
-    note: The API server is killed. Five seconds later it begins to start, which is slow on a fifth of a core.
+    note: The API server is killed. Five seconds later it begins to start, which is slow on its share of a core.
   - until: { fact: a client listed again }
     within: 120s
     name: relisted
     phase: reaction
     note: The new server has no history, so each watch gets 410 and its informer lists again.
   - until: { clients: agents, are: succeeding }
+    assumesDefaults: true
     within: 300s
     name: passed
     phase: recovery
@@ -57,8 +63,10 @@ steps:
     phase: cleanup
   - stop: limit
   - until: { fact: scheduler listed again, since: killed }
+    assumesDefaults: true
     within: 300s
   - until: { fact: controller-manager listed again, since: killed }
+    assumesDefaults: true
     within: 300s
   - run: delete configmaps,clusterrolebindings -l lab=data
 expect:

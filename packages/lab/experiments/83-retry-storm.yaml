@@ -10,6 +10,12 @@ description: |
   The restart is over. What keeps the outage going is the retries, so waiting does not end it, and another restart
   would not either. Less load does. The experiments retry-storm-with-fairness, retry-storm-with-back-off and
   retry-storm-with-few-clients each change one thing, and --mitigation history-at-start removes the trigger.
+parameters:
+  clients: 150
+  cpu: 20 # the API server's share of a core, in percent
+  timeout: 6s # after which a client gives up its list
+  retry: 1s # after which it tries again
+assumesDefaults: true
 cluster: { failures: upstream }
 steps:
   - run: up --kube-apiserver-arg enable-priority-and-fairness=false
@@ -23,40 +29,43 @@ steps:
       - { apiVersion: v1, kind: ConfigMap, metadata: { name: lab-data-$n, labels: { lab: data } }, data: { text: $padding } }
     times: 6
     padding: 1000
-  - clients: 150
+  - clients: '{{clients}}'
     pattern: informer
     request: /api/v1/namespaces/default/configmaps
-    timeout: 6s
-    retry: 1s
+    timeout: '{{timeout}}'
+    retry: '{{retry}}'
     over: 30s
     name: agents
   - until: { clients: agents, are: succeeding }
     within: 120s
   - fault: limit-cpu
     target: apiserver
-    percent: 20
+    percent: '{{cpu}}'
     for: 30m
     name: limit
   - assert: { clients: agents, are: succeeding }
     for: 5s
     phase: setup
-    note: 150 clients watch 6 MB of ConfigMaps. The API server has a fifth of a core, which is plenty for that.
+    note: >-
+      {{clients}} clients watch 6 MB of ConfigMaps. The API server has {{cpu}} % of a core, which is plenty for that.
   - fault: kill
     target: apiserver
     for: 1s
     name: killed
     phase: fault
-    note: The API server is killed. A second later it begins to start, which is slow on a fifth of a core.
+    note: The API server is killed. A second later it begins to start, which is slow on its share of a core.
   - until: { fact: a client listed again }
     within: 120s
     name: relisted
     phase: reaction
     note: The new server has no history, so each watch gets 410 and its informer lists again.
   - until: { fact: a client timed out }
+    assumesDefaults: true
     name: storm
     phase: detection
     note: With all lists in progress at once, they take longer than their clients wait.
   - assert: { clients: agents, are: failing }
+    assumesDefaults: true
     for: 45s
     name: still
     phase: impact
@@ -67,8 +76,10 @@ steps:
   - stop: limit
     phase: cleanup
   - until: { fact: scheduler listed again, since: killed }
+    assumesDefaults: true
     within: 300s
   - until: { fact: controller-manager listed again, since: killed }
+    assumesDefaults: true
     within: 300s
   - run: delete configmaps,clusterrolebindings -l lab=data
   - run: up --kube-apiserver-arg enable-priority-and-fairness-

@@ -10,7 +10,18 @@ description: |
 
   Only the load balancer leads clients around it, and only if it checks the API server's health and not just its port.
   A client that was already connected to that server stays with it.
-cluster: { topology: kubeadm, stores: 3, apiservers: 3, schedulers: 3, controllerManagers: 3, failures: upstream }
+parameters:
+  lease: { upstream: 15s, fast: 6s } # must be longer than renewDeadline
+  renewDeadline: { upstream: 10s, fast: 4500ms }
+assumesDefaults: true
+cluster:
+  topology: kubeadm
+  stores: 3
+  apiservers: 3
+  schedulers: 3
+  controllerManagers: 3
+  failures: upstream
+  kubeControllerManagerArg: ['leader-elect-lease-duration={{lease}}', 'leader-elect-renew-deadline={{renewDeadline}}']
 steps:
   - until: { leader: controller-manager }
   - wait: [1s, 2s]

@@ -32,7 +32,7 @@ const evidence = {
   'container-crashes': /reaction · 3\d\.\d sThe third restart/,
   'rollout-stuck': /detection · 3\d\.\d sThe Deployment reports ProgressDeadlineExceeded.*answered all/,
   'herd-after-restart': /each watch gets 410/,
-  'retry-storm': /most informers still have no list/,
+  'retry-storm': /most informers get no list/,
   'retry-storm-with-fairness': /Every informer has had its turn/,
   'machine-cut-off': /Its controller-manager has exited.*another machine leads/,
   'leader-kill': /The API acknowledged no write for 7.*Raft leader of term 2/,

@@ -2,6 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import { BadExperiment, describeValues, type Experiment, type GivenValues, readExperiment } from '@wherry/lab';
+import type { Profile } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { readLabFile } from '../host/lab-file.ts';
 
@@ -25,7 +26,7 @@ function builtInFiles(context: Checkout): readonly string[] {
 
 /** The built-in experiments, in order. */
 export function allExperiments(context: Checkout): readonly Experiment[] {
-  return builtInFiles(context).map((path) => experimentOf(builtInFile(path)));
+  return builtInFiles(context).map((path) => experimentOf(builtInFile(context, path)));
 }
 
 export const isExperimentFile = (name: string): boolean => EXTENSION.test(name);
@@ -46,13 +47,19 @@ export function findExperimentFile(context: Checkout, name: string): ExperimentF
   }
   const all = builtInFiles(context);
   const found = all.find((path) => nameOf(path) === name);
-  if (found !== undefined) return builtInFile(found);
+  if (found !== undefined) return builtInFile(context, found);
   throw new Failure(
     `There is no experiment "${name}": there are ${all.map(nameOf).join(', ')}. The name of a file must end in .yaml, .yml or .json`,
   );
 }
 
-const builtInFile = (path: string): ExperimentFile => ({ name: nameOf(path), text: readLabFile(path) });
+/** A default that names one of Wherry's examples must work in any folder. */
+function builtInFile({ root }: Checkout, path: string): ExperimentFile {
+  const text = readLabFile(path).replace(/(?<=: )examples\/\S+\.yaml/g, (example) =>
+    JSON.stringify(join(root, example)),
+  );
+  return { name: nameOf(path), text };
+}
 
 /**
  * An experiment with the defaults of its parameters.
@@ -70,9 +77,14 @@ export function clusterNameFor(experiment: string): string {
 }
 
 /** @throws Failure for a mistake in the file, or a value that does not fit its place */
-export function experimentOf({ name, text }: ExperimentFile, isSized = false, given: GivenValues = {}): Experiment {
+export function experimentOf(
+  { name, text }: ExperimentFile,
+  isSized = false,
+  given: GivenValues = {},
+  profile: Profile = 'upstream',
+): Experiment {
   try {
-    return readExperiment(name, text, isSized, given);
+    return readExperiment(name, text, isSized, given, profile);
   } catch (error) {
     if (!(error instanceof BadExperiment)) throw error;
     const values = Object.keys(given).length === 0 ? '' : ` (with ${describeValues(given)})`;

@@ -23,6 +23,8 @@ test.each([
   [{ title: 'other', description: 'more' }, true],
   [{ step: { note: 'why', phase: 'fault' } }, true],
   [{ expectation: { atMost: '9s', upstream: 'later' } }, true],
+  [{ cluster: { etcdArg: ['election-timeout=1000'] } }, true],
+  [{ cluster: { etcdArg: ['election-timeout=2000'] } }, false],
   [{ step: { wait: '3s' } }, false],
   [{ expectation: { measure: 'writeGap' } }, false],
   [{ cluster: { stores: 3 } }, false],

@@ -32,13 +32,36 @@ export const readRuns = (file: string): readonly MeasuredRun[] =>
 export const officialRuns = (root: string, experiment: string): readonly MeasuredRun[] =>
   readRuns(measuredFile(root)).filter((run) => run.experiment === experiment);
 
-/** Changes with all that decides how a run goes, and not with titles, notes, quotes or the bounds of expectations. */
+/** Flags with Kubernetes' defaults, which experiments have only so that a parameter can change them. */
+export const defaultFlags: readonly string[] = [
+  'election-timeout=1000',
+  'pre-vote=true',
+  'default-unreachable-toleration-seconds=300',
+  'node-monitor-grace-period=50s',
+  'leader-elect-lease-duration=15s',
+  'leader-elect-renew-deadline=10s',
+  'max-container-restart-period=5m',
+];
+
+/** Changes with all that decides how a run goes, and not with titles, notes, quotes, measurements or the bounds of expectations. */
 export function contentHash({ cluster, steps, expect, allowDataLoss }: Experiment): string {
-  const measures = expect.map((each) => omit(each, 'atLeast', 'atMost', 'upstream', 'source'));
-  const content = { cluster, steps: steps.map(withoutNotes), measures, allowDataLoss };
+  const bounded = expect.filter(({ atLeast, atMost }) => (atLeast ?? atMost) !== undefined);
+  const measures = bounded.map((each) => omit(each, 'atLeast', 'atMost', 'upstream', 'source'));
+  const content = { cluster: withoutDefaultFlags(cluster), steps: steps.map(withoutNotes), measures, allowDataLoss };
   return sha256(JSON.stringify(withSortedKeys(content)))
     .toString('hex')
     .slice(0, 12);
+}
+
+function withoutDefaultFlags(cluster: Experiment['cluster']): object {
+  const entries = Object.entries(cluster).flatMap(([key, value]) => {
+    if (!key.endsWith('Arg')) {
+      return [[key, value]];
+    }
+    const flags = (value as readonly string[]).filter((flag) => !defaultFlags.includes(flag));
+    return flags.length === 0 ? [] : [[key, flags]];
+  });
+  return Object.fromEntries(entries);
 }
 
 function withoutNotes(step: Step): object {

@@ -56,7 +56,7 @@ export function onRealProcesses({ terminal }: Context, name: string): string {
  * @throws Failure for a mistake in the file, or a value that does not fit its place
  */
 export function experimentFor(file: ExperimentFile, flags: RunFlags, values: GivenValues): Experiment {
-  const written = experimentOf(file, makesItsCluster(flags), values);
+  const written = experimentOf(file, makesItsCluster(flags), values, flags.profile);
   const { failures, mitigations } = changeFailures(written.cluster, flags);
   return { ...inMode(written, { failures, mitigations }), cluster: { ...written.cluster, failures, mitigations } };
 }

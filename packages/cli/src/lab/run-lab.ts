@@ -42,11 +42,10 @@ import { clusterNameFor, experimentOf, findExperiment, findExperimentFile, isExp
 import { beginFault, endFault } from './fault-lifecycle.ts';
 import { foreignCluster, noFaults, requireWorksAnywhere } from './foreign-cluster.ts';
 import { hostCpus } from './host-cpus.ts';
-import { withMeasured } from './measured.ts';
+import { defaultFlags, withMeasured } from './measured.ts';
 import {
   experimentFor,
   forPeople,
-  hasDefaults,
   inMode,
   MITIGATED_ADVICE,
   onRealProcesses,
@@ -74,7 +73,7 @@ export async function runLab(context: Context, given: string, flags: RunFlags): 
   orFailure(() => rejectRanges(settings, () => experimentOf(file)));
   const values = Object.fromEntries(settings.map(({ name, values: [value = ''] }) => [name, value]));
   const chosen = experimentFor(file, flags, values);
-  const isChanged = settings.length > 0 && !hasDefaults(chosen, experimentOf(file));
+  const isChanged = chosen.hasOtherValues === true;
   // A summary without parameters in it was written for their defaults.
   const experiment = isChanged && chosen.summary === experimentOf(file).summary ? omit(chosen, 'summary') : chosen;
 
@@ -270,9 +269,11 @@ async function start(
   const { runUp } = await import('../operations/up.ts');
   // Suppress the "Next:" hints of `up`.
   const quiet: Context = { ...context, terminal: { ...context.terminal, out: () => undefined } };
+  // The official kubelet has some of these only in its configuration file.
+  const kubeletArg = cluster.kubeletArg?.filter((flag) => !defaultFlags.includes(flag));
   await runUp(quiet, layout.name, {
     ...cluster,
-    ...withoutUndefined({ official, officialDir, yes }),
+    ...withoutUndefined({ official, officialDir, yes, kubeletArg }),
     ...(chosenComponents(official).includes('kubelet') && { runtime: 'containerd' }),
     profile,
     mitigation: cluster.mitigations,

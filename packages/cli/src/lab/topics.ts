@@ -100,6 +100,7 @@ export const topics: Readonly<Record<string, readonly string[]>> = {
     'stale-leases',
     'create-times-out',
   ],
+  Studies: ['store-outage', 'api-outage', 'node-outage', 'store-packet-loss', 'own-service'],
 };
 
 /** The experiments that follow a built-in one. None follows a file. */

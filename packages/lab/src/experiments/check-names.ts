@@ -92,10 +92,12 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
     require(given.clients, namesOf('clients'), path, 'no clients step has the name');
     require(given.since, namesOf(), path, 'no step has the name');
     requireTarget(given.daemon, path);
-    for (const [, name] of (given.command ?? given.run ?? '').matchAll(/\{\{([a-z]+)\}\}/g))
+    const target = step.kind === 'fault' ? step.request.targets.join() : undefined;
+    for (const [, name] of (given.command ?? given.run ?? target ?? '').matchAll(/\{\{([a-z]+)\}\}/g))
       require(name, variables, path, 'no step has saveAs');
-    if (step.kind === 'fault' && targetedPod(step.request) === undefined && !isClientFault(step.request))
-      requireTarget(step.request.targets.join(), [...path, 'target']);
+    const isSaved = target?.includes('{{') === true;
+    if (step.kind === 'fault' && !isSaved && targetedPod(step.request) === undefined && !isClientFault(step.request))
+      requireTarget(target, [...path, 'target']);
     try {
       if (step.kind === 'fault') checkResource(step.request, definitions);
     } catch (error) {

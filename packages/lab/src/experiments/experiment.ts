@@ -199,6 +199,8 @@ export interface Experiment {
   readonly title: string;
   /** The values with which the file was read. Absent if it has no parameters. */
   readonly parameters?: ParameterValues;
+  /** Set if a parameter does not have its default. */
+  readonly hasOtherValues?: true;
   /** What broke and why, in a run that passes. */
   readonly summary?: string;
   /** What it teaches, in a few plain sentences. */

@@ -89,3 +89,37 @@ test.each([
 ])('the value %j is printed as %s', (value, printed) => {
   expect(describeValue(value)).toBe(printed);
 });
+
+const assuming = `
+title: a
+parameters: { grace: { upstream: 50s, fast: 4s } }
+assumesDefaults: true
+steps:
+  - { fault: kill, target: store, for: '{{grace}}', name: killed }
+  - parallel: [{ until: { writes: stopped }, within: 5s, assumesDefaults: true }]
+  - { until: { writes: acknowledged }, within: 5s, name: written }
+expect:
+  - { name: pause, from: killed, to: written, atMost: 1m }
+`;
+
+test.each([
+  [{}, 'upstream', 50_000],
+  [{}, 'fast', 4_000],
+  [{ grace: '4s' }, 'fast', 4_000],
+])('%j with the profile %s is the default, so bounds and limits stay', (given, profile, forMs) => {
+  const { steps, expect: expectations, hasOtherValues } = readExperiment('a', assuming, true, given, profile);
+  expect(steps).toMatchObject([{ request: { forMs } }, {}, { withinMs: 5_000 }]);
+  expect([expectations[0].atMost, steps[1].branches[0][0].optional, hasOtherValues]).toEqual([
+    60_000,
+    undefined,
+    undefined,
+  ]);
+});
+
+test('with other values, what assumes the defaults does not fail the run', () => {
+  const { steps, expect: expectations } = readExperiment('a', assuming, true, { grace: '4s' });
+  expect(steps).toMatchObject([{}, { branches: [[{ optional: true, withinMs: 5_000 }]] }, { withinMs: 900_000 }]);
+  expect(expectations).toEqual([{ what: 'pause', from: 'killed', to: 'written', measure: 'time' }]);
+  const unmarked = readExperiment('a', assuming.replace('\nassumesDefaults: true', ''), true, { grace: '4s' });
+  expect([unmarked.expect[0].atMost, unmarked.steps[2].withinMs]).toEqual([60_000, 5_000]);
+});

@@ -4,6 +4,8 @@ import { suggest } from '../faults/suggest.ts';
 
 type ErrorAt = (path: readonly string[], problem: string) => Error;
 
+export type Profile = 'upstream' | 'fast';
+
 export type ParameterValue = string | number | boolean;
 /** By name. `String(value)` is the text that was given. */
 export type ParameterValues = Readonly<Record<string, ParameterValue>>;
@@ -20,8 +22,13 @@ const reservedNames = ['folder', 'seed', 'verdict'];
  * The defaults in the key `parameters`, each replaced by the given value if there is one.
  * @throws BadExperiment for a bad default, and for a value of a parameter that the file lacks
  */
-export function chooseValues(declared: unknown, given: GivenValues, errorAt: ErrorAt): ParameterValues {
-  const defaults = readDefaults(declared, errorAt);
+export function chooseValues(
+  declared: unknown,
+  given: GivenValues,
+  profile: Profile,
+  errorAt: ErrorAt,
+): { readonly values: ParameterValues; readonly hasOtherValues: boolean } {
+  const defaults = readDefaults(declared, profile, errorAt);
   const names = Object.keys(defaults);
   const unknown = Object.keys(given).find((name) => !names.includes(name));
   if (unknown !== undefined) {
@@ -29,7 +36,8 @@ export function chooseValues(declared: unknown, given: GivenValues, errorAt: Err
     throw errorAt(['parameters'], `there is no parameter "${unknown}"${advice}`);
   }
 
-  return withGiven(defaults, given);
+  const hasOtherValues = Object.entries(given).some(([name, text]) => text !== String(defaults[name]));
+  return { values: withGiven(defaults, given), hasOtherValues };
 }
 
 /** A given value has the type of its default, if its text spells such a value. */
@@ -43,7 +51,7 @@ export function withGiven(defaults: ParameterValues, given: GivenValues): Parame
   return values;
 }
 
-function readDefaults(declared: unknown, errorAt: ErrorAt): ParameterValues {
+function readDefaults(declared: unknown, profile: Profile, errorAt: ErrorAt): ParameterValues {
   if (declared === undefined) {
     return {};
   }
@@ -53,7 +61,7 @@ function readDefaults(declared: unknown, errorAt: ErrorAt): ParameterValues {
   }
 
   const defaults: Record<string, ParameterValue> = {};
-  for (const [name, value] of Object.entries(declared)) {
+  for (const [name, written] of Object.entries(declared)) {
     const path = ['parameters', name];
     if (!new RegExp(`^${PARAMETER_NAME}$`).test(name)) {
       throw errorAt(path, `the name "${name}" must be a letter, and then up to 39 letters, digits, "-" or "_"`);
@@ -61,6 +69,7 @@ function readDefaults(declared: unknown, errorAt: ErrorAt): ParameterValues {
     if (reservedNames.includes(name)) {
       throw errorAt(path, `a parameter cannot be called "${name}", because the lab uses that name`);
     }
+    const value = isByProfile(written) ? written[profile] : written;
     if (typeof value !== 'string' && typeof value !== 'number' && typeof value !== 'boolean') {
       throw errorAt(path, `the default of "${name}" must be one value: a text, a number, true or false`);
     }
@@ -68,6 +77,9 @@ function readDefaults(declared: unknown, errorAt: ErrorAt): ParameterValues {
   }
   return defaults;
 }
+
+const isByProfile = (written: unknown): written is Record<Profile, unknown> =>
+  isObject(written) && Object.keys(written).sort().join() === 'fast,upstream';
 
 /** The number or the boolean that a text spells, or else the text. */
 export function scalarOf(text: string): ParameterValue {

@@ -16,6 +16,7 @@ export interface RawStep extends ClientOptions, RawClients {
   readonly note?: string;
   readonly phase?: StepPhase;
   readonly optional?: boolean;
+  readonly assumesDefaults?: boolean;
   readonly wait?: string | readonly [string, string];
   readonly fault?: string;
   readonly target?: string | readonly string[];

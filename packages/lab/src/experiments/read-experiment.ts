@@ -4,7 +4,8 @@ import { hideBraces, restoreBraces } from './bare-placeholders.ts';
 import { checkNames } from './check-names.ts';
 import { defaultClusterSize, type Experiment } from './experiment.ts';
 import { fillParameters } from './fill-parameters.ts';
-import { chooseValues, type GivenValues, type ParameterValues } from './parameters.ts';
+import { asMeasurement, stepForOtherValues } from './other-values.ts';
+import { chooseValues, type GivenValues, type ParameterValues, type Profile } from './parameters.ts';
 import { parseExpectation, type RawExpectation } from './parse-expectation.ts';
 import { parseSteps, type RawStep } from './parse-steps.ts';
 import { type ErrorAt, readFile } from './read-file.ts';
@@ -14,6 +15,7 @@ import { experimentFile } from './schema.ts';
 export interface RawExperiment
   extends Pick<Experiment, 'title' | 'summary' | 'incident' | 'allowDataLoss' | 'expectViolations'> {
   readonly description?: string;
+  readonly assumesDefaults?: boolean;
   readonly cluster?: Partial<Experiment['cluster']>;
   readonly steps: readonly RawStep[];
   readonly expect?: readonly RawExpectation[];
@@ -24,23 +26,50 @@ export interface RawExperiment
  * @param name the file name without its extension
  * @param isSized whether its cluster will be made as the file says; an existing one may have more daemons
  * @param given the values of parameters that do not keep their defaults
+ * @param profile chooses among the defaults of a parameter that has one for each
  * @throws BadExperiment with the line of the first mistake
  */
-export function readExperiment(name: string, text: string, isSized = false, given: GivenValues = {}): Experiment {
-  const { content, parameters, errorAt } = readRawExperiment(name, text, given);
-  const { title, summary, description = '', incident, allowDataLoss, expectViolations, expect = [] } = content;
+export function readExperiment(
+  name: string,
+  text: string,
+  isSized = false,
+  given: GivenValues = {},
+  profile: Profile = 'upstream',
+): Experiment {
+  const { content, parameters, hasOtherValues, errorAt } = readRawExperiment(name, text, given, profile);
+  const { steps, expect = [] } = hasOtherValues ? forOtherValues(content) : content;
+  const { title, summary, description = '', incident, allowDataLoss, expectViolations } = content;
   const experiment = {
     name,
     title,
     ...(Object.keys(parameters).length > 0 && { parameters }),
+    ...(hasOtherValues && { hasOtherValues }),
     learn: description.trim(),
     cluster: { ...defaultClusterSize, ...content.cluster },
-    steps: parseSteps(content.steps, ['steps'], errorAt),
+    steps: parseSteps(steps, ['steps'], errorAt),
     ...withoutUndefined({ summary: summary?.trim(), incident, allowDataLoss, expectViolations }),
     expect: expect.map((each, index) => parseExpectation(each, ['expect', index], errorAt)),
   };
   checkNames(experiment, isSized, errorAt);
   return experiment;
+}
+
+function forOtherValues({
+  steps,
+  expect = [],
+  assumesDefaults = false,
+}: RawExperiment): Pick<RawExperiment, 'steps' | 'expect'> {
+  return {
+    steps: steps.map((step) => stepForOtherValues(step, assumesDefaults)),
+    expect: assumesDefaults ? expect.map(asMeasurement) : expect,
+  };
+}
+
+interface FilledFile {
+  readonly content: RawExperiment;
+  readonly parameters: ParameterValues;
+  readonly hasOtherValues: boolean;
+  readonly errorAt: ErrorAt;
 }
 
 /**
@@ -51,18 +80,19 @@ export function readRawExperiment(
   name: string,
   text: string,
   given: GivenValues = {},
-): { readonly content: RawExperiment; readonly parameters: ParameterValues; readonly errorAt: ErrorAt } {
-  let parameters: ParameterValues = {};
+  profile: Profile = 'upstream',
+): FilledFile {
+  let chosen: ReturnType<typeof chooseValues> = { values: {}, hasOtherValues: false };
   const prepare = (parsed: unknown, errorAt: ErrorAt): unknown => {
     const document = restoreBraces(parsed);
     if (!isObject(document)) {
       return document;
     }
-    parameters = chooseValues(document['parameters'], given, errorAt);
-    return fillParameters(omit(document, 'parameters'), parameters, errorAt);
+    chosen = chooseValues(document['parameters'], given, profile, errorAt);
+    return fillParameters(omit(document, 'parameters'), chosen.values, errorAt);
   };
   const { content, errorAt } = readFile<RawExperiment>(name, hideBraces(text), experimentFile, prepare);
-  return { content, parameters, errorAt };
+  return { content, parameters: chosen.values, hasOtherValues: chosen.hasOtherValues, errorAt };
 }
 
 /** The names of a valid file's expectations, with `{{name}}` still in them. */

@@ -54,7 +54,7 @@ const condition = {
   ],
 };
 
-const keysOfAnyStep = { name: text, note: text, phase: { enum: stepPhases }, optional: flag };
+const keysOfAnyStep = { name: text, note: text, phase: { enum: stepPhases }, optional: flag, assumesDefaults: flag };
 
 const stepKind = (required: Record<string, Schema>, optional: Record<string, Schema> = {}): Schema =>
   shape('step', { ...required, ...optional, ...keysOfAnyStep }, Object.keys(required));
@@ -164,11 +164,19 @@ const expectation = shape(
   ['name', 'to'],
 );
 
+const scalar = { anyOf: [{ type: 'string' }, { type: 'number' }, { type: 'boolean' }] };
+const scalarByProfile = {
+  type: 'object',
+  properties: { upstream: scalar, fast: scalar },
+  required: ['upstream', 'fast'],
+  additionalProperties: false,
+};
+
 const parameters = {
   type: 'object',
   description: 'the default of each parameter, by its name',
   propertyNames: { pattern: `^${PARAMETER_NAME}$` },
-  additionalProperties: { anyOf: [{ type: 'string' }, { type: 'number' }, { type: 'boolean' }] },
+  additionalProperties: { anyOf: [...scalar.anyOf, scalarByProfile] },
   maxProperties: PARAMETERS_MAX,
 };
 
@@ -179,6 +187,7 @@ export const experimentFile = shape(
     summary: text,
     description: text,
     parameters,
+    assumesDefaults: flag,
     incident: shape(
       'incident',
       { where: text, source: matching('^https?://', 'a URL'), read: text, differences: text },

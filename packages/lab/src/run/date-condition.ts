@@ -49,9 +49,12 @@ async function eventMs(
 ): Promise<number | undefined> {
   if ('writes' in condition) {
     const { acknowledgedMs = [] } = context;
-    return condition.writes === 'stopped'
-      ? acknowledgedMs.at(-1)
-      : acknowledgedMs.find((atMs) => atMs > sighting.sinceMs);
+    if (condition.writes === 'acknowledged') {
+      return acknowledgedMs.find((atMs) => atMs > sighting.sinceMs);
+    }
+    // The last acknowledgement is not a part of the silence.
+    const lastMs = acknowledgedMs.at(-1);
+    return lastMs === undefined ? undefined : lastMs + 1;
   }
   if ('traffic' in condition) {
     const traffic = context.traffic.get(condition.traffic);

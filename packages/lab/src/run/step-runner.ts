@@ -173,8 +173,10 @@ export class StepRunner {
         pace?.quicken();
         await clock.sleep(Math.min(step.fromMs, FULL_RATE_MS), signal);
         break;
-      case 'fault':
-        return this.#beginFault(step.request, step.as);
+      case 'fault': {
+        const targets = step.request.targets.map((target) => substituteVariables(target, this.variables));
+        return this.#beginFault({ ...step.request, targets }, step.as);
+      }
       case 'stop': {
         const endedMs = await this.#stop(step.step);
         if (step.optional !== true) await this.#restarted.untilServingIfUnhindered(signal);

@@ -59,7 +59,7 @@ test('facts, log lines, daemons and writes count at their events, also at those 
   ]);
   expect(run.exits.map(({ atMs }) => atMs)).toEqual([managerMs, exitMs]);
   expect(moment('leads')).toBe(logged(/^scheduler-1: became leader/));
-  expect(moment('stopped')).toBe(acknowledgedMs.findLast((atMs) => atMs < outage.toMs));
+  expect(moment('stopped')).toBe(acknowledgedMs.findLast((atMs) => atMs < outage.toMs) + 1);
   expect(moment('back')).toBe(outage.toMs);
   expect(moment('written')).toBe(acknowledgedMs.find((atMs) => atMs > outage.toMs));
   // Each writer's next write hangs, and the first of them counts.
