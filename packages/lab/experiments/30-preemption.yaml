@@ -64,7 +64,7 @@ steps:
   - until: { pods: app=lab-middle, ready: 1, onNode: node-2 }
     within: 90s
     phase: reaction
-    note: The preempted pod has preempted another.
+    note: The preempted pod runs again, in the place of another.
   - assert: { pods: app=lab-low, ready: 0 }
     for: 3s
     phase: impact

@@ -49,8 +49,6 @@ steps:
         note: A new workspace is refused with "database space exceeded".
   - until: { fact: scheduler exited }
     name: refused
-    phase: impact
-    note: The scheduler cannot renew its Lease, and exits.
   - until: { fact: controller-manager exited }
 
   - run: delete configmaps -l lab=quota

@@ -1,7 +1,7 @@
 import { type ApiClient, withTimeout } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
-import type { Step } from '../experiments/experiment.ts';
+import type { Condition, Step } from '../experiments/experiment.ts';
 import { isLimit } from '../faults/limits.ts';
 import type { Pace } from '../load/pace.ts';
 import { objectQuery } from '../steps/object-query.ts';
@@ -29,10 +29,12 @@ export function needsApi(step: Step): boolean {
     return false;
   }
   if (step.kind === 'assert') {
-    return 'run' in step.condition || objectQuery(step.condition) !== undefined;
+    return asksApi(step.condition);
   }
   return ['apply', 'certificate', 'delete', 'run', 'traffic'].includes(step.kind);
 }
+
+const asksApi = (condition: Condition): boolean => 'run' in condition || objectQuery(condition) !== undefined;
 
 /** Waits for the daemons that the end of a fault has started again. At its limit the run goes on, and its steps decide. */
 export class RestartedDaemons {
@@ -56,9 +58,7 @@ export class RestartedDaemons {
 
   async untilServing(signal: AbortSignal): Promise<void> {
     const { clock, faults, pace } = this.#options;
-    const ended = [...this.#outages].filter(
-      ([id, outage]) => endsProcess(outage) && outage.toMs <= clock.now() && !this.#awaited.has(id),
-    );
+    const ended = this.#pending();
     if (ended.length === 0) {
       return;
     }
@@ -69,8 +69,17 @@ export class RestartedDaemons {
 
     const names = ended.flatMap(([, { members }]) => members);
     const isHindered = this.#hindrances().some(({ kind }) => !isLimit(kind));
-    const endMs = clock.now() + (isHindered ? HINDERED_MS_MAX : SERVING_MS_MAX);
-    while (!(await this.#serve(names)) && clock.now() < endMs) {
+    const hasServer = names.some((name) => name.startsWith('apiserver'));
+    let endMs = clock.now() + (isHindered ? HINDERED_MS_MAX : SERVING_MS_MAX);
+    while (clock.now() < endMs) {
+      const api = await this.#apiState(names);
+      if (api === 'ready' && !(await this.#isAnyStarting(names))) {
+        break;
+      }
+      if (api === 'unready' && hasServer) {
+        // A server that listens may stay unready until a later step has repaired something.
+        endMs = Math.min(endMs, clock.now() + HINDERED_MS_MAX);
+      }
       // The next step may measure when writes were acknowledged again.
       pace?.quicken();
       await clock.sleep(POLL_MS, signal);
@@ -80,31 +89,53 @@ export class RestartedDaemons {
     }
   }
 
+  /** A step that has waited for an answer of the API takes the place of this wait. */
+  noteConditionMet(condition: Condition): void {
+    if (!asksApi(condition)) {
+      return;
+    }
+    for (const [id] of this.#pending()) {
+      this.#awaited.add(id);
+    }
+  }
+
+  /** The faults that have ended processes and are over, and for which no step has waited. */
+  #pending(): readonly (readonly [id: string, outage: Outage])[] {
+    const nowMs = this.#options.clock.now();
+    return [...this.#outages].filter(
+      ([id, outage]) => endsProcess(outage) && outage.toMs <= nowMs && !this.#awaited.has(id),
+    );
+  }
+
   /** The faults in effect on the daemons that every request passes. */
   #hindrances(): readonly Outage[] {
     const nowMs = this.#options.clock.now();
     return [...this.#outages.values()].filter(({ members, toMs }) => toMs > nowMs && passWrites(members));
   }
 
-  async #serve(names: readonly string[]): Promise<boolean> {
-    const { cluster } = this.#options;
+  async #isAnyStarting(names: readonly string[]): Promise<boolean> {
     for (const name of names) {
-      if (await cluster.isStarting?.(name)) {
-        return false;
+      if (await this.#options.cluster.isStarting?.(name)) {
+        return true;
       }
     }
-    const servers = cluster.daemons?.().filter(({ kind }) => kind === 'apiserver') ?? [];
-    const isApiAffected = passWrites(names) && servers.some(({ state }) => state === 'running');
-    return !isApiAffected || this.#isApiReady();
+    return false;
   }
 
-  /** An API server finds a store that is back only at its next attempt to connect, and so does a balancer with a server. */
-  async #isApiReady(): Promise<boolean> {
-    const { client, clock } = this.#options;
+  /**
+   * An API server finds a store that is back only at its next attempt to connect, and so does a balancer with a server.
+   * @returns `ready` also if the API does not depend on these daemons, or has no server to wait for
+   */
+  async #apiState(names: readonly string[]): Promise<'ready' | 'unready' | 'unreachable'> {
+    const { cluster, client, clock } = this.#options;
+    const hasServer = cluster.daemons?.().some(({ kind, state }) => kind === 'apiserver' && state === 'running');
+    if (!passWrites(names) || !hasServer) {
+      return 'ready';
+    }
     const request = (signal: AbortSignal) => client.raw({ method: 'GET', path: '/readyz', whole: true, signal });
     return withTimeout(clock, REQUEST_MS_MAX, request).then(
-      ({ status }) => status === 200,
-      () => false,
+      ({ status }) => (status === 200 ? 'ready' : 'unready'),
+      () => 'unreachable',
     );
   }
 }

@@ -252,6 +252,7 @@ export class StepRunner {
     const hasChanged = needsPromptPolls ? record?.changes.hasChanged : undefined;
     const polling = { ...this.#options, signal: attempt.signal, hasChanged };
     await pollUntil(check, timeFor(withinMs, profile), polling, pollMsMin(condition, this.#options));
+    this.#restarted.noteConditionMet(condition);
     const sighting = { sinceMs: attempt.sinceMs, missedMs, seenMs: clock.now() };
     return record && dateCondition(condition, sighting, this.#context(attempt), record);
   }

@@ -1,5 +1,5 @@
 // Describes the lab's experiments and challenges, so that the page needs neither the YAML reader nor the simulation.
-import { readChallenge } from '@wherry/lab';
+import { manifestPaths, readChallenge } from '@wherry/lab';
 import { whyNotSimulated } from '@wherry/simulation/lab';
 import { whyNotPlayable } from './challenges.ts';
 import { builtInExperiment, experimentNames } from './experiments.ts';
@@ -9,7 +9,8 @@ export { sources } from './files.build-time.ts';
 
 const experiments = experimentNames.map(builtInExperiment).map((experiment) => {
   const { name, title, learn, cluster } = experiment;
-  return { name, title, learn, cluster, whyNot: whyNotSimulated(experiment) };
+  const needsFiles = manifestPaths(experiment.steps).length > 0 ? 'it applies files of your machine' : undefined;
+  return { name, title, learn, cluster, whyNot: whyNotSimulated(experiment) ?? needsFiles };
 });
 
 const challenges = builtInNames('challenge').map((name) => {
