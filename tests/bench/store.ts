@@ -1,6 +1,7 @@
 import { printRows, type Row } from './figures.ts';
 import { failover, handOver } from './store/failover.ts';
 import { elections, loopDelay } from './store/loop-delay.ts';
+import { putsBesideCheckout } from './store/other-checkout.ts';
 import { putsOfOne, putsOfThree, readsOfThree } from './store/requests.ts';
 
 interface Part {
@@ -16,6 +17,7 @@ const parts: Readonly<Record<string, Part>> = {
   delay: { measure: loopDelay },
   failover: { measure: failover },
   'hand-over': { measure: handOver },
+  'puts-beside': { measure: putsBesideCheckout, onlyByName: true },
   elections: { measure: elections, onlyByName: true },
 };
 

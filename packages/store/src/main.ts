@@ -2,7 +2,7 @@ import { failsAsUpstream, type Host, runDaemon } from '@wherry/daemon';
 import { watchPresence } from './directory/presence.ts';
 import { probePeers } from './peer/prober.ts';
 import { listenForMetrics } from './server/client-listener.ts';
-import { isRemoval, reportFatal } from './server/fatal-error.ts';
+import { isRemoval, PANIC, reportFatal } from './server/fatal-error.ts';
 import { readGates } from './server/feature-gates.ts';
 import { flags, type StoreFlags, warningsOf } from './server/flags.ts';
 import { listenOnceAvailable } from './server/late-address.ts';
@@ -13,11 +13,16 @@ import { runMember } from './server/run.ts';
 import { fixedFlags, logLevel, standIn } from './server/stand-in.ts';
 import { checkTlsFlags, tlsFlagsOf } from './server/tls-flags.ts';
 import { readCertificates } from './transport/certificates.ts';
+import { CorruptFile } from './wal/disk.ts';
 
 async function start(values: StoreFlags, host: Host): Promise<void> {
   try {
     await serve(values, host);
   } catch (error) {
+    if (error instanceof CorruptFile && error.isPanic) {
+      host.logger[host.standsIn ? 'fatal' : 'error']?.({ err: { message: error.message } }, 'start failed');
+      process.exit(PANIC);
+    }
     if (!host.standsIn) throw error;
     if (isRemoval(error)) process.exit(reportFatal(error, host));
     host.logger.warn({ err: error }, 'failed to start etcd');

@@ -37,13 +37,14 @@ export class Members {
   };
 
   /** Makes certificates and finds ports; nothing runs yet. */
-  static async make(kind: Members['kind'], count: number): Promise<Members> {
+  static async make(kind: Members['kind'], count: number, checkout?: string): Promise<Members> {
     const ports = await freePorts(4 * count);
     const places = Array.from({ length: count }, (_, i) => {
       const [client = 0, open = 0, peer = 0, metrics = 0] = ports.slice(4 * i);
       return { name: `m${i}`, client, open: kind === 'etcd' ? client : open, peer, metrics };
     });
-    const program = kind === 'etcd' ? [await etcdProgram()] : await storeProgram('tests/bench/store/member.ts');
+    const program =
+      kind === 'etcd' ? [await etcdProgram()] : await storeProgram('tests/bench/store/member.ts', checkout);
     const members = new Members(kind, mkdtempSync(join(tmpdir(), `wherry-bench-${kind}-`)), places, program);
     const names = { ipAddresses: [], dnsNames: [], serviceIp: '10.96.0.1', clusterDomain: 'cluster.local' };
     await ensureTree(join(members.folder, 'pki'), controlPlaneCertificates(names), Date.now());

@@ -17,7 +17,10 @@ const storeNode: readonly string[] = [
  * The command of a member as `wherry up` starts it, without flags. It is bundled, which saves time and memory.
  * @param entry an entry point other than the store's
  */
-export async function storeProgram(entry = 'packages/store/src/main.ts'): Promise<readonly string[]> {
-  const { file } = await ensureBundle(repository, entry.replaceAll(/\W/g, '-'), entry);
+export async function storeProgram(
+  entry = 'packages/store/src/main.ts',
+  checkout = repository,
+): Promise<readonly string[]> {
+  const { file } = await ensureBundle(checkout, entry.replaceAll(/\W/g, '-'), entry);
   return [...storeNode, file];
 }

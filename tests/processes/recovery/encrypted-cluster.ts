@@ -4,11 +4,12 @@ import { Cluster } from '../../harness/cluster.ts';
 const scope = { namespace: 'default' };
 
 /** A control plane with encrypted Secrets. */
-export function encryptedCluster(name, port, flags = []) {
+export function encryptedCluster(name, port, flags = [], expectedErrors = []) {
   return new Cluster({
     name,
     nodes: 0,
     port,
+    expectedErrors,
     flags: ['--bind-address=127.0.0.1', '--secrets-encryption', ...flags],
     environment: { WHERRY_CLUSTER: name },
   });

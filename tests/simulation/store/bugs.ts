@@ -13,15 +13,10 @@ import { Requests } from '../../../packages/store/src/service/requests.ts';
 import { SimulatedDisk } from '../../../packages/store/src/simulated/simulated-disk.ts';
 import { SimulatedFile } from '../../../packages/store/src/simulated/simulated-file.ts';
 import { Wal } from '../../../packages/store/src/wal/wal.ts';
+import { losesEndOfLog } from './lost-log.ts';
 import { only, type Profile, requestWeights } from './profile.ts';
-import {
-  asksTwice,
-  countsOldEntries,
-  cutFromLeaderOnly,
-  type Scenario,
-  snapshotWithoutLog,
-  tornTwice,
-} from './scenarios.ts';
+import { asksTwice, countsOldEntries, cutFromLeaderOnly, snapshotWithoutLog, tornTwice } from './scenarios.ts';
+import type { Scenario } from './stage.ts';
 
 /** A plausible bug. `plant` injects it and returns a function that removes it. */
 export interface Bug {
@@ -246,6 +241,18 @@ export const bugs: readonly Bug[] = [
           if (role !== 'leader') return;
           const matchOf = (id: NodeId) => (id === config.id ? log.persisted : (progress.get(id)?.match ?? NONE));
           log.commitTo(quorumIndex(configuration, matchOf));
+        },
+    ),
+  },
+  {
+    name: 'the end of the log is not recorded',
+    scenario: losesEndOfLog,
+    plant: wrong(
+      SimulatedDisk.prototype,
+      'open',
+      (right) =>
+        async function (this: SimulatedDisk, name) {
+          return { ...(await right.call(this, name)), writeLazily: async () => undefined };
         },
     ),
   },

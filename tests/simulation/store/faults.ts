@@ -72,7 +72,7 @@ export class Faults {
     failedSync: () => {
       this.#pick().disk.failingSyncs = 1;
     },
-    bitFlip: () => this.#flip(this.#pick()),
+    damagedFile: () => this.#damage(this.#pick()),
     clockJump: () => {
       const { life } = this.#pick();
       if (life !== undefined) life.skewMs += (this.#parts.random.next() - 0.5) * 10_000;
@@ -232,9 +232,10 @@ export class Faults {
   }
 
   /** Corrupts a member's disk, which it must detect. One member at a time, and only if the others have all the data. */
-  #flip(member: Member): void {
+  #damage(member: Member): void {
     if (!this.#parts.cluster.canSpare) return;
-    void member.corrupt().then((isCorrupted) => {
+    const damaged = this.#parts.random.next() < 0.5 ? member.corrupt() : member.loseEndOfLog();
+    void damaged.then((isCorrupted) => {
       if (isCorrupted) member.kill();
     });
   }

@@ -51,7 +51,7 @@ const faultWeights: Readonly<Record<FaultKind, number>> = {
   slowDisk: 1,
   fullDisk: 1,
   failedSync: 2,
-  bitFlip: 1,
+  damagedFile: 1,
   clockJump: 1,
 };
 

@@ -76,6 +76,15 @@ export function foreignDaemons(layout: ClusterLayout): readonly ObservedDaemon[]
   return all.filter((daemon) => isForeign(layout, daemon, all));
 }
 
+/** The records of daemons that had not been stopped when this folder was copied from another. */
+export function copiedRecords(layout: ClusterLayout): readonly DaemonRecord[] {
+  // The number of the device may change at a reboot.
+  const inodeOf = (id: string | undefined): string | undefined => id?.split(':')[1];
+  const own = inodeOf(folderId(layout.folder));
+  const records = observeAll(layout).map(({ record }) => record);
+  return records.filter((record) => record.folderId !== undefined && inodeOf(record.folderId) !== own);
+}
+
 /** The path of the folder in which the recorded daemons were started. */
 export const recordedFolder = (layout: ClusterLayout): string | undefined => folderInFlags(observeAll(layout));
 

@@ -25,6 +25,7 @@ import { writeLocation } from '../state/location.ts';
 import { keepStoreToken } from '../state/store-token.ts';
 import { writeConfig } from '../state/stored-config.ts';
 import { reserveSubnet } from '../state/subnet.ts';
+import { acceptCopiedLogs } from './copied-store.ts';
 import { down } from './down.ts';
 import { findStorageElsewhere } from './remove-folder.ts';
 
@@ -41,6 +42,7 @@ export async function takeOverFolder(
   progress: Progress,
   findEngine: FindEngine,
 ): Promise<UpFlags> {
+  await acceptCopiedLogs(layout);
   const origin = findOrigin(layout);
   if (origin === undefined) return flags;
   if (hasRecord(layout, 'container')) {

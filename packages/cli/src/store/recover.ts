@@ -51,7 +51,9 @@ async function recoverCluster(context: Context, site: StoreSite, flags: RecoverF
   }
   const specs = storeSlots(layout);
   const dataDirs = await Promise.all(
-    specs.map((spec) => inspectDataDir(site, flagValue(spec, 'name'), flagValue(spec, 'data-dir'))),
+    specs.map((spec) =>
+      inspectDataDir(site, flagValue(spec, 'name'), flagValue(spec, 'data-dir'), flags.acceptDataLoss),
+    ),
   );
   const statuses = await fetchStatuses(context, storeConnection(context, flags));
   const newest = await confirmRecovery(site, flags, dataDirs, statuses, true);
@@ -60,7 +62,9 @@ async function recoverCluster(context: Context, site: StoreSite, flags: RecoverF
       if (daemon.record.spec.kind === 'store') await stopDaemon(context, daemon);
     }
     await killOrphans(context, layout);
-    await forceNewCluster(context, newest, flags.bumpRevision ?? defaultRevisionBump(config), (draft, suffix) => {
+    // etcd keeps the revision when it forces a new cluster. Here clients have seen the revisions that are lost.
+    const bump = defaultRevisionBump(newest.held.damage === undefined ? config : {});
+    await forceNewCluster(context, newest, flags.bumpRevision ?? bump, (draft, suffix) => {
       // Re-added members must start empty. Their old data is kept in case it is needed.
       const present = dataDirs.filter(({ dataDir }) => existsSync(dataDir)).map(({ dataDir }) => basename(dataDir));
       return switchData(layout, {
@@ -96,7 +100,7 @@ async function recoverDirectory(
     await renameDurably(draftOf(dataDir), dataDir);
     return context.terminal.out('Finished an interrupted recovery. Start its member with the flags it had');
   }
-  const own = await inspectDataDir(site, '', dataDir);
+  const own = await inspectDataDir(site, '', dataDir, flags.acceptDataLoss);
   const urls = own.held.kind === 'data' ? own.held.members.flatMap(({ clientUrls }) => clientUrls) : [];
   const endpoints = flags.endpoints?.split(',') ?? urls;
   const statuses = endpoints.length === 0 ? [] : await fetchStatuses(context, { endpoints, ca: cacert, cert, key });
@@ -118,13 +122,13 @@ async function fetchStatuses(context: Context, connection: StoreConnection): Pro
 /** @param replace puts the new directory in place, and renames the old one with the suffix */
 async function forceNewCluster(
   context: Context,
-  { name, dataDir }: Survivor,
+  { name, dataDir, held }: Survivor,
   bumpRevisions: number,
   replace: (draft: string, suffix: string) => Promise<void>,
 ): Promise<void> {
   const draft = draftOf(dataDir);
   const suffix = `.before-recover-${context.clock.now()}`;
-  const request = { kind: 'recover', dataDir, bumpRevisions, draft };
+  const request = { kind: 'recover', dataDir, bumpRevisions, draft, acceptsDataLoss: held.damage !== undefined };
   const { revision, keys } = await operate<{ revision: number; keys: number }>(context, request);
   await replace(draft, suffix);
   context.terminal.out(

@@ -105,6 +105,7 @@ const defineRecover: Definition = (group, parts) => {
   withBump(withStoreConnection(group.command('recover'), parts))
     .description('after a permanent loss of quorum, make the most up-to-date survivor a one-member cluster')
     .option('--data-dir <folder>', "the survivor's data directory, for a store that was not started by wherry up")
+    .option('--accept-data-loss', 'also use a damaged data directory, without the writes after its first damage')
     .option('-y, --yes', 'do not ask for confirmation')
     .action((flags: RecoverFlags, command) => storeOf(parts, flags, command).recover(flags));
 };

@@ -37,18 +37,26 @@ export async function confirmRecovery(
   if (why !== undefined || newest === undefined) throw new Failure(`Nothing to recover: ${why}`);
   terminal.out(`\n${newest.name} has the newest data, up to revision ${newest.held.revision}.`);
   terminal.out(`${describeDataLoss(newest, survivors)}.`);
-  terminal.out(
-    'The other members can never rejoin with their current data: do this only if they are permanently lost.\n',
-  );
+  if (newest.held.members.length > 1) {
+    terminal.out(
+      'The other members can never rejoin with their current data: do this only if they are permanently lost.',
+    );
+  }
+  terminal.out('');
   if (flags.yes === true) return newest;
   const answer = await terminal.ask(`Make ${newest.name} the only member of a new cluster? (yes/no) `);
   if (answer?.trim().toLowerCase() === 'yes') return newest;
   throw new Failure(answer === undefined ? 'No terminal to confirm on: add --yes' : 'Nothing was changed');
 }
 
-export async function inspectDataDir(site: StoreSite, name: string, dataDir: string): Promise<MemberData> {
+export async function inspectDataDir(
+  site: StoreSite,
+  name: string,
+  dataDir: string,
+  acceptsDataLoss = false,
+): Promise<MemberData> {
   try {
-    const found = await site.operate<{ empty?: true; member: string }>({ kind: 'inspect', dataDir });
+    const found = await site.operate<{ empty?: true; member: string }>({ kind: 'inspect', dataDir, acceptsDataLoss });
     if (found.empty === true) return { name: name || dataDir, dataDir, held: { kind: 'nothing' } };
     const held = { ...(found as unknown as Extract<DataDirState, { kind: 'data' }>), kind: 'data' } as const;
     return { name: found.member || name, dataDir, held };
@@ -61,17 +69,20 @@ export async function inspectDataDir(site: StoreSite, name: string, dataDir: str
 function tableRow({ name, held }: MemberData): readonly string[] {
   if (held.kind === 'nothing') return [name, 'gone', '', '', '', ''];
   if (held.kind === 'damaged') return [name, held.problem, '', '', '', ''];
-  return [name, 'there', ...[held.term, held.index, held.revision, held.keys].map(String)];
+  return [
+    name,
+    held.damage === undefined ? 'there' : 'in part',
+    ...[held.term, held.index, held.revision, held.keys].map(String),
+  ];
 }
 
 /** Says how to add the other members to the one that was recovered. */
 export function reportRecovery({ terminal, commandFor }: StoreSite, slots: readonly Slot[], survivor: string): void {
-  terminal.out(
-    `${survivor} runs alone, and API servers continue with it. One member tolerates no failure. To add the others back:`,
-  );
-  for (const { name, peerUrl } of slots) {
-    if (name !== survivor)
-      terminal.out(`  ${commandFor(`store member add ${peerUrl}`)} && ${commandFor(`daemon start ${name}`)}`);
+  const others = slots.filter(({ name }) => name !== survivor);
+  const advice = others.length === 0 ? '' : ' To add the others back:';
+  terminal.out(`${survivor} runs alone, and API servers continue with it. One member tolerates no failure.${advice}`);
+  for (const { name, peerUrl } of others) {
+    terminal.out(`  ${commandFor(`store member add ${peerUrl}`)} && ${commandFor(`daemon start ${name}`)}`);
   }
 }
 

@@ -67,6 +67,7 @@ export interface StoreFlags {
 export interface RecoverFlags extends StoreFlags {
   readonly dataDir?: string;
   readonly bumpRevision?: number;
+  readonly acceptDataLoss?: true;
   readonly yes?: true;
 }
 

@@ -15,6 +15,8 @@ export type DataDirState =
       readonly index: number;
       readonly revision: number;
       readonly keys: number;
+      /** Set if this is only what is left of a damaged directory. */
+      readonly damage?: string;
       readonly members: readonly { readonly name: string; readonly clientUrls: readonly string[] }[];
     };
 
@@ -40,6 +42,8 @@ export function hasLeader({ error, errors }: MemberHealth): boolean {
 export function findSurvivors(dataDirs: readonly MemberData[]): readonly Survivor[] {
   return dataDirs.filter((each): each is Survivor => each.held.kind === 'data');
 }
+
+const isUndamaged = ({ held }: Survivor): boolean => held.damage === undefined;
 
 /** The survivor with the most up-to-date log: highest term, then highest index (Raft, section 5.4.1). */
 export function newestSurvivor(survivors: readonly Survivor[]): Survivor | undefined {
@@ -72,16 +76,19 @@ export function whyNotRecover(
   if (newest === undefined)
     return `no member has its data. A backup can be restored: "${commandFor('store snapshot restore')}"`;
   const members = newest.held.members.length;
-  if (!complete || survivors.length < quorumSize(members)) return undefined;
-  const names = survivors.map(({ name }) => name);
-  return `${survivors.length} of ${members} members have their data, which is a majority: start them (${names.join(', ')})`;
+  const names = survivors.filter(isUndamaged).map(({ name }) => name);
+  if (!complete || names.length < quorumSize(members)) return undefined;
+  return `${names.length} of ${members} members have their data, which is a majority: start them (${names.join(', ')})`;
 }
 
 /** Explains to the operator which writes may be lost. */
 export function describeDataLoss(newest: Survivor, survivors: readonly Survivor[]): string {
   const members = newest.held.members.length;
   const majority = quorumSize(members);
-  const gone = members - survivors.length;
+  const gone = members - survivors.filter(isUndamaged).length;
+  const { damage, revision } = newest.held;
+  if (damage !== undefined)
+    return `${damage}. Any write after revision ${revision} is lost, even if it was acknowledged`;
   return (
     `A write is acknowledged once ${majority} of ${members} members have it. ` +
     (gone >= majority

@@ -71,15 +71,18 @@ const runningMembers = ({ processes }: SimulatedCluster): readonly SimulatedProc
 
 async function recover(cluster: SimulatedCluster, site: kubectl.StoreSite, flags: kubectl.RecoverFlags): Promise<void> {
   const { store } = cluster;
-  const dataDirs = await Promise.all(store.slots.map(({ name }) => kubectl.inspectDataDir(site, name, name)));
+  const dataDirs = await Promise.all(
+    store.slots.map(({ name }) => kubectl.inspectDataDir(site, name, name, flags.acceptDataLoss)),
+  );
   const { members } = await site.operate<{ members: readonly kubectl.MemberHealth[] }>({ kind: 'status' });
-  const { name } = await kubectl.confirmRecovery(site, flags, dataDirs, members, true);
+  const { name, held } = await kubectl.confirmRecovery(site, flags, dataDirs, members, true);
   for (const process of runningMembers(cluster)) await process.stop();
   const request = {
     kind: 'recover',
     dataDir: name,
     draft: name,
-    bumpRevisions: flags.bumpRevision ?? defaultRevisionBump(cluster.settings),
+    bumpRevisions: flags.bumpRevision ?? defaultRevisionBump(held.damage === undefined ? cluster.settings : {}),
+    acceptsDataLoss: held.damage !== undefined,
   };
   const { revision, keys } = await site.operate<Written>(request);
   store.switchToDrafts(revision);

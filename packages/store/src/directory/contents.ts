@@ -2,6 +2,8 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hasCode } from '@wherry/formats';
+import { WAYS_OUT } from '../wal/disk.ts';
+import { LOG_END } from '../wal/log-end.ts';
 import { ForeignData, isSegmentName } from '../wal/recovery.ts';
 import { isSnapshotName, isTemporaryName } from '../wal/snapshot-file.ts';
 import { ETCD_GUARD, isGuarded, isWithoutData } from './etcd-guard.ts';
@@ -23,6 +25,9 @@ const LOST_AND_FOUND = 'lost+found';
 const NAMES_SHOWN_MAX = 5;
 /** What releases up to 0.3 kept beside `member`. */
 const formerName = /^(LOCK(\.\d+\.stale)?|slabs)$/;
+
+/** The directory has other files of a member, but no segment. */
+export class LogIsMissing extends ForeignData {}
 
 export interface Contents {
   /** `imported`: an import has written all data, but has not removed etcd's files yet. */
@@ -80,16 +85,17 @@ function kindOfMember(dataDir: string, names: readonly string[]): Contents['kind
   // A first start that was killed leaves new.tmp. All other files are written after the log.
   const remains = names.filter((name) => isOwnFile(name) && name !== 'new.tmp');
   if (remains.length === 0) return 'empty';
-  throw refusal(
-    dataDir,
-    `the log is missing in "${MEMBER}", which still has ${listed(remains)}. ` +
-      'Restore a backup, or remove this member from the cluster and add it again with an empty data directory',
+  throw new LogIsMissing(
+    `Cannot use ${dataDir}: the log is missing in "${MEMBER}", which has no *.wal but still has ${listed(remains)}. ` +
+      `Nothing was changed: ${WAYS_OUT}`,
   );
 }
 
 /** Whether the store writes a file of this name to its `Disk`. */
 export function isOwnFile(name: string): boolean {
-  return isSegmentName(name) || isSnapshotName(name) || name === 'database-size' || isTemporaryName(name);
+  return (
+    isSegmentName(name) || isSnapshotName(name) || [LOG_END, 'database-size'].includes(name) || isTemporaryName(name)
+  );
 }
 
 function isKnownInMember(name: string): boolean {

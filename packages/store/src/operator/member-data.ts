@@ -2,13 +2,15 @@ import { silentLogger } from '@wherry/daemon';
 import type { Mvcc } from '../mvcc/mvcc.ts';
 import { range } from '../mvcc/range.ts';
 import { isRefusal } from '../mvcc/refusal.ts';
-import type { Entry } from '../raft/types.ts';
+import type { Entry, SnapshotMeta } from '../raft/types.ts';
 import { applyCommand, decodeCommand } from '../replica/command.ts';
 import { applyReconfiguration, checkReconfiguration, decodeReconfiguration } from '../replica/reconfiguration.ts';
-import { type RecoveredMember, recoverMember } from '../replica/recovery.ts';
+import { recoverMember } from '../replica/recovery.ts';
 import type { State } from '../replica/snapshots.ts';
 import type { Disk, DiskFile } from '../wal/disk.ts';
-import { ForeignData, type WalIdentity } from '../wal/recovery.ts';
+import { LOG_END } from '../wal/log-end.ts';
+import { ForeignData, isSegmentName, type WalIdentity } from '../wal/recovery.ts';
+import { isSnapshotName } from '../wal/snapshot-file.ts';
 import type { OperatorMachine } from './machine.ts';
 
 /** The state in a data directory, with every log entry applied whether or not it was committed. */
@@ -22,7 +24,7 @@ export interface MemberData extends State {
 /**
  * Reads a data directory without changing it, so its member may be running. Entries not known to be committed are
  * applied too: they may have been acknowledged, and no member is left to overwrite them.
- * @returns undefined if the directory has no WAL
+ * @returns undefined if the directory has no data
  * @throws CorruptFile, ForeignData
  */
 export async function readMemberData(
@@ -30,7 +32,7 @@ export async function readMemberData(
   dataDir: string,
 ): Promise<MemberData | undefined> {
   const disk = await machine.openDataDir(dataDir);
-  if (disk === undefined || !(await disk.list()).some((name) => name.endsWith('.wal'))) return undefined;
+  if (disk === undefined || !(await disk.list()).some(showsData)) return undefined;
   const rejectOldFormat = () => {
     throw new ForeignData(`Cannot use ${dataDir}: it was made by an earlier version; start its member once`);
   };
@@ -39,8 +41,15 @@ export async function readMemberData(
   return applyWholeLog(recovered);
 }
 
+const showsData = (name: string): boolean => isSegmentName(name) || isSnapshotName(name) || name === LOG_END;
+
+interface StateAndLog extends State {
+  readonly identity: WalIdentity;
+  readonly persisted: { readonly snapshot: Pick<SnapshotMeta, 'index' | 'term'>; readonly entries: readonly Entry[] };
+}
+
 /** Changes the recovered state, but not the disk. */
-export function applyWholeLog({ identity, mvcc, cluster, persisted }: RecoveredMember): MemberData {
+export function applyWholeLog({ identity, mvcc, cluster, persisted }: StateAndLog): MemberData {
   const state: State = { mvcc, cluster };
   const { snapshot, entries } = persisted;
   const unapplied = entries.filter(({ index }) => index > snapshot.index);
@@ -69,6 +78,7 @@ function readOnly(disk: Disk): Disk {
     size: async () => 0,
     writeDurably: discard,
     write: discard,
+    writeLazily: discard,
     sync: discard,
     truncate: discard,
     close: discard,

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { renameDurably, silentLogger, systemClock, systemRandom, writeAtomically } from '@wherry/daemon';
 import { networkConnector, type StoreTls } from '../client/connector.ts';
 import { createStoreClient } from '../client/store-client.ts';
-import { listWithoutSystemFiles, MEMBER, readContents, refusal } from '../directory/contents.ts';
+import { LogIsMissing, listWithoutSystemFiles, MEMBER, readContents, refusal } from '../directory/contents.ts';
 import { lockDirectory } from '../directory/data-lock.ts';
 import { guardAgainstEtcd } from '../directory/etcd-guard.ts';
 import { GrpcChannel } from '../etcd/client/channel.ts';
@@ -38,7 +38,11 @@ export const nodeMachine: OperatorMachine = {
   },
   createFile: (path, fill) => writeAtomically(path, (draft) => fill((bytes) => draft.writeFile(bytes))),
   async openDataDir(dataDir) {
-    const { kind } = await readContents(dataDir);
+    const { kind } = await readContents(dataDir).catch((error: unknown) => {
+      // Its snapshot may be left.
+      if (error instanceof LogIsMissing) return { kind: 'own' };
+      throw error;
+    });
     if (kind === 'etcd') throw refusal(dataDir, "it has etcd's files. If etcdutl restored them, start its member once");
     return kind === 'empty' ? undefined : openRealDisk(join(dataDir, MEMBER));
   },

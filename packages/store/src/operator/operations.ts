@@ -45,13 +45,15 @@ export type Operation =
   /** Compacts history before `revision`, by default the current one. */
   | { readonly kind: 'compact'; readonly connection: Connection; readonly revision?: number }
   /** Describes a data directory. Its member may be running. */
-  | { readonly kind: 'inspect'; readonly dataDir: string }
+  | { readonly kind: 'inspect'; readonly dataDir: string; readonly acceptsDataLoss?: boolean }
   /** Writes the directory `draft`, in which the member is the only one of a new cluster. */
   | {
       readonly kind: 'recover';
       readonly dataDir: string;
       readonly bumpRevisions: number;
       readonly draft: string;
+      /** Whether to take what is left of a damaged directory. */
+      readonly acceptsDataLoss?: boolean;
     }
   | { readonly kind: 'snapshotSave'; readonly connection: Connection; readonly file: string }
   | { readonly kind: 'snapshotStatus'; readonly file: string; readonly skipHashCheck: boolean }

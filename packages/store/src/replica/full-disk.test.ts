@@ -117,7 +117,7 @@ it('a snapshot is abandoned on a full disk and taken once there is space', async
   member.disk.capacityBytes = used + (200 << 10);
   await member.put('last');
   await member.clock.advance(200);
-  const snapshots = async () => (await member.disk.list()).filter((name) => !name.endsWith('.wal'));
+  const snapshots = async () => (await member.disk.list()).filter((name) => !/\.wal$|^log-end$/.test(name));
   expect(await snapshots()).toEqual([]);
   expect(member.replica.cluster.alarms).toEqual([{ memberId, alarm: 'NOSPACE' }]);
   member.disk.capacityBytes = 100 * MIB;

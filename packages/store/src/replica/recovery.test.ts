@@ -4,6 +4,7 @@ import { Mvcc } from '../mvcc/mvcc.ts';
 import { SnapshotSource } from '../mvcc/snapshot.ts';
 import { type Entry, type LogIndex, type NodeId, type Term, votersOnly } from '../raft/types.ts';
 import { SimulatedDisk } from '../simulated/simulated-disk.ts';
+import { LOG_END } from '../wal/log-end.ts';
 import { SnapshotWriter } from '../wal/snapshot-file.ts';
 import { ClusterState } from './cluster-state.ts';
 import { recoverMember } from './recovery.ts';
@@ -26,14 +27,22 @@ const log = async (disk: SimulatedDisk, ...entries: readonly Entry[]) => {
 };
 
 /** A snapshot from a leader that is durable, but not yet recorded in the log. */
-async function receive(disk: SimulatedDisk, index: number, term: number): Promise<void> {
-  const meta = { index: index as LogIndex, term: term as Term, configuration: votersOnly([1 as NodeId]) };
+async function receive(disk: SimulatedDisk, index: number, term: number, voters = [1, 2]): Promise<void> {
+  const meta = { index: index as LogIndex, term: term as Term, configuration: votersOnly(voters as NodeId[]) };
   const writer = new SnapshotWriter(disk, identity, meta);
   await writer.write(clusterChunk(new ClusterState('', initialMembers)));
   using source = new SnapshotSource(new Mvcc());
   for (let chunk = source.next(1000); chunk !== undefined; chunk = source.next(1000)) await writer.write(chunk);
   await writer.finish();
 }
+
+it('refuses the log of the only voter if it ends before the snapshot, also without a recorded end', async () => {
+  const disk = new SimulatedDisk({ random: () => 0 });
+  await log(disk, entry(1, 1), entry(2, 1));
+  await receive(disk, 10, 1, [1]);
+  disk.lose(LOG_END);
+  await expect(recovered(disk)).rejects.toThrow(/0001\.wal is corrupt .* before its snapshot of index 10/);
+});
 
 describe('a member that died between storing a snapshot and recording it in its log', () => {
   it.each([

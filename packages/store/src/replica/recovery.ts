@@ -1,10 +1,19 @@
 import type { Logger } from '@wherry/daemon';
 import { Mvcc } from '../mvcc/mvcc.ts';
-import { type Entry, type LogIndex, type Persisted, type SnapshotMeta, type Term, votersOnly } from '../raft/types.ts';
+import {
+  type Entry,
+  type LogIndex,
+  NO_MEMBER,
+  type Persisted,
+  type SnapshotMeta,
+  type Term,
+  votersOnly,
+} from '../raft/types.ts';
 import type { SlabFiles } from '../slabs/slab.ts';
-import { CorruptFile, type Disk } from '../wal/disk.ts';
-import { type Recovered, readLog, type WalIdentity } from '../wal/recovery.ts';
-import { removeTemporaryFiles } from '../wal/snapshot-file.ts';
+import { CorruptFile, corruptSnapshot, type Disk } from '../wal/disk.ts';
+import { LOG_END } from '../wal/log-end.ts';
+import { LOST_ENTRIES, type Recovered, readLog, type WalIdentity } from '../wal/recovery.ts';
+import { removeTemporaryFiles, snapshotName } from '../wal/snapshot-file.ts';
 import { SnapshotReader } from '../wal/snapshot-reader.ts';
 import { Wal } from '../wal/wal.ts';
 import { ClusterState } from './cluster-state.ts';
@@ -44,17 +53,22 @@ export async function recoverMember(
   const { recovered, repair } = await readLog(disk);
   const stored = await readSnapshot(disk, recovered.identity, files);
   if (stored !== undefined && recovered.identity === undefined) {
-    throw new CorruptFile(disk.path, 0, 'the log is missing, with what this member has voted');
+    throw new CorruptFile(`${disk.path}/*.wal`, undefined, 'the log is missing, with what this member has voted');
   }
   if (stored === undefined && (recovered.segments[0]?.sequence ?? 1) > 1) {
-    throw new CorruptFile(
-      disk.path,
-      0,
+    throw corruptSnapshot(
+      `${disk.path}/*.snap`,
+      undefined,
       'the log does not begin at its beginning, and the snapshot before it is missing',
     );
   }
   if (recovered.installed !== undefined && recovered.installed.index > (stored?.meta.index ?? 0)) {
-    throw new CorruptFile(disk.path, 0, `the snapshot of index ${recovered.installed.index} is missing`);
+    const { index } = recovered.installed;
+    throw corruptSnapshot(
+      `${disk.path}/${snapshotName(index)}`,
+      undefined,
+      `the log follows the snapshot of index ${index}`,
+    );
   }
   const genesis =
     stored?.cluster ?? (recovered.genesis === undefined ? undefined : ClusterState.decode(recovered.genesis));
@@ -64,11 +78,13 @@ export async function recoverMember(
   const configuration = votersOnly(cluster.initialMembers.map(({ id }) => id));
   const snapshot = stored?.meta ?? { index: 0 as LogIndex, term: 0 as Term, configuration };
   checkEntries(disk, snapshot, recovered);
+  checkReachesSnapshot(disk, snapshot, recovered);
   checkOwner?.(initial);
   await removeTemporaryFiles(disk);
   await repair();
   if (recovered.torn !== undefined) logger.warn(recovered.torn, 'cut off the torn end of the last write');
   const wal = await Wal.open(disk, identity, recovered, stored?.cluster === undefined ? cluster.encode() : undefined);
+  reportLogEnd(disk, recovered, wal, logger);
   const entries = entriesAfter(snapshot, recovered);
   // The next entries follow the snapshot, not the old log. Record that, or the next recovery would join the two.
   if (entries === undefined) await wal.append({ install: snapshot, entries: [], hardState: undefined });
@@ -76,7 +92,17 @@ export async function recoverMember(
   return { identity, wal, cluster, mvcc: stored?.mvcc ?? new Mvcc(files), persisted };
 }
 
-async function readSnapshot(disk: Disk, identity: WalIdentity | undefined, files: SlabFiles | undefined) {
+function reportLogEnd(disk: Disk, { unverified }: Recovered, wal: Wal, logger: Logger): void {
+  const file = `${disk.path}/${LOG_END}`;
+  if (unverified !== undefined) {
+    // It is missing at the first start after an upgrade.
+    const level = unverified === 'missing' ? 'info' : 'warn';
+    logger[level]({ file, problem: unverified }, 'cannot verify where the log ended; going on from its last record');
+  }
+  if (!wal.recordsEnd) logger.warn({ file }, 'no space to record where the log ends, until the next start');
+}
+
+export async function readSnapshot(disk: Disk, identity: WalIdentity | undefined, files: SlabFiles | undefined) {
   const newest = await SnapshotReader.openNewest(disk, identity);
   if (newest === undefined) return undefined;
   try {
@@ -97,8 +123,27 @@ function checkEntries(disk: Disk, snapshot: SnapshotMeta, { entries, hardState }
     throw new CorruptFile(disk.path, 0, `entries ${last + 1} to ${hardState.commit} are missing`);
   }
   if (first !== undefined && first.index > snapshot.index + 1) {
-    throw new CorruptFile(disk.path, 0, `entries ${snapshot.index + 1} to ${first.index - 1} are missing`);
+    const problem = `entries ${snapshot.index + 1} to ${first.index - 1} are missing`;
+    throw corruptSnapshot(`${disk.path}/*.snap`, undefined, problem);
   }
+}
+
+/**
+ * The only voter takes its snapshots from its own log. The exception is the snapshot of --force-new-cluster, whose term
+ * begins without a vote.
+ * @throws CorruptFile if the log of such a member ends before its snapshot
+ */
+function checkReachesSnapshot(disk: Disk, snapshot: SnapshotMeta, recovered: Recovered): void {
+  const { identity, hardState, lastIndex, segments, position } = recovered;
+  const { voters, outgoing } = snapshot.configuration;
+  const isOnlyVoter = voters.length === 1 && voters[0] === identity?.memberId && outgoing.length === 0;
+  const mayBeForced =
+    hardState.term > snapshot.term || (hardState.term === snapshot.term && hardState.vote === NO_MEMBER);
+  // The snapshot may have made all segments with entries unnecessary.
+  const isEndKnown = lastIndex > 0 || segments[0]?.sequence === 1;
+  if (!isOnlyVoter || mayBeForced || !isEndKnown || lastIndex >= snapshot.index) return;
+  const problem = `it ends with entry ${lastIndex}, before its snapshot of index ${snapshot.index}`;
+  throw new CorruptFile(`${disk.path}/${segments.at(-1)?.name}`, position, problem, LOST_ENTRIES);
 }
 
 /**
@@ -106,7 +151,10 @@ function checkEntries(disk: Disk, snapshot: SnapshotMeta, { entries, hardState }
  * between storing a leader's snapshot and recording it in the WAL: the log then ends before the snapshot or conflicts
  * with it.
  */
-function entriesAfter(snapshot: SnapshotMeta, { entries }: Recovered): readonly Entry[] | undefined {
+export function entriesAfter(
+  snapshot: Pick<SnapshotMeta, 'index' | 'term'>,
+  { entries }: Recovered,
+): readonly Entry[] | undefined {
   const [first] = entries;
   if (first === undefined) return entries;
   const isJoined = first.index === snapshot.index + 1 || entries[snapshot.index - first.index]?.term === snapshot.term;

@@ -43,7 +43,10 @@ function writeBehind(disk: Disk): Disk {
         written = written.then(() => file.writeDurably(bytes, position)).finally(() => pending--);
         if (++pending > PENDING_MAX) await written;
       };
-      return { ...file, writeDurably, close: () => written.then(() => file.close()) };
+      const writeLazily = async (bytes: Buffer, position: number) => {
+        written = written.then(() => file.writeLazily(bytes, position));
+      };
+      return { ...file, writeDurably, writeLazily, close: () => written.then(() => file.close()) };
     },
   };
 }

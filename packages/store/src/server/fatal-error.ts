@@ -2,7 +2,7 @@ import type { Host } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 
 /** The exit code of a Go program that panics. */
-const PANIC = 2;
+export const PANIC = 2;
 
 export const isRemoval = (error: unknown): boolean => messageOf(error).includes('has been permanently removed');
 

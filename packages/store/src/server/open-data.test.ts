@@ -144,7 +144,12 @@ describe('a directory that etcdutl restored', () => {
   it('is served with its keys, leases and bumped revision, under the name in the flags', async () => {
     restore('bumped');
     expect(await start()).toEqual(bumped);
-    expect(readdirSync(at('member')).sort()).toEqual(['.touch', '0000000000000001.snap', '0000000000000001.wal']);
+    expect(readdirSync(at('member')).sort()).toEqual([
+      '.touch',
+      '0000000000000001.snap',
+      '0000000000000001.wal',
+      'log-end',
+    ]);
     expect(await start()).toEqual(bumped);
   });
 
@@ -232,7 +237,7 @@ describe('a directory that etcdutl restored', () => {
       // etcd either finds its data or refuses.
       expect(existsSync(at('member/snap/db')) || isGuarded(), dataDir).toBe(true);
       expect(await start(), dataDir).toEqual(bumped);
-      expect(readdirSync(at('member')), dataDir).toHaveLength(3);
+      expect(readdirSync(at('member')), dataDir).toHaveLength(4);
     }
   }, 120_000);
 
@@ -263,6 +268,7 @@ describe('a directory without a log', () => {
     ['member/snap/db', 'only a part'],
     ['member/0000000000000009.snap', 'the log is missing'],
     ['member/database-size', 'the log is missing'],
+    ['member/log-end', 'the log is missing'],
     ['member/spare.tmp', 'the log is missing'],
     ['member', 'not a directory'],
   ])('is refused with %s', async (path, text) => {

@@ -21,7 +21,7 @@ class DiskIsFull extends Error {
 
 /**
  * An in-memory directory with the worst behaviour that a disk may have. After `crash`, unsynced writes and directory
- * changes are kept, lost or torn. It can also fill up, fail an fsync and flip bits.
+ * changes are kept, lost or torn. It can also fill up, fail an fsync, flip bits and lose the end of a file.
  */
 export class SimulatedDisk implements Disk {
   readonly path = 'simulated';
@@ -77,6 +77,10 @@ export class SimulatedDisk implements Disk {
         await sync();
       },
       write: async (bytes, position) => write(bytes, position),
+      writeLazily: async (bytes, position) => {
+        write(bytes, position);
+        file.mergeOverwrites();
+      },
       sync,
       truncate: async (sizeBytes) => {
         if (this.#begins(incarnation)) file.truncate(sizeBytes);
@@ -147,6 +151,34 @@ export class SimulatedDisk implements Disk {
   /** Flips one bit. */
   corrupt(name: string, offset: number): void {
     this.#file(name).flip(offset);
+  }
+
+  /** Cuts a file, as a repair of the file system may. */
+  cut(name: string, sizeBytes: number): void {
+    this.#file(name).truncate(sizeBytes);
+    this.#settle();
+  }
+
+  /** Replaces the end of a file with zeros. */
+  zero(name: string, offset: number): void {
+    const file = this.#file(name);
+    const { sizeBytes } = file;
+    file.truncate(offset);
+    file.sizeBytes = sizeBytes;
+    this.#settle();
+  }
+
+  /** Removes a file for good. */
+  lose(name: string): void {
+    this.#files.delete(name);
+    this.#settle();
+  }
+
+  /** Damage happens to a disk that has written everything, so no crash undoes it. */
+  #settle(): void {
+    this.#changes = [];
+    this.#durable = new Map(this.#files);
+    for (const file of this.#files.values()) file.settle();
   }
 
   /** Offset of the file's last durable write. Data before it must never change again. */

@@ -49,6 +49,21 @@ export class SimulatedFile {
     this.sizeBytes = sizeBytes;
   }
 
+  /** Forgets the last change if it only overwrote the one before, so that a file that is never synced stays small. */
+  mergeOverwrites(): void {
+    const last = this.#changes.at(-1);
+    const earlier = this.#changes.at(-2);
+    if (last === undefined || earlier === undefined) return;
+    const isSamePlace = last.position === earlier.position && last.before.length === earlier.before.length;
+    // The write that made the file is kept apart, so that a crash may leave earlier content and not only none.
+    if (isSamePlace && last.sizeBefore === earlier.sizeBefore) this.#changes.pop();
+  }
+
+  /** Makes all changes durable. */
+  settle(): void {
+    this.#changes = [];
+  }
+
   /** The changes that a sync started now would cover. */
   get unsynced(): readonly Change[] {
     return [...this.#changes];

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Entry, type HardState, type LogIndex, type NodeId, type Term, votersOnly } from '../raft/types.ts';
 import { SimulatedDisk } from '../simulated/simulated-disk.ts';
+import { LOG_END } from './log-end.ts';
 import { recover, segmentName } from './recovery.ts';
 import { SnapshotWriter, snapshotName } from './snapshot-file.ts';
 import { SnapshotReader } from './snapshot-reader.ts';
@@ -24,6 +25,14 @@ async function writtenLog(more: readonly Entry[] = []): Promise<SimulatedDisk> {
   }
   for (const each of more) await wal.append({ entries: [each], hardState: undefined, install: undefined });
   await wal.close();
+  return disk;
+}
+
+/** The entry is in the file, but the member died before the end of the sync. */
+async function beforeAcknowledging(last: Entry): Promise<SimulatedDisk> {
+  const disk = await writtenLog([last]);
+  const file = await disk.open(LOG_END);
+  await file.write(await (await writtenLog()).read(LOG_END), 0);
   return disk;
 }
 
@@ -76,23 +85,23 @@ describe('a log of which a part is missing', () => {
   });
 
   it.each([1, 4, 12, 14, 19])(
-    'at its end, beyond %i bytes of the last write, is truncated and reported',
+    'at its end, beyond %i bytes of a write that was not acknowledged, is truncated and reported',
     async (kept) => {
-      const disk = await writtenLog();
+      const disk = await beforeAcknowledging(entry(4, 'fourth'));
       const bytes = await disk.read(segmentName(1));
-      const start = bytes.indexOf('third') - 15;
+      const start = bytes.indexOf('fourth') - 15;
       const file = await disk.open(segmentName(1));
       await file.write(Buffer.alloc(100), start + kept);
       const recovered = await recover(disk, identity);
-      expect(recovered.entries.map(({ data }) => String(data))).toEqual(['first', 'second']);
+      expect(recovered.entries.map(({ data }) => String(data))).toEqual(['first', 'second', 'third']);
       // The leading zero bytes of a length look like unwritten space.
       if (kept > 3) expect(recovered.torn).toMatchObject({ file: `simulated/${segmentName(1)}`, offset: start });
       expect((await recover(disk, identity)).torn).toBeUndefined();
     },
   );
 
-  it('in a sector of the last write is truncated and reported', async () => {
-    const disk = await writtenLog([entry(4, 'y'.repeat(4000))]);
+  it('in a sector of a write that was not acknowledged is truncated and reported', async () => {
+    const disk = await beforeAcknowledging(entry(4, 'y'.repeat(4000)));
     const file = await disk.open(segmentName(1));
     await file.write(Buffer.alloc(512), 2048);
     const recovered = await recover(disk, identity);

@@ -30,6 +30,11 @@ export interface DiskFile {
   writeDurably(bytes: Buffer, position: number, mayBlock?: boolean): Promise<void>;
   /** Writes at a position; durable only after `sync`. */
   write(bytes: Buffer, position: number): Promise<void>;
+  /**
+   * For a few bytes. They survive the end of the process once this resolves, and become durable in the background, as
+   * does the file's name.
+   */
+  writeLazily(bytes: Buffer, position: number): Promise<void>;
   sync(): Promise<void>;
   truncate(sizeBytes: number): Promise<void>;
   close(): Promise<void>;
@@ -47,15 +52,33 @@ export function isDiskBroken(error: unknown): boolean {
   return code === 'EIO' || code === 'EROFS';
 }
 
+/** What an operator can do about a member that has lost data. */
+export const WAYS_OUT =
+  'restore its disk, or remove it from the cluster and add it again with an empty data directory. With one member, ' +
+  'restore a backup, or go on without the lost writes: "wherry store recover --accept-data-loss"';
+
 /** Data on disk is damaged, other than by a torn last write. */
 export class CorruptFile extends Error {
   override readonly name = 'CorruptFile';
+  /** The file and its damage, without the ways out. */
+  readonly damage: string;
+  /** Whether etcd panics at such damage, and so exits with 2. */
+  readonly isPanic: boolean;
 
-  constructor(file: string, offset: number, problem: string) {
-    super(
-      `${file} is corrupt at byte ${offset}: ${problem}. ` +
-        'This member stops rather than forget acknowledged writes: restore its disk, or remove it from the cluster and ' +
-        'add it again with an empty data directory (with one member: restore a backup)',
-    );
+  /**
+   * @param offset undefined if the file is missing
+   * @param panic the message with which etcd panics at such damage
+   */
+  constructor(file: string, offset: number | undefined, problem: string, panic?: string) {
+    const damage = `${file} is ${offset === undefined ? 'missing' : `corrupt at byte ${offset}`}: ${problem}`;
+    const inEtcd = panic === undefined ? '' : ` (${panic})`;
+    super(`${damage}${inEtcd}. This member stops rather than forget acknowledged writes: ${WAYS_OUT}`);
+    this.damage = damage;
+    this.isPanic = panic !== undefined;
   }
+}
+
+/** A snapshot is what the file `snap/db` is to etcd. */
+export function corruptSnapshot(file: string, offset: number | undefined, problem: string): CorruptFile {
+  return new CorruptFile(file, offset, problem, 'failed to recover v3 backend from snapshot');
 }

@@ -1,6 +1,9 @@
 import { fdatasync, writeSync } from 'node:fs';
 import { mkdir, open, readdir, readFile, rename, stat, statfs, unlink } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
+import { systemClock } from '@wherry/daemon';
+import { hasCode } from '@wherry/formats';
+import { BackgroundSync } from './background-sync.ts';
 import { DirectWriter } from './direct-writer.ts';
 import type { Disk, DiskFile } from './disk.ts';
 
@@ -37,6 +40,12 @@ async function openFile(path: string): Promise<DiskFile> {
     return open(path, 'wx+', 0o600);
   });
   let direct: Promise<DirectWriter | undefined> | undefined;
+  let isNameDurable = false;
+  const background = new BackgroundSync(systemClock, async () => {
+    await handle.datasync();
+    if (!isNameDurable) await syncDirectoryIfPresent(dirname(path));
+    isNameDurable = true;
+  });
   const writeAll = async (bytes: Buffer, position: number): Promise<void> => {
     for (let done = 0; done < bytes.length; ) {
       const { bytesWritten } = await handle.write(bytes, done, bytes.length - done, position + done);
@@ -71,6 +80,10 @@ async function openFile(path: string): Promise<DiskFile> {
       (await direct)?.forget();
       await writeAll(bytes, position);
     },
+    async writeLazily(bytes, position) {
+      copyToCache(handle.fd, bytes, position);
+      background.changed();
+    },
     sync: () => handle.sync(),
     async truncate(sizeBytes) {
       (await direct)?.forget();
@@ -78,7 +91,7 @@ async function openFile(path: string): Promise<DiskFile> {
     },
     async close() {
       await (await direct)?.close();
-      await handle.close();
+      await background.close().finally(() => handle.close());
     },
   };
 }
@@ -92,6 +105,15 @@ function dataSync(fd: number): Promise<void> {
   return new Promise((resolve, reject) => {
     fdatasync(fd, (error) => (error === null ? resolve() : reject(error)));
   });
+}
+
+/** A member goes on writing to its open files when their directory is moved or removed. */
+async function syncDirectoryIfPresent(path: string): Promise<void> {
+  try {
+    await syncDirectory(path);
+  } catch (error) {
+    if (!hasCode(error, 'ENOENT')) throw error;
+  }
 }
 
 async function syncDirectory(path: string): Promise<void> {

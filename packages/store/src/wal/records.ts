@@ -89,16 +89,18 @@ export type Scanned =
   | { readonly kind: 'record'; readonly record: WalRecord; readonly batch: BatchMark; readonly next: number }
   /** Zeros: the end of the written data. */
   | { readonly kind: 'end' }
-  | { readonly kind: 'bad'; readonly problem: string };
+  | { readonly kind: 'bad'; readonly problem: string; readonly isCutOff: boolean };
 
 /** Reads the record at an offset. Entry data are views into `bytes`. */
 export function scanRecord(bytes: Buffer, offset: number): Scanned {
-  if (offset + HEADER_BYTES > bytes.length) return bytes.length === offset ? { kind: 'end' } : bad('cut-off header');
+  if (offset + HEADER_BYTES > bytes.length) {
+    return bytes.subarray(offset).every((byte) => byte === 0) ? { kind: 'end' } : cutOff('cut-off header');
+  }
   const size = bytes.readUInt32BE(offset);
   const checksum = bytes.readUInt32BE(offset + 4);
   if (size === 0 && checksum === 0) return { kind: 'end' };
   const next = offset + HEADER_BYTES + size;
-  if (size > RECORD_BYTES_MAX || next > bytes.length) return bad(`length ${size} leads past the end`);
+  if (size > RECORD_BYTES_MAX || next > bytes.length) return cutOff(`length ${size} leads past the end`);
   const actual = crc32c(bytes, offset + 8, next);
   if (actual !== checksum)
     return bad(`checksum ${checksum.toString(16)}, but the bytes have ${actual.toString(16)} (walpb: crc mismatch)`);
@@ -182,5 +184,10 @@ function decodePayload(type: number, reader: ByteReader): WalRecord {
 }
 
 function bad(problem: string): Scanned {
-  return { kind: 'bad', problem };
+  return { kind: 'bad', problem, isCutOff: false };
+}
+
+/** The file ends within the record. */
+function cutOff(problem: string): Scanned {
+  return { kind: 'bad', problem, isCutOff: true };
 }

@@ -1,7 +1,8 @@
 import type { Entry, HardState, LogIndex, Term } from '../raft/types.ts';
 import { NO_MEMBER } from '../raft/types.ts';
 import { CorruptFile, type Disk } from './disk.ts';
-import { type BatchMark, isWhole, laterBatchExists, scanRecord, type WalRecord } from './records.ts';
+import { LOG_END, type LogEnd, readLogEnd } from './log-end.ts';
+import { type BatchMark, HEADER_BYTES, isWhole, laterBatchExists, scanRecord, type WalRecord } from './records.ts';
 
 export interface WalIdentity {
   readonly clusterId: number;
@@ -9,6 +10,14 @@ export interface WalIdentity {
 }
 
 export const FORMAT_VERSION = 1;
+/** Segments are preallocated, so appends need no new space. A single larger record extends its segment. */
+export const SEGMENT_BYTES = 16 << 20;
+/** The first segment is small, so that a new member starts quickly. */
+export const FIRST_SEGMENT_BYTES = 1 << 20;
+
+/** etcd's panics at a log that lacks its end, and at an empty one. */
+export const LOST_ENTRIES = 'Was the raft log corrupted, truncated, or lost?';
+const EMPTY_LOG = 'cannot use none as id';
 
 const ZEROS = Buffer.alloc(64 << 10);
 
@@ -31,6 +40,8 @@ export interface Recovered {
   readonly hardState: HardState;
   /** Contiguous and in order. A later record has replaced an earlier one of the same index. */
   readonly entries: readonly Entry[];
+  /** Of the last entry, or of a snapshot that was installed after it. 0 if the segments have neither. */
+  readonly lastIndex: number;
   /** The member that owns the directory; undefined if it is empty. */
   readonly identity: WalIdentity | undefined;
   /** The initial cluster state; undefined in an empty directory or one from an earlier version. */
@@ -39,6 +50,8 @@ export interface Recovered {
   readonly installed: { readonly index: LogIndex; readonly term: Term } | undefined;
   /** Where a torn last write was discarded, for logging. */
   readonly torn: { readonly file: string; readonly offset: number; readonly problem: string } | undefined;
+  /** Why the log could not be compared with its recorded end, for logging. */
+  readonly unverified: 'missing' | 'damaged' | 'of another member' | undefined;
 }
 
 export function segmentName(sequence: number): string {
@@ -55,7 +68,7 @@ export class ForeignData extends Error {
 }
 
 /**
- * Reads the whole WAL. A torn last write is discarded; any other damage stops the member.
+ * Reads the whole WAL. A torn write that was never acknowledged is discarded; any other damage stops the member.
  * @param expected the required owner, if any
  * @throws CorruptFile
  * @throws ForeignData
@@ -71,8 +84,31 @@ export async function readLog(
   disk: Disk,
   expected?: WalIdentity,
 ): Promise<{ readonly recovered: Recovered; readonly repair: () => Promise<void> }> {
-  const names = (await disk.list()).filter(isSegmentName).sort();
+  // Before the log, to which a running member may append meanwhile.
+  const recorded = await readLogEnd(disk);
   const replay = new Replay(disk.path, expected);
+  await replaySegments(disk, replay);
+  replay.checkEnd(recorded);
+  const last = replay.segments.at(-1);
+  const repair = async (): Promise<void> => {
+    if (last !== undefined) await syncTail(disk, last.name, replay);
+  };
+  return { recovered: replay.result(), repair };
+}
+
+/** Reads the log up to its first damage. Nothing may be appended to such a log. */
+export async function readUndamagedLog(disk: Disk): Promise<Recovered> {
+  const replay = new Replay(disk.path, undefined);
+  try {
+    await replaySegments(disk, replay);
+  } catch (error) {
+    if (!(error instanceof CorruptFile)) throw error;
+  }
+  return replay.result();
+}
+
+async function replaySegments(disk: Disk, replay: Replay): Promise<void> {
+  const names = (await disk.list()).filter(isSegmentName).sort();
   for (const [i, name] of names.entries()) {
     const sequence = Number.parseInt(name, 16);
     const before = replay.segments.at(-1);
@@ -82,11 +118,6 @@ export async function readLog(
     const bytes = await disk.read(name);
     replay.segment({ name, sequence, highestIndex: 0 }, bytes, i === names.length - 1);
   }
-  const last = names.at(-1);
-  const repair = async (): Promise<void> => {
-    if (last !== undefined) await syncTail(disk, last, replay);
-  };
-  return { recovered: replay.result(), repair };
 }
 
 /**
@@ -118,6 +149,9 @@ class Replay {
   /** The bytes of the last batch, which end at `position`. */
   lastBatch: Buffer = Buffer.alloc(0);
   torn: { readonly file: string; readonly offset: number; readonly problem: string } | undefined;
+  /** Whether the records of the last segment reach the end of its file, where preallocated zeros belong. */
+  #lacksZeros = false;
+  #unverified: Recovered['unverified'];
   readonly #path: string;
   #identity: WalIdentity | undefined;
   #expected: WalIdentity | undefined;
@@ -134,6 +168,7 @@ class Replay {
 
   segment(info: SegmentInfo, bytes: Buffer, isLast: boolean): void {
     const file = `${this.#path}/${info.name}`;
+    this.#checkFollows(bytes);
     this.segments.push(info);
     this.capacity = bytes.length;
     let offset = 0;
@@ -150,9 +185,10 @@ class Replay {
       this.lastBatch = bytes.subarray(batchAt, offset);
       this.position = offset;
       this.#logBytes += offset;
+      this.#lacksZeros = offset + HEADER_BYTES > bytes.length || (scanned.kind === 'bad' && scanned.isCutOff);
       const problem = scanned.kind === 'bad' ? scanned.problem : 'written bytes after the end';
       if (scanned.kind === 'end' && isZero(bytes, offset)) {
-        if (offset === 0) throw new CorruptFile(file, 0, 'the segment header is missing');
+        if (offset === 0) throw new CorruptFile(file, 0, 'the segment header is missing', EMPTY_LOG);
         return;
       }
       // Only the last segment can be torn, and never its header: a segment is synced before the next begins, and a
@@ -165,6 +201,74 @@ class Replay {
     }
   }
 
+  /**
+   * Tells a torn write that was never acknowledged from a loss.
+   * @throws CorruptFile if the log ends before its recorded end, or its last file was cut
+   */
+  checkEnd(recorded: LogEnd | 'missing' | 'damaged'): void {
+    const last = this.segments.at(-1);
+    const end = this.#ownEnd(recorded);
+    if (end !== undefined && end.sequence > (last?.sequence ?? 0)) {
+      const file = `${this.#path}/${segmentName(end.sequence)}`;
+      throw new CorruptFile(file, undefined, `"${LOG_END}" says that the log ends in it`, this.#lostEntries(end));
+    }
+    if (last === undefined) return;
+    const file = `${this.#path}/${last.name}`;
+    const endPosition = end?.sequence === last.sequence ? end.position : 0;
+    if (end !== undefined && endPosition > this.position) {
+      const loss = `it had been written up to byte ${endPosition}`;
+      // etcd reports a wrong checksum, and repairs a cut log. It panics once a leader relies on the lost entries.
+      if (this.torn !== undefined && !this.#lacksZeros) {
+        throw new CorruptFile(file, this.position, `${this.torn.problem}, and ${loss}`);
+      }
+      throw new CorruptFile(file, this.position, `it ends there, but ${loss}`, this.#lostEntries(end));
+    }
+    // The recorded end may be missing, or behind after a power loss. No crash makes a file shorter.
+    const madeBytes = last.sequence === 1 ? FIRST_SEGMENT_BYTES : SEGMENT_BYTES;
+    if (this.#lacksZeros && this.capacity < madeBytes && endPosition !== this.position) {
+      const problem = `the file was cut to ${this.capacity} of its ${madeBytes} bytes`;
+      throw new CorruptFile(file, this.position, problem, LOST_ENTRIES);
+    }
+  }
+
+  /** A damaged record of the end is no reason to refuse the log. */
+  #ownEnd(recorded: LogEnd | 'missing' | 'damaged'): LogEnd | undefined {
+    const owner = this.#identity;
+    if (typeof recorded === 'string') {
+      this.#unverified = owner === undefined ? undefined : recorded;
+      return undefined;
+    }
+    if (owner === undefined || (owner.clusterId === recorded.clusterId && owner.memberId === recorded.memberId)) {
+      return recorded;
+    }
+    this.#unverified = 'of another member';
+    return undefined;
+  }
+
+  #lostEntries({ lastIndex }: LogEnd): string {
+    if (lastIndex <= this.#lastIndex) return LOST_ENTRIES;
+    return `tocommit(${lastIndex}) is out of range [lastIndex(${this.#lastIndex})]. ${LOST_ENTRIES}`;
+  }
+
+  get #lastIndex(): number {
+    return this.#entries.at(-1)?.index ?? this.#installed?.index ?? 0;
+  }
+
+  /** The next write reuses the number of a partly written batch. With a higher one, the tear would look like corruption. */
+  get #wholeBatches(): number {
+    return this.#batch.number - Number(!this.#batch.last);
+  }
+
+  /** Batch numbers continue from one segment to the next, so a gap shows that a segment has lost its end. */
+  #checkFollows(next: Buffer): void {
+    const before = this.segments.at(-1);
+    const header = scanRecord(next, 0);
+    if (before === undefined || header.kind !== 'record') return;
+    if (header.batch.number === (this.#wholeBatches + 1) >>> 0) return;
+    const problem = 'it ends there, but the next segment follows later writes';
+    throw new CorruptFile(`${this.#path}/${before.name}`, this.position, problem, LOST_ENTRIES);
+  }
+
   result(): Recovered {
     const { segments, position, capacity, torn } = this;
     return {
@@ -173,9 +277,9 @@ class Replay {
       capacity,
       logBytes: this.#logBytes,
       torn,
-      // The next write reuses the number of a partly written batch. With a higher number, the tear would look like
-      // corruption.
-      batch: this.#batch.number - Number(!this.#batch.last),
+      unverified: this.#unverified,
+      batch: this.#wholeBatches,
+      lastIndex: this.#lastIndex,
       hardState: this.#hardState,
       entries: this.#entries,
       identity: this.#identity,

@@ -3,7 +3,7 @@ import { type LogIndex, type SnapshotMeta, type Term, votersOnly } from '../raft
 import { crc32 } from './checksums.ts';
 import { readConfiguration, readIds, writeConfiguration } from './configuration-codec.ts';
 import { crc32c } from './crc32c.ts';
-import { CorruptFile, type Disk, type DiskFile } from './disk.ts';
+import { corruptSnapshot, type Disk, type DiskFile } from './disk.ts';
 import { ForeignData, type WalIdentity } from './recovery.ts';
 
 /**
@@ -150,7 +150,7 @@ export function decodeMeta(
     const configuration = version === 1 ? votersOnly(readIds(reader)) : readConfiguration(reader);
     return { version, meta: { index, term, configuration } };
   } catch (error) {
-    if (error instanceof MalformedBytes) throw new CorruptFile(path, CHUNK_HEADER_BYTES, error.message);
+    if (error instanceof MalformedBytes) throw corruptSnapshot(path, CHUNK_HEADER_BYTES, error.message);
     throw error;
   }
 }

@@ -1,7 +1,7 @@
 import type { SnapshotMeta } from '../raft/types.ts';
 import { crc32 } from './checksums.ts';
 import { crc32c } from './crc32c.ts';
-import { CorruptFile, type Disk, type DiskFile } from './disk.ts';
+import { type CorruptFile, corruptSnapshot, type Disk, type DiskFile } from './disk.ts';
 import type { WalIdentity } from './recovery.ts';
 import { CHUNK_BYTES_MAX, CHUNK_HEADER_BYTES, decodeMeta, snapshotNames } from './snapshot-file.ts';
 
@@ -29,7 +29,7 @@ export class SnapshotReader implements AsyncIterable<Buffer> {
     try {
       const chunks = new ChunkReader(file, await file.size(), path);
       const first = await chunks.next(crc32c);
-      if (first === undefined) throw new CorruptFile(path, 0, 'it is empty');
+      if (first === undefined) throw corruptSnapshot(path, 0, 'it is empty');
       const { version, meta } = decodeMeta(path, first, identity);
       return new SnapshotReader(meta, chunks, version < 3 ? crc32c : crc32);
     } catch (error) {
@@ -114,6 +114,6 @@ class ChunkReader {
   }
 
   #corrupt(offset: number, problem: string): CorruptFile {
-    return new CorruptFile(this.#path, offset, problem);
+    return corruptSnapshot(this.#path, offset, problem);
   }
 }

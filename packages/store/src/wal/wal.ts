@@ -1,13 +1,18 @@
 import { ByteWriter } from '@wherry/formats';
 import type { Entry, HardState, LogIndex, SnapshotMeta } from '../raft/types.ts';
 import { type Disk, type DiskFile, isDiskFull } from './disk.ts';
+import { type LogEnd, openLogEnd, writeLogEnd } from './log-end.ts';
 import { encodeRecord, recordBytesMax, type WalRecord } from './records.ts';
-import { FORMAT_VERSION, type Recovered, type SegmentInfo, segmentName, type WalIdentity } from './recovery.ts';
+import {
+  FIRST_SEGMENT_BYTES,
+  FORMAT_VERSION,
+  type Recovered,
+  SEGMENT_BYTES,
+  type SegmentInfo,
+  segmentName,
+  type WalIdentity,
+} from './recovery.ts';
 
-/** Segments are preallocated, so appends need no new space. A single larger record extends its segment. */
-const SEGMENT_BYTES = 16 << 20;
-/** The first segment is small, so that a new member starts quickly. */
-const FIRST_SEGMENT_BYTES = 1 << 20;
 /**
  * The next segment is preallocated once this much is used. The rest of the current one is the reserve for a full disk.
  */
@@ -37,6 +42,9 @@ export class Wal {
   /** Oldest first; the last one is being written. */
   readonly #segments: SegmentInfo[];
   #file: DiskFile;
+  /** Undefined if the disk had no space for it. */
+  #logEnd: DiskFile | undefined;
+  #lastIndex: number;
   #position: number;
   #capacity: number;
   #batch: number;
@@ -53,6 +61,7 @@ export class Wal {
     this.#identity = identity;
     this.#segments = [...recovered.segments];
     this.#file = file;
+    this.#lastIndex = recovered.lastIndex;
     this.#position = recovered.position;
     this.#capacity = recovered.capacity;
     this.#batch = recovered.batch;
@@ -71,6 +80,7 @@ export class Wal {
     if (last !== undefined) {
       const wal = new Wal(disk, identity, recovered, await disk.open(last.name));
       if (records.length > 0) await wal.#append(records);
+      wal.#logEnd = await openLogEnd(disk, wal.#end);
       return wal;
     }
     const file = await preallocate(disk, 'new.tmp', FIRST_SEGMENT_BYTES);
@@ -80,7 +90,19 @@ export class Wal {
     }
     const wal = new Wal(disk, identity, recovered, file);
     await wal.#begin('new.tmp', FIRST_SEGMENT_BYTES, records);
+    wal.#logEnd = await openLogEnd(disk, wal.#end);
     return wal;
+  }
+
+  /** False if the disk was too full at the start for the file `log-end`. */
+  get recordsEnd(): boolean {
+    return this.#logEnd !== undefined;
+  }
+
+  get #end(): LogEnd {
+    const { clusterId, memberId } = this.#identity;
+    const { sequence } = this.#segments.at(-1) as SegmentInfo;
+    return { clusterId, memberId, sequence, position: this.#position, lastIndex: this.#lastIndex };
   }
 
   /** Bytes written since `snapshotTaken`, which a restart would have to read. */
@@ -114,6 +136,8 @@ export class Wal {
     for (const entry of entries) records.push({ kind: 'entry', entry });
     if (hardState !== undefined) records.push({ kind: 'hardState', hardState });
     await this.#append(records, mayBlock);
+    this.#lastIndex = entries.at(-1)?.index ?? install?.index ?? this.#lastIndex;
+    if (this.#logEnd !== undefined) await writeLogEnd(this.#logEnd, this.#end);
     if (hardState !== undefined) this.#hardState = hardState;
     if (this.#position >= PREPARE_AT_BYTES && !this.#full) this.#spare ??= this.#prepareSpare();
   }
@@ -135,6 +159,7 @@ export class Wal {
     const spare = await this.#spare?.catch(() => undefined);
     await spare?.close();
     await this.#file.close();
+    await this.#logEnd?.close();
   }
 
   /** A batch may be split across segments. That is safe, because a crash may also leave just a prefix of a batch. */

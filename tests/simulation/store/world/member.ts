@@ -9,8 +9,13 @@ import {
   type StorePlatform,
 } from '../../../../packages/store/src/index.ts';
 import type { NodeId } from '../../../../packages/store/src/raft/types.ts';
+import { recordBorders } from '../../../../packages/store/src/testing/record-borders.ts';
 import { SimulatedSlabFiles } from '../../../../packages/store/src/testing/simulated-slab-files.ts';
+import { isSegmentName } from '../../../../packages/store/src/wal/recovery.ts';
 import type { Conditions } from './network.ts';
+
+/** The header, the HardState and the cluster's first state. A segment with no more has nothing to lose. */
+const SEGMENT_HEAD_RECORDS_MAX = 3;
 
 export interface MemberParts {
   readonly world: World;
@@ -41,6 +46,8 @@ export class Member {
   running: Running | undefined;
   /** Whether durable data was corrupted, which the member must detect. */
   isCorrupted = false;
+  /** Whether a scenario restores its files if it refuses them. */
+  isUnderRepair = false;
   /** Whether it is permanently down. */
   isGone = false;
   onStart: (running: Running) => void = () => undefined;
@@ -133,6 +140,23 @@ export class Member {
     const offset = random.integer(sizeBytes);
     trace.note([6, offset], () => `${this.name}  loses a bit of ${name} at ${offset}`);
     this.disk.corrupt(name, offset);
+    this.isCorrupted = true;
+    return true;
+  }
+
+  /** Cuts or zeroes the log at the border of a record, or removes its last segment. False if it has too few records. */
+  async loseEndOfLog(): Promise<boolean> {
+    const { random, trace } = this.#parts.world;
+    const name = (await this.disk.list()).filter(isSegmentName).sort().at(-1);
+    // After a power loss the recorded end is behind, until the member has started.
+    if (name === undefined || this.running === undefined) return false;
+    const settledBytes = this.disk.settledBytes(name);
+    const borders = recordBorders(await this.disk.read(name)).filter((offset) => offset < settledBytes);
+    if (borders.length <= SEGMENT_HEAD_RECORDS_MAX) return false;
+    const offset = borders[random.integer(borders.length)] as number;
+    const damage = (['cut', 'zero', 'lose'] as const)[random.integer(3)] ?? 'cut';
+    trace.note([8, offset, damage.length], () => `${this.name}  has damage: ${damage} ${name} at ${offset}`);
+    this.disk[damage](name, offset);
     this.isCorrupted = true;
     return true;
   }

@@ -111,6 +111,7 @@ export class Members {
 
   /** Handles the errors that may legitimately stop a member; any other is a bug. */
   #fatal(member: Member, error: unknown): void {
+    if (error instanceof CorruptFile && member.isUnderRepair) return;
     if (error instanceof CorruptFile && member.isCorrupted) {
       this.#lost.add(member);
       member.isGone = true;
