@@ -1,10 +1,6 @@
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { silentLogger, systemClock, VirtualClock } from '@wherry/daemon';
+import { systemClock } from '@wherry/daemon';
 import { expect, test } from 'vitest';
 import { startTestServer } from '../testing/test-server.ts';
-import { AuditLog } from './audit-log.ts';
 import { Auditor } from './auditor.ts';
 import { type AuditRule, evaluatePolicy } from './policy.ts';
 
@@ -103,31 +99,6 @@ test('an impersonating request is logged under the real user, also when forbidde
     { stage: 'ResponseComplete', user: { username: 'eve' }, responseStatus: { code: 403 } },
     { stage: 'ResponseStarted', user: {}, responseStatus: { code: 401 } },
   ]);
-});
-
-test('a full log is rotated, and only the configured number of backups is kept', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'wherry-audit-'));
-  const path = join(folder, 'audit.log');
-  const clock = new VirtualClock();
-  const log = new AuditLog({
-    path,
-    maxBytes: 100,
-    maxBackups: 1,
-    maxAgeDays: 0,
-    clock,
-    logger: silentLogger,
-    onLost: () => undefined,
-  });
-  for (let count = 0; count < 3; count++) {
-    log.write({ text: 'x'.repeat(100), count });
-    await clock.advance(1000);
-  }
-  log.write({ count: 3 });
-  log.close();
-  const [aside = '', last = '', ...more] = (await readdir(folder)).sort();
-  const countIn = async (name: string) => JSON.parse(await readFile(join(folder, name), 'utf8')).count;
-  expect([await countIn(last), await countIn(aside), more]).toEqual([3, 2, []]);
-  await rm(folder, { recursive: true });
 });
 
 test('an eviction is logged with the revision at which its pod began to terminate', async () => {

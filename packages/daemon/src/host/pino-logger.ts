@@ -36,7 +36,12 @@ export function createLogger(
     hooks: { ...filters(clock, omitsPlans), streamWrite: printableJson },
   };
   const report = (fields: LogFields, message: string): void => logger.warn(fields, message);
-  const output = new LogOutput(isText ? STANDARD_ERROR : STANDARD_OUTPUT, process.env['WHERRY_LOG_FILE'], report);
+  const output = new LogOutput(
+    isText ? STANDARD_ERROR : STANDARD_OUTPUT,
+    process.env['WHERRY_LOG_FILE'],
+    report,
+    clock,
+  );
   const asText = { write: (line: string) => output.write(`${textLine(line.trimEnd(), process.pid)}\n`) };
   const logger: Logger = pino(options, isText ? asText : output);
   return logger;

@@ -54,7 +54,6 @@ export class LogCopy {
     const source = await EngineLog.open(this.#sourcePath);
     if (source === undefined) return undefined;
     try {
-      await mkdir(dirname(this.#path), { recursive: true, mode: 0o755 });
       await this.#append('');
       await removeTornLine(this.#path);
       this.#pending = await skipCopied(source, this.#path);
@@ -67,6 +66,8 @@ export class LogCopy {
 
   /** Appends all or nothing, because the same lines are written again after a failure, such as a full disk. */
   async #append(text: string): Promise<void> {
+    // As containerd does when it opens a log, since someone may have removed the folder.
+    await mkdir(dirname(this.#path), { recursive: true, mode: 0o755 });
     await using file = await open(this.#path, 'a', FILE_MODE);
     const { size } = await file.stat();
     try {

@@ -94,6 +94,17 @@ it('copies each line once, across the engine’s rotations and a restart of the 
   expect(contents()).toEqual(['a', 'b', 'c', 'd', 'e']);
 });
 
+it('goes on in a new file after the folder of a pod’s logs was removed', async () => {
+  const { start, write, at, contents } = node();
+  const logs = await start();
+  write(entry(1, 'a'));
+  await logs.sync([pod]);
+  rmSync(at('pods'), { recursive: true });
+  write(entry(2, 'b'));
+  await logs.sync([pod]);
+  expect(contents()).toEqual(['b']);
+});
+
 it('copies all files of an engine that keeps many, also while it renames them', async () => {
   const { start, write, source, contents } = node();
   const ages = [8, 7, 6, 4, 3, 2, 1];
