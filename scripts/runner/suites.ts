@@ -499,6 +499,12 @@ const full: Queue = [
     needsKubectl: true,
   },
   {
+    name: 'containers/rounds',
+    what: "objects, kinds and nodes are made and deleted in rounds, and each daemon's heap and series are compared",
+    packages: nodes,
+    minutesMax: 60,
+  },
+  {
     name: 'containers/faults',
     formerName: 'faults',
     what: 'the daemons of a cluster in use are killed and paused',
@@ -525,6 +531,10 @@ const full: Queue = [
     what: 'the store beside etcd and under etcdctl, and the API server on etcd',
     packages: ['etcd-server', 'etcd-client'],
     needsKubectl: true,
+  },
+  {
+    name: 'oracles/store-files',
+    what: 'members of the store and of etcd start with damaged logs and snapshots',
   },
   {
     name: 'processes/integration/official-programs',

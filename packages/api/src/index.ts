@@ -58,3 +58,4 @@ export * from './status/reportable.ts';
 export * from './status/status-error.ts';
 export * from './volumes/claims.ts';
 export * from './volumes/matching.ts';
+export * from './volumes/pod-references.ts';

@@ -108,6 +108,7 @@ export { createMetrics, type Metrics } from './ops/metrics.ts';
 export { type OpsServer, type OpsServerOptions, startHealthSocket, startOpsServer } from './ops/ops-server.ts';
 export { type Count, QuickCounter } from './ops/quick-counter.ts';
 export { DEFAULT_BUCKETS, exponentialBuckets, type Observer, QuickHistogram } from './ops/quick-histogram.ts';
+export { type IsGone, onSeriesRemoval, removeSeries } from './ops/remove-series.ts';
 export { shortSocketPath } from './ops/socket-path.ts';
 export { KUBERNETES_VERSION, registerBuildInfo, type VersionInfo, versionInfo } from './ops/version.ts';
 export { jitter, type Random, randomSuffix, seededRandom, shuffled } from './random/random.ts';

@@ -2,6 +2,7 @@ export * from './collections/fifo.ts';
 export * from './collections/heap.ts';
 export * from './collections/interner.ts';
 export * from './collections/maps.ts';
+export * from './collections/sized-cache.ts';
 export { ScheduleError } from './cron/fields.ts';
 export * from './cron/schedule.ts';
 export * from './deprecated.ts';

@@ -13,7 +13,7 @@ import { BY_SERVICE, ClusterView } from './cluster/cluster-view.ts';
 import { openConnections } from './forward/connections.ts';
 import { followGatewayApi } from './gateway/gateway-api.ts';
 import { Listeners } from './server/listeners.ts';
-import { createRequestMetrics } from './server/request-metrics.ts';
+import { createRequestMetrics, retainBackends } from './server/request-metrics.ts';
 import { RequestRouter } from './server/request-router.ts';
 import { StatusPublisher } from './status/status-publisher.ts';
 import { Certificates, type ListenerCertificate, planCertificates } from './tls/certificates.ts';
@@ -81,7 +81,15 @@ async function start(options: Flags, host: Host): Promise<void> {
   const secrets = factory.informer(resources.secrets, { fieldSelector: 'type=kubernetes.io/tls' });
   const withoutClass = options['watch-ingress-without-class'];
   const undefinedClasses = options['undefined-classes'];
-  const view = new ClusterView({ ingresses, classes, services, slices, withoutClass, undefinedClasses });
+  const view = new ClusterView({
+    ingresses,
+    classes,
+    services,
+    slices,
+    withoutClass,
+    undefinedClasses,
+    onBackends: (backends) => retainBackends(metrics, backends),
+  });
   const certificates = new Certificates(
     (key) => secrets.get(key),
     options['default-ssl-certificate'],
@@ -99,7 +107,12 @@ async function start(options: Flags, host: Host): Promise<void> {
     clock,
     random,
     logger,
-    metrics: createRequestMetrics(metrics, () => listeners.connections),
+    // Tables are made on demand, and only then do the series of former backends go.
+    metrics: createRequestMetrics(
+      metrics,
+      () => listeners.connections,
+      () => view.table('http'),
+    ),
     accessLog: options['access-log'],
   });
   const listeners: Listeners = new Listeners({

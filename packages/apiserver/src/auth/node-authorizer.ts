@@ -1,17 +1,22 @@
 // Upstream: plugin/pkg/auth/authorizer/node/node_authorizer.go.
-import { exactFieldValue, type Pod, type ResourceSlice, resources, splitKey, type VolumeAttachment } from '@wherry/api';
+import {
+  claimsVolume,
+  configMapsOf,
+  exactFieldValue,
+  type Pod,
+  type ResourceSlice,
+  resourceClaimsOf,
+  resources,
+  secretsOf,
+  splitKey,
+  type VolumeAttachment,
+  volumeClaimsOf,
+  volumeUsesSecret,
+} from '@wherry/api';
 import { getOrInsert } from '@wherry/formats';
 import { bootstrapPolicy } from '@wherry/kinds';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { AuthorizationAttributes, Authorizer, Decision, EffectiveRules } from './authorizer.ts';
-import {
-  claimsVolume,
-  configMapsOf,
-  resourceClaimsOf,
-  secretsOf,
-  volumeClaimsOf,
-  volumeUsesSecret,
-} from './pod-references.ts';
 import { ruleAllows } from './rbac-rules.ts';
 import type { RoleDelay } from './role-delay.ts';
 import { nodeOf, type UserInfo } from './user.ts';
@@ -49,6 +54,7 @@ export class NodeAuthorizer implements Authorizer {
       if (before === now) return;
       const key = `${event.entry.namespace}/${event.entry.name}`;
       this.#pods.get(before)?.delete(key);
+      if (this.#pods.get(before)?.size === 0) this.#pods.delete(before);
       if (now !== '') getOrInsert(this.#pods, now, () => new Set()).add(key);
     });
     const isInUse = (names: (pod: Pod) => ReadonlySet<string>): Relation => {

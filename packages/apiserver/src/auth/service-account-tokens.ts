@@ -3,7 +3,7 @@
 import { type ApiObject, notFound, type Resource, resources } from '@wherry/api';
 import { CREDENTIAL_ID } from '@wherry/client';
 import type { Clock, Random } from '@wherry/daemon';
-import { omit, setNewest } from '@wherry/formats';
+import { omit, SizedCache } from '@wherry/formats';
 import { decodeJwt, decodeProtectedHeader, type JWK, type JWTPayload } from 'jose';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import { claimTypeProblem, serviceAccountClaimTypes } from './claim-types.ts';
@@ -11,7 +11,7 @@ import { quotedList } from './rbac-rules.ts';
 import { groups, serviceAccountGroups, serviceAccountUser, type UserInfo } from './user.ts';
 
 /** Size of the cache of verified signatures. The bound objects are still checked on every request. */
-const VERIFIED_MAX = 4_096;
+const VERIFIED_BYTES_MAX = 12 << 20;
 /** Upstream's allowance for clock skew: tokens stay valid this long after they expire. */
 const LEEWAY_SECONDS = 60;
 
@@ -66,7 +66,7 @@ export class ServiceAccountTokens {
   readonly #reader: ObjectReader;
   readonly #clock: Clock;
   readonly #random: Random;
-  readonly #verified = new Map<string, JWTPayload>();
+  readonly #verified = new SizedCache<JWTPayload>(VERIFIED_BYTES_MAX);
 
   constructor(options: TokenOptions, reader: ObjectReader, clock: Clock, random: Random) {
     this.options = options;
@@ -152,7 +152,7 @@ export class ServiceAccountTokens {
         await verify(token);
         const mistyped = claimTypeProblem(claims, serviceAccountClaimTypes);
         if (mistyped !== undefined) return invalidToken(mistyped);
-        setNewest(this.#verified, token, claims, VERIFIED_MAX);
+        this.#verified.set(token, claims, token.length);
         return claims;
       } catch (error) {
         problem = (error as Error).message;

@@ -45,6 +45,7 @@ import { Dispatcher } from '../handler/dispatch.ts';
 import { createHandler } from '../handler/handler.ts';
 import { Routes } from '../handler/non-resource-routes.ts';
 import { RequestMetrics } from '../handler/request-metrics.ts';
+import { followDeletions } from '../handler/stale-series.ts';
 import type { KubeletOptions } from '../proxying/kubelets.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import { NodePorts } from '../registry/allocation/node-ports.ts';
@@ -243,6 +244,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     profiles: options.profiles,
     health: options.health,
     metrics,
+    beforeScrape: followDeletions(metrics, kinds, reader),
     tokens,
     version,
     serverAddress: options.serverAddress,

@@ -1,4 +1,6 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { silentLogger, systemClock } from '@wherry/daemon';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { runCrdController } from '../controllers/crd-controller.ts';
 import { startTestServer, type TestServer } from '../testing/test-server.ts';
 
 let api: TestServer;
@@ -40,6 +42,42 @@ test('a server reports unavailable APIServices, and how often they became so', a
   expect(await metric(`aggregator_unavailable_apiservice{name="${name}"}`)).toBe(1);
   const losses = `aggregator_unavailable_apiservice_total{name="${name}",reason="ServiceNotFound"}`;
   expect(await metric(losses)).toBe(2);
+});
+
+test('the series of a deleted kind go, and start anew when it is defined again', async () => {
+  const ending = new AbortController();
+  onTestFinished(() => ending.abort());
+  void runCrdController(api.server, systemClock, silentLogger, ending.signal);
+  const definitions = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
+  const name = 'things.gone.example';
+  const versions = [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }];
+  const spec = { group: 'gone.example', scope: 'Cluster', names: { plural: 'things', kind: 'Thing' }, versions };
+  const page = async () => (await api.request('GET', '/metrics')).text;
+  const list = async () => (await api.request('GET', '/apis/gone.example/v1/things')).status;
+  for (let round = 0; round < 2; round++) {
+    await api.request('POST', definitions, { body: { metadata: { name }, spec } });
+    await expect.poll(list).toBe(200);
+    expect(await page()).toMatch(/^apiserver_request_total\{verb="LIST",group="gone.example".*code="200"\} 1$/m);
+    await api.request('DELETE', `${definitions}/${name}`);
+    await expect.poll(async () => (await api.request('GET', `${definitions}/${name}`)).status).toBe(404);
+    await expect.poll(page).not.toContain('gone.example');
+  }
+});
+
+test('of deleted APIServices only the last eight keep their series', async () => {
+  const services = '/apis/apiregistration.k8s.io/v1/apiservices';
+  for (let index = 0; index < 10; index++) {
+    const spec = { group: `old${index}.example`, version: 'v1', groupPriorityMinimum: 100, versionPriority: 10 };
+    const name = `v1.${spec.group}`;
+    await api.request('POST', services, { body: { metadata: { name }, spec } });
+    await api.request('PATCH', `${services}/${name}/status`, {
+      body: { status: { conditions: [{ type: 'Available', status: 'False', reason: 'ServiceNotFound' }] } },
+      contentType: 'application/merge-patch+json',
+    });
+    await api.request('DELETE', `${services}/${name}`);
+  }
+  const { text } = await api.request('GET', '/metrics');
+  expect(text.match(/(?<=v1\.old)\d/g)?.join('')).toBe('23456789');
 });
 
 test('a server reports authentication attempts and watch events', async () => {

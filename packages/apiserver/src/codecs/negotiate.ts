@@ -1,5 +1,7 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/handlers/negotiation/negotiate.go.
+
 import { notAcceptable } from '@wherry/api';
+import { SizedCache } from '@wherry/formats';
 import type { ApiRequest } from '../request/exchange.ts';
 import { noSuchRepresentation } from '../request/router-errors.ts';
 
@@ -23,8 +25,9 @@ interface MediaRange {
   readonly quality: number;
 }
 
-const ACCEPT_CACHE_MAX = 256;
-const acceptCache = new Map<string, readonly MediaRange[]>();
+const ACCEPT_CACHE_BYTES_MAX = 256 << 10;
+const RANGE_BYTES = 200;
+const acceptCache = new SizedCache<readonly MediaRange[]>(ACCEPT_CACHE_BYTES_MAX);
 
 export const mediaTypes: Readonly<Record<Encoding, string>> = {
   json: 'application/json',
@@ -177,10 +180,7 @@ export function ranges(accept: string): readonly MediaRange[] {
       .map(parseRange)
       .filter((range) => range.quality > 0)
       .toSorted((left, right) => right.quality - left.quality || wildcards(left.type) - wildcards(right.type));
-    if (acceptCache.size >= ACCEPT_CACHE_MAX) {
-      acceptCache.clear();
-    }
-    acceptCache.set(accept, result);
+    acceptCache.set(accept, result, accept.length + RANGE_BYTES * result.length);
   }
   return result;
 }

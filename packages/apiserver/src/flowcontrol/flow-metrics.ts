@@ -83,6 +83,7 @@ export class FlowMetrics {
       const gauge = metrics.gauge(name(rest), help, ['priority_level']);
       Object.assign(gauge, {
         collect: () => {
+          gauge.reset();
           for (const [level, state] of levels().byName) gauge.labels(level).set(value(state));
         },
       });

@@ -25,6 +25,7 @@ export interface RouteOptions {
   readonly loaded: Loaded;
   readonly health: Health;
   readonly metrics: Metrics;
+  readonly beforeScrape: () => void;
   readonly tokens: ServiceAccountTokens;
   readonly version: VersionInfo;
   /** The `host:port` that discovery advertises. */
@@ -184,7 +185,8 @@ export class Routes {
 
   async #metrics(part: string | undefined): Promise<ApiResponse | undefined> {
     if (part !== undefined && part !== 'slis') return undefined;
-    const { health, metrics } = this.#options;
+    const { health, metrics, beforeScrape } = this.#options;
+    if (part === undefined) beforeScrape();
     const text = part === 'slis' ? health.slis() : await metrics.registry.metrics();
     return bytesResponse(200, { 'content-type': metrics.registry.contentType }, Buffer.from(text));
   }

@@ -1,6 +1,6 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/metrics/metrics.go.
 
-import { type Count, type Metrics, type Observer, QuickCounter, QuickHistogram } from '@wherry/daemon';
+import { type Count, type Metrics, type Observer, onSeriesRemoval, QuickCounter, QuickHistogram } from '@wherry/daemon';
 import { omit } from '@wherry/formats';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
 import { isLongRunning, type RequestInfo } from '../request/request-info.ts';
@@ -35,6 +35,8 @@ export interface ObservedRequest {
 /** The series of one label set, cached because every request updates them. */
 interface Series {
   readonly labels: RequestLabels;
+  /** The labels of its series of deprecated APIs, if it has one. */
+  readonly deprecated: Readonly<Record<string, string>> | undefined;
   readonly sli: Observer;
   readonly size: Observer | undefined;
   /** By `dry_run`. */
@@ -112,6 +114,13 @@ export class RequestMetrics {
       'Gauge of deprecated APIs that have been requested, broken out by API group, version, resource, subresource, and removed_release.',
       ['group', 'version', 'resource', 'subresource', 'removed_release'],
     );
+    onSeriesRemoval(registry, (isGone) => {
+      for (const [key, { labels, deprecated }] of this.#series) {
+        if (!isGone(labels, 'apiserver_request_total')) continue;
+        this.#series.delete(key);
+        if (deprecated !== undefined) this.#deprecated.remove(deprecated);
+      }
+    });
     const current = metrics.gauge(
       'apiserver_current_inflight_requests',
       'Maximal number of currently used inflight request limit of this apiserver per request kind in last second.',
@@ -220,12 +229,14 @@ export class RequestMetrics {
     const key = `${verb} ${group} ${version} ${resource} ${subresource} ${scope}`;
     const cached = this.#series.get(key);
     if (cached !== undefined || this.#series.size >= LABEL_SETS_MAX) return cached;
-    if (deprecation !== undefined) {
-      const removed_release = removedRelease(deprecation);
-      this.#deprecated.set({ group, version, resource, subresource, removed_release }, 1);
-    }
+    const deprecated =
+      deprecation === undefined
+        ? undefined
+        : { group, version, resource, subresource, removed_release: removedRelease(deprecation) };
+    if (deprecated !== undefined) this.#deprecated.set(deprecated, 1);
     const created: Series = {
       labels,
+      deprecated,
       sli: this.#sli.labels(labels),
       size: sizedVerbs.has(verb) ? this.#sizes.labels(labels) : undefined,
       writes: new Map(),

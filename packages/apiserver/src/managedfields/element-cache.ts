@@ -13,14 +13,16 @@ export function encodeElement(element: string): EncodedElement {
 }
 
 /** Limit per cache. Caching pays because the names of containers and ports repeat. */
-const REMEMBERED_MAX = 4_000;
+const BYTES_MAX = 512 << 10;
+/** An entry holds its text four times, and some objects. */
+const entryBytes = (element: string): number => 200 + 4 * element.length;
 
 type Level = Map<unknown, Level | EncodedElement>;
 
 /** Path elements by their key values. */
 export class ElementCache {
   #root: Level = new Map();
-  #size = 0;
+  #sizeBytes = 0;
 
   /** @param values the same number in every call */
   get(values: readonly unknown[], build: () => string): EncodedElement {
@@ -39,12 +41,11 @@ export class ElementCache {
 
   #add(level: Level, value: unknown, element: string): EncodedElement {
     const encoded = encodeElement(element);
-    if (this.#size >= REMEMBERED_MAX) {
+    level.set(value, encoded);
+    this.#sizeBytes += entryBytes(element);
+    if (this.#sizeBytes > BYTES_MAX) {
       this.#root = new Map();
-      this.#size = 0;
-    } else {
-      level.set(value, encoded);
-      this.#size += 1;
+      this.#sizeBytes = 0;
     }
     return encoded;
   }

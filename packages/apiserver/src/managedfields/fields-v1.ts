@@ -1,8 +1,12 @@
+import { SizedCache } from '@wherry/formats';
 import { type FieldSet, isEmpty } from './field-set.ts';
 
+/** Each `"f:name":{}` becomes an object. */
+const PARSED_BYTES_PER_CHARACTER = 6;
+
 /** Caches parsed sets by their text, since objects of one kind usually share a few. */
-const SETS_MAX = 2_000;
-const sets = new Map<string, FieldSet>();
+const SETS_BYTES_MAX = 16 << 20;
+const sets = new SizedCache<FieldSet>(SETS_BYTES_MAX);
 
 /**
  * A fieldsV1 held as its JSON text, which is what gets stored and sent, and parsed only on demand. That keeps field
@@ -38,23 +42,21 @@ function parsed(text: string): FieldSet {
   let set = sets.get(text);
   if (set === undefined) {
     set = JSON.parse(text) as FieldSet;
-    if (sets.size >= SETS_MAX) sets.clear();
     // Not `text`, which may be a slice that keeps a whole object's JSON alive.
-    sets.set(JSON.stringify(set), set);
+    sets.set(JSON.stringify(set), set, PARSED_BYTES_PER_CHARACTER * text.length);
   }
   return set;
 }
 
 /** Caches path elements as JSON keys, with the colon. */
-const QUOTED_MAX = 20_000;
-const quoted = new Map<string, string>();
+const QUOTED_BYTES_MAX = 2 << 20;
+const quoted = new SizedCache<string>(QUOTED_BYTES_MAX);
 
 export function quotedElement(element: string): string {
   let text = quoted.get(element);
   if (text === undefined) {
     text = `${JSON.stringify(element)}:`;
-    if (quoted.size >= QUOTED_MAX) quoted.clear();
-    quoted.set(element, text);
+    quoted.set(element, text, text.length);
   }
   return text;
 }

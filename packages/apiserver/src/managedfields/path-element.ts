@@ -1,7 +1,7 @@
 // Path elements in their fieldsV1 form: a field (`f:name`), or a list item by its keys (`k:{"name":"a"}`), its value
 // (`v:"a"`) or its index (`i:0`).
 // Upstream: sigs.k8s.io/structured-merge-diff/fieldpath/serialize-pe.go.
-import { byNumericValue, goEscaped, isJsonNumber, parseJson } from '@wherry/formats';
+import { byNumericValue, goEscaped, isJsonNumber, parseJson, SizedCache } from '@wherry/formats';
 
 /** The key that makes a node with children a member itself. */
 export const SELF = '.';
@@ -9,8 +9,8 @@ export const SELF = '.';
 type Scalar = string | number | bigint | boolean | null;
 
 /** Caches parsed elements for sorting. Bounded, because clients can send any number of keys. */
-const PARSED_MAX = 20_000;
-const parsed = new Map<string, readonly (readonly [string, unknown])[]>();
+const PARSED_BYTES_MAX = 4 << 20;
+const parsed = new SizedCache<readonly (readonly [string, unknown])[]>(PARSED_BYTES_MAX);
 
 export function fieldElement(name: string): string {
   return `f:${name}`;
@@ -73,8 +73,8 @@ function pairsOf(element: string): readonly (readonly [string, unknown])[] {
       element[0] === 'v'
         ? [['', value]]
         : Object.entries(value as Record<string, unknown>).sort(([left], [right]) => compareText(left, right));
-    if (parsed.size >= PARSED_MAX) parsed.clear();
-    parsed.set(element, pairs);
+    // The arrays and values take several times the bytes of their text.
+    parsed.set(element, pairs, 8 * element.length);
   }
   return pairs;
 }

@@ -1,5 +1,5 @@
 import type { GroupResource, ServedResource } from '@wherry/api';
-import { type Metrics, type Observer, QuickHistogram } from '@wherry/daemon';
+import { type Metrics, type Observer, onSeriesRemoval, QuickHistogram } from '@wherry/daemon';
 import { getOrInsert } from '@wherry/formats';
 
 /** 1 KiB to 128 KiB. */
@@ -31,6 +31,10 @@ export class WatchMetrics {
     );
     const labelNames = ['group', 'version', 'resource'];
     const total = metrics.counter('apiserver_watch_events_total', 'Number of events sent in watch clients', labelNames);
+    onSeriesRemoval(metrics.registry, (isGone) => {
+      for (const [key, { labels }] of this.#sent)
+        if (isGone(labels, 'apiserver_watch_events_total')) this.#sent.delete(key);
+    });
     Object.assign(total, {
       collect: () => {
         total.reset();

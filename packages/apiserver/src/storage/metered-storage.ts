@@ -2,6 +2,7 @@ import {
   type Clock,
   type Logger,
   type Metrics,
+  onSeriesRemoval,
   QuickCounter,
   QuickHistogram,
   RepeatLimit,
@@ -33,6 +34,7 @@ const SIZE_MS_MAX = 1_000;
 const CALL_FAILED = 'retrying of unary invoker failed';
 
 interface Series {
+  readonly labels: Readonly<Record<string, string>>;
   done(seconds: number): void;
   failed(): void;
 }
@@ -64,6 +66,10 @@ export class MeteredStorage implements Storage {
     );
     this.#total = new QuickCounter(metrics.registry, 'etcd_requests_total', `Etcd request counts ${helpSuffix}`);
     this.#errors = metrics.counter('etcd_request_errors_total', `Etcd failed request counts ${helpSuffix}`, labels);
+    onSeriesRemoval(metrics.registry, (isGone) => {
+      for (const [name, series] of this.#series)
+        if (isGone(series.labels, 'etcd_requests_total')) this.#series.delete(name);
+    });
     const size = metrics.gauge(
       'apiserver_storage_size_bytes',
       'Size of the storage database file physically allocated in bytes.',
@@ -146,6 +152,7 @@ export class MeteredStorage implements Storage {
       const total = this.#total.labels(labels);
       const errors = this.#errors.labels(labels);
       series = {
+        labels,
         done: (seconds) => {
           duration.observe(seconds);
           total.inc();

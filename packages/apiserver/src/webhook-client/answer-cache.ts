@@ -1,14 +1,14 @@
 import { hash } from 'node:crypto';
 import type { Clock } from '@wherry/daemon';
-import { getOrInsert, setNewest } from '@wherry/formats';
+import { getOrInsert, SizedCache } from '@wherry/formats';
 
 /** Upstream's size for an authorization webhook. The oldest answer is evicted. */
-const ANSWERS_MAX = 8_192;
+const ANSWERS_BYTES_MAX = 8 << 20;
 
 /** A webhook's answers, each until it expires. Keys are hashed, so that they are short and hold no token. */
 export class AnswerCache<T extends object> {
   readonly #clock: Clock;
-  readonly #answers = new Map<string, { readonly answer: T; readonly untilMs: number }>();
+  readonly #answers = new SizedCache<{ readonly answer: T; readonly untilMs: number }>(ANSWERS_BYTES_MAX);
   readonly #asking = new Map<string, Promise<T>>();
 
   constructor(clock: Clock) {
@@ -22,7 +22,8 @@ export class AnswerCache<T extends object> {
     if (cached !== undefined && this.#clock.monotonicMs() < cached.untilMs) return cached.answer;
     const keep = (answer: T): T => {
       const ttlMs = ttlMsOf(answer);
-      if (ttlMs > 0) setNewest(this.#answers, key, { answer, untilMs: this.#clock.monotonicMs() + ttlMs }, ANSWERS_MAX);
+      const untilMs = this.#clock.monotonicMs() + ttlMs;
+      if (ttlMs > 0) this.#answers.set(key, { answer, untilMs }, JSON.stringify([answer]).length);
       return answer;
     };
     return getOrInsert(this.#asking, key, () =>

@@ -4,7 +4,7 @@
 
 import { resources, type SubjectAccessReview, type TokenReview } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
-import { setNewest, sha256, withoutUndefined } from '@wherry/formats';
+import { SizedCache, sha256, withoutUndefined } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 import { authenticated, type Caller } from './request-user.ts';
 
@@ -46,11 +46,11 @@ const defaultTtls: CacheTtls = { tokenMs: 10_000, allowedMs: 10_000, deniedMs: 0
 /** Upstream's default for components with their own endpoints. The API server allows this group everything. */
 const defaultAlwaysAllowedGroups: readonly string[] = ['system:masters'];
 /** Upstream's cache size. The oldest entry is evicted first. */
-const CACHE_ENTRIES_MAX = 8_192;
+const CACHE_BYTES_MAX = 8 << 20;
 
 class TtlCache<T> {
   readonly #clock: Clock;
-  readonly #entries = new Map<string, { readonly expiresMs: number; readonly result: T }>();
+  readonly #entries = new SizedCache<{ readonly expiresMs: number; readonly result: T }>(CACHE_BYTES_MAX);
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -61,7 +61,7 @@ class TtlCache<T> {
     const cached = this.#entries.get(key);
     if (cached !== undefined && cached.expiresMs > nowMs) return cached.result;
     const result = await load();
-    setNewest(this.#entries, key, { expiresMs: nowMs + ttlMs(result), result }, CACHE_ENTRIES_MAX);
+    this.#entries.set(key, { expiresMs: nowMs + ttlMs(result), result }, JSON.stringify([result]).length);
     return result;
   }
 }

@@ -1,5 +1,6 @@
 import type { Registry } from '@prometheus-io/client';
 import { getOrInsert } from '@wherry/formats';
+import { onSeriesRemoval } from './remove-series.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -23,6 +24,12 @@ export class QuickCounter {
       return { name, help, type, values: all.filter(({ value }) => value !== undefined), aggregator: 'sum' };
     };
     registry.registerMetric({ name, get } as never);
+    onSeriesRemoval(registry, (isGone) => {
+      for (const [key, { labels, count }] of this.#series) {
+        const isCounting = type === 'gauge' && (count.value ?? 0) !== 0;
+        if (!isCounting && isGone(labels, name)) this.#series.delete(key);
+      }
+    });
   }
 
   /** The series with these labels. Keep the result, since looking it up is the slow part. */

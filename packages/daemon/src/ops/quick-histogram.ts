@@ -1,5 +1,6 @@
 import type { Registry } from '@prometheus-io/client';
 import { getOrInsert } from '@wherry/formats';
+import { onSeriesRemoval } from './remove-series.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -42,6 +43,9 @@ export class QuickHistogram {
     this.#bounds = boundsSeconds;
     const get = async () => ({ name, help, type: 'histogram', values: this.#values(name), aggregator: 'sum' });
     registry.registerMetric({ name, get } as never);
+    onSeriesRemoval(registry, (isGone) => {
+      for (const [key, { labels }] of this.#series) if (isGone(labels, name)) this.#series.delete(key);
+    });
   }
 
   /** The series with these labels. Keep the result, since looking it up is the slow part. */

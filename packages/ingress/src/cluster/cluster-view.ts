@@ -2,7 +2,7 @@ import { type EndpointSlice, type Ingress, type IngressClass, type Service, serv
 import type { Informer } from '@wherry/client';
 import { isOurs } from '../routing/classes.ts';
 import { type Destination, destinationOf } from '../routing/endpoints.ts';
-import { type HostClaim, planRoutes, type RoutingTable } from '../routing/routing-table.ts';
+import { backendsOf, type HostClaim, planRoutes, type RoutingTable } from '../routing/routing-table.ts';
 import type { Backend } from '../routing/target.ts';
 
 export const BY_SERVICE = 'service';
@@ -14,6 +14,8 @@ export interface ClusterViewOptions {
   readonly slices: Informer<EndpointSlice>;
   readonly withoutClass: boolean;
   readonly undefinedClasses?: readonly string[];
+  /** Gets all backends whenever the tables are made anew. */
+  readonly onBackends?: (backends: readonly Backend[]) => void;
 }
 
 /** The hosts and routes of Gateways, by scheme. */
@@ -57,8 +59,18 @@ export class ClusterView {
   }
 
   table(scheme: 'http' | 'https'): RoutingTable {
-    this.#tables ??= this.#planTables();
+    if (this.#tables === undefined) {
+      this.#tables = this.#planTables();
+      this.#forgetFormerBackends();
+    }
     return this.#tables[scheme];
+  }
+
+  #forgetFormerBackends(): void {
+    const backends = backendsOf(this.ingresses, Object.values(this.#gatewayClaims ?? {}).flat());
+    const services = new Set(backends.map(({ namespace, service }) => `${namespace}/${service}`));
+    for (const key of this.#destinations.keys()) if (!services.has(key)) this.#destinations.delete(key);
+    this.#options.onBackends?.(backends);
   }
 
   #planTables(): Readonly<Record<'http' | 'https', RoutingTable>> {

@@ -1,6 +1,6 @@
 import { type HTTPIngressPath, type Ingress, type IngressBackend, objectKey } from '@wherry/api';
 import type { ByHost } from './hosts.ts';
-import type { Target } from './target.ts';
+import type { Backend, Target } from './target.ts';
 
 /** Matches a value exactly, or by a regular expression. */
 export type ValueMatcher = string | { readonly source: string; test(text: string): boolean };
@@ -92,6 +92,14 @@ export function planRoutes(ingresses: readonly Ingress[], claims: readonly HostC
 /** A sort key: creation time, then namespace and name. */
 export function ageOf({ metadata }: Pick<Ingress, 'metadata'>): string {
   return `${metadata?.creationTimestamp ?? ''} ${metadata?.namespace}/${metadata?.name}`;
+}
+
+/** The backends that Ingresses and routes of Gateways name. */
+export function backendsOf(ingresses: readonly Ingress[], claims: readonly HostClaim[]): readonly Backend[] {
+  return [...ingresses.flatMap(claimsOf), ...claims]
+    .flatMap(({ routes, fallback }) => [...routes.map(({ target }) => target), fallback])
+    .flatMap((target) => target?.shares ?? [])
+    .flatMap(({ backend }) => backend ?? []);
 }
 
 function claimsOf(ingress: Ingress): readonly HostClaim[] {

@@ -1,7 +1,7 @@
 import { resources, StatusError } from '@wherry/api';
 import { VirtualClock } from '@wherry/daemon';
 import { expect, it, vi } from 'vitest';
-import { ObjectCache } from './object-cache.ts';
+import { apiReferences, ObjectCache } from './object-cache.ts';
 
 async function readAgain(error) {
   const get = vi.fn().mockResolvedValueOnce({ data: 'last' }).mockRejectedValue(error);
@@ -16,6 +16,19 @@ it.each([
   ['is overloaded', new StatusError({ code: 429 })],
 ])('gives the last response while the API server %s', async (_, error) => {
   expect(await readAgain(error)).toEqual({ data: 'last' });
+});
+
+it('drops an object with the last pod that names it', async () => {
+  const podWith = (name) => ({ metadata: { namespace: 'ns' }, spec: { volumes: [{ configMap: { name } }] } });
+  const handlers = [];
+  const pods = { list: () => [podWith('shared')], onChange: (handler) => handlers.push(handler) };
+  const get = vi.fn().mockResolvedValue({});
+  const references = apiReferences({ get }, new VirtualClock(), pods);
+  const readBoth = () => Promise.all(['own', 'shared'].map((name) => references.configMap('ns', name, 0)));
+  await readBoth();
+  for (const handler of handlers) handler({ kind: 'deleted' });
+  await readBoth();
+  expect(get.mock.calls.map(([, name]) => name)).toEqual(['own', 'shared', 'own']);
 });
 
 it('gives no object that was deleted, or that the node may no longer read', async () => {

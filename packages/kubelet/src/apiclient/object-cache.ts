@@ -4,17 +4,20 @@
 import {
   type ApiObject,
   type ConfigMap,
+  configMapsOf,
   isNotFound,
   type Resource,
   resources,
   type Secret,
   StatusError,
   type Stored,
+  secretsOf,
 } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { setNewest } from '@wherry/formats';
 import { waitAtMost } from '../concurrency/deadline.ts';
+import type { PodSource } from './pod-source.ts';
 
 interface Entry<T extends ApiObject> {
   /** When the request was sent. The response includes all writes before that. */
@@ -63,6 +66,11 @@ export class ObjectCache<T extends ApiObject> {
     return response;
   }
 
+  /** Drops all objects but those with these keys, which are `namespace/name`. */
+  retain(keys: ReadonlySet<string>): void {
+    for (const key of this.#entries.keys()) if (!keys.has(key)) this.#entries.delete(key);
+  }
+
   async #fetch(namespace: string, name: string): Promise<Stored<T> | undefined> {
     try {
       return await this.#client.get(this.#resource, name, namespace === '' ? {} : { namespace });
@@ -88,9 +96,21 @@ export interface References {
   secret(namespace: string, name: string, notOlderThanMs: number): Promise<Secret | undefined>;
 }
 
-export function apiReferences(client: ApiClient, clock: Clock): References {
+/** @param pods when one is deleted, the objects that no other names are dropped */
+export function apiReferences(
+  client: ApiClient,
+  clock: Clock,
+  pods?: Pick<PodSource, 'list' | 'onChange'>,
+): References {
   const configMaps = new ObjectCache(client, clock, resources.configmaps);
   const secrets = new ObjectCache(client, clock, resources.secrets);
+  pods?.onChange(({ kind }) => {
+    if (kind !== 'deleted') return;
+    const keysOf = (namesOf: typeof secretsOf): ReadonlySet<string> =>
+      new Set(pods.list().flatMap((pod) => [...namesOf(pod)].map((name) => `${pod.metadata.namespace}/${name}`)));
+    configMaps.retain(keysOf(configMapsOf));
+    secrets.retain(keysOf(secretsOf));
+  });
   return {
     configMap: (namespace, name, notOlderThanMs) => configMaps.get(namespace, name, notOlderThanMs),
     secret: (namespace, name, notOlderThanMs) => secrets.get(namespace, name, notOlderThanMs),

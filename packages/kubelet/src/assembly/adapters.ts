@@ -1,8 +1,10 @@
 // The adapters through which a kubelet reaches the API, the runtime and its machine.
+
 import type { Node, Service } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Clock, Logger, Metrics, Mitigated, Random, Scope } from '@wherry/daemon';
 import type { EventSink, PodEvents } from '../apiclient/pod-events.ts';
+import type { PodSource } from '../apiclient/pod-source.ts';
 import type { DeviceManager } from '../devices/device-manager.ts';
 import type { MachineInfo } from '../host/plan/machine.ts';
 import type { StateFile } from '../host/state-file.ts';
@@ -66,6 +68,7 @@ export interface ServiceParts {
   /** Sends the node's status now. */
   readonly reportStatus: () => Promise<void>;
   readonly services: () => readonly Service[];
+  readonly pods?: PodSource;
   /** Whether the pod has ended and has no containers left. */
   readonly isOver: (podUid: string) => boolean;
   readonly pulls?: PullLimits | undefined;

@@ -59,12 +59,23 @@ export async function assemble(
   scope: Scope,
 ): Promise<Parts> {
   const { runtime, clock, random, logger, networkPlugin, cni } = adapters;
-  const { services, status, counts, timings } = shared;
+  const { services, pods, status, counts, timings } = shared;
   const events = podEvents(shared.events);
   const isOver = (podUid: string): boolean => workers.isOver(podUid) && cache.get(podUid) === undefined;
   const wake = (uid: string): void => workers.wake(uid);
   const { events: eventSink, reportStatus = () => Promise.resolve() } = shared;
-  const parts = { description, events, eventSink, wake, reportStatus, services, isOver, pulls: config.pulls, scope };
+  const parts = {
+    description,
+    events,
+    eventSink,
+    wake,
+    reportStatus,
+    services,
+    pods,
+    isOver,
+    pulls: config.pulls,
+    scope,
+  };
   const { relistMs, lastAddress, devices, ...containerServices } = await adapters.startServices(parts);
   const complete = cni && ((pod: RuntimePod) => cni.withAddresses(pod));
   const cache = new shared.Pleg(

@@ -22,11 +22,11 @@ export function processServices(
     random,
     logger,
   }: Pick<NodeAdapters, 'client' | 'runtime' | 'clock' | 'random'> & Partial<Pick<NodeAdapters, 'logger'>>,
-  { description, events, services, pulls }: ServiceParts,
+  { description, events, services, pods, pulls }: ServiceParts,
   files: ContainerFiles,
   images: ImageSettings = {},
 ) {
-  const references = apiReferences(client, clock);
+  const references = apiReferences(client, clock, pods);
   const runtimeHandler = runtimeHandlers(client, clock);
   const node = { references, hostIps: description.ips, allocatable: () => nodeAllocatable(description) };
   const sources = { ...node, ...files, runtimeHandler, services, memoryCapacityBytes: description.memoryBytes };

@@ -4,6 +4,9 @@ import { timed } from '../metrics/timed.ts';
 import { failureMessages } from './plan/call-failures.ts';
 import { type Runtime, RuntimeError, type SandboxSpec } from './runtime.ts';
 
+/** A RuntimeClass may name any handler. Further ones share a series. */
+const HANDLERS_MAX = 100;
+
 /** The `operation_type` of each method. Upstream has no `start_podsandbox`, since CRI creates and starts in one call. */
 const operations: Partial<Record<string | symbol, string>> = {
   version: 'version',
@@ -73,11 +76,10 @@ export function meteredRuntime<T extends Runtime>(runtime: T, metrics: Metrics, 
     DEFAULT_BUCKETS,
     ['runtime_handler'],
   );
-  const observeSandbox = (
-    { runtimeHandler: runtime_handler = '' }: SandboxSpec,
-    seconds: number,
-    hasFailed: boolean,
-  ): void => {
+  const handlers = new Set<string>();
+  const observeSandbox = ({ runtimeHandler = '' }: SandboxSpec, seconds: number, hasFailed: boolean): void => {
+    if (handlers.size < HANDLERS_MAX) handlers.add(runtimeHandler);
+    const runtime_handler = handlers.has(runtimeHandler) ? runtimeHandler : 'other';
     sandboxDuration.observe({ runtime_handler }, seconds);
     if (hasFailed) sandboxErrors.inc({ runtime_handler });
   };

@@ -11,6 +11,19 @@ const command = fc.record({
 });
 
 describe('NodeTable', () => {
+  it('uses the domains of deleted nodes again, and never gives two values one domain', () => {
+    const table = new NodeTable();
+    const column = table.topology('kubernetes.io/hostname');
+    table.setNode(node('stays'));
+    for (let i = 0; i < 100; i++) {
+      table.setNode(node(`n${i}`));
+      table.setNode(node('stays'));
+      expect(column.at(table.rowOf(`n${i}`) ?? -1)).not.toBe(column.at(table.rowOf('stays') ?? -1));
+      table.removeNode(`n${i}`);
+    }
+    expect([column.size, column.idsEnd]).toEqual([1, 2]);
+  });
+
   it('keeps its sums and counts under any order of additions and removals', () => {
     fc.assert(
       fc.property(fc.array(command, { maxLength: 120 }), (commands) => {

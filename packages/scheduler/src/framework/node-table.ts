@@ -1,11 +1,13 @@
 import { amounts, type Node, type Stored, zoneKeyOf } from '@wherry/api';
-import { assert, getOrInsert } from '@wherry/formats';
+import { assert, getOrInsert, setNewest } from '@wherry/formats';
 import { PlacedTerms } from './placed-terms.ts';
 import { PodCounts } from './pod-counts.ts';
 import { imageName, type PodInfo } from './pod-info.ts';
 import { TopologyColumn } from './topology-column.ts';
 
 const ROWS_START = 64;
+/** Pods choose the keys. The column that was used least recently is dropped, and made again when it is needed. */
+const TOPOLOGIES_MAX = 64;
 
 /** A resource column, with one number for each node. CPU is in millicores, the others in base units. */
 type Column = 'cpu' | 'memory' | 'ephemeralStorage' | 'pods';
@@ -121,8 +123,8 @@ export class NodeTable {
     if (column === undefined) {
       column = new TopologyColumn(key);
       for (let row = 0; row < this.rowsEnd; row++) column.set(row, this.nodes[row]?.metadata.labels);
-      this.#topologies.set(key, column);
     }
+    setNewest(this.#topologies, key, column, TOPOLOGIES_MAX);
     return column;
   }
 

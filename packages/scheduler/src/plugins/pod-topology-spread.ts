@@ -119,7 +119,7 @@ function globalMinimum(
   const { column } = counts;
   const seen = new Set<number>();
   let fewest = Number.POSITIVE_INFINITY;
-  for (let index = 0; index < rows.length && fewest > 0 && seen.size < column.idsEnd; index++) {
+  for (let index = 0; index < rows.length && fewest > 0 && seen.size < column.size; index++) {
     const row = rows[index] ?? -1;
     if (!isEligible(row)) continue;
     seen.add(column.at(row));
@@ -215,7 +215,7 @@ function domainScores(
     return (row) => (column.at(row) < 0 ? 0 : (counts[row] ?? 0) * weight + maxSkew - 1);
   }
   // No node has the label, so there are no domains.
-  if (column.idsEnd === 0) return () => 0;
+  if (column.size === 0) return () => 0;
   const domains = new Set<number>();
   for (const row of candidates) domains.add(column.at(row));
   const weight = Math.log(domains.size + 2);

@@ -1,5 +1,5 @@
 import Registry from '@prometheus-io/client/lib/registry.js';
-import { type Metrics, QuickHistogram } from '@wherry/daemon';
+import { type IsGone, type Metrics, onSeriesRemoval, QuickHistogram } from '@wherry/daemon';
 import { getOrInsert } from '@wherry/formats';
 
 type Labels = Readonly<Record<string, string>>;
@@ -17,6 +17,7 @@ export function portableMetrics(): Metrics {
     (name: string, help: string, labelNames: readonly string[] = []) => {
       const metric = new Scalar({ name, help, type }, labelNames);
       registry.registerMetric(metric as never);
+      onSeriesRemoval(registry, (isGone) => metric.removeGone(isGone));
       return metric as never;
     };
   return {
@@ -44,7 +45,7 @@ class Scalar {
   readonly name: string;
   /** Called before each scrape. */
   collect?: () => void;
-  readonly #head: object;
+  readonly #head: { readonly type: string };
   readonly #labelNames: readonly string[];
   readonly #series = new Map<string, { readonly labels: Labels; value: number }>();
 
@@ -73,6 +74,17 @@ class Scalar {
   reset(): void {
     this.#series.clear();
     if (this.#labelNames.length === 0) this.set(0);
+  }
+
+  removeGone(isGone: IsGone): void {
+    for (const [key, { labels, value }] of this.#series) {
+      const isCounting = this.#head.type === 'gauge' && value !== 0;
+      if (!isCounting && isGone(labels, this.name)) this.#series.delete(key);
+    }
+  }
+
+  remove(...given: LabelArguments): void {
+    this.#series.delete(Object.values(labelsOf(this.#labelNames, given)).join('\n'));
   }
 
   get(): object {

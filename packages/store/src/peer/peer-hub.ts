@@ -127,6 +127,7 @@ export class PeerHub implements Peers {
     for (const [id, link] of this.#links) {
       if (!isRemoved(id)) continue;
       this.#links.delete(id);
+      this.#advertised.delete(id);
       link.close();
     }
     for (const inbox of this.#inboxes) if (isRemoved(inbox.hello?.from)) inbox.close();

@@ -1,5 +1,5 @@
 // Upstream: etcd, server/etcdserver/api/rafthttp/probing_status.go and metrics.go.
-import { exponentialBuckets, metricAtScrape, pause, QuickHistogram } from '@wherry/daemon';
+import { exponentialBuckets, metricAtScrape, pause, QuickHistogram, removeSeries } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import type { DiagnosticsParts } from '../diagnostics/warnings.ts';
 import type { NodeId } from '../raft/types.ts';
@@ -50,6 +50,8 @@ export async function probePeers(member: ProbedMember, parts: DiagnosticsParts, 
   };
   await pause(clock, PROBE_MS, signal);
   while (!signal.aborted) {
+    const peers = new Set([...links.keys()].map((id) => id.toString(16)));
+    removeSeries(metrics.registry, ({ To }, metric) => metric === name && !peers.has(String(To)));
     // A probe times out within the interval. A stop does not wait for it.
     for (const entry of links) void probe(entry);
     await pause(clock, PROBE_MS, signal);

@@ -1,8 +1,7 @@
 // Upstream: plugin/pkg/admission/noderestriction/admission.go, admitPodCreate.
 
-import { type Node, notFound, type Pod, type Volume } from '@wherry/api';
+import { configMapsOf, type Node, notFound, type Pod, secretsOf, type Volume } from '@wherry/api';
 import { MIRROR_ANNOTATION } from '../../auth/node-authorizer.ts';
-import { configMapsOf, secretsOf } from '../../auth/pod-references.ts';
 
 /**
  * The reason why a kubelet may not create the pod, if any. It may create only mirror pods that are bound to its own

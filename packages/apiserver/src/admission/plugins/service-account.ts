@@ -9,12 +9,12 @@ import {
   resources,
   type ServiceAccount,
   type StatusError,
+  secretsOf,
   type Volume,
   type VolumeMount,
 } from '@wherry/api';
 import { type Clock, type Random, randomSuffix } from '@wherry/daemon';
 import { MIRROR_ANNOTATION } from '../../auth/node-authorizer.ts';
-import { secretsOf } from '../../auth/pod-references.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import { genericError } from '../../request/generic-error.ts';
 import { type AdmissionAttributes, type AdmissionPlugin, displayName, isCreate, objectName } from '../chain.ts';

@@ -18,7 +18,7 @@ import { pause, routineClock } from '@wherry/daemon';
 import { jsonEqual, rfc3339 } from '@wherry/formats';
 import { outageMs } from '../../clients/outage-discount.ts';
 import { PodControl } from '../../clients/pod-control.ts';
-import { zoneMetrics } from '../../metrics/zones.ts';
+import { type ZoneMetrics, zoneMetrics } from '../../metrics/zones.ts';
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import { BY_NODE } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
@@ -46,7 +46,7 @@ class NodeLifecycle {
   readonly #leases: Informer<Stored<Lease>>;
   readonly #controller: Controller;
   readonly #recorder: EventRecorder;
-  readonly #addEvictions: ReturnType<typeof zoneMetrics>;
+  readonly #metrics: ZoneMetrics;
   readonly #pods = new PodControl();
   readonly #health = new Map<string, Health>();
   readonly #buckets = new Map<string, TokenBucket>();
@@ -68,7 +68,7 @@ class NodeLifecycle {
     this.#leases = context.caches.of(resources.leases);
     this.#controller = new Controller(context, 'node-lifecycle-controller');
     this.#recorder = context.recorder('node-controller');
-    this.#addEvictions = zoneMetrics(context.metrics, () => this.#zones.counts);
+    this.#metrics = zoneMetrics(context.metrics, () => this.#zones.counts);
   }
 
   start(): void {
@@ -132,9 +132,13 @@ class NodeLifecycle {
       if (isSilent || !isConditionTrue(node.status?.conditions, 'Ready')) unready.add(node.metadata.name);
     }
     const wasDown = this.#zones.allDown;
+    const formerZones = [...this.#zones.counts.keys()];
     this.#zones = assessZones(nodes, ({ metadata }) => !unready.has(metadata?.name ?? ''), options);
     this.#unready = unready;
-    for (const zone of this.#zones.counts.keys()) this.#addEvictions(zone, 0);
+    const emptyZones = formerZones.filter((zone) => !this.#zones.counts.has(zone));
+    for (const zone of emptyZones) this.#buckets.delete(zone);
+    if (emptyZones.length > 0) this.#metrics.removeEmptyZones();
+    for (const zone of this.#zones.counts.keys()) this.#metrics.addEvictions(zone, 0);
     const { logger } = this.#controller;
     if (!wasDown && this.#zones.allDown)
       logger.info({}, 'Controller detected that all Nodes are not-Ready. Entering master disruption mode');
@@ -225,7 +229,8 @@ class NodeLifecycle {
     try {
       const patch = { metadata: { resourceVersion, ...(!isLabelled && { labels }) }, spec: { taints } };
       await sync.patch(resources.nodes, node, 'taint', patch);
-      if (isBeingEvicted(taints) && !isBeingEvicted(node.spec?.taints ?? [])) this.#addEvictions(zoneKeyOf(node), 1);
+      if (isBeingEvicted(taints) && !isBeingEvicted(node.spec?.taints ?? []))
+        this.#metrics.addEvictions(zoneKeyOf(node), 1);
     } catch (error) {
       if (isNotFound(error)) return;
       if (!isConflict(error)) throw error;

@@ -1,15 +1,15 @@
 // The objects that a pod or volume references, which its kubelet has to read.
 // Upstream: pkg/api/pod/util.go, VisitPodSecretNames.
-import {
-  type Container,
-  claimNameOf,
-  type PersistentVolume,
-  type PersistentVolumeSpec,
-  type Pod,
-  type PodSpec,
-  type SecretReference,
-  type Volume,
-} from '@wherry/api';
+import type {
+  Container,
+  PersistentVolume,
+  PersistentVolumeSpec,
+  Pod,
+  PodSpec,
+  SecretReference,
+  Volume,
+} from '../generated/types.ts';
+import { claimNameOf } from './claims.ts';
 
 /** Names of Secrets in the pod's namespace. */
 export function secretsOf({ spec }: Pod): ReadonlySet<string> {

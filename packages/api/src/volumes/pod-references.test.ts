@@ -1,5 +1,5 @@
-import type { PersistentVolume, PersistentVolumeSpec, Pod, PodSpec, Volume } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
+import type { PersistentVolume, PersistentVolumeSpec, Pod, PodSpec, Volume } from '../generated/types.ts';
 import { configMapsOf, resourceClaimsOf, secretsOf, volumeClaimsOf, volumeUsesSecret } from './pod-references.ts';
 
 function pod(spec: Partial<PodSpec>, volume?: Omit<Volume, 'name'>): Pod {
