@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
-import { type FlagValues, Health, type Host, runDaemon, startOpsServer } from '@wherry/daemon';
-import { type HostPort, parseBundle } from '@wherry/formats';
+import { followCredentials } from '@wherry/client';
+import { type FlagValues, Health, type Host, readText, runDaemon, startOpsServer } from '@wherry/daemon';
+import { explaining, type HostPort, parseBundle } from '@wherry/formats';
 import { flags, readConfig } from './config/config.ts';
 import { assemble } from './server/assemble.ts';
 
@@ -10,7 +10,8 @@ async function start(values: FlagValues<typeof flags>, host: Host): Promise<void
   const { metrics, scope } = host;
   const config = readConfig(values);
   const { 'health-check-cert-file': cert, 'health-check-key-file': key } = values;
-  const client = cert && key ? { cert: readFileSync(cert, 'utf8'), key: readFileSync(key, 'utf8') } : undefined;
+  const client =
+    cert && key ? followCredentials({ 'client-certificate': cert, 'client-key': key }, '', host) : undefined;
   const { pool, replace, balancer } = assemble(config, values, readAuthority(values['backend-ca-file']), host, client);
   const health = new Health();
   if (values.kubeconfig === undefined) health.addReady('backends', () => pool.problem);
@@ -30,11 +31,9 @@ async function start(values: FlagValues<typeof flags>, host: Host): Promise<void
 /** Validates the CA file at the start. Otherwise a wrong file would only show as backends that never become ready. */
 function readAuthority(path: string | undefined): string {
   if (path === undefined) return '';
-  try {
-    const text = readFileSync(path, 'utf8');
+  return explaining(`Cannot read the authority in --backend-ca-file ${path}`, () => {
+    const text = readText(path);
     parseBundle(text);
     return text;
-  } catch (cause) {
-    throw new Error(`Cannot read the authority in --backend-ca-file ${path}`, { cause });
-  }
+  });
 }

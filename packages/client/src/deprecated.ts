@@ -4,9 +4,13 @@ export type {
   AccessAttributes as Wanted,
 } from './access/delegated-access.ts';
 export {
-  /** @deprecated Use `createReloadingClient`. */
+  /** @deprecated Use `createClient` with `followConnection`. */
+  createReloadingClient,
+  /** @deprecated Use `createClient` with `followConnection`. */
   createReloadingClient as createFollowingClient,
-  /** @deprecated Use `ReloadingClientOptions`. */
+  /** @deprecated Only `createReloadingClient` takes it. */
+  type ReloadingClientOptions,
+  /** @deprecated Only `createReloadingClient` takes it. */
   type ReloadingClientOptions as FollowingClientOptions,
 } from './kubeconfig/reloading-client.ts';
 export {

@@ -27,6 +27,8 @@ export { collectionPath, objectPath } from './api/paths.ts';
 export { requestLimit, requestLimitFlags } from './api/request-limit.ts';
 export { unlessNotFound } from './api/unless-not-found.ts';
 export { lines, type WatchEvent } from './api/watch-stream.ts';
+export { type CredentialFields, pemOf, readCredentials } from './credentials/credentials.ts';
+export { type CredentialsHost, followCredentials } from './credentials/follow-credentials.ts';
 export * from './deprecated.ts';
 export { EventRecorder, type EventRecorderOptions } from './events/event-recorder.ts';
 export type { Regarding } from './events/reference.ts';
@@ -41,10 +43,9 @@ export {
 } from './informer/informer-factory.ts';
 export { OwnWrites } from './informer/own-writes.ts';
 export { BackedOffReconnect, type Ending } from './informer/reconnect.ts';
-export { type Kubeconfig, loadKubeconfig } from './kubeconfig/kubeconfig.ts';
+export { type Kubeconfig, loadKubeconfig, selectContext } from './kubeconfig/kubeconfig.ts';
 export { decodeKubeconfig, type KubeconfigUser } from './kubeconfig/kubeconfig-file.ts';
-export { readConnection } from './kubeconfig/read-connection.ts';
-export { createReloadingClient, type ReloadingClientOptions } from './kubeconfig/reloading-client.ts';
+export { followConnection, readConnection } from './kubeconfig/read-connection.ts';
 export { type LeaderElectionOptions, LeaderElector } from './leader/leader-elector.ts';
 export { leaderElectionFlags } from './leader/leader-flags.ts';
 export { onLeaseLost } from './leader/lease-lost.ts';
@@ -52,7 +53,7 @@ export { logPlan, type PlanRecord } from './plans/log-plan.ts';
 export { connectDaemon } from './platform/connect-daemon.ts';
 export { leaderConnections } from './platform/leader-connections.ts';
 export { nodePlatform } from './platform/node-platform.ts';
-export type { Platform } from './platform/platform.ts';
+export { certificatesOf, type Platform } from './platform/platform.ts';
 export { nodeProfiles, type Profiles } from './platform/profiles.ts';
 export { serveSecurePort } from './platform/secure-port.ts';
 export {
@@ -85,7 +86,12 @@ export {
   type Transport,
   WholeBody,
 } from './transport/transport.ts';
-export { type ServerConnection, undiciTransport } from './transport/undici-transport.ts';
+export {
+  type ClientCredentials,
+  type ServerConnection,
+  tokenOf,
+  undiciTransport,
+} from './transport/undici-transport.ts';
 export { readDocuments } from './yaml/documents.ts';
 export { decodeText, type Source } from './yaml/encoding.ts';
 export {

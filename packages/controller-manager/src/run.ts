@@ -8,6 +8,7 @@ import {
   serveSecurePort,
 } from '@wherry/client';
 import { bugParts, failsAsUpstream, Health, type Host } from '@wherry/daemon';
+import { explaining, parseCertificates } from '@wherry/formats';
 import { bugs } from './bugs.ts';
 import { chosenControllers } from './controllers.ts';
 import { type Files, type Flags, parseOptions } from './flags.ts';
@@ -51,7 +52,8 @@ export async function runControllerManager(values: Flags, host: Host, platform: 
   const health = new Health(host.standsIn);
   await serveSecurePort(values, host, platform, health);
   // Upstream reads the port's files first, so they are the ones that a missing folder is reported by.
-  const options = parseOptions(values, readFiles(values, host, platform), host.disabledGates);
+  const { checkFiles, ...files } = readFiles(values, host, platform);
+  const options = parseOptions(values, files, host.disabledGates);
   const gated = host.disabledGates?.has('DynamicResourceAllocation') ? ['-resourceclaim-controller'] : [];
   if (!values['enable-garbage-collector']) gated.push('-garbage-collector-controller');
   const controllers = chosenControllers([...values.controllers, ...gated]);
@@ -70,11 +72,13 @@ export async function runControllerManager(values: Flags, host: Host, platform: 
       listMachines,
     });
   };
+  const checked = failsAsUpstream(host) ? platform.startAsUpstream : undefined;
+  // Upstream's manager finds a damaged key or root CA only once it leads.
+  if (checked === undefined && platform.certificates) checkFiles();
   const lead = (): void => {
     leading.set({ name: NAME }, 1);
-    const checked = failsAsUpstream(host) ? platform.startAsUpstream : undefined;
     if (checked === undefined) start();
-    else host.scope.run('start', () => checked({ clients, options, controllers }, host, start));
+    else host.scope.run('start', () => checked({ clients, options, controllers, checkFiles }, host, start));
   };
   if (!values['leader-elect']) {
     lead();
@@ -97,22 +101,19 @@ export async function runControllerManager(values: Flags, host: Host, platform: 
   elector.run(host.scope, lead, onLeaseLost(host));
 }
 
-function readFiles(values: Flags, host: Host, platform: ManagerPlatform): Files {
-  const text = (path: string | undefined, failure: string): string | undefined => {
-    try {
-      return path ? String(platform.readFile(path)) : undefined;
-    } catch (cause) {
-      throw new Error(failure, { cause });
-    }
-  };
+function readFiles(values: Flags, host: Host, platform: ManagerPlatform): Files & { checkFiles(): void } {
+  const { 'root-ca-file': caPath, 'service-account-private-key-file': keyPath } = values;
+  const caFailure = `error parsing root-ca-file at ${caPath}`;
+  const keyFailure = `error reading key for service account token controller: error reading private key file ${keyPath}`;
+  const rootCa = caPath ? explaining(caFailure, () => String(platform.readFile(caPath))) : undefined;
+  const key = keyPath ? explaining(keyFailure, () => String(platform.readFile(keyPath))) : undefined;
   return {
-    rootCa:
-      text(values['root-ca-file'], `error parsing root-ca-file at ${values['root-ca-file']}`) ??
-      platform.authorityOf?.(values.kubeconfig),
-    serviceAccountKey: text(
-      values['service-account-private-key-file'],
-      'error reading key for service account token controller',
-    ),
+    rootCa: rootCa ?? platform.authorityOf?.(values.kubeconfig),
+    serviceAccountKey: key,
     clusterSigning: readSigningFiles(values, host, platform),
+    checkFiles() {
+      if (key !== undefined) explaining(keyFailure, () => platform.cryptography.tokenSigner(key));
+      if (rootCa !== undefined) explaining(caFailure, () => parseCertificates(rootCa));
+    },
   };
 }

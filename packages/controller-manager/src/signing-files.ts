@@ -1,7 +1,7 @@
 // Upstream: cmd/kube-controller-manager/app/certificates.go, and pkg/controller/certificates/signer/ca_provider.go.
-import type { Platform } from '@wherry/client';
-import type { Host } from '@wherry/daemon';
-import { messageOf, parseBundle, parseKeyPair } from '@wherry/formats';
+import { certificatesOf, type Platform } from '@wherry/client';
+import type { Host, PemPair } from '@wherry/daemon';
+import { explaining, parseBundle } from '@wherry/formats';
 import type { Flags } from './flags.ts';
 import type { Options } from './runtime/options.ts';
 
@@ -18,32 +18,30 @@ const signers = [
  * @throws Error for flags that contradict each other, or a file that cannot be used
  */
 export function readSigningFiles(values: Flags, host: Host, platform: Platform): Options['clusterSigning'] {
-  const pairs = new Map<string, { readonly cert: string; readonly key: string }>();
+  const pairs = new Map<string, PemPair>();
   const follow = (prefix: 'cluster-signing' | (typeof signers)[number][0], names: readonly string[]): void => {
-    const paths = [values[`${prefix}-cert-file`] ?? '', values[`${prefix}-key-file`] ?? ''];
-    if (prefix !== 'cluster-signing' && (paths[0] === '') !== (paths[1] === '')) {
-      throw new Error(`"${prefix}": cannot specify ${paths[0] === '' ? 'key without cert' : 'cert without key'}`);
+    const certPath = values[`${prefix}-cert-file`] ?? '';
+    const keyPath = values[`${prefix}-key-file`] ?? '';
+    if (prefix !== 'cluster-signing' && (certPath === '') !== (keyPath === '')) {
+      throw new Error(`"${prefix}": cannot specify ${certPath === '' ? 'key without cert' : 'cert without key'}`);
     }
-    if (paths.includes('')) return;
+    if (certPath === '' || keyPath === '') return;
     if (names.some((name) => pairs.has(name))) {
       throw new Error(
         'cannot specify --cluster-signing-{cert,key}-file and other --cluster-signing-*-file flags at the same time',
       );
     }
-    const apply = ([cert = '', key = '']: readonly string[]): void => {
-      parseKeyPair(cert, key);
-      const count = parseBundle(cert).length;
+    const use = (pair: PemPair): void => {
+      const count = parseBundle(pair.cert).length;
       // `wherry up` passes the bundle itself, which has two CAs during a rotation.
       if (count > 1 && host.standsIn) throw new Error(`expected 1 certificate, found ${count}`);
-      for (const name of names) pairs.set(name, { cert, key });
+      for (const name of names) pairs.set(name, pair);
     };
-    try {
-      const texts = paths.map((path) => String(platform.readFile(path)));
-      apply(texts);
-      platform.followFiles?.({ purpose: 'csr-controller', paths, texts, apply }, host);
-    } catch (cause) {
-      throw new Error(`error reading CA cert file "${paths[0]}": ${messageOf(cause)}`, { cause });
-    }
+    explaining(`error reading CA cert file "${certPath}"`, () => {
+      const pair = certificatesOf(platform).openKeyPair('csr-controller', certPath, keyPath);
+      use(pair.initial);
+      pair.follow(use, host);
+    });
   };
   follow(
     'cluster-signing',

@@ -3,7 +3,7 @@
 import { resources, statusErrorOf } from '@wherry/api';
 import { type ApiClient, readBody } from '@wherry/client';
 import { type Host, inGoWording, pause } from '@wherry/daemon';
-import { describeError, messageOf, parseBundle } from '@wherry/formats';
+import { describeError, messageOf } from '@wherry/formats';
 import { foreignCidrProblem, parseClusterRanges } from './controllers/node-ipam/plan.ts';
 import type { ManagerOptions } from './manager.ts';
 import { discover } from './runtime/discovery.ts';
@@ -12,7 +12,10 @@ const HEALTHY_MS_MAX = 10_000;
 const NODES_MS_MAX = 600_000;
 const RETRY_MS = 1_000;
 
-type Manager = Pick<ManagerOptions, 'clients' | 'options' | 'controllers'>;
+interface Manager extends Pick<ManagerOptions, 'clients' | 'options' | 'controllers'> {
+  /** @throws Error for a damaged root CA or key of service accounts */
+  checkFiles(): void;
+}
 
 /** Calls `start` unless upstream's manager would exit first, and exits where that would. */
 export async function startAsUpstream(manager: Manager, host: Host, start: () => void): Promise<void> {
@@ -22,21 +25,13 @@ export async function startAsUpstream(manager: Manager, host: Host, start: () =>
     const askHealth = () =>
       clients.manager.raw({ method: 'GET', path: '/healthz', whole: true, signal }).then(readBody);
     await poll(askHealth, HEALTHY_MS_MAX, 'failed to wait for apiserver being healthy', host);
-    checkRootCa(manager.options.rootCa);
+    manager.checkFiles();
     if (controllers.has('node-ipam-controller')) await checkNodes(manager, host);
     signal.throwIfAborted();
     start();
     if (controllers.has('namespace-controller')) await checkCredentials(clients.of('namespace-controller'), host);
   } catch (error) {
     if (!signal.aborted) host.exit(1, `Error starting controllers: ${inGoWording(describeError(error))}`);
-  }
-}
-
-function checkRootCa(pem: string | undefined): void {
-  try {
-    if (pem !== undefined) parseBundle(pem);
-  } catch (cause) {
-    throw new Error('error parsing root-ca-file: data does not contain any valid RSA or ECDSA certificates', { cause });
   }
 }
 

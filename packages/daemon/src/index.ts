@@ -27,6 +27,8 @@ export {
   mitigationNames,
   mitigationsOf,
 } from './faults/mitigations.ts';
+export { CONFIG_BYTES_MAX } from './files/limits.ts';
+export { parseFile, readBytes, readText, readTextIfExists } from './files/read-file.ts';
 export {
   type ConfigFormat,
   configurationOf,
@@ -56,7 +58,15 @@ export { isClosedByPeer, isReplayable } from './host/closed-connection.ts';
 export type { CommandLine } from './host/command-line.ts';
 export { endOfTurn } from './host/end-of-turn.ts';
 export { findProgram, findSystemProgram, isExecutable, requireProgram } from './host/find-program.ts';
-export { type FollowedFiles, followFiles } from './host/follow-files.ts';
+export {
+  type CertificateFiles,
+  certificateFiles,
+  type FollowedFiles,
+  followFiles,
+  openBundle,
+  openKeyPair,
+  type PemPair,
+} from './host/follow-files.ts';
 export { closeOnReset } from './host/http2-reset.ts';
 export { LOG_BYTES_MAX } from './host/log-output.ts';
 export { createLogger } from './host/pino-logger.ts';
@@ -69,7 +79,7 @@ export { systemClock } from './host/system-clock.ts';
 export { systemRandom } from './host/system-random.ts';
 export { TlsAgent } from './host/tls-agent.ts';
 export { type ClientCertificate, clientCertificate } from './host/verify-client.ts';
-export { TlsClient, type TlsSettings, UNTRUSTED_SERVER } from './host/verify-server.ts';
+export { type CertificateSource, TlsClient, type TlsSettings, UNTRUSTED_SERVER } from './host/verify-server.ts';
 export {
   connectionMessage,
   goErrorText,
@@ -113,11 +123,12 @@ export { shortSocketPath } from './ops/socket-path.ts';
 export { KUBERNETES_VERSION, registerBuildInfo, type VersionInfo, versionInfo } from './ops/version.ts';
 export { jitter, type Random, randomSuffix, seededRandom, shuffled } from './random/random.ts';
 export { allSettledOrThrow } from './scope/all-settled.ts';
+export { keepReloading } from './scope/keep-reloading.ts';
 export { KeyedMutex } from './scope/keyed-mutex.ts';
 export { type OnFailure, Scope, ScopeClosed, SHUTDOWN_MS_MAX } from './scope/scope.ts';
 export { readAtMost } from './streams/read-at-most.ts';
 export { refusePlainHttp, type TlsAlert, TlsAlerts } from './tls/alert.ts';
-export { checkSignature, newPrivateKey, signerOf } from './tls/keys.ts';
+export { checkSignature, loadKeyPair, loadPrivateKey, newPrivateKey, signerOf } from './tls/keys.ts';
 export { contextOptions, serverOptions, tlsDefaults } from './tls/options.ts';
 export { type TlsPolicy, tlsPolicyFlags, tlsPolicyOf } from './tls/policy.ts';
 export { readEtcdBundle, readPeerCertificates } from './tls/verify-peer.ts';

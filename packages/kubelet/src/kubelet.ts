@@ -5,6 +5,7 @@
 import { type BoundPod, podCidrsOf, resources } from '@wherry/api';
 import { EventRecorder, InformerFactory } from '@wherry/client';
 import { Health } from '@wherry/daemon';
+import { nodeReference } from './apiclient/pod-events.ts';
 import { boundPods } from './apiclient/pod-source.ts';
 import type { KubeletAdapters } from './assembly/adapters.ts';
 import { assemble } from './assembly/assemble.ts';
@@ -62,6 +63,10 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     component: 'kubelet',
     host: config.nodeName,
   });
+  if (config.resolvConfProblem !== undefined) {
+    logger.warn({ err: config.resolvConfProblem }, 'pods cannot start without the file of --resolv-conf');
+    events.event(nodeReference(config.nodeName), 'Warning', 'CheckLimitsForResolvConf', config.resolvConfProblem);
+  }
   const merged = statics && new MergedPodSource(informers.pods, statics);
   const pods = merged ?? informers.pods;
   const uidInApi = merged?.uidInApi.bind(merged);

@@ -28,6 +28,7 @@ import { nodeAddress, withoutForeignAddresses } from './host/node-address.ts';
 import type { MachineInfo } from './host/plan/machine.ts';
 import { ignoreUserSettings } from './host/user-settings.ts';
 import { Cni } from './network/cni.ts';
+import { resolvConfProblem } from './network/host-resolver.ts';
 import { KernelNetworkPlugin } from './network/kernel-plugin.ts';
 import { NodeFirewall } from './network/node-firewall.ts';
 import { keepUtilChains } from './network/util-chains.ts';
@@ -179,6 +180,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     mountsEachSecret: host.standsIn,
     nodeIps: await Promise.all(givenIps.map((ip) => nodeAddress(ip, given.nodeName))),
     rootDirectory,
+    resolvConfProblem: resolvConfProblem(given.resolvConf),
     credentialPlaces: { root: rootDirectory, working: process.cwd(), homes: [homedir(), '/'] },
     logs: {
       directories: { node: resolve(flags['node-log-dir']), pods: podLogsDirectory },
@@ -187,7 +189,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     },
   };
   await mkdir(config.rootDirectory, { recursive: true });
-  const clientCa = await followClientCa(flags['client-ca-file'], host);
+  const clientCa = followClientCa(flags['client-ca-file'], host);
   await prepareHost(flags, host);
   const { manifestPath: path, nodeName } = config;
   const url = flags['manifest-url'] || undefined;

@@ -1,6 +1,6 @@
 import { mkdir } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { connectDaemon, nodePlatform, type Platform } from '@wherry/client';
+import { nodePlatform } from '@wherry/client';
 import { runDaemon } from '@wherry/daemon';
 import { diskDirectories } from './disk-directories.ts';
 import { flags, runLocalPath } from './run.ts';
@@ -11,11 +11,7 @@ runDaemon({
   async start(values, host) {
     const path = resolve(values.path);
     await mkdir(path, { recursive: true, mode: 0o755 });
-    const platform: Platform = {
-      ...nodePlatform(host),
-      connect: (kubeconfig, { userAgent }) =>
-        connectDaemon(kubeconfig, { environment: process.env, userAgent }, host).client,
-    };
+    const platform = nodePlatform(host, { environment: process.env });
     await runLocalPath({ ...values, path }, host, platform, diskDirectories);
   },
 });

@@ -1,6 +1,5 @@
-import { readFile } from 'node:fs/promises';
 import { connectDaemon } from '@wherry/client';
-import { type Host, runDaemon, selfSignedPair } from '@wherry/daemon';
+import { type Host, openBundle, openKeyPair, type PemPair, runDaemon, selfSignedPair } from '@wherry/daemon';
 import { MetricsServer } from './api/server.ts';
 import { type Flags, flags } from './flags.ts';
 import { runMetricsServer } from './run.ts';
@@ -10,24 +9,15 @@ runDaemon({ name: 'metrics-server', flags, cachesPods: true, start });
 
 async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, scope } = host;
-  const tls = await servingPair(flags, host);
+  const tls = servingPair(flags, host);
   const source = { environment: process.env, userAgent: 'metrics-server' };
-  const { client, connection: latestConnection } = connectDaemon(flags.kubeconfig, source, host);
-  const connection = latestConnection();
-  const authority = flags['kubelet-certificate-authority'];
+  const daemon = connectDaemon(flags.kubeconfig, source, host);
+  const { client } = daemon;
+  const connection = daemon.connection();
+  const path = flags['kubelet-certificate-authority'];
+  const authority = path === undefined ? connection.ca : openBundle('kubelet-ca-bundle', path).initial;
   const kubelets = new Kubelets({
-    credentials: {
-      cert: connection.cert,
-      key: connection.key,
-      get token() {
-        return latestConnection().token;
-      },
-      authority: flags['kubelet-insecure-tls']
-        ? undefined
-        : authority === undefined
-          ? connection.ca
-          : await readFile(authority, 'utf8'),
-    },
+    credentials: { ...connection, authority: flags['kubelet-insecure-tls'] ? undefined : authority },
     addressTypes: flags['kubelet-preferred-address-types'],
     timeoutMs: flags['kubelet-request-timeout'],
     clock,
@@ -50,11 +40,11 @@ async function start(flags: Flags, host: Host): Promise<void> {
   });
 }
 
-async function servingPair(flags: Flags, { clock, random }: Host): Promise<{ cert: string; key: string }> {
+function servingPair(flags: Flags, { clock, random }: Host): PemPair {
   const { 'tls-cert-file': certFile, 'tls-private-key-file': keyFile } = flags;
   if (certFile === undefined && keyFile === undefined)
     return selfSignedPair(['localhost', '127.0.0.1'], clock.now(), random);
   if (certFile === undefined || keyFile === undefined)
     throw new Error('--tls-cert-file and --tls-private-key-file must be given together');
-  return { cert: await readFile(certFile, 'utf8'), key: await readFile(keyFile, 'utf8') };
+  return openKeyPair('serving-cert', certFile, keyFile).initial;
 }

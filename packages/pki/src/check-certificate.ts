@@ -1,11 +1,10 @@
-import { checkSignature } from '@wherry/daemon';
+import { checkSignature, loadKeyPair } from '@wherry/daemon';
 import {
   type Certificate,
   hostnameProblem,
   jsonEqual,
   messageOf,
   parseCertificates,
-  parseKeyPair,
   rfc3339,
   signatureProblem,
 } from '@wherry/formats';
@@ -35,7 +34,7 @@ export function checkCertificate(
   if (pair === undefined) return { fits: false, reason: 'missing' };
   let certificate: Certificate;
   try {
-    ({ certificate } = parseKeyPair(pair.cert, pair.key));
+    ({ certificate } = loadKeyPair(pair.cert, pair.key));
   } catch (error) {
     const isMismatch = messageOf(error).includes('does not match');
     return {

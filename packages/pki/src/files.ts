@@ -1,7 +1,5 @@
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { writeAtomically } from '@wherry/daemon';
-import { hasCode } from '@wherry/formats';
+import { readTextIfExists, writeAtomically } from '@wherry/daemon';
 import type { Pair } from './check-certificate.ts';
 
 /**
@@ -21,10 +19,5 @@ export async function writePair(folder: string, name: string, pair: Pair): Promi
 }
 
 export async function readIfExists(path: string): Promise<string | undefined> {
-  try {
-    return await readFile(path, 'utf8');
-  } catch (error) {
-    if (hasCode(error, 'ENOENT')) return undefined;
-    throw error;
-  }
+  return readTextIfExists(path);
 }

@@ -1,7 +1,7 @@
 import { createHash, generateKeyPair, randomBytes } from 'node:crypto';
 import { promisify } from 'node:util';
-import { newPrivateKey, signerOf } from '@wherry/daemon';
-import { type Certificate, createCertificate, parseKeyPair, SERIAL_BYTES, type Signer } from '@wherry/formats';
+import { loadKeyPair, newPrivateKey, signerOf } from '@wherry/daemon';
+import { type Certificate, createCertificate, SERIAL_BYTES, type Signer } from '@wherry/formats';
 import type { CertificateSpec } from './certificate-specs.ts';
 import type { Pair } from './check-certificate.ts';
 
@@ -25,7 +25,7 @@ export interface Issuer {
  * @throws Error unless the pair is readable and belongs together
  */
 export function loadIssuer({ cert, key }: Pair): Issuer {
-  const pair = parseKeyPair(cert, key);
+  const pair = loadKeyPair(cert, key);
   return { certificate: pair.certificate, signer: signerOf(pair.key) };
 }
 

@@ -1,7 +1,6 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { writeAtomically } from '@wherry/daemon';
-import { parseKeyPair } from '@wherry/formats';
+import { loadKeyPair, writeAtomically } from '@wherry/daemon';
 import type { CertificateSpec } from './certificate-specs.ts';
 import { endsAtMs, type Pair } from './check-certificate.ts';
 import { readIfExists, readPair } from './files.ts';
@@ -93,7 +92,7 @@ async function readRotation(folder: string): Promise<Rotation | undefined> {
     const rotation: Rotation = JSON.parse(text);
     // Checked before they replace the CAs' files.
     const pairs = rotation.successions.flatMap(({ old, next }) => [old, next]);
-    for (const { cert, key } of pairs) parseKeyPair(cert, key);
+    for (const { cert, key } of pairs) loadKeyPair(cert, key);
     if (!rotationPhases.includes(rotation.phase)) throw new Error('its phase is wrong');
     return rotation;
   } catch (cause) {

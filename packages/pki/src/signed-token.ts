@@ -1,4 +1,5 @@
 import { createHash, createPublicKey, type KeyObject, sign } from 'node:crypto';
+import { loadPrivateKey } from '@wherry/daemon';
 import { decodePem, encodePem } from '@wherry/formats';
 
 export type TokenAlgorithm = 'ES256' | 'ES384' | 'ES512' | 'RS256';
@@ -29,7 +30,8 @@ export function tokenAlgorithm(key: KeyObject): TokenAlgorithm {
 export function tokenPublicKeys(pem: string): readonly KeyObject[] {
   const keys = decodePem(pem).flatMap(({ type, bytes }) => {
     try {
-      return [createPublicKey(encodePem(type, bytes))];
+      const block = encodePem(type, bytes);
+      return [createPublicKey(type.endsWith('PRIVATE KEY') ? loadPrivateKey(block) : block)];
     } catch {
       // As upstream, other blocks are skipped, such as EC PARAMETERS.
       return [];

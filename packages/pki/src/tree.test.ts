@@ -104,7 +104,7 @@ test('an unusable CA is an error and is not replaced', async () => {
 
 test('nothing is still being written when a failure is reported', async () => {
   await writeFile(join(folder, 'etcd'), 'not a folder');
-  await expect(ensureTree(folder, specs, nowMs)).rejects.toThrow('ENOTDIR');
+  await expect(ensureTree(folder, specs, nowMs)).rejects.toThrow('etcd/ca.crt: not a directory');
   const written = ['ca.crt', 'front-proxy-ca.crt', 'sa.pub'].filter((name) => existsSync(join(folder, name)));
   expect(written).toEqual(['ca.crt', 'front-proxy-ca.crt', 'sa.pub']);
 });

@@ -1,6 +1,6 @@
-import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto';
+import { createPublicKey, type KeyObject } from 'node:crypto';
 import { join } from 'node:path';
-import { allSettledOrThrow, writeAtomically } from '@wherry/daemon';
+import { allSettledOrThrow, loadPrivateKey, writeAtomically } from '@wherry/daemon';
 import { type AuthorityName, authorities, type CertificateSpec } from './certificate-specs.ts';
 import { checkCertificate, type Pair, RENEW_BEFORE_EXPIRY_MS } from './check-certificate.ts';
 import { readIfExists, readPair, writePair } from './files.ts';
@@ -86,7 +86,7 @@ async function readAuthority(
   issued: IssuedCertificate[],
 ): Promise<Pair | undefined> {
   const found = await readPair(folder, spec.name);
-  const privateKey = found?.cert === '' ? parsed(() => createPrivateKey(found.key)) : undefined;
+  const privateKey = found?.cert === '' ? parsed(() => loadPrivateKey(found.key)) : undefined;
   if (privateKey?.asymmetricKeyDetails?.namedCurve !== 'prime256v1') return found;
   const pair = issue(spec, undefined, nowMs, undefined, found?.key);
   await writePair(folder, spec.name, pair);
@@ -105,7 +105,7 @@ async function ensureSigningKeys(folder: string, issued: IssuedCertificate[]): P
     issued.push({ name: 'sa', reason: 'missing' });
     return;
   }
-  const privateKey = parsed(() => createPrivateKey(key ?? ''));
+  const privateKey = parsed(() => loadPrivateKey(key ?? ''));
   if (privateKey === undefined) {
     throw new Error(
       `Cannot use ${keyPath}: it is ${key === undefined ? 'missing' : 'damaged'}. Put it back, or delete sa.key and sa.pub for a new pair, which ends all service account tokens`,

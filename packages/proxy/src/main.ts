@@ -1,5 +1,5 @@
 import { networkInterfaces } from 'node:os';
-import { createReloadingClient, readConnection } from '@wherry/client';
+import { nodePlatform } from '@wherry/client';
 import {
   commandRunner,
   configurationOf,
@@ -54,11 +54,7 @@ async function start(given: Flags, host: Host): Promise<void> {
       if (await awaitChange(config, clock, signal)) host.exit(1, CONFIG_CHANGED);
     });
   }
-  // This call logs the kubeconfig's unknown keys, which the reloads below would repeat.
-  readConnection(flags.kubeconfig, logger);
-  // On a node that joined by token these are the node's credentials, which the kubelet rotates.
-  const read = () => ({ ...readConnection(flags.kubeconfig), userAgent: 'kube-proxy' });
-  const client = createReloadingClient({ read, clock, logger, scope, faults: host.faults, metrics: host.metrics });
+  const client = nodePlatform(host).connect(flags.kubeconfig, { userAgent: 'kube-proxy', metrics: host.metrics });
   if (!flags.services) {
     await enforceOnly(flags, host, { client, run, families: () => familiesOf(localAddresses()) });
     return;

@@ -26,7 +26,7 @@ runDaemon({
         if (configured.length === 0) return [];
         // Loaded only if needed, since it brings undici.
         const { connectExtender } = await import('./extenders/connect.ts');
-        const connected = configured.map(connectExtender);
+        const connected = configured.map((each) => connectExtender(each, host));
         for (const { close } of connected) host.scope.onClose(close);
         return connected.map(({ extender }) => extender);
       },

@@ -14,7 +14,7 @@ import {
   SeriesRecorder,
   serveSecurePort,
 } from '@wherry/client';
-import { failsAsUpstream, Health, type Host, type Loaded } from '@wherry/daemon';
+import { CONFIG_BYTES_MAX, failsAsUpstream, Health, type Host, type Loaded } from '@wherry/daemon';
 import { messageOf, parseDuration } from '@wherry/formats';
 import type { ExtenderConfiguration } from './configuration/configuration.ts';
 import { defaultProfile, makeProfile } from './configuration/profiles.ts';
@@ -137,7 +137,7 @@ async function readSettings(flags: Flags, host: Host, platform: SchedulerPlatfor
   if (path === undefined) return settingsOf(flags, undefined, host, platform);
   // Most schedulers have no configuration file, so its parser is loaded on demand.
   const parser = await platform.loaded(import('./configuration/read.ts'));
-  const source = platform.readFile(path);
+  const source = platform.readFile(path, CONFIG_BYTES_MAX);
   try {
     const read = parser.readConfiguration(source, host.disabledGates);
     const warn = fileWarnings(host.logger, path);

@@ -1,8 +1,7 @@
 // Upstream's recommender, updater and admission controller as one process.
-import { readFileSync } from 'node:fs';
 import { resources } from '@wherry/api';
-import { createClient, EventRecorder, InformerFactory, readConnection } from '@wherry/client';
-import { Health, type Host, pause, runDaemon, startOpsServer } from '@wherry/daemon';
+import { connectDaemon, EventRecorder, InformerFactory } from '@wherry/client';
+import { Health, type Host, openKeyPair, pause, readText, runDaemon, startOpsServer } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { autoscalers as autoscalerResource } from './api/types.ts';
 import { type Flags, flags, parseSettings } from './flags.ts';
@@ -20,9 +19,8 @@ const RETRY_MS = 1000;
 async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, logger, metrics, scope } = host;
   const settings = parseSettings(flags);
-  const connection = readConnection(flags.kubeconfig, host.logger);
-  const client = createClient({ ...connection, faults: host.faults, userAgent: 'vertical-pod-autoscaler' });
-  scope.onClose(() => client.close());
+  const { client } = connectDaemon(flags.kubeconfig, { userAgent: 'vertical-pod-autoscaler' }, host);
+  const pair = openKeyPair('serving-cert', flags['tls-cert-file'], flags['tls-private-key']);
   const factory = new InformerFactory({ ...host, client });
   const autoscalers = factory.informer(autoscalerResource);
   const pods = factory.informer(resources.pods, podCache);
@@ -36,7 +34,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const server = await startOpsServer({
     host: flags['bind-address'],
     port: flags.port,
-    tls: { cert: readFileSync(flags['tls-cert-file'], 'utf8'), key: readFileSync(flags['tls-private-key'], 'utf8') },
+    tls: { ...pair.initial, follow: (useCertificate) => pair.follow(useCertificate, host) },
     health,
     metrics,
     extra: webhookListener({ ...common, signal: scope.signal }),
@@ -67,7 +65,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
           client,
           {
             url: `https://${formatHostPort(address, server.address.port)}`,
-            authority: readFileSync(flags['client-ca-file'], 'utf8'),
+            authority: readText(flags['client-ca-file']),
             timeoutSeconds: flags['webhook-timeout-seconds'],
           } satisfies WebhookEndpoint,
           signal,

@@ -29,7 +29,7 @@ function startOurs(args: readonly string[], host: Host): Promise<void> {
     ...nodePlatform(host),
     loaded: (module) => module,
     async connectExtenders(configured) {
-      const connected = configured.map(connectExtender);
+      const connected = configured.map((each) => connectExtender(each, host));
       for (const { close } of connected) host.scope.onClose(close);
       return connected.map(({ extender }) => extender);
     },

@@ -1,34 +1,33 @@
-import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto';
+import { createPublicKey, type KeyObject } from 'node:crypto';
+import { loadPrivateKey } from '@wherry/daemon';
+import { explaining } from '@wherry/formats';
 import { signToken, tokenAlgorithm, tokenKeyId, tokenPublicKeys } from '@wherry/pki';
 import { jwtVerify } from 'jose';
-import type { TokenKeys } from './service-account-tokens.ts';
+import type { KeyFile, TokenKeys } from './service-account-tokens.ts';
 import { checkTokenKey } from './token-key.ts';
 
 /**
- * @param signingKey PEM of the private key that signs
- * @param verifyingKeys PEM files, each with one or more of the keys that verify
+ * @param signingKey has the private key that signs
+ * @param verifyingKeys each has one or more of the keys that verify
  * @param trustsSigningKey upstream does not, so with a wrong public key it refuses the tokens that it has issued
  */
-export function pemTokenKeys(signingKey: string, verifyingKeys: readonly string[], trustsSigningKey = true): TokenKeys {
-  const signing = parseSigningKey(signingKey);
-  const all = [...(trustsSigningKey ? [createPublicKey(signing)] : []), ...verifyingKeys.flatMap(tokenPublicKeys)];
+export function pemTokenKeys(
+  signingKey: KeyFile,
+  verifyingKeys: readonly KeyFile[],
+  trustsSigningKey = true,
+): TokenKeys {
+  const failure = `failed to parse service-account-issuer-key-file: error reading private key file ${signingKey.path}`;
+  const signing = explaining(failure, () => loadPrivateKey(signingKey.text));
+  const given = verifyingKeys.flatMap(({ path, text }) =>
+    explaining(`error reading public key file ${path}`, () => tokenPublicKeys(text)),
+  );
+  const all = [...(trustsSigningKey ? [createPublicKey(signing)] : []), ...given];
   // A key that is in several files counts once.
   const byKeyId = new Map(all.map((key) => [tokenKeyId(key), key]));
   return {
     sign: (claims) => signToken(claims, signing),
     verifying: Array.from(byKeyId, ([kid, key]) => verifyingKey(kid, key)),
   };
-}
-
-function parseSigningKey(pem: string): KeyObject {
-  try {
-    return createPrivateKey(pem);
-  } catch (cause) {
-    throw new Error(
-      'failed to parse service-account-issuer-key-file: data does not contain a valid RSA or ECDSA private key',
-      { cause },
-    );
-  }
 }
 
 function verifyingKey(kid: string, key: KeyObject): TokenKeys['verifying'][number] {

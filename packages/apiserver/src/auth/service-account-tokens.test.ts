@@ -9,7 +9,7 @@ import { ServiceAccountTokens } from './service-account-tokens.ts';
 const [signingKey, first, second, foreign] = Array.from({ length: 4 }, newPrivateKey);
 const file = `${createPublicKey(first).export({ type: 'spki', format: 'pem' })}-----BEGIN EC PARAMETERS-----\nBggqhkjOPQMBBw==\n-----END EC PARAMETERS-----\n${second}`;
 const tokens = new ServiceAccountTokens(
-  { keys: pemTokenKeys(signingKey, [file]), issuers: ['me'] },
+  { keys: pemTokenKeys({ path: 'sa.key', text: signingKey }, [{ path: 'sa.pub', text: file }]), issuers: ['me'] },
   undefined,
   new VirtualClock(),
   seededRandom(1),
@@ -32,6 +32,9 @@ it('refuses the tokens of another key', async () => {
 
 it('verifies nothing with an RSA key that Go refuses', async () => {
   const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048, publicExponent: 2 ** 31 + 1 });
-  const [key] = pemTokenKeys(privateKey.export({ type: 'pkcs8', format: 'pem' }), []).verifying;
+  const [key] = pemTokenKeys(
+    { path: 'sa.key', text: privateKey.export({ type: 'pkcs8', format: 'pem' }) },
+    [],
+  ).verifying;
   await expect(key.verify(signToken(claims, privateKey))).rejects.toThrow('crypto/rsa: public exponent too large');
 });

@@ -16,6 +16,12 @@ const VERIFIED_BYTES_MAX = 12 << 20;
 const LEEWAY_SECONDS = 60;
 
 /** The keys of service account tokens. */
+export interface KeyFile {
+  readonly path: string;
+  /** PEM. */
+  readonly text: string;
+}
+
 export interface TokenKeys {
   /** @returns a JSON Web Token */
   sign(claims: object): string;

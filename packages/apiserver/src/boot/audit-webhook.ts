@@ -10,9 +10,10 @@ import type { LoginHost } from './login-flags.ts';
 export function startAuditWebhook(
   kubeconfig: string,
   flags: ApiserverFlags,
-  { clock, logger, metrics, scope }: LoginHost,
+  host: LoginHost,
   onLost: (count: number, plugin: string) => void,
 ): AuditSink {
+  const { clock, logger, scope } = host;
   const rate = flags['audit-webhook-batch-throttle-qps'];
   const throttle = { perSecond: Number(rate), burst: flags['audit-webhook-batch-throttle-burst'] };
   if (flags['audit-webhook-batch-throttle-enable'] && !(throttle.perSecond > 0))
@@ -22,7 +23,7 @@ export function startAuditWebhook(
     batchBytesMax: flags['audit-webhook-truncate-max-batch-size'],
   };
   const webhook = new AuditWebhook({
-    endpoint: Endpoint.ofKubeconfig(kubeconfig, { clock, logger, metrics }, '--audit-webhook-config-file'),
+    endpoint: Endpoint.ofKubeconfig(kubeconfig, host, '--audit-webhook-config-file'),
     mode: flags['audit-webhook-mode'],
     bufferEventsMax: flags['audit-webhook-batch-buffer-size'],
     batchEventsMax: flags['audit-webhook-batch-max-size'],

@@ -1,8 +1,9 @@
 // Loaded only with --oidc-* or --authentication-*. Upstream: pkg/kubeapiserver/options/authentication.go.
 
-import { readFile } from 'node:fs/promises';
 import { quote } from '@wherry/api';
 import type { Source } from '@wherry/client';
+import { readText } from '@wherry/daemon';
+import { explaining, parseCertificates } from '@wherry/formats';
 import { aggregated } from '../auth/authorizer.ts';
 import type { ExternalTokens } from '../auth/bearer-tokens.ts';
 import { invalidToken } from '../auth/service-account-tokens.ts';
@@ -31,7 +32,7 @@ export async function startAuthentication(
   const unknown = algorithms.find((algorithm) => !SIGNING_ALGORITHMS.includes(algorithm));
   if (unknown !== undefined) throw new Error(`oidc: unsupported signing alg: ${quote(unknown)}`);
   const read = (source: Source) => readAuthenticationConfiguration(source, ownIssuers);
-  const file = path ? await openConfiguration('authentication', path, read, host) : undefined;
+  const file = path ? openConfiguration('authentication', path, read, host) : undefined;
   const anonymous = file?.initial.anonymous;
   if (anonymous !== undefined && flags['anonymous-auth'] !== undefined)
     throw new Error(
@@ -83,7 +84,9 @@ async function entriesOfFlags(flags: ApiserverFlags): Promise<readonly JwtEntry[
     if (value.length === 0) throw new Error(`--oidc-required-claim is ${quote(pair)}, must be claim=value`);
     return { claim: name.trim(), requiredValue: value.join('=').trim() };
   });
-  const certificateAuthority = authority ? await readFile(authority, 'utf8') : '';
+  const certificateAuthority = authority ? readText(authority) : '';
+  if (certificateAuthority !== '')
+    explaining(`--oidc-ca-file ${authority}`, () => parseCertificates(certificateAuthority));
   const claimMappings = {
     username: { claim, prefix: prefix === '-' ? '' : prefix },
     groups: { claim: flags['oidc-groups-claim'] ?? '', prefix: flags['oidc-groups-prefix'] ?? '' },

@@ -142,7 +142,10 @@ describe('authorization webhooks', () => {
     [[hook({ timeout: '31s' })], 'must be > 0s and <= 30s'],
     [[hook({ failurePolicy: null })], 'authorizers[0].failurePolicy: Required value'],
     [[hook({ matchConditions: [{ expression: 'request.user' }] })], 'must evaluate to bool'],
-    [[hook({ connectionInfo: { ...connectionInfo, kubeConfigFile: `${site.kubeconfig}-gone` } })], 'ENOENT'],
+    [
+      [hook({ connectionInfo: { ...connectionInfo, kubeConfigFile: `${site.kubeconfig}-gone` } })],
+      'webhook-gone: no such file or directory',
+    ],
   ])('refuses case %#: $1', async (authorizers, message) => {
     await expect(site.apiserver([await file(...authorizers)])).rejects.toThrow(message);
   });

@@ -14,7 +14,7 @@ import type { Login, LoginHost } from './login-flags.ts';
 export async function startAuthorization(flags: ApiserverFlags, host: LoginHost): Promise<Login> {
   const path = flags['authorization-config'];
   const read = (source: Source) => readAuthorizationConfiguration(source, path ?? '');
-  const file = path ? await openConfiguration('authorization', path, read, host) : undefined;
+  const file = path ? openConfiguration('authorization', path, read, host) : undefined;
   const entries = file?.initial ?? flags['authorization-mode'].map((mode) => entryOfMode(mode, flags));
   const builtInModes = (all: readonly AuthorizerEntry[]) => all.filter((entry) => typeof entry === 'string').sort();
   const modes = builtInModes(entries);
@@ -22,12 +22,7 @@ export async function startAuthorization(flags: ApiserverFlags, host: LoginHost)
     authorizationModes: modes,
     authorizers(builtIn) {
       const built = new Map<string, Authorizer>();
-      const chain = new ConfiguredAuthorizers(
-        (mode) => getOrInsert(built, mode, () => builtIn(mode)),
-        host.clock,
-        host.logger,
-        host.metrics,
-      );
+      const chain = new ConfiguredAuthorizers((mode) => getOrInsert(built, mode, () => builtIn(mode)), host);
       chain.configure(entries);
       file?.follow((next) => {
         // The default bindings depend on them, and are written at the start.

@@ -1,7 +1,6 @@
-// The files that upstream reads again while it runs. The keys of service accounts are not among them, nor the CAs
-// of the store and of the kubelets. The store's client reads its own certificate for each connection.
-import type { FollowedFiles } from '@wherry/daemon';
-import { messageOf, parseBundle, parseKeyPair } from '@wherry/formats';
+// The files that upstream's server reads again while it runs. The keys of service accounts are not among them, nor the
+// CAs of the store and of the kubelets. Its clients follow their own credentials.
+import type { CertificateFiles, Host } from '@wherry/daemon';
 import type { Files } from './files.ts';
 import type { ApiserverFlags } from './flags.ts';
 
@@ -12,82 +11,38 @@ interface Changes {
 }
 
 /**
- * Their changes replace the contents of `files`.
+ * Checks the certificates, and keeps those of `files` equal to what their files hold.
+ * @returns a function that starts to follow them
  * @throws Error for one that is invalid already
  */
-export function certificateFiles(flags: ApiserverFlags, files: Files, changes: Changes): readonly FollowedFiles[] {
-  const { certificate, key, kubelet, proxy, frontProxy } = files;
-  const followed = [
-    keyPair(
-      'serving-cert',
-      [flags['tls-cert-file'], flags['tls-private-key-file']],
-      { certificate, key },
-      changes.serving,
-    ),
-  ];
-  if (kubelet)
-    followed.push(
-      keyPair('kubelet-client-cert', [flags['kubelet-client-certificate'], flags['kubelet-client-key']], kubelet),
-    );
-  if (proxy)
-    followed.push(
-      keyPair('aggregator-proxy-cert', [flags['proxy-client-cert-file'], flags['proxy-client-key-file']], proxy),
-    );
-  if (flags['client-ca-file'] !== '') {
-    followed.push(
-      bundle('client-ca-bundle', flags['client-ca-file'], files.clientAuthority, (text) => {
-        files.clientAuthority = text;
+export function openCertificates(
+  flags: ApiserverFlags,
+  files: Files,
+  { openBundle, openKeyPair }: CertificateFiles,
+): (changes: Changes, host: Host) => void {
+  const { proxy, frontProxy } = files;
+  const { 'proxy-client-cert-file': proxyCert = '', 'proxy-client-key-file': proxyKey = '' } = flags;
+  const serving = openKeyPair('serving-cert', flags['tls-cert-file'], flags['tls-private-key-file']);
+  const ofProxy = proxy && openKeyPair('aggregator-proxy-cert', proxyCert, proxyKey);
+  const clients = flags['client-ca-file'] === '' ? undefined : openBundle('client-ca-bundle', flags['client-ca-file']);
+  const proxies = frontProxy && openBundle('request-header', flags['requestheader-client-ca-file'] ?? '');
+  return (changes, host) => {
+    serving.follow(({ cert, key }) => changes.serving(cert, key), host);
+    clients?.follow((bundle) => {
+      files.clientAuthority = bundle;
+      changes.authority();
+    }, host);
+    if (proxy !== undefined) {
+      ofProxy?.follow(({ cert, key }) => {
+        proxy.certificate = cert;
+        proxy.key = key;
+      }, host);
+    }
+    if (frontProxy !== undefined) {
+      proxies?.follow((bundle) => {
+        frontProxy.authority = bundle;
         changes.authority();
-      }),
-    );
-  }
-  if (frontProxy) {
-    followed.push(
-      bundle('request-header', flags['requestheader-client-ca-file'] ?? '', frontProxy.authority, (text) => {
-        frontProxy.authority = text;
-        changes.authority();
-      }),
-    );
-  }
-  return followed;
-}
-
-function keyPair(
-  purpose: string,
-  [certificatePath = '', keyPath = '']: readonly (string | undefined)[],
-  pair: { certificate: string; key: string },
-  onChange?: Changes['serving'],
-): FollowedFiles {
-  try {
-    parseKeyPair(pair.certificate, pair.key);
-  } catch (cause) {
-    throw new Error(`${messageOf(cause)} (${certificatePath}, ${keyPath})`, { cause });
-  }
-  return {
-    purpose,
-    paths: [certificatePath, keyPath],
-    texts: [pair.certificate, pair.key],
-    apply([certificate = '', key = '']) {
-      parseKeyPair(certificate, key);
-      onChange?.(certificate, key);
-      pair.certificate = certificate;
-      pair.key = key;
-    },
-  };
-}
-
-function bundle(purpose: string, path: string, initial: string, onChange: (text: string) => void): FollowedFiles {
-  const checked = (text: string): string => {
-    if (text === '') throw new Error(`missing content for CA bundle "${purpose}::${path}"`);
-    try {
-      parseBundle(text);
-      return text;
-    } catch (cause) {
-      throw new Error(
-        `error loading CA bundle for "${purpose}::${path}": data does not contain any valid RSA or ECDSA certificates`,
-        { cause },
-      );
+      }, host);
     }
   };
-  return { purpose, paths: [path], texts: [checked(initial)], apply: ([text = '']) => onChange(checked(text)) };
 }

@@ -1,72 +1,93 @@
-import { readFile } from 'node:fs/promises';
+// Upstream: the reloads in pkg/kubeapiserver/options/authentication.go and pkg/kubeapiserver/authorizer/reload.go, and
+// k8s.io/apiserver/pkg/server/options/encryptionconfig/controller.
 import type { Source } from '@wherry/client';
-import { pause } from '@wherry/daemon';
-import { explained, messageOf } from '@wherry/formats';
+import { keepReloading, readBytes } from '@wherry/daemon';
+import { explaining } from '@wherry/formats';
 import type { LoginHost } from './login-flags.ts';
 
 const RELOAD_EVERY_MS = 1_000;
 
-const readFailures = {
-  authentication: 'failed to load authentication configuration from file',
-  authorization: 'failed to load AuthorizationConfiguration from file',
-  encryption: 'error reading encryption provider configuration file',
-} as const;
+interface Wording {
+  /** Before the path, in the error of a start. */
+  readonly failedStart: string;
+  readonly unreadable: string;
+  readonly invalid: string;
+  /** Otherwise an unreadable file is reported each minute, and each invalid content once. */
+  readonly hasBackoff?: true;
+}
 
-const reloadFailures = {
-  authentication: 'failed to load authentication config',
-  authorization: 'error reloading authorization config',
-  encryption: 'error processing encryption config file',
-} as const;
+const wordings: Readonly<Record<'authentication' | 'authorization' | 'encryption', Wording>> = {
+  authentication: {
+    failedStart: 'failed to load authentication configuration from file',
+    unreadable: 'failed to read authentication config file',
+    invalid: 'failed to load authentication config',
+  },
+  authorization: {
+    failedStart: 'failed to load AuthorizationConfiguration from file',
+    unreadable: 'error reloading authorization config',
+    invalid: 'error reloading authorization config',
+  },
+  encryption: {
+    failedStart: 'error reading encryption provider configuration file',
+    unreadable: 'error processing encryption config file',
+    invalid: 'error processing encryption config file',
+    hasBackoff: true,
+  },
+};
 
 export interface ConfigurationFile<T> {
   readonly initial: T;
-  /** Applies each change. If the file is invalid or `apply` throws, that is logged once and tried again. */
+  /** Applies each change. If the file is invalid or `apply` throws, that is logged and counted, and tried again. */
   follow(apply: (next: T) => void): void;
 }
 
 /** @throws Error for a missing or invalid file */
-export async function openConfiguration<T>(
-  what: 'authentication' | 'authorization' | 'encryption',
+export function openConfiguration<T>(
+  what: keyof typeof wordings,
   path: string,
   read: (source: Source) => T,
-  { clock, logger, metrics, scope }: LoginHost,
-): Promise<ConfigurationFile<T>> {
-  const parse = (bytes: Buffer): T => {
-    try {
-      return read(bytes);
-    } catch (cause) {
-      throw new Error(`Cannot use the ${what} configuration ${path}: ${messageOf(cause)}`);
-    }
+  host: LoginHost,
+): ConfigurationFile<T> {
+  const { logger } = host;
+  const { failedStart, unreadable, invalid, hasBackoff } = wordings[what];
+  const parse = (bytes: Buffer): T => explaining(`Cannot use the ${what} configuration ${path}`, () => read(bytes));
+  const failure = `${failedStart} "${path}"`;
+  let applied = explaining(failure, () => readBytes(path));
+  const record = reloadMetrics(what, host);
+  const follow = (apply: (next: T) => void): void => {
+    /** Undefined while the file cannot be read. */
+    let latest: Buffer | undefined;
+    let reported: Buffer | undefined;
+    const reload = (): void => {
+      latest = undefined;
+      latest = readBytes(path);
+      if (!latest.equals(applied)) {
+        apply(parse(latest));
+        applied = latest;
+        record('success');
+        logger.info({ path }, `reloaded the ${what} configuration`);
+      }
+      reported = undefined;
+    };
+    const report = (error: unknown): void => {
+      if (!hasBackoff && latest !== undefined && reported?.equals(latest)) return;
+      reported = latest;
+      record('failure');
+      logger.warn({ err: error }, `${latest === undefined ? unreadable : invalid}; the previous one stays in force`);
+    };
+    const backoff = hasBackoff ? {} : { firstBackoffMs: 60_000 };
+    keepReloading({ name: `${what} configuration`, everyMs: RELOAD_EVERY_MS, ...backoff, reload, report }, host);
   };
-  let applied = await readFile(path).catch(explained(`${readFailures[what]} "${path}"`));
+  return { initial: explaining(failure, () => parse(applied)), follow };
+}
+
+function reloadMetrics(what: string, { clock, metrics }: LoginHost): (status: 'success' | 'failure') => void {
   const name = `apiserver_${what}_config_controller_automatic_reload`;
   const reloads = metrics.counter(`${name}s_total`, `Reloads of the ${what} configuration, by result.`, ['status']);
   const help = `Time of the last reload of the ${what} configuration, by result.`;
   const last = metrics.gauge(`${name}_last_timestamp_seconds`, help, ['status']);
-  const record = (status: 'success' | 'failure') => {
+  return (status) => {
     reloads.inc({ status });
     last.set({ status }, clock.now() / 1000);
   };
-  const follow = (apply: (next: T) => void) =>
-    scope.run(`${what} configuration`, async (signal) => {
-      let problem: string | undefined;
-      while (await pause(clock, RELOAD_EVERY_MS, signal)) {
-        try {
-          const bytes = await readFile(path);
-          if (!bytes.equals(applied)) {
-            apply(parse(bytes));
-            applied = bytes;
-            record('success');
-            logger.info({ path }, `reloaded the ${what} configuration`);
-          }
-          problem = undefined;
-        } catch (error) {
-          if (messageOf(error) === problem) continue;
-          problem = messageOf(error);
-          record('failure');
-          logger.warn({ err: error }, `${reloadFailures[what]}; the previous one stays in force`);
-        }
-      }
-    });
-  return { initial: parse(applied), follow };
 }

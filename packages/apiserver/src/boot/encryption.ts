@@ -24,7 +24,7 @@ export async function startEncryption(
   host: Host,
 ): Promise<Encryption> {
   const read = (source: Source) => readEncryptionConfiguration(source, fileWarnings(host.logger, path));
-  const file = await openConfiguration('encryption', path, read, host);
+  const file = openConfiguration('encryption', path, read, host);
   let rules = file.initial;
   const operations = host.metrics.counter(
     'apiserver_storage_transformation_operations_total',

@@ -15,7 +15,7 @@ function read(authority, ...args) {
     `--requestheader-client-ca-file=${authority}`,
     ...args,
   ]);
-  return readFiles(values, async (path) => Buffer.from(contents[path] ?? ''));
+  return readFiles(values, { readFile: async (path) => Buffer.from(contents[path] ?? '') }, {});
 }
 
 it.each([

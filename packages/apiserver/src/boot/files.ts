@@ -1,38 +1,43 @@
-import { checkRequestHeaderFlags, type FrontProxy, fileWarnings } from '@wherry/client';
+import { type CredentialsHost, checkRequestHeaderFlags, type FrontProxy, fileWarnings } from '@wherry/client';
 import type { Logger } from '@wherry/daemon';
-import { decodePem, encodePem, explained, explaining } from '@wherry/formats';
+import { decodePem, encodePem, explained, explaining, parseBundle } from '@wherry/formats';
 import {
   type AdmissionConfiguration,
   defaultConfiguration,
   readAdmissionFile,
 } from '../admission/configuration/admission-file.ts';
 import type { ProxyCredentials } from '../aggregation/extension-client.ts';
+import type { KeyFile } from '../auth/service-account-tokens.ts';
 import { readTokenFile } from '../auth/token-file.ts';
 import type { UserInfo } from '../auth/user.ts';
 import type { KubeletOptions } from '../proxying/kubelets.ts';
 import type { ApiserverFlags } from './flags.ts';
+import type { ApiserverPlatform } from './platform.ts';
 
 type Replaceable<T> = { -readonly [K in keyof T]: T[K] };
 
-/** The contents of the files that the flags name. `certificateFiles` replaces those that are not read-only. */
+/** The contents of the files that the flags name. `openCertificates` replaces those that are not read-only. */
 export interface Files {
   readonly certificate: string;
   readonly key: string;
   /** Empty without --client-ca-file. */
   clientAuthority: string;
-  readonly signingKey: string;
-  readonly verifyingKeys: readonly string[];
+  readonly signingKey: KeyFile;
+  readonly verifyingKeys: readonly KeyFile[];
   readonly tokenFile: ReadonlyMap<string, UserInfo>;
   readonly admission: AdmissionConfiguration;
   readonly proxy: Replaceable<ProxyCredentials> | undefined;
   readonly frontProxy: Replaceable<FrontProxy> | undefined;
-  readonly kubelet: Replaceable<KubeletOptions> | undefined;
+  readonly kubelet: KubeletOptions | undefined;
 }
 
-type ReadFile = (path: string) => Promise<Buffer>;
+type Reader = Pick<ApiserverPlatform, 'readFile' | 'openCredentials' | 'certificates'>;
 
-export async function readFiles(flags: ApiserverFlags, readFile: ReadFile, logger: Logger): Promise<Files> {
+export async function readFiles(flags: ApiserverFlags, platform: Reader, host: CredentialsHost): Promise<Files> {
+  const { readFile } = platform;
+  const { logger } = host;
   const read = async (path: string): Promise<string> => String(await readFile(path));
+  const readKey = async (path: string): Promise<KeyFile> => ({ path, text: String(await readFile(path)) });
   const readOptional = async (path?: string) => (path === undefined ? undefined : await read(path));
   const readPair = async (certificatePath?: string, keyPath?: string): Promise<ProxyCredentials | undefined> => {
     const [certificate, key] = await Promise.all([readOptional(certificatePath), readOptional(keyPath)]);
@@ -42,13 +47,15 @@ export async function readFiles(flags: ApiserverFlags, readFile: ReadFile, logge
     read(flags['tls-cert-file']),
     read(flags['tls-private-key-file']),
     flags['client-ca-file'] === '' ? '' : read(flags['client-ca-file']),
-    read(flags['service-account-signing-key-file']).catch(explained('failed to parse service-account-issuer-key-file')),
-    Promise.all(flags['service-account-key-file'].map(read)),
+    readKey(flags['service-account-signing-key-file']).catch(
+      explained('failed to parse service-account-issuer-key-file'),
+    ),
+    Promise.all(flags['service-account-key-file'].map(readKey)),
   ]);
-  const kubelet = await readPair(flags['kubelet-client-certificate'], flags['kubelet-client-key']);
+  const kubelet = await kubeletOptions(flags, platform, host);
   const tokenPath = flags['token-auth-file'];
   const tokenFile = tokenPath === undefined ? new Map() : tokensOf(tokenPath, await read(tokenPath), logger);
-  const admission = await admissionConfiguration(flags, readFile, logger).catch(
+  const admission = await admissionConfiguration(flags, platform, host).catch(
     explained('failed to apply admission: failed to read plugin config'),
   );
   return {
@@ -61,12 +68,24 @@ export async function readFiles(flags: ApiserverFlags, readFile: ReadFile, logge
     admission,
     proxy: await readPair(flags['proxy-client-cert-file'], flags['proxy-client-key-file']),
     frontProxy: frontProxyOf(flags, clientAuthority, await readOptional(flags['requestheader-client-ca-file'])),
-    kubelet: kubelet && {
-      ...kubelet,
-      authority: await readOptional(flags['kubelet-certificate-authority']),
-      addressTypes: flags['kubelet-preferred-address-types'],
-      loopbackPorts: flags['loopback-kubelet-ports'],
-    },
+    kubelet,
+  };
+}
+
+async function kubeletOptions(
+  flags: ApiserverFlags,
+  platform: Reader,
+  host: CredentialsHost,
+): Promise<KubeletOptions | undefined> {
+  const { 'kubelet-client-certificate': cert, 'kubelet-client-key': key, 'kubelet-certificate-authority': ca } = flags;
+  if (cert === undefined || key === undefined) return undefined;
+  const authority = ca === undefined ? undefined : String(await platform.readFile(ca));
+  if (authority && platform.certificates) explaining(String(ca), () => parseBundle(authority));
+  return {
+    credentials: platform.openCredentials({ 'client-certificate': cert, 'client-key': key }, '', host),
+    authority,
+    addressTypes: flags['kubelet-preferred-address-types'],
+    loopbackPorts: flags['loopback-kubelet-ports'],
   };
 }
 
@@ -76,13 +95,19 @@ function tokensOf(path: string, text: string, logger: Logger): ReadonlyMap<strin
 
 async function admissionConfiguration(
   flags: ApiserverFlags,
-  readFile: ReadFile,
-  logger: Logger,
+  platform: Reader,
+  host: CredentialsHost,
 ): Promise<AdmissionConfiguration> {
   const path = flags['admission-control-config-file'];
   if (!path) return defaultConfiguration;
   const { 'enable-admission-plugins': enable, 'disable-admission-plugins': disable } = flags;
-  return readAdmissionFile(path, { enable, disable, readFile, logger });
+  return readAdmissionFile(path, {
+    enable,
+    disable,
+    readFile: platform.readFile,
+    openCredentials: (user, folder) => platform.openCredentials(user, folder, host),
+    logger: host.logger,
+  });
 }
 
 /**

@@ -14,7 +14,7 @@ export interface Login {
   readonly authorizers?: (builtIn: (mode: string) => Authorizer) => Authorizer;
 }
 
-export type LoginHost = Pick<Host, 'clock' | 'logger' | 'metrics' | 'scope' | 'standsIn'>;
+export type LoginHost = Pick<Host, 'clock' | 'logger' | 'metrics' | 'scope' | 'standsIn' | 'mitigations'>;
 
 const optional = (help: string) => ({ kind: 'string', optional: true, help }) as const;
 const duration = (ms: number, help: string) => ({ kind: 'duration', default: ms, help }) as const;

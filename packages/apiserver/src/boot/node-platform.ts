@@ -1,7 +1,16 @@
-import { readFile } from 'node:fs/promises';
-import { nodeProfiles } from '@wherry/client';
-import { checkSignature, failsAsUpstream, followFiles, type Host, platformName, readEtcdBundle } from '@wherry/daemon';
-import { networkConnector } from '@wherry/store/client';
+import { followCredentials, nodeProfiles } from '@wherry/client';
+import {
+  certificateFiles,
+  checkSignature,
+  failsAsUpstream,
+  type Host,
+  loadKeyPair,
+  platformName,
+  readBytes,
+  readEtcdBundle,
+} from '@wherry/daemon';
+import { explaining } from '@wherry/formats';
+import { networkConnector, type StoreTls } from '@wherry/store/client';
 import { AuditLog } from '../audit/audit-log.ts';
 import { pemTokenKeys } from '../auth/pem-token-keys.ts';
 import { zstd } from '../cache/zstd.ts';
@@ -23,11 +32,11 @@ export function nodePlatform({ faults, mitigations }: Pick<Host, 'faults' | 'mit
     compression: zstd,
     compress,
     outbound: nodeOutbound,
-    readFile: (path) => readFile(path),
-    storeConnector: (tls) =>
-      networkConnector(tls.ca === undefined ? tls : { ...tls, ca: readEtcdBundle(tls.ca, isUpstream) }, faults),
+    readFile: async (path) => readBytes(path),
+    openCredentials: followCredentials,
+    storeConnector: (tls, caPath) => networkConnector(checkedStoreTls(tls, caPath, isUpstream), faults),
     listen: (options) => HttpServer.listen(options),
-    followFiles,
+    certificates: certificateFiles,
     profiles: nodeProfiles,
     openAuditLog: (options) => new AuditLog(options),
     tokenKeys: (signingKey, verifyingKeys) => pemTokenKeys(signingKey, verifyingKeys, !isUpstream),
@@ -39,4 +48,12 @@ export function nodePlatform({ faults, mitigations }: Pick<Host, 'faults' | 'mit
       imagePolicy: () => import('../admission/optional/image-policy.ts'),
     },
   };
+}
+
+/** @throws Error that names the file which cannot be used */
+function checkedStoreTls(tls: StoreTls, caPath: string | undefined, isUpstream: boolean): StoreTls {
+  const { ca, cert = '', key = '', paths } = tls;
+  if (paths !== undefined) explaining(`${paths.cert}, ${paths.key}`, () => loadKeyPair(cert, key));
+  if (ca === undefined) return tls;
+  return { ...tls, ca: explaining(String(caPath), () => readEtcdBundle(ca, isUpstream)) };
 }

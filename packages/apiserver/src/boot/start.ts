@@ -11,6 +11,7 @@ import {
   tlsPolicyOf,
 } from '@wherry/daemon';
 import { formatHostPort, isIpv6, messageOf, parseIp } from '@wherry/formats';
+import { UnreadablePluginFile } from '../admission/configuration/admission-file.ts';
 import type { AdmissionOptions } from '../admission/plugins/enabled-plugins.ts';
 import { storageMediaTypes } from '../cache/stored-object.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
@@ -27,7 +28,7 @@ import { startAudit } from './audit.ts';
 import { runBackground } from './background.ts';
 import { type BootstrapOptions, bootstrapHooks, ensureAuthenticationConfigMap, systemObjects } from './bootstrap.ts';
 import { bugs } from './bugs.ts';
-import { certificateFiles } from './certificate-files.ts';
+import { openCertificates } from './certificate-files.ts';
 import type { Encryption } from './encryption.ts';
 import { type Files, readFiles } from './files.ts';
 import type { ApiserverFlags } from './flags.ts';
@@ -54,7 +55,14 @@ interface StartOptions {
  */
 export async function startApiserver(flags: ApiserverFlags, host: Host, platform: ApiserverPlatform): Promise<Health> {
   const health = new Health(host.standsIn);
-  const files = await readFiles(flags, platform.readFile, host.logger);
+  let files: Files;
+  try {
+    files = await readFiles(flags, platform, host);
+  } catch (error) {
+    if (!failsAsUpstream(host) || !((error as Error).cause instanceof UnreadablePluginFile)) throw error;
+    host.exit(FATAL_EXIT_CODE, messageOf(error));
+    return health;
+  }
   let plain: StartOptions;
   try {
     plain = { flags, host, platform, storage: await connectStorage(flags, host, platform) };
@@ -179,16 +187,7 @@ async function listen(
   { flags, host, platform }: StartOptions,
   files: Files,
 ): Promise<Listener> {
-  const followed =
-    platform.followFiles &&
-    certificateFiles(flags, files, {
-      serving: (certificate, key) => listener.useCertificate?.(certificate, key),
-      authority() {
-        ensureAuthenticationConfigMap(server, files).catch((error: unknown) =>
-          host.logger.warn({ err: error }, 'cannot publish the new CA for extension API servers'),
-        );
-      },
-    });
+  const follow = platform.certificates && openCertificates(flags, files, platform.certificates);
   const handshakeErrors = host.metrics.counter(
     'apiserver_tls_handshake_errors_total',
     "Number of requests dropped with 'TLS handshake error from' error",
@@ -214,7 +213,12 @@ async function listen(
     logger: host.logger,
     onHandshakeError: () => handshakeErrors.inc(),
   });
-  for (const each of followed ?? []) platform.followFiles?.(each, host);
+  const publishAuthorities = (): void => {
+    ensureAuthenticationConfigMap(server, files).catch((error: unknown) =>
+      host.logger.warn({ err: error }, 'cannot publish the new CA for extension API servers'),
+    );
+  };
+  follow?.({ serving: (cert, key) => listener.useCertificate?.(cert, key), authority: publishAuthorities }, host);
   return listener;
 }
 
@@ -232,7 +236,7 @@ async function admissionFromFlags(
     enable,
     disable: [...disable, ...offUpstream],
     configuration,
-    imagePolicyWebhook: imagePolicy?.imagePolicyWebhook,
+    imagePolicyWebhook: imagePolicy && ((policy) => imagePolicy.imagePolicyWebhook(policy, host)),
     deniesPrivileged: !flags['allow-privileged'],
   };
 }

@@ -1,3 +1,4 @@
+import { decodePem } from '@wherry/formats';
 import type { Host } from '@wherry/daemon';
 import { createStoreClient } from '@wherry/store/client';
 import { ClientStorage } from '../storage/client-storage.ts';
@@ -28,10 +29,13 @@ export async function connectStorage(flags: ApiserverFlags, host: Host, platform
   for (const [name, path] of Object.entries(files)) {
     if (path !== undefined) tls[name] = String(await platform.readFile(path));
   }
+  if (tls['ca'] !== undefined && platform.certificates && decodePem(tls['ca']).length === 0) {
+    logger.warn({ path: files.ca }, 'the file of --etcd-cafile has no certificate, so no store is trusted');
+  }
   const failures = storeFailureParts(host);
   const { balancing, requestTimeoutMs } = failures;
   const paths = files.cert && files.key ? { cert: files.cert, key: files.key } : undefined;
-  const connector = platform.storeConnector({ ...tls, paths });
+  const connector = platform.storeConnector({ ...tls, paths }, files.ca);
   const client = createStoreClient({ endpoints, connector, clock, random, logger, balancing, requestTimeoutMs });
   return new MeteredStorage(new ClientStorage(client, clock, flags['etcd-prefix'], failures), clock, metrics, logger);
 }

@@ -1,4 +1,4 @@
-import type { Clock, Logger, Metrics } from '@wherry/daemon';
+import type { Metrics } from '@wherry/daemon';
 import { type AuthorizationAttributes, type Authorizer, AuthorizerChain, type Decision } from '../auth/authorizer.ts';
 import { superuserAuthorizer } from '../auth/superuser.ts';
 import type { UserInfo } from '../auth/user.ts';
@@ -35,10 +35,10 @@ export class ConfiguredAuthorizers implements Authorizer {
   #chain = new AuthorizerChain([]);
   #attempt: Attempt | undefined;
 
-  constructor(builtIn: (mode: string) => Authorizer, clock: Clock, logger: Logger, metrics: Metrics) {
-    this.#observe = authorizerMetrics(metrics);
+  constructor(builtIn: (mode: string) => Authorizer, host: EndpointHost & { readonly metrics: Metrics }) {
+    this.#observe = authorizerMetrics(host.metrics);
     this.#builtIn = builtIn;
-    this.#host = { clock, logger, metrics };
+    this.#host = host;
   }
 
   /** @throws Error for an unusable kubeconfig; the previous chain then stays */

@@ -1,12 +1,11 @@
 import { type KubeletAddress, kubeletAddressOf, type Node } from '@wherry/api';
+import type { ClientCredentials } from '@wherry/client';
 import type { TlsSettings } from '@wherry/daemon';
 import { genericError } from '../request/generic-error.ts';
 
 /** How this server connects to kubelets. */
 export interface KubeletOptions {
-  /** PEM texts. They are replaced when their files change. */
-  readonly certificate: string;
-  readonly key: string;
+  readonly credentials: ClientCredentials;
   /** Undefined skips verification, upstream's default, since kubelet certificates may be self-signed. */
   readonly authority: string | undefined;
   /** In order of preference. */
@@ -15,8 +14,8 @@ export interface KubeletOptions {
   readonly loopbackPorts?: readonly string[];
 }
 
-export function kubeletTls({ certificate: cert, key, authority: ca }: KubeletOptions): TlsSettings {
-  return { cert, key, ca, insecureSkipTlsVerify: ca === undefined };
+export function kubeletTls({ credentials, authority: ca }: KubeletOptions): TlsSettings {
+  return { ...credentials, ca, insecureSkipTlsVerify: ca === undefined };
 }
 
 /** @throws StatusError 500 when the node has no address of the preferred types */

@@ -24,11 +24,12 @@ export interface TunnelOptions {
 export class PodTunnels {
   readonly #kubelets: KubeletOptions;
   readonly #reader: ObjectReader;
-  #tls: { readonly certificate: string; readonly client: TlsClient } | undefined;
+  readonly #tls: TlsClient;
 
   constructor({ kubelets, reader }: TunnelOptions) {
     this.#kubelets = kubelets;
     this.#reader = reader;
+    this.#tls = new TlsClient(kubeletTls(kubelets));
   }
 
   /**
@@ -44,10 +45,7 @@ export class PodTunnels {
     const kubelet = kubeletAddress(node, this.#kubelets);
     // Port forwarding also reaches servers on the pod's loopback, which a connection to its address must not.
     const path = `${portForwardPath(pod, new URLSearchParams({ ports: String(port) }))}&podAddressOnly=true`;
-    const { certificate } = this.#kubelets;
-    if (this.#tls?.certificate !== certificate)
-      this.#tls = { certificate, client: new TlsClient(kubeletTls(this.#kubelets)) };
-    const options = { agent: new TlsAgent(this.#tls.client), perMessageDeflate: false };
+    const options = { agent: new TlsAgent(this.#tls), perMessageDeflate: false };
     return new PodTunnel(
       new WebSocket(`wss://${formatHostPort(kubelet.host, kubelet.port)}${path}`, [PROTOCOL], options),
     );

@@ -119,8 +119,8 @@ export async function startTestServer(options: TestServerOptions = {}): Promise<
     parts: failurePartsOf({ clock: stallFreeClock, mitigations: options.mitigations }),
     disabledGates: options.disabledGates,
     tokens: {
-      keys: pemTokenKeys(privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), [
-        publicKey.export({ type: 'spki', format: 'pem' }).toString(),
+      keys: pemTokenKeys({ path: 'sa.key', text: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString() }, [
+        { path: 'sa.pub', text: publicKey.export({ type: 'spki', format: 'pem' }).toString() },
       ]),
       issuers: [issuer, 'https://former.example.com'],
       audiences: [issuer],

@@ -75,8 +75,7 @@ beforeAll(async () => {
   kubelet = await fakeKubelet(await pair('nodes/n1/kubelet'));
   const own = await pair('apiserver-kubelet-client');
   const kubelets = {
-    certificate: own.cert,
-    key: own.key,
+    credentials: own,
     authority: ca,
     addressTypes: ['InternalIP'],
     loopbackPorts: [String(kubelet.address().port)],

@@ -14,7 +14,7 @@ const WEBHOOKS_MAX = 200;
 /** Keep-alive connections to webhooks. HTTP/1.1, as upstream, so that calls spread over a Service's endpoints. */
 export class WebhookConnections {
   readonly #outbound: Outbound;
-  /** By host, CA and client certificate, least recently used first. */
+  /** By host, CA and user, least recently used first. */
   readonly #pools = new Map<string, Connections>();
 
   constructor(outbound: Outbound) {
@@ -22,16 +22,10 @@ export class WebhookConnections {
   }
 
   /** @throws Error for a caBundle without certificates */
-  poolFor(
-    { host }: WebhookAddress,
-    { caBundle }: WebhookClientConfig,
-    { certificate, key: privateKey }: Credentials = {},
-  ): Connections {
-    const key = `${host} ${caBundle ?? ''} ${certificate ?? ''}`;
+  poolFor({ host }: WebhookAddress, { caBundle }: WebhookClientConfig, user: Credentials | undefined): Connections {
+    const key = `${host} ${caBundle ?? ''} ${user?.id ?? ''}`;
     const open = (): Connections => {
-      const hasPair = certificate !== undefined && privateKey !== undefined;
-      const pair = hasPair ? { cert: certificate, key: privateKey } : {};
-      const tls = { ...pair, ca: atob(caBundle ?? ''), tlsServerName: host };
+      const tls = { ...user?.tls, ca: atob(caBundle ?? ''), tlsServerName: host };
       return this.#outbound.pooled(tls, { maxSockets: CONNECTIONS_MAX, timeout: IDLE_MS_MAX });
     };
     const pool = this.#pools.get(key) ?? open();

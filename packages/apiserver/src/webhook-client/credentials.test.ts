@@ -1,8 +1,9 @@
+import { readCredentials } from '@wherry/client';
 import { expect, it } from 'vitest';
-import { credentialsFor, readCredentials } from './credentials.ts';
+import { credentialsFor, readUsers } from './credentials.ts';
 
 const names = ['hook.a.svc:8443', 'hook.a.svc', '*.b.svc', '*.c.svc:9', '*'];
-const book = new Map(names.map((name) => [name, { authorization: name }]));
+const book = new Map(names.map((name) => [name, () => ({ authorization: name })]));
 
 it.each([
   ['hook.a.svc', 8443, 'hook.a.svc:8443'],
@@ -22,10 +23,23 @@ it('reads the credentials of a kubeconfig’s users', async () => {
     { name: 'b', user: { tokenFile: 'token' } },
     { name: 'c', user: { username: 'u', password: 'p' } },
   ];
-  const read = await readCredentials(JSON.stringify({ users }), async (path) => `<${path}>\n`, expect.unreachable);
-  expect(Object.fromEntries(read)).toEqual({
-    a: { certificate: 'C', key: '<key.pem>\n' },
-    b: { authorization: 'Bearer <token>' },
-    c: { authorization: `Basic ${data('u:p')}` },
-  });
+  const open = (user) => readCredentials(user, (path) => `<${path}>\n`);
+  const read = readUsers('users.conf', JSON.stringify({ users }), open, expect.unreachable);
+  expect(Array.from(read.values(), (credentials) => credentials())).toEqual([
+    { id: 'users.conf a', tls: { cert: 'C', key: '<key.pem>\n' } },
+    { id: 'users.conf b', tls: { token: '<token>' }, authorization: 'Bearer <token>' },
+    { id: 'users.conf c', tls: {}, authorization: `Basic ${data('u:p')}` },
+  ]);
+});
+
+it('fails the calls of a user whose file is missing, until it is there', () => {
+  let token: string | undefined;
+  const open = (user) => readCredentials(user, () => token ?? expect.unreachable('no such file'));
+  const warnings: string[] = [];
+  const users = [{ name: '*', user: { tokenFile: 'token' } }];
+  const read = readUsers('users.conf', JSON.stringify({ users }), open, (warning) => warnings.push(warning));
+  expect(warnings).toEqual([expect.stringContaining('no such file')]);
+  expect(() => credentialsFor(read, 'any', 443)).toThrow('no such file');
+  token = 'secret';
+  expect(credentialsFor(read, 'any', 443)?.authorization).toBe('Bearer secret');
 });

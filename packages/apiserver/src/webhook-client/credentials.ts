@@ -1,18 +1,27 @@
 // The credentials for webhooks: the users of a kubeconfig, each named after the host that it applies to.
 // Upstream: k8s.io/apiserver/pkg/util/webhook/authentication.go.
-import { decodeKubeconfig, type KubeconfigUser, type Source, type Warn } from '@wherry/client';
-import { messageOf } from '@wherry/formats';
+import {
+  type ClientCredentials,
+  type CredentialFields,
+  decodeKubeconfig,
+  type KubeconfigUser,
+  type Source,
+  tokenOf,
+  type Warn,
+} from '@wherry/client';
+import { explaining, messageOf } from '@wherry/formats';
 
+/** For one call. */
 export interface Credentials {
-  /** PEM, with `key`. */
-  readonly certificate?: string;
-  readonly key?: string;
+  /** Tells the user from those of other kubeconfigs too. */
+  readonly id: string;
+  readonly tls: ClientCredentials;
   /** The Authorization header. */
-  readonly authorization?: string;
+  readonly authorization: string | undefined;
 }
 
-/** By `host:port`, `host` (port 443), `*.domain` with or without a port, or `*`. An error fails each call to its hosts. */
-export type CredentialsByHost = ReadonlyMap<string, Credentials | Error>;
+/** By `host:port`, `host` (port 443), `*.domain` with or without a port, or `*`. An error fails the call. */
+export type CredentialsByHost = ReadonlyMap<string, () => Credentials>;
 
 /**
  * The most specific name wins.
@@ -24,27 +33,27 @@ export function credentialsFor(byHost: CredentialsByHost, host: string, port: nu
   const names = [host, ...labels.slice(1).map((_, index) => `*.${labels.slice(index + 1).join('.')}`)];
   const candidates = [...names.map((name) => `${name}:${port}`), ...(port === 443 ? names : []), '*'];
   const found = candidates.find((name) => byHost.has(name));
-  const credentials = found === undefined ? undefined : byHost.get(found);
-  if (credentials instanceof Error) throw credentials;
-  return credentials;
+  return found === undefined ? undefined : byHost.get(found)?.();
 }
 
-type ReadText = (path: string) => Promise<string>;
+/** Gives the credentials of one of the kubeconfig's users. It throws while their files cannot be used. */
+export type OpenCredentials = (user: CredentialFields) => ClientCredentials;
 
-/**
- * @param readText reads the files that the kubeconfig names.
- * @throws Error for a file that is no kubeconfig
- */
-export async function readCredentials(source: Source, readText: ReadText, warn: Warn): Promise<CredentialsByHost> {
+/** @throws Error for a file that is no kubeconfig */
+export function readUsers(path: string, source: Source, open: OpenCredentials, warn: Warn): CredentialsByHost {
   const { users = [], contexts = [], 'current-context': current } = decodeKubeconfig(source, warn);
-  const byHost = new Map<string, Credentials | Error>();
+  const byHost = new Map<string, () => Credentials>();
   for (const { name = '', user = {} } of users) {
+    let opened: ClientCredentials | undefined;
+    const credentials = (): Credentials => {
+      opened ??= explaining(`Cannot use the credentials of "${name}"`, () => open(supported(user)));
+      return { id: `${path} ${name}`, tls: opened, authorization: authorizationOf(user, opened) };
+    };
+    byHost.set(name, credentials);
     try {
-      byHost.set(name, await credentialsOf(user, readText));
-    } catch (cause) {
-      const error = new Error(`Cannot use the credentials of "${name}": ${messageOf(cause)}`, { cause });
-      warn(error.message);
-      byHost.set(name, error);
+      credentials();
+    } catch (error) {
+      warn(messageOf(error));
     }
   }
   const currentUser = current && contexts.find(({ name }) => name === current)?.context?.user;
@@ -53,17 +62,15 @@ export async function readCredentials(source: Source, readText: ReadText, warn: 
   return byHost;
 }
 
-async function credentialsOf(user: KubeconfigUser, readText: ReadText): Promise<Credentials> {
+function supported(user: KubeconfigUser): KubeconfigUser {
   for (const field of ['exec', 'auth-provider', 'as'] as const) {
     if (user[field]) throw new Error(`the field "${field}" is not supported`);
   }
-  const pemOf = async (data: string | undefined, path: string | undefined): Promise<string | undefined> =>
-    data ? Buffer.from(data, 'base64').toString('utf8') : path && (await readText(path));
-  const certificate = await pemOf(user['client-certificate-data'], user['client-certificate']);
-  const key = certificate && (await pemOf(user['client-key-data'], user['client-key']));
-  const token = user.tokenFile ? (await readText(user.tokenFile)).trim() : user.token;
-  const { username, password = '' } = user;
-  const basic = username && `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`;
-  const authorization = token ? `Bearer ${token}` : basic;
-  return { ...(certificate && key && { certificate, key }), ...(authorization && { authorization }) };
+  return user;
+}
+
+function authorizationOf({ username, password = '' }: KubeconfigUser, opened: ClientCredentials): string | undefined {
+  const token = tokenOf(opened);
+  if (token) return `Bearer ${token}`;
+  return username ? `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}` : undefined;
 }

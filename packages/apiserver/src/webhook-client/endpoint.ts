@@ -3,17 +3,8 @@
 
 import { Agent as HttpAgent, request as httpRequest, type IncomingMessage, type RequestOptions } from 'node:http';
 import { request as httpsRequest } from 'node:https';
-import { readConnection, type ServerConnection } from '@wherry/client';
-import {
-  type Clock,
-  goErrorText,
-  isClosedByPeer,
-  type Logger,
-  type Metrics,
-  pause,
-  TlsAgent,
-  TlsClient,
-} from '@wherry/daemon';
+import { type CredentialsHost, followConnection, type ServerConnection, tokenOf } from '@wherry/client';
+import { type Clock, goErrorText, isClosedByPeer, type Metrics, pause, TlsAgent, TlsClient } from '@wherry/daemon';
 import { formatDuration, HEADER_BYTES_MAX, isObject, type JsonObject, messageOf } from '@wherry/formats';
 import { ClientMetrics } from '../request/client-metrics.ts';
 import { cleanPath } from './address.ts';
@@ -37,9 +28,7 @@ export interface PostOptions {
   readonly signal?: AbortSignal;
 }
 
-export interface EndpointHost {
-  readonly clock: Clock;
-  readonly logger: Logger;
+export interface EndpointHost extends CredentialsHost {
   readonly metrics?: Metrics;
 }
 
@@ -48,11 +37,13 @@ export class Endpoint {
   readonly #clock: Clock;
   readonly #metrics: ClientMetrics | undefined;
   readonly #options: RequestOptions;
+  readonly #connection: ServerConnection;
 
   /** @throws Error for a URL that is not HTTP or HTTPS */
   constructor(connection: ServerConnection, clock: Clock, metrics?: Metrics) {
     this.#metrics = metrics && ClientMetrics.of(metrics);
-    const { server, token } = connection;
+    const { server } = connection;
+    this.#connection = connection;
     const url = URL.parse(server);
     if (url === null || !/^https?:$/.test(url.protocol)) throw new Error(`${server} is not an HTTP or HTTPS URL`);
     const pool = { keepAlive: true, maxSockets: CONNECTIONS_MAX, timeout: IDLE_MS_MAX };
@@ -66,7 +57,7 @@ export class Endpoint {
         ? { agent: new HttpAgent(pool), headers }
         : {
             agent: agent(),
-            headers: { ...headers, ...connection.headers, ...(token && { authorization: `Bearer ${token}` }) },
+            headers: { ...headers, ...connection.headers },
           };
   }
 
@@ -74,11 +65,11 @@ export class Endpoint {
    * @param namedBy the flag or the field that has the path
    * @throws Error that names the file
    */
-  static ofKubeconfig(path: string, { clock, logger, metrics }: EndpointHost, namedBy: string): Endpoint {
+  static ofKubeconfig(path: string, host: EndpointHost, namedBy: string): Endpoint {
     try {
-      const connection = readConnection(path, logger);
+      const connection = followConnection(path, host);
       if (connection.proxyUrl !== undefined) throw new Error('the field "proxy-url" is not supported');
-      return new Endpoint(connection, clock, metrics);
+      return new Endpoint(connection, host.clock, host.metrics);
     } catch (error) {
       throw new Error(`${namedBy}: Cannot use the webhook's kubeconfig ${path}: ${messageOf(error)}`);
     }
@@ -148,6 +139,8 @@ export class Endpoint {
         maxHeaderSize: HEADER_BYTES_MAX,
       };
       const request = (url.protocol === 'http:' ? httpRequest : httpsRequest)(url, options, done);
+      const token = url.protocol === 'https:' ? tokenOf(this.#connection) : undefined;
+      if (token) request.setHeader('authorization', `Bearer ${token}`);
       if (body !== undefined) request.setHeader('content-type', 'application/json');
       request.on('error', (error) => {
         // The server closed an idle connection just as it was reused. Each retry uses up one pooled connection.

@@ -113,7 +113,7 @@ describe('WebhookClient', () => {
   });
 
   it('presents the credentials that match the host', async () => {
-    const users = new Map([[`127.0.0.1:${port}`, { authorization: 'Bearer secret' }]]);
+    const users = new Map([[`127.0.0.1:${port}`, () => ({ authorization: 'Bearer secret' })]]);
     await ask('/check', { users });
     expect(seen.at(-1)?.headers.authorization).toBe('Bearer secret');
   });

@@ -1,5 +1,6 @@
 import { type Agent, request } from 'node:https';
 import type { Socket } from 'node:net';
+import type { ClientCredentials } from '@wherry/client';
 import { TlsAgent, TlsClient } from '@wherry/daemon';
 import type { HostPort } from '@wherry/formats';
 
@@ -23,8 +24,7 @@ export interface HttpsCheckerOptions {
   readonly address: HostPort;
   /** The trusted CAs, as PEM. */
   readonly authority: string;
-  /** The client certificate and its key, as PEM. */
-  readonly client?: { readonly cert: string; readonly key: string } | undefined;
+  readonly client?: ClientCredentials | undefined;
   readonly serverName: string | undefined;
   /** Called when the backend closes a keep-alive connection, which suggests before the next check that it died. */
   readonly onLost: () => void;

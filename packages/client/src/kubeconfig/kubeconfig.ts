@@ -1,6 +1,7 @@
 // Upstream: DirectClientConfig in k8s.io/client-go/tools/clientcmd.
-import { messageOf, withoutUndefined } from '@wherry/formats';
-import type { ServerConnection } from '../transport/undici-transport.ts';
+import { withoutUndefined } from '@wherry/formats';
+import { pemOf, type ReadFile, readCredentials } from '../credentials/credentials.ts';
+import type { ClientCredentials, ServerConnection } from '../transport/undici-transport.ts';
 import type { Source } from '../yaml/encoding.ts';
 import {
   clusterProblems,
@@ -27,8 +28,6 @@ export interface SelectedContext extends Omit<Kubeconfig, 'connection'> {
   readonly user: KubeconfigUser;
 }
 
-type ReadFile = (path: string) => string;
-
 /**
  * Resolves a kubeconfig's current context, or the named one.
  * @param readFile reads a file that the kubeconfig refers to; paths are relative to the kubeconfig
@@ -37,8 +36,8 @@ type ReadFile = (path: string) => string;
 export function loadKubeconfig(source: Source, readFile: ReadFile, contextName?: string): Kubeconfig {
   // As in kubectl, unknown fields are ignored.
   const file = decodeKubeconfig(source, () => undefined);
-  const selected = selectContext(file, contextName);
-  return { context: selected.context, namespace: selected.namespace, connection: connectionOf(selected, readFile) };
+  const { context, namespace, cluster, user } = selectContext(file, contextName);
+  return { context, namespace, connection: connectionOf(cluster, readCredentials(user, readFile), readFile) };
 }
 
 /**
@@ -60,7 +59,8 @@ export function selectContext(file: KubeconfigFile, contextName = file['current-
     throw new Error(`Kubeconfig has no context "${contextName}": invalid configuration: ${problem} (${advice})`);
   }
   if (cluster === undefined) {
-    throw new Error(`Kubeconfig has no cluster "${clusterName}": a context must name one of the clusters`);
+    const problem = 'invalid configuration: no configuration has been provided';
+    throw new Error(`Kubeconfig has no cluster "${clusterName}": a context must name one of the clusters (${problem})`);
   }
   const { server } = cluster;
   if (!server) throw new Error(`Kubeconfig's cluster "${clusterName}" names no server`);
@@ -70,29 +70,21 @@ export function selectContext(file: KubeconfigFile, contextName = file['current-
   return { context: contextName, namespace: namespace || 'default', cluster: { ...cluster, server }, user };
 }
 
-/** @throws Error that names the field whose file cannot be read */
-export function connectionOf({ cluster, user }: SelectedContext, readFile: ReadFile): ServerConnection {
-  const read = (field: string, path: string): string => {
-    try {
-      return readFile(path);
-    } catch (cause) {
-      throw new Error(`unable to read ${field} ${path}: ${messageOf(cause)}`, { cause });
-    }
-  };
-  const pem = (field: string, data: string | undefined, path: string | undefined): string | undefined => {
-    if (data) return Buffer.from(data, 'base64').toString('utf8');
-    return path ? read(field, path) : undefined;
-  };
-  const ca = pem('certificate-authority', cluster['certificate-authority-data'], cluster['certificate-authority']);
-  const cert = pem('client-certificate', user['client-certificate-data'], user['client-certificate']);
+/** @throws Error if the CA's file cannot be read */
+export function connectionOf(
+  cluster: SelectedContext['cluster'],
+  credentials: ClientCredentials,
+  readFile: ReadFile,
+): ServerConnection {
+  const { 'certificate-authority-data': data, 'certificate-authority': path } = cluster;
+  const ca = pemOf('certificate-authority', data, path, readFile);
   const insecureSkipTlsVerify = cluster['insecure-skip-tls-verify'] || undefined;
-  const scheme = ca || cert || insecureSkipTlsVerify ? 'https' : 'http';
+  const hasCertificate = credentials.cert !== undefined || credentials.certificateSource !== undefined;
+  const scheme = ca !== undefined || hasCertificate || insecureSkipTlsVerify ? 'https' : 'http';
   return withoutUndefined({
     server: cluster.server.includes('://') ? cluster.server : `${scheme}://${cluster.server}`,
     ca,
-    cert,
-    key: cert && pem('client-key', user['client-key-data'], user['client-key']),
-    token: user.tokenFile ? read('tokenFile', user.tokenFile).trim() : user.token || undefined,
+    ...credentials,
     tlsServerName: cluster['tls-server-name'] || undefined,
     insecureSkipTlsVerify,
     proxyUrl: cluster['proxy-url'] || undefined,

@@ -1,38 +1,57 @@
-import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import type { Logger } from '@wherry/daemon';
-import { messageOf, parseBundle } from '@wherry/formats';
-import type { ServerConnection } from '../transport/undici-transport.ts';
+import { type Logger, readBytes, readText } from '@wherry/daemon';
+import { explaining, parseBundle } from '@wherry/formats';
+import { readCredentials } from '../credentials/credentials.ts';
+import { type CredentialsHost, followCredentials } from '../credentials/follow-credentials.ts';
+import type { ClientCredentials, ServerConnection } from '../transport/undici-transport.ts';
 import { fileWarnings } from '../yaml/typed-file.ts';
 import { connectionOf, selectContext } from './kubeconfig.ts';
 import { decodeKubeconfig, type KubeconfigUser } from './kubeconfig-file.ts';
 
 /**
- * The connection of a kubeconfig file's current context.
+ * The connection of a kubeconfig file's current context, with the credentials that it has now.
  * @param logger gets a warning for each key that is unknown or repeated
- * @throws the error of reading the file; or an Error that names the file and the field
+ * @throws Error that names the file and the field
  */
 export function readConnection(kubeconfig: string, logger?: Pick<Logger, 'warn'>): ServerConnection {
-  const source = readFileSync(kubeconfig);
-  const readBeside = (path: string): string => readFileSync(resolve(dirname(kubeconfig), path), 'utf8');
-  try {
-    const file = decodeKubeconfig(source, fileWarnings(logger, kubeconfig));
-    const selected = selectContext(file);
-    const connection = connectionOf(selected, readBeside);
-    const headers = headersOf(selected.user, connection);
-    // Otherwise the first connection would report this, without the file's name.
-    if (connection.ca !== undefined) parseBundle(connection.ca);
-    checkPlugins(selected.user, connection);
+  return load(kubeconfig, logger, (user) => readCredentials(user, (path) => readBeside(kubeconfig, path)));
+}
+
+/**
+ * The same for a daemon. As in client-go, the kubeconfig and its CA are read once, and the credentials are followed.
+ * @throws as `readConnection`
+ */
+export function followConnection(kubeconfig: string, host: CredentialsHost): ServerConnection {
+  return load(kubeconfig, host.logger, (user) => followCredentials(user, dirname(kubeconfig), host));
+}
+
+function readBeside(kubeconfig: string, path: string): string {
+  return readText(resolve(dirname(kubeconfig), path));
+}
+
+function load(
+  kubeconfig: string,
+  logger: Pick<Logger, 'warn'> | undefined,
+  credentialsOf: (user: KubeconfigUser) => ClientCredentials,
+): ServerConnection {
+  return explaining(`error loading config file "${kubeconfig}"`, () => {
+    const source = readBytes(kubeconfig);
+    const { cluster, user } = selectContext(decodeKubeconfig(source, fileWarnings(logger, kubeconfig)));
+    const connection = connectionOf(cluster, credentialsOf(user), (path) => readBeside(kubeconfig, path));
+    const headers = headersOf(user, connection);
+    const { ca } = connection;
+    // Otherwise the first connection would report this, without the file's name. An empty file means the machine's CAs.
+    if (ca) explaining(cluster['certificate-authority'] || 'certificate-authority-data', () => parseBundle(ca));
+    checkPlugins(user);
     return Object.keys(headers).length === 0 ? connection : { ...connection, headers };
-  } catch (cause) {
-    throw new Error(`error loading config file "${kubeconfig}": ${messageOf(cause)}`, { cause });
-  }
+  });
 }
 
 /** Without the plugin's credentials the client would be anonymous. Upstream too prefers the others to `exec`. */
-function checkPlugins(user: KubeconfigUser, { cert, token }: ServerConnection): void {
+function checkPlugins(user: KubeconfigUser): void {
+  const hasOthers = user.token || user.tokenFile || user['client-certificate'] || user['client-certificate-data'];
   if (user['auth-provider'] !== undefined) throw new Error('the field "auth-provider" is not supported');
-  if (user.exec !== undefined && !cert && !token) throw new Error('the field "exec" is not supported');
+  if (user.exec !== undefined && !hasOthers) throw new Error('the field "exec" is not supported');
 }
 
 function headersOf(user: KubeconfigUser, { server }: ServerConnection): Record<string, string | string[]> {

@@ -1,30 +1,32 @@
 import type { Host } from '@wherry/daemon';
 import type { ApiClient } from '../api/api-client.ts';
+import { createClient } from '../api/create-client.ts';
 import { type ConnectionSource, daemonConnection } from '../kubeconfig/daemon-connection.ts';
-import { createReloadingClient } from '../kubeconfig/reloading-client.ts';
-import type { ServerConnection } from '../transport/undici-transport.ts';
+import { type ServerConnection, tokenOf } from '../transport/undici-transport.ts';
 
 export interface DaemonClient {
   readonly client: ApiClient;
-  /** The credentials that were read last. */
+  /** With the token that holds now. */
   connection(): ServerConnection;
 }
 
 /**
- * The client of a daemon that may run in a pod. It reads its credentials again, since the kubelet replaces a pod's token
- * before that expires. It is closed with the host's scope.
+ * The client of a daemon that needs no `Platform`. It is closed with the host's scope.
  * @param kubeconfig empty for the pod's ServiceAccount
  */
 export function connectDaemon(
   kubeconfig: string,
   { environment = {}, userAgent }: Pick<ConnectionSource, 'environment'> & { readonly userAgent: string },
-  { clock, logger, scope, faults }: Host,
+  host: Host,
 ): DaemonClient {
-  // Only this call logs the kubeconfig's unknown keys.
-  let latest = daemonConnection(kubeconfig, { environment, logger });
-  const read = (): ServerConnection => {
-    latest = daemonConnection(kubeconfig, { environment });
-    return { ...latest, userAgent };
+  const connection = daemonConnection(kubeconfig, { environment }, host);
+  const client = createClient({ ...connection, userAgent, faults: host.faults });
+  host.scope.onClose(() => client.close());
+  return {
+    client,
+    connection() {
+      const token = tokenOf(connection);
+      return token === undefined ? connection : { ...connection, token };
+    },
   };
-  return { client: createReloadingClient({ read, clock, logger, scope, faults }), connection: () => latest };
 }

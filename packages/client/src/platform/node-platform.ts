@@ -1,28 +1,29 @@
-import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { followFiles, type Host, selfSignedPair, startOpsServer } from '@wherry/daemon';
-import { formatHostPort, omit } from '@wherry/formats';
+import { certificateFiles, followFiles, type Host, readBytes, selfSignedPair, startOpsServer } from '@wherry/daemon';
+import { formatHostPort, getOrInsert, omit } from '@wherry/formats';
 import { callerOf } from '../access/caller-of.ts';
 import { createClient } from '../api/create-client.ts';
 import { type ConnectionSource, daemonConnection } from '../kubeconfig/daemon-connection.ts';
+import { type ServerConnection, withoutCredentials } from '../transport/undici-transport.ts';
 import type { Platform } from './platform.ts';
 import { nodeProfiles } from './profiles.ts';
 
-export function nodePlatform({ scope, faults, logger, clock, random }: Host, source: ConnectionSource = {}): Platform {
-  let hasConnected = false;
+export function nodePlatform(host: Host, source: ConnectionSource = {}): Platform {
+  const { scope, faults, logger, clock, random } = host;
+  /** By kubeconfig. Each is read once, and its clients share its credentials. */
+  const connections = new Map<string, ServerConnection>();
   return {
     hostname: hostname(),
     callerOf,
     followFiles,
+    certificates: certificateFiles,
     recordsLeaders: true,
     profiles: nodeProfiles(clock),
     selfSign: (hosts) => selfSignedPair(hosts, clock.now(), random),
-    readFile: (path) => readFileSync(path),
+    readFile: readBytes,
     connect(kubeconfig, { metrics, isAnonymous, ...options }) {
-      // A daemon has several connections, and the warnings about its kubeconfig are logged once.
-      const read = daemonConnection(kubeconfig, hasConnected ? source : { ...source, logger });
-      hasConnected = true;
-      const connection = isAnonymous === true ? omit(read, 'cert', 'key', 'token', 'headers') : read;
+      const read = getOrInsert(connections, kubeconfig, () => daemonConnection(kubeconfig, source, host));
+      const connection = isAnonymous === true ? omit(withoutCredentials(read), 'headers') : read;
       const client = createClient({ ...connection, faults, ...options }, metrics);
       scope.onClose(() => client.close());
       return client;

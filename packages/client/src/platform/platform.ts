@@ -1,4 +1,4 @@
-import type { followFiles, Metrics, OpsServerOptions } from '@wherry/daemon';
+import type { CertificateFiles, followFiles, Metrics, OpsServerOptions } from '@wherry/daemon';
 import type { callerOf } from '../access/caller-of.ts';
 import type { ApiClient } from '../api/api-client.ts';
 import type { Profiles } from './profiles.ts';
@@ -18,7 +18,8 @@ export interface ConnectOptions {
  */
 export interface Platform {
   readonly hostname: string;
-  readFile(path: string): Buffer;
+  /** @param bytesMax by default that of `readBytes` */
+  readFile(path: string, bytesMax?: number): Buffer;
   /** @param kubeconfig empty for the ServiceAccount of the pod in which the daemon runs */
   connect(kubeconfig: string, options: ConnectOptions): ApiClient;
   /** Serves health checks and metrics. */
@@ -28,9 +29,22 @@ export interface Platform {
   /** Whether a new leader writes an Event. A simulation's does not, so that the seeds of earlier releases replay. */
   readonly recordsLeaders?: true;
   /** Absent where certificates are not real, and never change. */
+  readonly certificates?: CertificateFiles;
+  /** @deprecated Use `certificates`. */
   readonly followFiles?: typeof followFiles;
   /** Absent where the daemon has no process of its own. */
   readonly profiles?: Profiles;
   /** Makes a certificate for these hosts. Absent where there is no TLS. */
   selfSign?(hosts: readonly string[]): { readonly cert: string; readonly key: string };
+}
+
+/** Where certificates are not real, their files are read once and are not checked. */
+export function certificatesOf(platform: Platform): CertificateFiles {
+  const read = (path: string): string => String(platform.readFile(path));
+  const follow = (): void => undefined;
+  const fixed: CertificateFiles = {
+    openBundle: (_, path) => ({ initial: read(path), follow }),
+    openKeyPair: (_, certPath, keyPath) => ({ initial: { cert: read(certPath), key: read(keyPath) }, follow }),
+  };
+  return platform.certificates ?? fixed;
 }

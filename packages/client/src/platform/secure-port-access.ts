@@ -2,13 +2,13 @@
 // Upstream: authentication.go and authorization.go in k8s.io/apiserver/pkg/server/options.
 import { ignoreErrors, isNotFound, resources } from '@wherry/api';
 import type { Host, OpsServerOptions } from '@wherry/daemon';
-import { explaining, parseBundle } from '@wherry/formats';
+import { explaining } from '@wherry/formats';
 import type { Authorities } from '../access/caller-of.ts';
 import { type Access, DelegatedAccess, refuseCaller } from '../access/delegated-access.ts';
 import { authoritiesIn } from '../access/published-authorities.ts';
 import type { ApiClient } from '../api/api-client.ts';
 import { withTimeout } from '../transport/timeout.ts';
-import type { Platform } from './platform.ts';
+import { certificatesOf, type Platform } from './platform.ts';
 import type { SecurePortFlags } from './secure-port-flags.ts';
 
 const LOOKUP_MS_MAX = 5_000;
@@ -29,13 +29,9 @@ export function readAuthorities(flags: SecurePortFlags, host: Host, platform: Pl
   const authorities: { -readonly [K in keyof Authorities]: Authorities[K] } = { clients: undefined };
   const follow = (purpose: string, path: string | undefined, failure: string, use: (text: string) => void): void => {
     if (path === undefined) return;
-    const apply = ([text = '']: readonly string[]): void => {
-      parseBundle(text);
-      use(text);
-    };
-    const initial = explaining(failure, () => String(platform.readFile(path)));
-    explaining(`${failure}: error loading CA bundle for "${purpose}::${path}"`, () => apply([initial]));
-    platform.followFiles?.({ purpose, paths: [path], texts: [initial], apply }, host);
+    const bundle = explaining(failure, () => certificatesOf(platform).openBundle(purpose, path));
+    use(bundle.initial);
+    bundle.follow(use, host);
   };
   follow('client-ca-bundle', flags['client-ca-file'], 'unable to load client CA provider', (text) => {
     authorities.clients = text;

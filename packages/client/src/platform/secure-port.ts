@@ -1,8 +1,8 @@
 // The port of the scheduler and of the controller-manager for health checks and metrics.
 // Upstream: k8s.io/apiserver/pkg/server/options: serving.go, authentication.go and authorization.go.
 import { type Host, type OpsServerOptions, tlsPolicyOf } from '@wherry/daemon';
-import { messageOf, parseKeyPair, withoutUndefined } from '@wherry/formats';
-import type { Platform } from './platform.ts';
+import { messageOf, withoutUndefined } from '@wherry/formats';
+import { certificatesOf, type Platform } from './platform.ts';
 import type { Profiles } from './profiles.ts';
 import { checkLookup, delegatedAuthorization, readAuthorities } from './secure-port-access.ts';
 import { checkHttp2Suites, type SecurePortFlags } from './secure-port-flags.ts';
@@ -65,19 +65,11 @@ function withProfiles(profiles: Profiles | undefined, others: OpsServerOptions['
 
 /** @returns undefined for plain HTTP */
 function keyPair(flags: SecurePortFlags, host: Host, platform: Platform): OpsServerOptions['tls'] {
-  const paths = [flags['tls-cert-file'], flags['tls-private-key-file']].filter((path) => path !== undefined);
-  const texts = paths.map((path) => String(platform.readFile(path)));
-  const [cert, key] = texts;
-  if (cert === undefined || key === undefined) {
+  const { 'tls-cert-file': certPath, 'tls-private-key-file': keyPath } = flags;
+  if (certPath === undefined || keyPath === undefined) {
     if (!host.standsIn) return undefined;
     return platform.selfSign?.(['localhost', '127.0.0.1']);
   }
-  return {
-    cert,
-    key,
-    follow(useCertificate) {
-      const apply = ([cert = '', key = '']: readonly string[]): void => useCertificate(parseKeyPair(cert, key));
-      platform.followFiles?.({ purpose: 'serving-cert', paths, texts, apply }, host);
-    },
-  };
+  const pair = certificatesOf(platform).openKeyPair('serving-cert', certPath, keyPath);
+  return { ...pair.initial, follow: (useCertificate) => pair.follow(useCertificate, host) };
 }

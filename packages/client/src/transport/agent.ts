@@ -38,9 +38,9 @@ function connectorOf(options: AgentOptions): buildConnector.connector {
   const { tls, proxy, faults, connectTimeoutMs } = options;
   if (proxy !== undefined) return proxyConnector(options, proxy);
   if (faults !== undefined) return faultInjectingConnector(options, faults);
-  return tls.connector(
+  return tls.connectorOf((own) =>
     buildConnector({
-      ...tls.options,
+      ...own,
       allowH2: false,
       timeout: connectTimeoutMs,
       keepAlive: true,

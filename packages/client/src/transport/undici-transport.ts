@@ -1,18 +1,27 @@
-import { type FaultInjector, isClosedByPeer, TlsClient } from '@wherry/daemon';
+import { type CertificateSource, type FaultInjector, isClosedByPeer, TlsClient } from '@wherry/daemon';
+import { omit } from '@wherry/formats';
 import type { Agent } from 'undici';
 import { ProxyDialer } from './proxy.ts';
 import type { SharedConnections } from './shared-connections.ts';
 import { type ApiResponse, HEADERS_TIMEOUT_MS, type Transport } from './transport.ts';
 import { requestWhole } from './whole-request.ts';
 
-export interface ServerConnection {
-  /** For example `https://127.0.0.1:6443`. */
-  readonly server: string;
-  /** `ca`, `cert` and `key` are PEM. */
-  readonly ca?: string;
+/** What a client proves its identity with. `followCredentials` gives the sources in the place of the fixed values. */
+export interface ClientCredentials {
+  /** `cert` and `key` are PEM. */
   readonly cert?: string;
   readonly key?: string;
   readonly token?: string;
+  readonly certificateSource?: CertificateSource;
+  /** Gives the token for each request. */
+  readonly tokenSource?: () => string;
+}
+
+export interface ServerConnection extends ClientCredentials {
+  /** For example `https://127.0.0.1:6443`. */
+  readonly server: string;
+  /** PEM. */
+  readonly ca?: string;
   /** Name expected in the server's certificate when it differs from the host of `server`. */
   readonly tlsServerName?: string;
   readonly insecureSkipTlsVerify?: boolean;
@@ -70,12 +79,12 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
     connectTimeoutMs: CONNECT_TIMEOUT_MS,
     headersTimeoutMs: responseTimeoutMs,
   };
-  const defaultHeaders = { ...headersOf(connection), ...(isForwarded && proxy.headers) };
+  const proxyHeaders = isForwarded ? proxy.headers : undefined;
   return {
     async request(request) {
       const { method, body, signal } = request;
       const path = (isForwarded ? origin : '') + prefix + request.path;
-      const headers = Object.assign({}, defaultHeaders, request.headers);
+      const headers = Object.assign(headersOf(connection), proxyHeaders, request.headers);
       if (isTls && request.multiplexed === true && !isClosed) {
         // Most commands need no HTTP/2, which takes 15 ms to load.
         shared ??= import('./shared-connections.ts').then((loaded) => new loaded.SharedConnections(sharedOptions));
@@ -119,13 +128,19 @@ export function splitServer(server: string): { readonly origin: string; readonly
   return { origin, prefix };
 }
 
-/** The headers of every request. */
-export function headersOf({
-  userAgent = 'wherry',
-  headers,
-  token,
-}: ServerConnection): Record<string, string | string[]> {
+/** The headers of a request that is sent now. */
+export function headersOf(connection: ServerConnection): Record<string, string | string[]> {
+  const { userAgent = 'wherry', headers } = connection;
   const all: Record<string, string | string[]> = { 'user-agent': userAgent, ...headers };
+  const token = tokenOf(connection);
   if (token !== undefined) all['authorization'] = `Bearer ${token}`;
   return all;
+}
+
+export function tokenOf({ token, tokenSource }: ClientCredentials): string | undefined {
+  return tokenSource?.() ?? token;
+}
+
+export function withoutCredentials(connection: ServerConnection): ServerConnection {
+  return omit(connection, 'cert', 'key', 'token', 'certificateSource', 'tokenSource');
 }

@@ -5,7 +5,8 @@ import {
   type Certificate,
   type CertificateRequest,
   createCertificate,
-  parseKeyPair,
+  parseCertificates,
+  parsePublicKey,
   rfc3339,
   SERIAL_BYTES,
   type Signer,
@@ -31,9 +32,11 @@ export class CertificateAuthority {
     random: Random,
     cryptography: Cryptography,
   ) {
-    const pair = parseKeyPair(cert, key);
-    this.#certificate = pair.certificate;
-    this.#signer = cryptography.signerOf(pair.key);
+    [this.#certificate] = parseCertificates(cert);
+    this.#signer = cryptography.signerOf(key);
+    if (parsePublicKey(this.#signer.publicKey).value !== this.#certificate.publicKey.value) {
+      throw new Error('tls: private key does not match public key');
+    }
     this.#cryptography = cryptography;
     this.#random = random;
   }

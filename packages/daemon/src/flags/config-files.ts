@@ -1,14 +1,14 @@
 // Reads --config and merges the drop-ins of --config-dir into it.
 // Upstream: cmd/kubelet/app/server.go, loadConfigFile and mergeKubeletConfigurations.
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { applyMergePatch, byBytes, isObject, type Json, type JsonObject, messageOf } from '@wherry/formats';
+import { applyMergePatch, byBytes, explaining, isObject, type Json, type JsonObject, messageOf } from '@wherry/formats';
+import { CONFIG_BYTES_MAX } from '../files/limits.ts';
+import { readBytes } from '../files/read-file.ts';
 import { type ReadFields, readFields } from './config-fields.ts';
 import type { ConfigFormat } from './config-format.ts';
 import type { FlagSpec } from './flags.ts';
 import { foldKeyCase } from './key-case.ts';
-
-const FILE_BYTES_MAX = 1024 * 1024;
 
 export interface ConfigPaths {
   readonly file: string | undefined;
@@ -71,15 +71,9 @@ export function readConfigFiles(
 
 /** @param isLenient as upstream's decoder for --config: it takes a doubled key, and `apiVersion` and `kind` in any case */
 function decode(format: ConfigFormat, path: string, isLenient: boolean) {
-  const found = statSync(path, { throwIfNoEntry: false });
-  if (found === undefined)
-    throw new Error(
-      `failed to read ${format.owner} config file "${path}", error: open ${path}: no such file or directory`,
-    );
-  if (!found.isFile()) throw new Error('it is not a regular file');
-  if (found.size === 0) throw new Error(`${format.owner} config file "${path}" was empty`);
-  if (found.size > FILE_BYTES_MAX) throw new Error(`it has more than ${FILE_BYTES_MAX} bytes`);
-  const source = readFileSync(path);
+  const failure = `failed to read ${format.owner} config file "${path}", error`;
+  const source = explaining(failure, () => readBytes(path, CONFIG_BYTES_MAX));
+  if (source.length === 0) throw new Error(`${format.owner} config file "${path}" was empty`);
   // Upstream takes what begins like JSON for JSON, which has no comma at the end of an object.
   if (/^\s*\{/.test(String(source))) JSON.parse(String(source));
   const { value, repeatedKeys } = format.parse(source);

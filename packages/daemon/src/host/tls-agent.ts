@@ -24,6 +24,9 @@ export class TlsAgent extends Agent {
   }
 
   override createConnection(options: ClientRequestArgs): TLSSocket {
+    if (!this.#tls.mayResume) {
+      return this.#tls.open(options.host ?? '', (own) => super.createConnection({ ...options, ...own }) as TLSSocket);
+    }
     const name = this.getName(options);
     const kept = this.#sessions.get(name);
     const offered = kept !== undefined && systemClock.now() <= kept.expiresAtMs ? kept : undefined;

@@ -1,5 +1,6 @@
 // TLS clients that verify the server as Go does. Every client that trusts a server connects through one of these.
-import { isIP, Socket } from 'node:net';
+import { isIP } from 'node:net';
+import type { Duplex } from 'node:stream';
 import { type ConnectionOptions, connect, createSecureContext, type SecureContext, TLSSocket } from 'node:tls';
 import { messageOf } from '@wherry/formats';
 import { TlsAlerts } from '../tls/alert.ts';
@@ -15,6 +16,26 @@ export interface TlsSettings extends OwnCertificate {
   /** The name that the server's certificate must have, in place of the host's. */
   readonly tlsServerName?: string | undefined;
   readonly insecureSkipTlsVerify?: boolean | undefined;
+  /** In the place of `cert` and `key`. */
+  readonly certificateSource?: CertificateSource | undefined;
+}
+
+/** A client certificate that may change from one connection to the next. */
+export interface CertificateSource {
+  /**
+   * @returns the same object for as long as the pair is the same
+   * @throws Error if there is no usable pair now
+   */
+  pairFor(server: string): OwnCertificate;
+  /** Gets each connection that was opened with the last pair. */
+  track(server: string, socket: Duplex): void;
+}
+
+/** For a library that opens the socket itself. They verify nothing. */
+interface SocketOptions {
+  readonly secureContext: SecureContext;
+  readonly rejectUnauthorized: false;
+  readonly servername?: string;
 }
 
 /** A TLS session with a server that was trusted. */
@@ -38,12 +59,11 @@ const alerts = new TlsAlerts('client');
 /** Parses keys and certificates once, which takes longer than a handshake. */
 export class TlsClient {
   readonly #settings: TlsSettings;
-  /** For a library that opens the socket itself. It verifies nothing, so pass the socket to `verify`. */
-  readonly options: {
-    readonly secureContext: SecureContext;
-    readonly rejectUnauthorized: false;
-    readonly servername?: string;
-  };
+  readonly #context: Pick<ConnectionOptions, 'minVersion' | 'ecdhCurve'>;
+  /** For the last pair of `certificateSource`. */
+  #current: { readonly pair: OwnCertificate; readonly options: SocketOptions } | undefined;
+  /** Without the pair of `certificateSource`. Pass the socket to `verify`, or use `open`. */
+  readonly options: SocketOptions;
 
   /** @throws Error with Go's message for a CA bundle or a pair that cannot be used */
   constructor(settings: TlsSettings, context: Pick<ConnectionOptions, 'minVersion' | 'ecdhCurve'> = {}) {
@@ -51,6 +71,7 @@ export class TlsClient {
     // The bundle is parsed now, so that a bad one is reported before the first connection.
     if (ca) poolOf(ca);
     this.#settings = settings;
+    this.#context = context;
     this.options = {
       secureContext: createSecureContext({ ...contextOptions(settings), ...context }),
       rejectUnauthorized: false,
@@ -63,26 +84,63 @@ export class TlsClient {
   connect(options: ConnectionOptions & { readonly host: string }): TLSSocket {
     const { host } = options;
     const serverName = isIP(host) === 0 ? { servername: host } : {};
-    const socket = connect({ ...serverName, ...options, ...this.options });
+    const socket = this.open(host, (own) => connect({ ...serverName, ...options, ...own }));
     const transport = options.socket;
     if (transport !== undefined) {
       socket.on('keylog', (line) => alerts.noteKey(line, socket));
       socket.once(UNTRUSTED_SERVER, () => alerts.send('badCertificate', socket, transport));
     }
+    return socket;
+  }
+
+  /**
+   * A verified connection with the client certificate that holds now.
+   * @param create opens the socket with the given options
+   */
+  open(host: string, create: (options: SocketOptions) => TLSSocket): TLSSocket {
+    const source = this.#settings.certificateSource;
+    if (source === undefined) return this.verify(create(this.options), host);
+    let options: SocketOptions;
+    try {
+      options = this.#optionsWith(source.pairFor(host));
+    } catch (error) {
+      return this.verify(failIfAsked(create(this.options), error), host);
+    }
+    const socket = create(options);
+    source.track(host, socket);
     return this.verify(socket, host);
   }
 
-  /** Wraps undici's `buildConnector(options)`, whose connector returns its socket though its type does not say so. */
-  connector<Target extends { readonly hostname: string }, Done>(
-    connect: (target: Target, done: Done) => unknown,
+  /** Whether a session may be resumed. One that is resumed keeps the client certificate with which it began. */
+  get mayResume(): boolean {
+    return this.#settings.certificateSource === undefined;
+  }
+
+  /**
+   * `open` for undici.
+   * @param build its `buildConnector`, whose connector returns its socket though its type does not say so
+   */
+  connectorOf<Target extends { readonly hostname: string; readonly protocol?: string }, Done>(
+    build: (options: SocketOptions) => (target: Target, done: Done) => unknown,
   ): (target: Target, done: Done) => void {
     return (target, done) => {
-      const socket = connect(target, done);
-      if (!(socket instanceof Socket)) {
-        throw new Error(`Cannot verify ${target.hostname}: the connector gave no socket`);
+      if (target.protocol === 'http:') {
+        build(this.options)(target, done);
+        return;
       }
-      if (socket instanceof TLSSocket) this.verify(socket, target.hostname);
+      this.open(target.hostname, (options) => {
+        const socket = build(options)(target, done);
+        if (socket instanceof TLSSocket) return socket;
+        throw new Error(`Cannot verify ${target.hostname}: the connector gave no socket`);
+      });
     };
+  }
+
+  /** @deprecated Use `connectorOf`, which also presents the pair of a `certificateSource`. */
+  connector<Target extends { readonly hostname: string; readonly protocol?: string }, Done>(
+    connect: (target: Target, done: Done) => unknown,
+  ): (target: Target, done: Done) => void {
+    return this.connectorOf(() => connect);
   }
 
   /**
@@ -114,6 +172,14 @@ export class TlsClient {
     return socket;
   }
 
+  #optionsWith(pair: OwnCertificate): SocketOptions {
+    if (this.#current?.pair !== pair) {
+      const secureContext = createSecureContext({ ...contextOptions(pair), ...this.#context });
+      this.#current = { pair, options: { ...this.options, secureContext } };
+    }
+    return this.#current.options;
+  }
+
   #verdict(socket: TLSSocket, host: string): { readonly expiresAtMs: number } | { readonly problem: string } {
     const { ca = '', tlsServerName } = this.#settings;
     try {
@@ -125,4 +191,16 @@ export class TlsClient {
       return { problem: `tls: failed to verify certificate: ${messageOf(error)}` };
     }
   }
+}
+
+/** As in Go, a client that cannot load its certificate fails only with a server that asks for one. */
+function failIfAsked(socket: TLSSocket, error: unknown): TLSSocket {
+  const emit = socket.emit.bind(socket) as (...event: unknown[]) => boolean;
+  socket.emit = (event: string | symbol, ...values: unknown[]): boolean => {
+    // A server names signature algorithms only in its request for a certificate.
+    if (event !== 'secureConnect' || socket.getSharedSigalgs().length === 0) return emit(event, ...values);
+    socket.destroy(new Error(messageOf(error)));
+    return false;
+  };
+  return socket;
 }

@@ -1,6 +1,22 @@
 // The arithmetic of certificates, which `@wherry/formats` leaves to the platform.
-import { constants, createPrivateKey, createPublicKey, generateKeyPairSync, sign, verify } from 'node:crypto';
-import type { CheckSignature, SignatureAlgorithm, Signer } from '@wherry/formats';
+import {
+  constants,
+  createPrivateKey,
+  createPublicKey,
+  generateKeyPairSync,
+  type KeyObject,
+  sign,
+  verify,
+} from 'node:crypto';
+import {
+  type CheckSignature,
+  firstPrivateKey,
+  type KeyPair,
+  parseKeyPair,
+  parsePublicKey,
+  type SignatureAlgorithm,
+  type Signer,
+} from '@wherry/formats';
 
 /** Go signs with the hash that fits the curve. */
 const curveHashes: Readonly<Record<string, 'SHA384' | 'SHA512'>> = { secp384r1: 'SHA384', secp521r1: 'SHA512' };
@@ -19,6 +35,26 @@ export const checkSignature: CheckSignature = ({ signedBytes, signature, algorit
   }
 };
 
+function derivePoint(pem: string): string {
+  return parsePublicKey(createPublicKey(pem).export({ type: 'spki', format: 'der' })).value;
+}
+
+/**
+ * A certificate with its private key, checked as Go checks them.
+ * @throws Error with Go's message
+ */
+export function loadKeyPair(certPem: string, keyPem: string): KeyPair {
+  return parseKeyPair(certPem, keyPem, derivePoint);
+}
+
+/**
+ * The first private key of a PEM text, checked as Go checks it.
+ * @throws Error with client-go's message
+ */
+export function loadPrivateKey(text: string): KeyObject {
+  return createPrivateKey(firstPrivateKey(text, derivePoint).pem);
+}
+
 /** A new ECDSA P-256 key, as PEM. */
 export function newPrivateKey(): string {
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'prime256v1' });
@@ -27,7 +63,7 @@ export function newPrivateKey(): string {
 
 /** @throws Error unless the PEM text holds an RSA, ECDSA or Ed25519 key */
 export function signerOf(pem: string): Signer {
-  const key = createPrivateKey(pem);
+  const key = loadPrivateKey(pem);
   const algorithms: Readonly<Record<string, SignatureAlgorithm>> = {
     rsa: { keyType: 'RSA', hash: 'SHA256' },
     ec: { keyType: 'ECDSA', hash: curveHashes[key.asymmetricKeyDetails?.namedCurve ?? ''] ?? 'SHA256' },

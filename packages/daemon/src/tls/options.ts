@@ -3,7 +3,8 @@
 
 import { constants } from 'node:crypto';
 import type { SecureContextOptions, TlsOptions } from 'node:tls';
-import { parseBundle, parseKeyPair } from '@wherry/formats';
+import { parseBundle } from '@wherry/formats';
+import { loadKeyPair } from './keys.ts';
 import { cipherList } from './suites.ts';
 
 export interface OwnCertificate {
@@ -57,7 +58,7 @@ export function contextOptions({ cert = '', key = '' }: OwnCertificate): SecureC
   // Without an empty list, Node would load its own CAs.
   const common = { ...tlsDefaults(), ca: [] };
   if (cert === '' && key === '') return common;
-  const pair = parseKeyPair(cert, key);
+  const pair = loadKeyPair(cert, key);
   return { ...common, cert: pair.cert, key: pair.key };
 }
 

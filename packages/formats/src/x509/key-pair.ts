@@ -1,9 +1,7 @@
 // Reads a certificate with its private key. Upstream: Go's crypto/tls, X509KeyPair.
 import { type Certificate, parseCertificate } from './certificate.ts';
-import { DerReader, hex } from './der-reader.ts';
-import { Tag } from './der-writer.ts';
-import { type KeyType, keyTypes, UNCOMPRESSED_POINT } from './keys.ts';
 import { decodePem, encodePem } from './pem.ts';
+import { type DerivePoint, type PrivateKey, parsePrivateKey } from './private-key.ts';
 
 /** `cert` and `key` are PEM with nothing else in it, and the key has the label of its format. */
 export interface KeyPair {
@@ -12,20 +10,12 @@ export interface KeyPair {
   readonly certificate: Certificate;
 }
 
-interface PrivateKey {
-  readonly label: string;
-  readonly type: KeyType | undefined;
-  /** As `PublicKey.value`. Undefined where the encoding does not hold it. */
-  readonly publicValue: string | undefined;
-}
-
-const UNREADABLE = 'failed to parse private key';
-
 /**
  * Both texts may be the same file.
+ * @param derivePoint without it, an ECDSA key is believed to have the point that it states
  * @throws Error with Go's message
  */
-export function parseKeyPair(certPem: string, keyPem: string): KeyPair {
+export function parseKeyPair(certPem: string, keyPem: string, derivePoint?: DerivePoint): KeyPair {
   const certBlocks = decodePem(certPem);
   const keyBlocks = decodePem(keyPem);
   const chain = certBlocks.filter(({ type }) => type === 'CERTIFICATE');
@@ -33,7 +23,7 @@ export function parseKeyPair(certPem: string, keyPem: string): KeyPair {
   if (chain[0] === undefined) throw new Error(`tls: ${missingCertificate(certBlocks.map(({ type }) => type))}`);
   if (keyBlock === undefined) throw new Error(`tls: ${missingKey(keyBlocks.map(({ type }) => type))}`);
   const certificate = parseCertificate(chain[0].bytes);
-  const { label, type, publicValue } = parsePrivateKey(keyBlock.bytes);
+  const { pem, type, publicValue } = privateKeyOf(keyBlock.bytes, derivePoint);
   const { publicKey } = certificate;
   if (publicKey.type === undefined) throw new Error('tls: unknown public key algorithm');
   if (type !== publicKey.type) throw new Error('tls: private key type does not match public key type');
@@ -41,7 +31,7 @@ export function parseKeyPair(certPem: string, keyPem: string): KeyPair {
     throw new Error('tls: private key does not match public key');
   }
   const cert = chain.map(({ bytes }) => encodePem('CERTIFICATE', bytes)).join('');
-  return { cert, key: encodePem(label, keyBlock.bytes), certificate };
+  return { cert, key: pem, certificate };
 }
 
 function missingCertificate(types: readonly string[]): string {
@@ -58,36 +48,10 @@ function missingKey(types: readonly string[]): string {
     : `failed to find PEM block with type ending in "PRIVATE KEY" in key input after skipping PEM blocks of the following types: [${types.join(' ')}]`;
 }
 
-/** PKCS#1, PKCS#8 or SEC 1, whatever the block's label says. The value after the version tells them apart. */
-function parsePrivateKey(der: Uint8Array): PrivateKey {
-  const fieldsOf = (bytes: Uint8Array): DerReader => {
-    const fields = new DerReader(bytes, UNREADABLE).enter();
-    fields.integer();
-    return fields;
-  };
+function privateKeyOf(der: Uint8Array, derivePoint: DerivePoint | undefined): PrivateKey {
   try {
-    const outer = fieldsOf(der);
-    if (!outer.has(Tag.sequence)) return bareKey(outer);
-    const type = keyTypes[outer.enter().objectIdentifier()];
-    const inner = outer.read(Tag.octetString).contents;
-    const publicValue = type === 'RSA' || type === 'ECDSA' ? bareKey(fieldsOf(inner)).publicValue : undefined;
-    return { label: 'PRIVATE KEY', type, publicValue };
+    return parsePrivateKey(der, derivePoint);
   } catch (cause) {
-    throw new Error(`tls: ${UNREADABLE}`, { cause });
+    throw new Error('tls: failed to parse private key', { cause });
   }
-}
-
-/** Reads a key in PKCS#1 or SEC 1, from the field after its version. */
-function bareKey(fields: DerReader): PrivateKey {
-  if (fields.has(Tag.integer)) {
-    return { label: 'RSA PRIVATE KEY', type: 'RSA', publicValue: fields.integer().toString(16) };
-  }
-  fields.read(Tag.octetString);
-  if (fields.has(Tag.explicit)) fields.next();
-  const point = fields.has(Tag.explicit + 1) ? fields.enter(Tag.explicit + 1).bitString().bytes : undefined;
-  return {
-    label: 'EC PRIVATE KEY',
-    type: 'ECDSA',
-    publicValue: point?.[0] === UNCOMPRESSED_POINT ? hex(point) : undefined,
-  };
 }

@@ -1,5 +1,6 @@
 // Public keys and signature algorithms. The arithmetic is the platform's, and is passed in.
 // Upstream: Go's crypto/x509, parsePublicKey, getSignatureAlgorithmFromAI and checkSignature; crypto/rsa, checkPublicKey.
+import { curves, isPointOn } from './curves.ts';
 import { DerReader, hex, x509Error } from './der-reader.ts';
 import { encode, objectIdentifier, sequence, Tag } from './der-writer.ts';
 
@@ -50,9 +51,6 @@ export interface Signer {
   sign(bytes: Uint8Array): Uint8Array;
 }
 
-/** The first byte of an elliptic curve point that has both coordinates (SEC 1, section 2.3.3). */
-export const UNCOMPRESSED_POINT = 4;
-
 /** DER's NULL, in hexadecimal. */
 const NULL = '0500';
 const ED25519_KEY_BYTES = 32;
@@ -83,13 +81,6 @@ export const keyTypes: Readonly<Record<string, KeyType>> = {
   '1.2.840.10045.2.1': 'ECDSA',
   '1.3.101.112': 'Ed25519',
 };
-/** The bytes of a coordinate on P-224, P-256, P-384 and P-521. */
-const curves: Readonly<Record<string, number>> = {
-  '1.3.132.0.33': 28,
-  '1.2.840.10045.3.1.7': 32,
-  '1.3.132.0.34': 48,
-  '1.3.132.0.35': 66,
-};
 
 /** @param fields those of an AlgorithmIdentifier */
 function readIdentifier(fields: DerReader): { readonly id: string; readonly parameters: Uint8Array } {
@@ -113,10 +104,9 @@ export function parsePublicKey(raw: Uint8Array): PublicKey {
     return { type, raw, value: modulus.toString(16), rsa: { modulus, exponent, bits: modulus.toString(2).length } };
   }
   if (type === 'ECDSA') {
-    const size = curves[new DerReader(parameters, 'invalid ECDSA parameters').objectIdentifier()];
-    if (size === undefined) throw x509Error('unsupported elliptic curve');
-    const isPoint = bytes[0] === UNCOMPRESSED_POINT && bytes.length === 1 + 2 * size;
-    if (!isPoint) throw x509Error('failed to unmarshal elliptic curve point');
+    const curve = curves[new DerReader(parameters, 'invalid ECDSA parameters').objectIdentifier()];
+    if (curve === undefined) throw x509Error('unsupported elliptic curve');
+    if (!isPointOn(curve, bytes)) throw x509Error('failed to unmarshal elliptic curve point');
   }
   if (type === 'Ed25519') {
     if (parameters.length > 0) throw x509Error('Ed25519 key encoded with illegal parameters');

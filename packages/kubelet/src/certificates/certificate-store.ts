@@ -1,11 +1,10 @@
 // Stores a rotated certificate on disk: one timestamped PEM file with certificate and key for each rotation, and a
 // symlink to the current one.
 // Upstream: staging/src/k8s.io/client-go/util/certificate/certificate_store.go.
-import { readFile, rm, symlink } from 'node:fs/promises';
+import { rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Clock, renameDurably, writeAtomically } from '@wherry/daemon';
-import { rfc3339 } from '@wherry/formats';
-import { unlessMissing } from '../host/errors.ts';
+import { type Clock, readTextIfExists, renameDurably, writeAtomically } from '@wherry/daemon';
+import { explaining, rfc3339 } from '@wherry/formats';
 import { type Pair, type ParsedKeyPair, readPair } from './key-pair.ts';
 
 export class CertificateStore {
@@ -30,13 +29,10 @@ export class CertificateStore {
    * @throws when the stored one is invalid
    */
   async current(): Promise<ParsedKeyPair | undefined> {
-    const text = await readFile(this.path, 'utf8').catch(unlessMissing);
+    const text = readTextIfExists(this.path);
     if (text === undefined) return undefined;
-    try {
-      return readPair({ cert: text, key: text });
-    } catch (cause) {
-      throw new Error(`Cannot use ${this.path}`, { cause });
-    }
+    const failure = `could not convert data from "${this.path}" into cert/key pair`;
+    return explaining(failure, () => readPair({ cert: text, key: text }));
   }
 
   /** Makes `pair` the current certificate. The symlink is replaced atomically. */

@@ -14,11 +14,11 @@ it('drops a CA that is removed from the file, and keeps the last bundle while th
   const path = join(folder, 'ca.crt');
   const kept = (await testAuthority()).cert;
   await writeFile(path, `${(await testAuthority()).cert}\n${kept}`);
-  const current = await followClientCa(path, host);
+  const current = followClientCa(path, host);
   for (const text of [kept, '']) {
     await writeFile(path, text);
     await host.clock.advance(2_000);
     expect(current()).toBe(kept);
   }
-  await expect(followClientCa(path, host)).rejects.toThrow(`unable to load client CA file ${path}`);
+  expect(() => followClientCa(path, host)).toThrow(`unable to load client CA file ${path}`);
 });

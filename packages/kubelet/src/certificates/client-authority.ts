@@ -1,7 +1,6 @@
 // The CA of the kubelet's clients. Upstream: cmd/kubelet/app/auth.go, BuildAuthn.
-import { readFile } from 'node:fs/promises';
-import { followFiles, type Host } from '@wherry/daemon';
-import { parseBundle } from '@wherry/formats';
+import { type Host, openBundle, parseFile } from '@wherry/daemon';
+import { explaining, parseCertificates } from '@wherry/formats';
 
 /**
  * Reads --client-ca-file, and follows it until the scope closes.
@@ -9,21 +8,16 @@ import { parseBundle } from '@wherry/formats';
  * @returns a function that gives the current bundle, as PEM
  * @throws Error if the file has no certificate
  */
-export async function followClientCa(
-  path: string,
-  host: Pick<Host, 'clock' | 'logger' | 'scope'>,
-): Promise<() => string> {
+export function followClientCa(path: string, host: Pick<Host, 'clock' | 'logger' | 'scope'>): () => string {
   if (path === '') return () => '';
-  let bundle = '';
-  const apply = ([text = '']: readonly string[]): void => {
-    parseBundle(text);
-    bundle = text;
-  };
-  try {
-    apply([await readFile(path, 'utf8')]);
-  } catch (cause) {
-    throw new Error(`failed to construct kubelet dependencies: unable to load client CA file ${path}`, { cause });
-  }
-  followFiles({ purpose: 'client-ca-bundle', paths: [path], texts: [bundle], apply }, host);
+  const file = explaining(`failed to construct kubelet dependencies: unable to load client CA file ${path}`, () => {
+    // Upstream's kubelet reads it this way first, so its error for an empty file differs from that of other servers.
+    parseFile(path, parseCertificates);
+    return openBundle('client-ca-bundle', path);
+  });
+  let bundle = file.initial;
+  file.follow((next) => {
+    bundle = next;
+  }, host);
   return () => bundle;
 }

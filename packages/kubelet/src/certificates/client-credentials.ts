@@ -8,10 +8,14 @@ import {
   ApiClient,
   countedTransport,
   createClient,
+  decodeKubeconfig,
+  followConnection,
   readConnection,
   type ServerConnection,
   SwitchingTransport,
+  selectContext,
   type Transport,
+  undiciTransport,
   withRetryAfter,
 } from '@wherry/client';
 import {
@@ -20,22 +24,23 @@ import {
   inGoWording,
   type Logger,
   type Metrics,
+  type Mitigated,
   type Random,
+  readBytes,
   type Scope,
   writeAtomically,
 } from '@wherry/daemon';
-import { messageOf, rfc3339 } from '@wherry/formats';
+import { type Certificate, describeError, explaining, parseCertificates, rfc3339 } from '@wherry/formats';
 import { dump } from 'js-yaml';
 import { CertificateManager, type CertificateManagerOptions } from './certificate-manager.ts';
 import { type CertificateMetrics, certificateMetrics } from './certificate-metrics.ts';
 import { CertificateStore } from './certificate-store.ts';
 import { heldTransport } from './held-transport.ts';
 import { type ParsedKeyPair, readPair } from './key-pair.ts';
-import { followNamedCredentials } from './named-credentials.ts';
 import { nodeTemplate } from './plan/rotation.ts';
 import { startupClock } from './startup-clock.ts';
 
-export interface ClientCredentialsOptions {
+export interface ClientCredentialsOptions extends Mitigated {
   readonly nodeName: string;
   readonly kubeconfig: string;
   readonly bootstrapKubeconfig: string | undefined;
@@ -61,6 +66,8 @@ export interface ApiConnection {
   readonly bootstrapped?: Promise<void>;
 }
 
+/** The API server also uses it as the default field manager. */
+const USER_AGENT = 'kubelet';
 const USAGES = ['digital signature', 'client auth'];
 const SIGNER = 'kubernetes.io/kube-apiserver-client-kubelet';
 
@@ -77,11 +84,7 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
   const metrics = certificateMetrics('client', options.metrics, clock);
   metrics.use(found.pair);
   if (found.kind === 'ready' && !rotate) {
-    const following = new SwitchingTransport({ ...found.connection, faults }, clock);
-    followNamedCredentials(kubeconfig, options, (credentials) =>
-      following.use({ ...found.connection, ...credentials, faults }),
-    );
-    return connectionOn(following, found.connection.server, options);
+    return connectionOn(undiciTransport({ ...found.connection, faults }), found.connection.server, options);
   }
   const { connection, pair } = found;
   // As upstream, rotation begins by storing the kubeconfig's certificate and requesting another. kubeadm looks for the
@@ -129,42 +132,69 @@ async function initialCredentials(
   store: CertificateStore,
 ): Promise<InitialCredentials> {
   const { kubeconfig, bootstrapKubeconfig, logger } = options;
-  if (bootstrapKubeconfig === undefined || existsSync(kubeconfig)) {
-    try {
-      return await ownCredentials(options, store);
-    } catch (error) {
-      if (bootstrapKubeconfig === undefined) throw error;
-      logger.warn(
-        { err: inGoWording(messageOf(error)), kubeconfig },
-        'unable to read existing bootstrap client config',
-      );
-    }
-  }
+  if (bootstrapKubeconfig === undefined) return ownCredentials(options, store);
+  const problem = await problemOfKubeconfig(options, store);
+  if (problem === undefined) return ownCredentials(options, store);
+  if (existsSync(kubeconfig)) logger.warn({ err: inGoWording(problem) }, 'Unhandled Error');
   try {
     // Upstream's well-known error for a missing file is that of stat.
     await stat(bootstrapKubeconfig);
     return { kind: 'bootstrap', connection: kubeletConnection(bootstrapKubeconfig, logger), pair: undefined };
   } catch (cause) {
+    // The error names only the bootstrap kubeconfig, which is removed once a node has joined.
+    if (!existsSync(kubeconfig)) logger.warn({ kubeconfig }, 'the kubeconfig does not exist');
     throw new Error('failed to run Kubelet: unable to load bootstrap kubeconfig', { cause });
   }
 }
 
+/**
+ * Why a kubelet that can bootstrap does not use its kubeconfig. Upstream: isClientConfigStillValid.
+ * @returns undefined if it does
+ */
+async function problemOfKubeconfig(
+  options: ClientCredentialsOptions,
+  store: CertificateStore,
+): Promise<string | undefined> {
+  const { kubeconfig, rotate, clock } = options;
+  const failure = `unable to read existing bootstrap client config from ${kubeconfig}`;
+  try {
+    const named = namedCertificate(kubeconfig);
+    // Upstream judges the kubeconfig's certificate, even if a valid one is stored.
+    const renewed = rotate && !options.standsIn ? await store.current() : undefined;
+    const notAfterMs = Math.max(named?.notAfterMs ?? Number.POSITIVE_INFINITY, renewed?.info.notAfterMs ?? 0);
+    if (notAfterMs > clock.now()) return undefined;
+    return `part of the existing bootstrap client certificate in ${kubeconfig} is expired: ${rfc3339(notAfterMs)}`;
+  } catch (error) {
+    return `${failure}: ${describeError(error)}`;
+  }
+}
+
+/** @throws Error that names the certificate's file */
+function namedCertificate(kubeconfig: string): Certificate | undefined {
+  const { cert } = readConnection(kubeconfig);
+  if (cert === undefined) return undefined;
+  const { user } = selectContext(decodeKubeconfig(readBytes(kubeconfig), () => undefined));
+  const failure = `unable to load TLS certificates from ${user['client-certificate'] || 'client-certificate-data'}`;
+  return explaining(failure, () => parseCertificates(cert)[0]);
+}
+
 /** A rotated certificate takes precedence over the one in the kubeconfig. */
 async function ownCredentials(options: ClientCredentialsOptions, store: CertificateStore): Promise<InitialCredentials> {
-  const { kubeconfig, bootstrapKubeconfig, rotate, clock } = options;
+  const { kubeconfig, rotate, clock } = options;
+  if (!rotate) {
+    const connection = { ...followConnection(kubeconfig, options), userAgent: USER_AGENT };
+    const { cert, key } = connection;
+    return { kind: 'ready', connection, pair: cert && key ? readPair({ cert, key }) : undefined };
+  }
   const connection = kubeletConnection(kubeconfig, options.logger);
   const { cert, key } = connection;
-  const named = cert === undefined || key === undefined ? undefined : readPair({ cert, key });
-  const renewed = rotate ? await store.current() : undefined;
-  const pair = renewed !== undefined && renewed.info.notAfterMs > clock.now() ? renewed : named;
-  // Upstream judges the kubeconfig's certificate, even if a valid one is stored.
-  const { notAfterMs = Number.POSITIVE_INFINITY } = (options.standsIn ? named : pair)?.info ?? {};
-  if (bootstrapKubeconfig !== undefined && notAfterMs <= clock.now()) {
-    throw new Error(
-      `part of the existing bootstrap client certificate in ${kubeconfig} is expired: ${rfc3339(notAfterMs)}`,
-    );
+  const renewed = await store.current();
+  if (renewed !== undefined && renewed.info.notAfterMs > clock.now()) {
+    return { kind: 'ready', connection: withPair(connection, renewed), pair: renewed };
   }
-  return { kind: 'ready', connection: pair === undefined ? connection : withPair(connection, pair), pair };
+  if (cert === undefined || key === undefined) return { kind: 'ready', connection, pair: undefined };
+  const named = explaining(`the client certificate of ${kubeconfig}`, () => readPair({ cert, key }));
+  return { kind: 'ready', connection: withPair(connection, named), pair: named };
 }
 
 function newCertificateManager(
@@ -199,8 +229,7 @@ function newCertificateManager(
 }
 
 function kubeletConnection(path: string, logger?: Logger): ServerConnection {
-  // The API server also uses the user agent as the default field manager.
-  return { ...readConnection(path, logger), userAgent: 'kubelet' };
+  return { ...readConnection(path, logger), userAgent: USER_AGENT };
 }
 
 /** The certificate replaces a token. */

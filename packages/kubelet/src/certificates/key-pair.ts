@@ -1,4 +1,4 @@
-import { parseKeyPair } from '@wherry/formats';
+import { loadKeyPair } from '@wherry/daemon';
 import type { CertificateInfo } from './plan/rotation.ts';
 
 /** A certificate and its key, as PEM. */
@@ -14,7 +14,7 @@ export interface ParsedKeyPair extends Pair {
 
 /** @throws when either part cannot be parsed, or the key does not match */
 export function readPair(pair: Pair): ParsedKeyPair {
-  const { cert, key, certificate } = parseKeyPair(pair.cert, pair.key);
+  const { cert, key, certificate } = loadKeyPair(pair.cert, pair.key);
   const { subject, names, notBeforeMs, notAfterMs } = certificate;
   const { commonName, organizations } = subject;
   return { cert, key, info: { commonName, organizations, ipAddresses: names.ipAddresses, notBeforeMs, notAfterMs } };

@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createMetrics, Scope, seededRandom, silentLogger, systemClock, VirtualClock } from '@wherry/daemon';
@@ -74,6 +74,22 @@ it('reuses its self-signed certificate after a restart, unless the address has c
   const moved = await serve(api, { nodeIps: ['10.0.0.2'] });
   expect(new X509Certificate(moved.pair.cert).checkIP('10.0.0.2')).toBe('10.0.0.2');
   expect(api.requests).toEqual([]);
+});
+
+it('replaces a damaged self-signed pair, but exits with the failures of upstream', async () => {
+  const api = new SigningApi(await testAuthority(), systemClock);
+  const { pair } = await serve(api);
+  await writeFile(join(folder, 'pki/kubelet.crt'), '');
+  await expect(serve(api, { mitigations: new Set() })).rejects.toThrow('missing content for serving cert');
+  expect((await serve(api)).pair.key).not.toBe(pair.key);
+});
+
+it('makes a new self-signed pair after it was killed between the two files', async () => {
+  const api = new SigningApi(await testAuthority(), systemClock);
+  await serve(api);
+  await rename(join(folder, 'pki/kubelet.crt'), join(folder, 'pki/kubelet.crt.new'));
+  const { pair } = await serve(api, { mitigations: new Set() });
+  expect(await readFile(join(folder, 'pki/kubelet.crt'), 'utf8')).toBe(pair.cert);
 });
 
 it('switches to the certificate that the cluster signed', async () => {

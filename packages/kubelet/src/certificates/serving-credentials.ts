@@ -1,19 +1,22 @@
 // The serving certificate of the kubelet's port: given as files, signed by the cluster, or self-signed.
 // Upstream: pkg/kubelet/certificate/kubelet.go, NewKubeletServerCertificateManager.
 
-import { readFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ApiClient } from '@wherry/client';
 import {
   type Clock,
-  followFiles,
+  failsAsUpstream,
   type Logger,
   type Metrics,
+  type Mitigated,
+  openKeyPair,
   type Random,
+  renameDurably,
   type Scope,
   writeAtomically,
 } from '@wherry/daemon';
-import { parseKeyPair } from '@wherry/formats';
+import { explaining, parseCertificates } from '@wherry/formats';
 import { CertificateManager, type CertificateManagerOptions } from './certificate-manager.ts';
 import { certificateMetrics } from './certificate-metrics.ts';
 import { CertificateStore } from './certificate-store.ts';
@@ -27,7 +30,7 @@ interface PairFiles {
   readonly key: string;
 }
 
-export interface ServingCredentialsOptions {
+export interface ServingCredentialsOptions extends Mitigated {
   readonly nodeName: string;
   readonly nodeIps: readonly string[];
   readonly certificateDirectory: string;
@@ -76,23 +79,22 @@ export async function servingCredentials(options: ServingCredentialsOptions): Pr
 }
 
 /** Upstream: NewKubeletServerCertificateDynamicFileManager. */
-async function fromFiles(
+function fromFiles(
   files: PairFiles,
   options: ServingCredentialsOptions,
   onUse?: (pair: ParsedKeyPair) => void,
-): Promise<ServingCredentials> {
-  const paths = [files.cert, files.key];
-  const texts = await Promise.all(paths.map((path) => readFile(path, 'utf8')));
-  const use = ([cert = '', key = '']: readonly string[]): Pair => {
-    const parsed = readPair({ cert, key });
-    onUse?.(parsed);
-    return { cert, key };
-  };
+): ServingCredentials {
+  const pair = explaining('unable to set up dynamic certificate manager for kubelet server cert files', () =>
+    openKeyPair('kubelet-server-cert-files', files.cert, files.key),
+  );
+  onUse?.(readPair(pair.initial));
   return {
-    pair: use(texts),
+    pair: pair.initial,
     follow(onChange) {
-      const apply = (changed: readonly string[]): void => onChange(use(changed));
-      followFiles({ purpose: 'kubelet-server-cert-files', paths, texts, apply }, options);
+      pair.follow((next) => {
+        onChange(next);
+        onUse?.(readPair(next));
+      }, options);
     },
   };
 }
@@ -108,23 +110,37 @@ function defaultFiles({ certificateDirectory }: ServingCredentialsOptions): Pair
 async function selfSigned(options: ServingCredentialsOptions, template: CertificateTemplate): Promise<Pair> {
   const { clock, random } = options;
   const { cert: certPath, key: keyPath } = defaultFiles(options);
-  const found = await readIfUsable(certPath, keyPath);
+  // While the draft exists the pair may be incomplete, since a kubelet was killed as it wrote the two files.
+  const draftPath = `${certPath}.new`;
+  const found = existsSync(draftPath) ? undefined : storedPair(options);
   if (found !== undefined) {
     const { notAfterMs, ipAddresses } = found.info;
     const fits = notAfterMs > clock.now() && template.ipAddresses.every((address) => ipAddresses.includes(address));
-    if (fits || !parseKeyPair(found.cert, found.key).certificate.isSelfIssued) return found;
+    if (fits || !parseCertificates(found.cert)[0].isSelfIssued) return found;
   }
   const pair = newSelfSigned(template, clock.now(), random);
+  await writeAtomically(draftPath, pair.cert, 0o644);
   await writeAtomically(keyPath, pair.key);
-  await writeAtomically(certPath, pair.cert, 0o644);
+  await renameDurably(draftPath, certPath);
   return pair;
 }
 
-async function readIfUsable(certPath: string, keyPath: string): Promise<ParsedKeyPair | undefined> {
+/**
+ * @returns undefined if a new pair is to be made
+ * @throws Error for damaged files, where upstream's kubelet exits
+ */
+function storedPair(options: ServingCredentialsOptions): ParsedKeyPair | undefined {
+  const files = defaultFiles(options);
+  const missing = [files.cert, files.key].filter((path) => !existsSync(path));
+  if (missing.length === 2) return undefined;
   try {
-    return readPair({ cert: await readFile(certPath, 'utf8'), key: await readFile(keyPath, 'utf8') });
-  } catch {
-    // The files are missing or damaged. No CA vouches for this certificate, so a new one is just as good.
+    if (missing.length === 1)
+      throw new Error(`error reading ${missing}, certificate and key must be supplied as a pair`);
+    return readPair(fromFiles(files, options).pair);
+  } catch (error) {
+    // With rotation upstream's kubelet does not read these files.
+    if (failsAsUpstream(options) && !options.rotate) throw error;
+    options.logger.warn({ err: error }, 'replacing the damaged serving certificate with a self-signed one');
     return undefined;
   }
 }

@@ -1,8 +1,9 @@
 // Applies the specs of the Container Device Interface (CDI) in place of a runtime that cannot.
 // Format: github.com/cncf-tags/container-device-interface, SPEC.md.
-import { readFile } from 'node:fs/promises';
+
 import { join } from 'node:path';
 import { readYaml } from '@wherry/client';
+import { readBytes } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { namesIn } from '../host/files.ts';
 import { realPath } from '../plugins/node-paths.ts';
@@ -66,7 +67,7 @@ async function editsOf(names: readonly string[], folders: readonly string[] = ['
   for (const folder of folders) {
     for (const file of (await namesIn(folder)).filter((name) => /\.(json|yaml)$/.test(name))) {
       try {
-        const spec = readYaml(await readFile(join(folder, file))).value as Spec;
+        const spec = readYaml(readBytes(join(folder, file))).value as Spec;
         for (const { name, containerEdits } of spec.devices ?? []) {
           known.set(`${spec.kind}=${name}`, [spec.containerEdits, containerEdits]);
         }

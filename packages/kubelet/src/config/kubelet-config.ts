@@ -22,6 +22,8 @@ export interface KubeletConfig extends Pick<NodeDescription, 'hasCloudProvider' 
   readonly register: boolean;
   readonly rootDirectory: string;
   readonly resolvConf: string;
+  /** Why that file could not be read at the start. */
+  readonly resolvConfProblem?: string | undefined;
   readonly clusterDns: readonly string[];
   readonly clusterDomain: string;
   /** CIDRs of all pods of the cluster. */

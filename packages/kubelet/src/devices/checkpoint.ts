@@ -1,8 +1,7 @@
 // The checkpoint of device assignments, so that a restarted kubelet does not assign a device twice.
 
-import { readFile } from 'node:fs/promises';
-import { writeAtomically } from '@wherry/daemon';
-import { unlessMissing } from '../host/errors.ts';
+import { readTextIfExists, writeAtomically } from '@wherry/daemon';
+import { explaining } from '@wherry/formats';
 
 /** Pod uid → container → resource → ids. */
 export type AssignedDevices = Map<string, Map<string, Map<string, readonly string[]>>>;
@@ -18,9 +17,14 @@ type CheckpointFile = {
   readonly pods: Readonly<Record<string, Readonly<Record<string, Readonly<Record<string, readonly string[]>>>>>>;
 };
 
-export async function readCheckpoint(path: string): Promise<DeviceCheckpoint> {
-  const text = await readFile(path, 'utf8').catch(unlessMissing);
+/** @throws Error that names the file */
+export function readCheckpoint(path: string): DeviceCheckpoint {
+  const text = readTextIfExists(path);
   if (text === undefined) return { resources: new Set(), pods: new Map() };
+  return explaining(path, () => parseCheckpoint(text));
+}
+
+function parseCheckpoint(text: string): DeviceCheckpoint {
   const { resources, pods }: CheckpointFile = JSON.parse(text);
   const containersOf = (containers: CheckpointFile['pods'][string]) =>
     new Map(Object.entries(containers).map(([name, held]) => [name, new Map(Object.entries(held))] as const));

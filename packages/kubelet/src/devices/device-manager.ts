@@ -58,12 +58,19 @@ export class DeviceManager {
 
   async start(): Promise<void> {
     await mkdir(this.#folder, { recursive: true, mode: 0o750 });
-    this.#checkpoint = await readCheckpoint(join(this.#folder, CHECKPOINT_FILE));
+    const { logger, scope } = this.#options;
+    try {
+      this.#checkpoint = readCheckpoint(join(this.#folder, CHECKPOINT_FILE));
+    } catch (error) {
+      logger.warn(
+        { err: error },
+        'Continue after failing to read checkpoint file. Device allocation info may NOT be up-to-date',
+      );
+    }
     // Plugins register again when they notice that kubelet.sock was recreated.
     for (const entry of await readdir(this.#folder, { withFileTypes: true })) {
       if (entry.isSocket()) await rm(join(this.#folder, entry.name), { force: true });
     }
-    const { logger, scope } = this.#options;
     try {
       const socketPath = join(this.#folder, 'kubelet.sock');
       scope.onClose(await serveRegistration(socketPath, (message) => this.#register(message)));

@@ -1,6 +1,6 @@
 // Thousands of hollow nodes as one process.
 
-import { readConnection, undiciTransport, withRetryAfter } from '@wherry/client';
+import { followConnection, undiciTransport, withRetryAfter } from '@wherry/client';
 import { type FlagValues, type Host, runDaemon } from '@wherry/daemon';
 import { followClientCa } from '../certificates/client-authority.ts';
 import { serveHealthz } from '../config/serve-healthz.ts';
@@ -19,11 +19,11 @@ runDaemon({ name: 'hollow-nodes', flags: hollowFlags, cachesPods: true, start })
 
 async function start(flags: Flags, host: Host): Promise<void> {
   const { scope } = host;
-  const connection = readConnection(flags.kubeconfig, host.logger);
-  const certificates = await certificatesByAddress(flags['tls-cert-file'], flags['tls-private-key-file']);
+  const connection = followConnection(flags.kubeconfig, host);
+  const certificates = certificatesByAddress(flags['tls-cert-file'], flags['tls-private-key-file']);
   const [first] = certificates.values();
   if (first === undefined) throw new Error('No certificate of --tls-cert-file names an address');
-  const clientCa = await followClientCa(flags['client-ca-file'], host);
+  const clientCa = followClientCa(flags['client-ca-file'], host);
   const transport = withRetryAfter(
     undiciTransport({ ...connection, faults: host.faults, userAgent: 'kubelet' }),
     host.clock,

@@ -1,21 +1,21 @@
-import { readFile } from 'node:fs/promises';
+import { openKeyPair } from '@wherry/daemon';
 import { parseCertificates } from '@wherry/formats';
 import type { KeyPair } from '../server/kubelet-server.ts';
 
 /**
  * Indexes certificates by their IP addresses.
- * @throws Error when a file cannot be read, or the numbers of keys and certificates differ
+ * @throws Error when a pair cannot be used, or the numbers of keys and certificates differ
  */
-export async function certificatesByAddress(
+export function certificatesByAddress(
   certificateFiles: readonly string[],
   keyFiles: readonly string[],
-): Promise<ReadonlyMap<string, KeyPair>> {
+): ReadonlyMap<string, KeyPair> {
   if (certificateFiles.length !== keyFiles.length) {
     throw new Error('--tls-private-key-file must name one key for each certificate of --tls-cert-file');
   }
   const byAddress = new Map<string, KeyPair>();
   for (const [index, file] of certificateFiles.entries()) {
-    const pair = { cert: await readFile(file, 'utf8'), key: await readFile(keyFiles[index] ?? '', 'utf8') };
+    const pair = openKeyPair('kubelet-server-cert-files', file, keyFiles[index] ?? '').initial;
     for (const address of parseCertificates(pair.cert)[0].names.ipAddresses) byAddress.set(address, pair);
   }
   return byAddress;

@@ -1,5 +1,5 @@
-import { open, readdir, readFile } from 'node:fs/promises';
-import { writeAtomically } from '@wherry/daemon';
+import { open, readdir } from 'node:fs/promises';
+import { readTextIfExists, writeAtomically } from '@wherry/daemon';
 import { hasCode } from '@wherry/formats';
 import { unlessMissing } from './errors.ts';
 import type { StateFile } from './state-file.ts';
@@ -8,7 +8,7 @@ export function stateFile(
   path: string,
   write: (path: string, text: string) => Promise<void> = writeAtomically,
 ): StateFile {
-  return { path, read: () => readFile(path, 'utf8').catch(unlessMissing), write: (text) => write(path, text) };
+  return { path, read: async () => readTextIfExists(path), write: (text) => write(path, text) };
 }
 
 /** The entries of a directory; none if it does not exist, or is a stray file among directories. */

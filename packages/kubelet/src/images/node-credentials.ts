@@ -1,8 +1,5 @@
-// The registry credentials in the node's own files, as `docker login` writes them. They serve all pods.
-// Upstream: pkg/credentialprovider/config.go.
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Logger } from '@wherry/daemon';
+import { type Logger, readBytes } from '@wherry/daemon';
 import { hasCode } from '@wherry/formats';
 import { credentialsIn, type PullCredential } from './plan/keyring.ts';
 
@@ -24,13 +21,20 @@ export async function nodeCredentials(
   const configPaths = [root, working, ...dockerFolders].map((folder) => join(folder, 'config.json'));
   const legacyPaths = [root, working, ...homes].map((folder) => join(folder, '.dockercfg'));
   for (const path of [...configPaths, ...legacyPaths]) {
-    const base64 = await readFile(path, 'base64').catch((error: unknown): undefined => {
-      if (!hasCode(error, 'ENOENT', 'ENOTDIR')) logger.warn({ err: error, path }, 'cannot read a Docker configuration');
-    });
+    const base64 = readBase64(path, logger);
     if (base64 === undefined) continue;
     const { credentials, isMalformed } = credentialsIn(base64);
     if (isMalformed) logger.warn({ path }, 'a Docker configuration is not valid');
     if (credentials.length > 0) return credentials;
   }
   return [];
+}
+
+function readBase64(path: string, logger: Logger): string | undefined {
+  try {
+    return readBytes(path).toString('base64');
+  } catch (error) {
+    if (!hasCode(error, 'ENOENT', 'ENOTDIR')) logger.warn({ err: error, path }, 'cannot read a Docker configuration');
+    return undefined;
+  }
 }

@@ -4,7 +4,7 @@
 
 import type { Secret } from '@wherry/api';
 import { KeyedMutex } from '@wherry/daemon';
-import { sha256 } from '@wherry/formats';
+import { explaining, sha256 } from '@wherry/formats';
 import type { StateFile } from '../host/state-file.ts';
 import type { PullCredential } from './plan/keyring.ts';
 
@@ -65,9 +65,11 @@ export class PullRecords {
   async #read(): Promise<Map<string, readonly string[]>> {
     if (this.#images !== undefined) return this.#images;
     const text = await this.#file?.read();
-    const stored: Readonly<Record<string, readonly string[]>> = JSON.parse(text ?? '{}');
+    // Without the records every pod could use every image, so that is left to the administrator.
+    const failure = `Cannot read ${this.#file?.path}; deleting it opens the node's images to all pods`;
+    const stored = explaining(failure, () => Object.entries<readonly string[]>(JSON.parse(text ?? '{}')));
     // A concurrent call may have loaded the file meanwhile.
-    this.#images ??= new Map(Object.entries(stored));
+    this.#images ??= new Map(stored);
     return this.#images;
   }
 

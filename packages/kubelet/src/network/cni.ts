@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readFile, readlink, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { BoundPod } from '@wherry/api';
-import { KeyedMutex, type Logger, writeAtomically } from '@wherry/daemon';
+import { KeyedMutex, type Logger, readText, writeAtomically } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { CommandError, type RunCommand } from '../host/commands.ts';
 import { unlessSystemError } from '../host/errors.ts';
@@ -64,10 +64,10 @@ export class Cni {
     this.#nodeNamespace = await readlink('/proc/self/ns/net');
     for (const name of (await namesIn(cacheDirectory)).filter((name) => name.endsWith('.json'))) {
       try {
-        const attachment: Attachment = JSON.parse(await readFile(join(cacheDirectory, name), 'utf8'));
+        const attachment: Attachment = JSON.parse(readText(join(cacheDirectory, name)));
         this.#attachments.set(attachment.pod.uid, attachment);
       } catch (error) {
-        logger.warn({ err: error, file: name }, 'cannot read a CNI attachment');
+        logger.warn({ err: error, file: join(cacheDirectory, name) }, 'cannot read a CNI attachment');
       }
     }
   }
@@ -84,7 +84,7 @@ export class Cni {
     if (name === undefined) return undefined;
     const path = join(configDirectory, name);
     try {
-      return withDataDirectory(parseNetwork(name, await readFile(path, 'utf8')), join(cacheDirectory, 'networks'));
+      return withDataDirectory(parseNetwork(name, readText(path)), join(cacheDirectory, 'networks'));
     } catch (cause) {
       throw new Error(`failed to load CNI config file ${path}: ${messageOf(cause)}`, { cause });
     }

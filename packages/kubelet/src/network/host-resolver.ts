@@ -1,5 +1,5 @@
-import { readFile } from 'node:fs/promises';
-import { unlessMissing } from '../host/errors.ts';
+import { readText, readTextIfExists } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
 import { parseResolvConf, type ResolverConfig } from './plan/dns.ts';
 
 /** The upstream servers of systemd-resolved; kubeadm points the kubelet to this file. */
@@ -11,10 +11,20 @@ const resolvedStub = /^\s*nameserver\s+127\.0\.0\.5[34]\b/m;
  * @param path empty for none, as upstream
  */
 export async function readHostResolver(path: string, uplinksPath = UPLINKS_FILE): Promise<ResolverConfig> {
-  const text = path === '' ? '' : await readFile(path, 'utf8');
+  const text = path === '' ? '' : readText(path);
   const given = parseResolvConf(text);
   if (given.nameservers.length > 0 || !resolvedStub.test(text)) return given;
   // In a container, resolv.conf may be a copy of the host's while this file is missing.
-  const uplinks = await readFile(uplinksPath, 'utf8').catch(unlessMissing);
+  const uplinks = readTextIfExists(uplinksPath);
   return uplinks === undefined ? given : parseResolvConf(uplinks);
+}
+
+/** Why pods cannot get the node's resolver configuration. Upstream: CheckLimitsForResolvConf. */
+export function resolvConfProblem(path: string): string | undefined {
+  try {
+    if (path !== '') readText(path);
+    return undefined;
+  } catch (error) {
+    return messageOf(error);
+  }
 }

@@ -1,8 +1,9 @@
 // The files and devices of pods and their containers, on the node's disk.
 
-import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import type { BoundPod, Container, FileKeySelector } from '@wherry/api';
+import { readText } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { AllocatedDevices } from '../devices/device-manager.ts';
 import type { RunCommand } from '../host/commands.ts';
@@ -25,7 +26,7 @@ export function diskPodFiles(rootDirectory: string, resolvConf: string): PodFile
   const pathsOf = (podUid: string) => podPaths(rootDirectory, podUid);
   return {
     hostResolver: () => readHostResolver(resolvConf),
-    hostHosts: () => readFile('/etc/hosts', 'utf8'),
+    hostHosts: async () => readText('/etc/hosts'),
     prepare: (podUid) => mkdir(pathsOf(podUid).root, { recursive: true, mode: 0o750 }),
     write: (podUid, file, text) => writeFile(pathsOf(podUid)[file], text, { mode: 0o644 }),
     terminationMessage: ({ podUid, name, attempt }, bytesMax) =>
@@ -109,7 +110,7 @@ async function seccompProfile(
   if (typeof seccomp === 'string' || privileged) return {};
   const path = join(rootDirectory, 'seccomp', seccomp.file);
   try {
-    return { seccompProfile: await readFile(path, 'utf8'), seccompPath: path };
+    return { seccompProfile: readText(path), seccompPath: path };
   } catch (cause) {
     // Upstream leaves reading it to the runtime.
     throw new RuntimeError('refused', `cannot load seccomp profile "${path}": ${messageOf(cause)}`, { cause });

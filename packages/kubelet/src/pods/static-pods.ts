@@ -1,11 +1,11 @@
 // Reads static pods from the manifests in a file or directory, and at a URL. They run with or without an API server.
 // Upstream: pkg/kubelet/config/file.go.
 
-import { readdir, readFile, stat, watch } from 'node:fs/promises';
+import { readdir, stat, watch } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type BoundPod, objectKey } from '@wherry/api';
 import { readYaml } from '@wherry/client';
-import { type Clock, type Logger, pause } from '@wherry/daemon';
+import { type Clock, type Logger, pause, readBytes } from '@wherry/daemon';
 import { type Json, jsonEqual, messageOf } from '@wherry/formats';
 import { unlessMissing } from '../host/errors.ts';
 import { fetchManifests, MANIFEST_BYTES_MAX } from './manifest-url.ts';
@@ -162,7 +162,7 @@ export class StaticPods {
     if (path === undefined) return [];
     const stats = await stat(path).catch(unlessMissing);
     if (stats === undefined && !this.#isMissing)
-      logger.info({ err: 'path does not exist, ignoring', path }, 'Unable to read config path');
+      logger.warn({ err: 'path does not exist, ignoring', path }, 'Unable to read config path');
     this.#isMissing = stats === undefined;
     if (stats === undefined) return [];
     if (!stats.isDirectory()) return [path];
@@ -190,7 +190,7 @@ async function readManifest(file: string): Promise<Json> {
   if (stats.isDirectory()) throw new Error('Provided manifest path is a directory, not recursing into manifest path');
   if (!stats.isFile()) throw new Error('Manifest path is not a directory or file');
   if (stats.size > MANIFEST_BYTES_MAX) throw new Error(`the read limit of ${MANIFEST_BYTES_MAX} bytes is reached`);
-  const bytes = await readFile(file);
+  const bytes = readBytes(file, MANIFEST_BYTES_MAX);
   try {
     return (readYaml(bytes).value ?? null) as Json;
   } catch (error) {

@@ -3,12 +3,10 @@
 import type { IncomingMessage } from 'node:http';
 import { type Agent, request } from 'node:https';
 import { kubeletAddressOf, type Node } from '@wherry/api';
+import { type ClientCredentials, tokenOf } from '@wherry/client';
 import { type Clock, readAtMost, TlsAgent, TlsClient } from '@wherry/daemon';
 
-export interface KubeletCredentials {
-  readonly cert: string | undefined;
-  readonly key: string | undefined;
-  readonly token: string | undefined;
+export interface KubeletCredentials extends ClientCredentials {
   /** PEM. When undefined, the kubelets' certificates are not verified. */
   readonly authority: string | undefined;
 }
@@ -38,8 +36,8 @@ export class Kubelets {
 
   constructor(options: KubeletsOptions) {
     this.#options = options;
-    const { cert, key, authority } = options.credentials;
-    const settings = { cert, key, ca: authority, insecureSkipTlsVerify: authority === undefined };
+    const { cert, key, certificateSource, authority } = options.credentials;
+    const settings = { cert, key, certificateSource, ca: authority, insecureSkipTlsVerify: authority === undefined };
     const tls = new TlsClient(settings, { ecdhCurve: CURVES });
     this.#agent = new TlsAgent(tls, { maxCachedSessions: SESSIONS_MAX });
   }
@@ -49,7 +47,8 @@ export class Kubelets {
     const { addressTypes, timeoutMs, clock, credentials } = this.#options;
     const address = kubeletAddressOf(node, addressTypes);
     if (address === undefined) throw new Error(`it has no address of the types ${addressTypes.join(', ')}`);
-    const headers = credentials.token === undefined ? {} : { authorization: `Bearer ${credentials.token}` };
+    const token = tokenOf(credentials);
+    const headers = token === undefined ? {} : { authorization: `Bearer ${token}` };
     return new Promise((resolve, reject) => {
       const outgoing = request({ agent: this.#agent, ...address, path: '/metrics/resource', headers, signal });
       const timer = clock.setTimer(timeoutMs, () => outgoing.destroy(new Error(`no answer in ${timeoutMs} ms`)));

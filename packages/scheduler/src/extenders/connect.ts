@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
-import { goErrorText, HEADERS_TIMEOUT, TlsClient, type TlsSettings } from '@wherry/daemon';
-import { messageOf, parseDuration } from '@wherry/formats';
+import { type CredentialsHost, followCredentials, pemOf } from '@wherry/client';
+import { goErrorText, HEADERS_TIMEOUT, readText, TlsClient, type TlsSettings } from '@wherry/daemon';
+import { explaining, parseBundle, parseDuration } from '@wherry/formats';
 import { Agent, buildConnector } from 'undici';
 import type { ExtenderConfiguration } from '../configuration/configuration.ts';
 import { Extender } from './extender.ts';
@@ -9,11 +9,14 @@ const TIMEOUT_MS_DEFAULT = 5_000;
 const RESPONSE_BYTES_MAX = 64 << 20;
 
 /** Creates an extender that is called over HTTP, and a function that closes its connections. */
-export function connectExtender(configuration: ExtenderConfiguration): { extender: Extender; close(): Promise<void> } {
+export function connectExtender(
+  configuration: ExtenderConfiguration,
+  host: CredentialsHost,
+): { extender: Extender; close(): Promise<void> } {
   const { urlPrefix, httpTimeout } = configuration;
   const timeoutMs = (httpTimeout === undefined ? 0 : parseDuration(httpTimeout)) || TIMEOUT_MS_DEFAULT;
-  const tls = new TlsClient(tlsSettings(configuration));
-  const connect = tls.connector(buildConnector({ ...tls.options, allowH2: false }));
+  const tls = new TlsClient(explaining("couldn't build extenders: tlsConfig", () => tlsSettings(configuration, host)));
+  const connect = tls.connectorOf((own) => buildConnector({ ...own, allowH2: false }));
   const agent = new Agent({ connect, maxResponseSize: RESPONSE_BYTES_MAX });
   const extender = new Extender(configuration, async (verb, body, signal) => {
     const url = `${urlPrefix.replace(/\/+$/, '')}/${verb}`;
@@ -37,29 +40,24 @@ export function connectExtender(configuration: ExtenderConfiguration): { extende
   return { extender, close: () => agent.destroy() };
 }
 
-function tlsSettings({ enableHTTPS, tlsConfig = {} }: ExtenderConfiguration): TlsSettings {
-  const pem = (what: 'ca' | 'cert' | 'key'): string | undefined => {
-    const data = tlsConfig[`${what}Data`];
-    const file = tlsConfig[`${what}File`];
-    if (data) return Buffer.from(data, 'base64').toString('utf8');
-    try {
-      return file ? readFileSync(file, 'utf8') : undefined;
-    } catch (cause) {
-      throw new Error(`couldn't build extenders: tlsConfig.${what}File: ${messageOf(cause)}`, { cause });
-    }
-  };
-  const ca = pem('ca');
-  if (ca !== undefined && tlsConfig.insecure) {
-    throw new Error(
-      "couldn't build extenders: tlsConfig: specifying a root certificates file with the insecure flag is not allowed",
-    );
+function tlsSettings({ enableHTTPS, tlsConfig = {} }: ExtenderConfiguration, host: CredentialsHost): TlsSettings {
+  const { caData, caFile, insecure } = tlsConfig;
+  const ca = pemOf('caFile', caData, caFile, readText);
+  if (ca !== undefined && insecure) {
+    throw new Error('specifying a root certificates file with the insecure flag is not allowed');
   }
+  if (ca) explaining(caData ? 'caData' : `caFile ${caFile}`, () => parseBundle(ca));
+  const user = {
+    'client-certificate': tlsConfig.certFile,
+    'client-certificate-data': tlsConfig.certData,
+    'client-key': tlsConfig.keyFile,
+    'client-key-data': tlsConfig.keyData,
+  };
   return {
     ca,
-    cert: pem('cert'),
-    key: pem('key'),
+    ...explaining('certFile and keyFile, or certData and keyData', () => followCredentials(user, '', host)),
     tlsServerName: tlsConfig.serverName,
     // As upstream, enableHTTPS without a CA skips certificate verification.
-    insecureSkipTlsVerify: tlsConfig.insecure === true || (enableHTTPS === true && ca === undefined),
+    insecureSkipTlsVerify: insecure === true || (enableHTTPS === true && ca === undefined),
   };
 }

@@ -1,4 +1,5 @@
 import { type ApiserverPlatform, flags, type Meter, startApiserver } from '@wherry/apiserver';
+import { readCredentials } from '@wherry/client';
 import { parseFlags } from '@wherry/daemon';
 import { auditPolicy, timings } from '@wherry/presets';
 import type { Budget } from '../capacity/budget.ts';
@@ -80,6 +81,7 @@ function platformOf(host: SimulatedHost): ApiserverPlatform {
     loaded: (module) => loaded(host, module),
     outbound: () => simulatedOutbound(host),
     readFile: async (path) => Buffer.from(readFile(host, path)),
+    openCredentials: (user) => readCredentials(user, (path) => readFile(host, path)),
     storeConnector: () => simulatedConnector(host),
     async listen({ handle, host: ip, port, opens }) {
       await opens;
@@ -101,7 +103,7 @@ function platformOf(host: SimulatedHost): ApiserverPlatform {
       },
       close: () => undefined,
     }),
-    tokenKeys,
+    tokenKeys: ({ text }) => tokenKeys(text),
     load: {
       encryption: refused('encryption at rest'),
       authentication: refused('JWT issuers or token webhook'),

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
-import { open, readFile, rm } from 'node:fs/promises';
+import { open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { renameDurably, silentLogger, systemClock, systemRandom, writeAtomically } from '@wherry/daemon';
+import { readText, renameDurably, silentLogger, systemClock, systemRandom, writeAtomically } from '@wherry/daemon';
 import { networkConnector, type StoreTls } from '../client/connector.ts';
 import { createStoreClient } from '../client/store-client.ts';
 import { LogIsMissing, listWithoutSystemFiles, MEMBER, readContents, refusal } from '../directory/contents.ts';
@@ -59,10 +59,7 @@ export const nodeMachine: OperatorMachine = {
 };
 
 async function readTls(paths: Connection): Promise<StoreTls> {
-  const [ca = '', cert = '', key = ''] = await Promise.all(
-    [paths.ca, paths.cert, paths.key].map((path) => readFile(path, 'utf8')),
-  );
-  return { ca, cert, key };
+  return { ca: readText(paths.ca), cert: readText(paths.cert), key: readText(paths.key) };
 }
 
 async function createDataDir(dataDir: string, fill: (disk: Disk) => Promise<void>): Promise<void> {

@@ -1,9 +1,9 @@
 // Reads the certificates of one side of a member, that of clients or that of peers.
 // Upstream: etcd, client/pkg/transport/listener.go, and ClientSelfCert in server/embed/config.go.
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { failsAsUpstream, type Host, readEtcdBundle, selfSignedPair, writeAtomically } from '@wherry/daemon';
+import { failsAsUpstream, type Host, parseFile, readEtcdBundle, selfSignedPair, writeAtomically } from '@wherry/daemon';
+import { readKeyPair } from './key-pair.ts';
 import type { TlsFiles } from './listen.ts';
 
 export interface TlsFlags {
@@ -23,19 +23,15 @@ export async function readCertificates(flags: TlsFlags, host: Host): Promise<Tls
   if (!cert && !key) {
     if (automatic === undefined) return undefined;
     // As in etcd, the CA and --client-cert-auth then have no effect.
-    return { ...(await readPair(await selfSigned(automatic, host))), ca: '', isOpen: true, isSelfSigned: true, policy };
+    return { ...readKeyPair(await selfSigned(automatic, host)), ca: '', isOpen: true, isSelfSigned: true, policy };
   }
   if (!cert || !key)
     throw new Error(`KeyFile and CertFile must both be present[key: ${key ?? ''}, cert: ${cert ?? ''}]`);
-  const bundle = ca ? readEtcdBundle(await readFile(ca, 'utf8'), failsAsUpstream(host)) : '';
-  return { ...(await readPair({ cert, key })), ca: bundle, isOpen: !ca && !flags.requiresCertificate, policy };
+  const bundle = ca ? parseFile(ca, (text) => readEtcdBundle(text, failsAsUpstream(host))) : '';
+  return { ...readKeyPair({ cert, key }), ca: bundle, isOpen: !ca && !flags.requiresCertificate, policy };
 }
 
 type Paths = NonNullable<TlsFiles['paths']>;
-
-async function readPair(paths: Paths): Promise<Pick<TlsFiles, 'cert' | 'key' | 'paths'>> {
-  return { cert: await readFile(paths.cert, 'utf8'), key: await readFile(paths.key, 'utf8'), paths };
-}
 
 async function selfSigned({ folder, hosts }: NonNullable<TlsFlags['automatic']>, host: Host): Promise<Paths> {
   const paths = { cert: join(folder, 'cert.pem'), key: join(folder, 'key.pem') };

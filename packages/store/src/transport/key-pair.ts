@@ -1,5 +1,6 @@
 // Upstream: etcd, client/pkg/transport/listener.go, baseConfig.
-import { readFileSync } from 'node:fs';
+import { loadKeyPair, readText } from '@wherry/daemon';
+import { explaining } from '@wherry/formats';
 
 export interface KeyPair {
   /** PEM texts. */
@@ -7,6 +8,20 @@ export interface KeyPair {
   readonly key?: string;
   /** Their files. As in etcd, these are read again for each connection, and the CA's is not. */
   readonly paths?: { readonly cert: string; readonly key: string } | undefined;
+}
+
+type Paths = NonNullable<KeyPair['paths']>;
+
+/** @throws Error with the paths, unless the files hold a pair */
+export function readKeyPair(paths: Paths): { readonly cert: string; readonly key: string; readonly paths: Paths } {
+  const cert = readText(paths.cert);
+  const key = readText(paths.key);
+  explaining(namesOf(paths), () => loadKeyPair(cert, key));
+  return { cert, key, paths };
+}
+
+function namesOf({ cert, key }: Paths): string {
+  return `${cert}, ${key}`;
 }
 
 /**
@@ -18,9 +33,9 @@ export function followKeyPair<P extends KeyPair, T>(initial: P, prepare: (pair: 
   let prepared = prepare(initial);
   return () => {
     if (pair.paths === undefined) return prepared;
-    const read = { ...pair, cert: readFileSync(pair.paths.cert, 'utf8'), key: readFileSync(pair.paths.key, 'utf8') };
+    const read = { ...pair, cert: readText(pair.paths.cert), key: readText(pair.paths.key) };
     if (read.cert !== pair.cert || read.key !== pair.key) {
-      prepared = prepare(read);
+      prepared = explaining(namesOf(pair.paths), () => prepare(read));
       pair = read;
     }
     return prepared;

@@ -1,4 +1,5 @@
 // The outcomes of mistaken files are compared with the official server's in tests/oracles/files.
+import { readCredentials } from '@wherry/client';
 import { expect, it } from 'vitest';
 import { defaultConfiguration, readAdmissionFile } from './admission-file.ts';
 
@@ -11,6 +12,7 @@ async function read(text: string, others: Record<string, string> = {}, enable: s
   const configuration = await readAdmissionFile('/etc/admission.yaml', {
     enable,
     disable: [],
+    openCredentials: (user, folder) => readCredentials(user, (path) => files[folder + path]),
     readFile: async (path) => (path in files ? Buffer.from(files[path]) : Promise.reject(new Error(`no ${path}`))),
     logger: { warn: ({ configFile }, problem) => warnings.push(`${configFile}: ${problem}`) },
   });
@@ -37,7 +39,11 @@ it('gives the credentials of a kubeconfig only to the type of webhooks that name
   const { configuration } = await read(`${HEAD}plugins: [{ name: MutatingAdmissionWebhook, configuration: ${part} }]`, {
     '/hooks': 'users: [{ name: "*", user: { token: t } }]',
   });
-  expect([...configuration.credentials.admit]).toEqual([['*', { authorization: 'Bearer t' }]]);
+  const users = Array.from(configuration.credentials.admit, ([name, credentials]) => [
+    name,
+    credentials().authorization,
+  ]);
+  expect(users).toEqual([['*', 'Bearer t']]);
   expect(configuration.credentials.validating.size).toBe(0);
 });
 

@@ -1,8 +1,17 @@
 // Reads --admission-control-config-file. Upstream: k8s.io/apiserver/pkg/admission/config.go.
-import { decodeStrictFile, fileWarnings, parseTypedFile, type Source, type Warn, WrongKindError } from '@wherry/client';
+import {
+  type ClientCredentials,
+  type CredentialFields,
+  decodeStrictFile,
+  fileWarnings,
+  parseTypedFile,
+  type Source,
+  type Warn,
+  WrongKindError,
+} from '@wherry/client';
 import type { Logger } from '@wherry/daemon';
-import { explained, explaining, isObject } from '@wherry/formats';
-import { type CredentialsByHost, readCredentials } from '../../webhook-client/credentials.ts';
+import { explained, explaining, isObject, messageOf } from '@wherry/formats';
+import { type CredentialsByHost, readUsers } from '../../webhook-client/credentials.ts';
 import type { PodSecurityOptions } from '../pod-security/plugin.ts';
 import { defaultPolicy } from '../pod-security/policy.ts';
 import type { LimitedResource } from '../quota/charge.ts';
@@ -44,6 +53,8 @@ export interface AdmissionFileOptions {
   readonly enable: readonly string[];
   readonly disable: readonly string[];
   readFile(path: string): Promise<Buffer>;
+  /** @param folder that of relative paths */
+  openCredentials(user: CredentialFields, folder: string): ClientCredentials;
   readonly logger: Pick<Logger, 'warn'>;
 }
 
@@ -58,6 +69,9 @@ const OFF_BY_DEFAULT = ['EventRateLimit', 'ImagePolicyWebhook', 'PodNodeSelector
 
 /** Before AdmissionConfiguration existed, the file had only these keys. Upstream still reads that form. */
 const legacyKeys = { ImagePolicyWebhook: 'imagePolicy', PodNodeSelector: 'podNodeSelectorPluginConfig' } as const;
+
+/** Upstream ends with another exit code for this than for any other mistake. */
+export class UnreadablePluginFile extends Error {}
 
 interface Entry {
   readonly name?: string;
@@ -94,9 +108,10 @@ export async function readAdmissionFile(path: string, options: AdmissionFileOpti
       configuration = await withPart(configuration, part, options);
     } else if (partPath) {
       const file = partPath === path ? path : beside(path, partPath);
-      const text = await readFile(file).catch(
-        explained(`${path}: ${field}.path: Couldn't open admission plugin configuration`),
-      );
+      const text = await readFile(file).catch((cause: unknown) => {
+        const failure = `${path}: ${field}.path: Couldn't open admission plugin configuration`;
+        throw new UnreadablePluginFile(`${failure}: ${messageOf(cause)}`, { cause });
+      });
       configuration = await withPart(configuration, { plugin: name, source: text, file }, options);
     } else {
       ignore('it has neither configuration nor path');
@@ -149,7 +164,7 @@ function withPart(
       case 'MutatingAdmissionWebhook':
       case 'ValidatingAdmissionWebhook': {
         const type = plugin === 'MutatingAdmissionWebhook' ? 'admit' : 'validating';
-        const users = await readUsers(readKubeconfigPath(source, warn), options);
+        const users = await readKubeconfig(readKubeconfigPath(source, warn), options);
         return { ...configuration, credentials: { ...configuration.credentials, [type]: users } };
       }
       default:
@@ -159,13 +174,10 @@ function withPart(
   });
 }
 
-function readUsers(kubeconfig: string, { readFile, logger }: AdmissionFileOptions): Promise<CredentialsByHost> {
-  return within(`kubeConfigFile ${kubeconfig}`, async () =>
-    readCredentials(
-      await readFile(kubeconfig),
-      async (path) => String(await readFile(beside(kubeconfig, path))),
-      fileWarnings(logger, kubeconfig),
-    ),
+function readKubeconfig(path: string, options: AdmissionFileOptions): Promise<CredentialsByHost> {
+  const open = (user: CredentialFields) => options.openCredentials(user, beside(path, ''));
+  return within(`error loading config file "${path}" of kubeConfigFile`, async () =>
+    readUsers(path, await options.readFile(path), open, fileWarnings(options.logger, path)),
   );
 }
 

@@ -1,6 +1,7 @@
 // Loaded only if ImagePolicyWebhook is enabled. Upstream: plugin/pkg/admission/imagepolicy.
+
 import { forbidden, type Pod } from '@wherry/api';
-import type { Clock, Logger } from '@wherry/daemon';
+import type { CredentialsHost } from '@wherry/client';
 import { type Decoded, decodeStruct, messageOf } from '@wherry/formats';
 import { AnswerCache } from '../../webhook-client/answer-cache.ts';
 import { Endpoint } from '../../webhook-client/endpoint.ts';
@@ -16,10 +17,11 @@ type Verdict = Decoded<typeof reviewShape.status>;
  * Asks a webhook about the images of each pod.
  * @throws Error without a policy, or for an unusable kubeconfig
  */
-export function imagePolicyWebhook(policy: ImagePolicy | undefined, clock: Clock, logger: Logger): PluginHooks {
+export function imagePolicyWebhook(policy: ImagePolicy | undefined, host: CredentialsHost): PluginHooks {
+  const { clock } = host;
   if (policy === undefined) throw new Error('no config specified');
   const { place, kubeconfig, allowTtlMs, denyTtlMs, backoffMs, defaultAllow } = policy;
-  const endpoint = Endpoint.ofKubeconfig(kubeconfig, { clock, logger }, `${place}: imagePolicy.kubeConfigFile`);
+  const endpoint = Endpoint.ofKubeconfig(kubeconfig, host, `${place}: imagePolicy.kubeConfigFile`);
   const cache = new AnswerCache<Verdict>(clock);
   const ttlMsOf = ({ allowed }: Verdict): number => (allowed ? allowTtlMs : denyTtlMs);
   const ask = async (review: string): Promise<Verdict> => {

@@ -4,12 +4,14 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
+import { Scope, silentLogger, systemClock } from '@wherry/daemon';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startTestServer, type TestServer } from '../../testing/test-server.ts';
 import { defaultConfiguration } from '../configuration/admission-file.ts';
 import { readImagePolicy } from '../configuration/image-policy.ts';
 import { imagePolicyWebhook } from './image-policy.ts';
 
+const host = { clock: systemClock, logger: silentLogger, scope: new Scope('test', silentLogger) };
 const folder = mkdtempSync(join(tmpdir(), 'wherry-image-policy-'));
 const webhook = createServer(async (request, response) => {
   const [{ image }] = (await json(request)).spec.containers;
@@ -45,7 +47,12 @@ beforeAll(async () => {
     'LimitPodHardAntiAffinityTopology',
   ];
   api = await startTestServer({
-    admission: { enable, disable: ['ServiceAccount'], configuration, imagePolicyWebhook },
+    admission: {
+      enable,
+      disable: ['ServiceAccount'],
+      configuration,
+      imagePolicyWebhook: (policy) => imagePolicyWebhook(policy, host),
+    },
   });
 });
 afterAll(async () => {

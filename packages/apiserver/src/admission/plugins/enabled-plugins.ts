@@ -73,7 +73,7 @@ export interface AdmissionOptions {
   readonly disable: readonly string[];
   readonly configuration: AdmissionConfiguration;
   /** Loaded only if it is enabled. */
-  readonly imagePolicyWebhook?: typeof import('../optional/image-policy.ts').imagePolicyWebhook | undefined;
+  readonly imagePolicyWebhook?: ((policy: AdmissionConfiguration['imagePolicy']) => PluginHooks) | undefined;
   /** --allow-privileged=false */
   readonly deniesPrivileged?: boolean;
 }
@@ -183,7 +183,7 @@ function allPlugins(dependencies: AdmissionDependencies): readonly (AdmissionPlu
     nodeRestriction(reader, authorizer),
     taintNodesByCondition,
     { name: 'AlwaysPullImages', create: () => alwaysPullImages },
-    { name: 'ImagePolicyWebhook', create: () => imagePolicyWebhook(imagePolicy, clock, dependencies.logger) },
+    { name: 'ImagePolicyWebhook', create: () => imagePolicyWebhook(imagePolicy) },
     podSecurity(reader, clock, configuration.podSecurity, evaluationCounter(metrics)),
     { name: 'PodNodeSelector', create: () => podNodeSelector(nodeSelectors, reader) },
     priority(reader),

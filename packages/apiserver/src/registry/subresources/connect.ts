@@ -30,15 +30,13 @@ type Kubelets = KubeletOptions & { readonly connections: Connections };
 
 /** Serves the connect subresources: log, exec, attach, portforward and proxy. */
 export class ConnectHandler {
-  readonly #options: KubeletOptions | undefined;
-  #kubelets: Kubelets | undefined;
+  readonly #kubelets: Kubelets | undefined;
   readonly #outbound: Outbound;
   readonly #clock: Clock;
   readonly #logger: Logger;
 
   /** @param kubelets undefined without --kubelet-client-certificate; requests that need a kubelet then fail */
   constructor(kubelets: KubeletOptions | undefined, outbound: Outbound, clock: Clock, logger: Logger) {
-    this.#options = kubelets;
     this.#kubelets = kubelets && { ...kubelets, connections: outbound.pooled(kubeletTls(kubelets)) };
     this.#outbound = outbound;
     this.#clock = clock;
@@ -138,13 +136,8 @@ export class ConnectHandler {
   }
 
   #client(): Kubelets {
-    const options = this.#options;
-    if (options === undefined) {
+    if (this.#kubelets === undefined) {
       throw internalError('this API server has no client certificate for kubelets (--kubelet-client-certificate)');
-    }
-    if (this.#kubelets?.certificate !== options.certificate) {
-      this.#kubelets?.connections.close();
-      this.#kubelets = { ...options, connections: this.#outbound.pooled(kubeletTls(options)) };
     }
     return this.#kubelets;
   }

@@ -2,10 +2,10 @@
 // layout, from which a restarted kubelet learns what it has to undo.
 // Upstream: pkg/volume/csi/csi_util.go and pkg/kubelet/volumemanager/reconciler/reconstruct.go.
 
-import { mkdir, readFile, rm, rmdir, unlink } from 'node:fs/promises';
+import { mkdir, rm, rmdir, unlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { type Logger, writeAtomically } from '@wherry/daemon';
-import { hasCode, sha256 } from '@wherry/formats';
+import { type Logger, readTextIfExists, writeAtomically } from '@wherry/daemon';
+import { explaining, hasCode, sha256 } from '@wherry/formats';
 import type { RunCommand } from '../../host/commands.ts';
 import { unlessMissing } from '../../host/errors.ts';
 import { namesIn } from '../../host/files.ts';
@@ -115,9 +115,10 @@ async function readRecords(rootDirectory: string, logger: Logger): Promise<reado
 }
 
 async function readVolumeData(folder: string): Promise<VolumeData | undefined> {
-  const text = await readFile(join(folder, DATA_FILE), 'utf8').catch(unlessMissing);
+  const path = join(folder, DATA_FILE);
+  const text = readTextIfExists(path);
   if (text === undefined) return undefined;
-  const data = JSON.parse(text) as VolumeData | null;
+  const data = explaining(path, (): VolumeData | null => JSON.parse(text));
   if (typeof data?.driverName === 'string' && typeof data.volumeHandle === 'string') return data;
-  throw new Error(`${DATA_FILE} lacks driverName or volumeHandle`);
+  throw new Error(`${path} lacks driverName or volumeHandle`);
 }
