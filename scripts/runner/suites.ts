@@ -187,6 +187,10 @@ const full: Queue = [
   },
   { name: 'oracles/apiserver/flags', what: 'the flags of exercises on both API servers', needsKubectl: true },
   { name: 'oracles/files/all', what: 'every mistaken configuration file' },
+  {
+    name: 'oracles/files/damage',
+    what: 'every file of every daemon is damaged, before its start and while it runs; needs root',
+  },
   { name: 'oracles/identity/go', formerName: 'x509-oracle', what: '10,000 odd certificates, read by Wherry and by Go' },
   {
     name: 'lab/browser',

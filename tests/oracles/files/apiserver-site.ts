@@ -26,7 +26,7 @@ const UNUSED_GROUPS = [
   'certificates.k8s.io/v1',
   'policy/v1',
 ];
-const FASTER_START = [
+export const FASTER_START = [
   '--watch-cache=false',
   '--enable-priority-and-fairness=false',
   `--runtime-config=${UNUSED_GROUPS.map((group) => `${group}=false`).join(',')}`,

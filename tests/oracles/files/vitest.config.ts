@@ -1,3 +1,3 @@
 import { suiteConfig } from '../../harness/suite-config.ts';
 
-export default suiteConfig({ include: ['tests/oracles/files/**/*.test.ts'] });
+export default suiteConfig({ include: ['tests/oracles/files/*.test.ts'] });

@@ -1,6 +1,4 @@
-import { once } from 'node:events';
-import { chmodSync, readFileSync } from 'node:fs';
-import { createServer } from 'node:http2';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ratesInForce } from '../../../../packages/kubelet/src/apiclient/request-limits.ts';
@@ -8,6 +6,7 @@ import { failureChoices } from '../../../../packages/kubelet/src/assembly/mitiga
 import { kubeletCommandLine } from '../../../../packages/kubelet/src/command-line.ts';
 import { withPullDefaults } from '../../../../packages/kubelet/src/config/pull-flags.ts';
 import type { Flags } from '../../../../packages/kubelet/src/run.ts';
+import { startRuntime } from '../cri-mock.ts';
 import { ofNodeDaemon } from '../node-site.ts';
 import { FILE_NAME, type Subject } from '../subject.ts';
 
@@ -53,29 +52,6 @@ const probed = `address port tlsMinVersion tlsCipherSuites authentication.x509.c
 
 /** The time in which the kubelet exits if it cannot listen. */
 const LISTEN_MS = 300;
-
-/** The fields of a VersionResponse: the version of the API, and the runtime's name, version and API. */
-const VERSION_FIELDS = '\x0a\x050.1.0\x12\x01a\x1a\x051.0.0\x22\x051.0.0';
-
-const grpcMessage = (fields: string): Buffer => Buffer.from([0, 0, 0, 0, fields.length, ...Buffer.from(fields)]);
-
-/** A CRI runtime that never becomes ready, so that the kubelet starts no pod and makes no cgroup. */
-async function startRuntime(folder: string): Promise<AsyncDisposable> {
-  const server = createServer().on('stream', (stream, { ':path': path = '' }) => {
-    stream.on('error', () => stream.destroy());
-    const headers = { ':status': 200, 'content-type': 'application/grpc' };
-    if (!/\/(Version|ImageFsInfo)$/.test(path)) {
-      stream.respond({ ...headers, 'grpc-status': 12 }, { endStream: true });
-      return;
-    }
-    stream.respond(headers, { waitForTrailers: true });
-    stream.on('wantTrailers', () => stream.sendTrailers({ 'grpc-status': 0 }));
-    stream.end(grpcMessage(path.endsWith('Version') ? VERSION_FIELDS : ''));
-  });
-  await once(server.listen(join(folder, 'cri.sock')), 'listening');
-  chmodSync(join(folder, 'cri.sock'), 0o666);
-  return server;
-}
 
 /** With -v=5 the kubelet logs its configuration. */
 async function configuration(output: string, folder: string) {
