@@ -1,6 +1,6 @@
 // What happens to a file. A change hits a chosen field of a key or a certificate, so its effect is the same for any key.
 import { createPrivateKey, createPublicKey } from 'node:crypto';
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { decodePem, encodePem } from '@wherry/formats';
 import type { File } from './file.ts';
 
@@ -21,7 +21,10 @@ export function applyDamage(path: string, file: File, damage: Damage, fill: (tex
     if (damage === 'a folder') mkdirSync(path);
     return;
   }
-  writeFileSync(path, fill(damagedText(file, damage)));
+  // A daemon that watches the file must not find it empty in between.
+  const text = fill(damagedText(file, damage));
+  writeFileSync(path, text, { flag: 'r+' });
+  truncateSync(path, Buffer.byteLength(text));
 }
 
 function damagedText({ text, other }: File, damage: Exclude<Damage, 'removed' | 'a folder'>): string {

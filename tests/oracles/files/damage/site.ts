@@ -99,8 +99,9 @@ async function runCase(
   const { signal } = exit;
   try {
     await until(async () => signal.aborted || (await hasStarted()));
-    if (isWhileRunning && !signal.aborted) {
+    if (isWhileRunning) {
       await probe(signal);
+      if (signal.aborted) throw new Error('it has exited without damage');
       // Stopped meanwhile, it cannot see a file that is half written.
       process.kill(-Number(child.pid), 'SIGSTOP');
       log = '';

@@ -87,6 +87,8 @@ const withFlags: Setup = {
   accepted: {
     '--etcd-cafile: replaced': NAMES_NO_FILE,
     '--etcd-certfile: changed at its end': NAMES_NO_FILE,
+    'while it runs: removed':
+      'Upstream opens further connections to the store while it runs, and logs that these fail. Wherry keeps the one that it has.',
   },
   open: async ({ side, mock, ports: [port] }, parts) => ({
     flags: [

@@ -27,8 +27,11 @@ spec:
   containers: [{ name: main, image: first }]
 `;
 
-/** @param path of the mock, which the kubelet calls */
-function kubelet(path: string, own: (folder: string) => readonly string[]): Setup['open'] {
+/**
+ * @param path of the mock, which the kubelet calls
+ * @param hasJoined otherwise it cannot ask the API server what a client may do
+ */
+function kubelet(path: string, own: (folder: string) => readonly string[], hasJoined = true): Setup['open'] {
   return async ({ side, folder, mock, ports: [port, health] }, parts) => {
     // The run's folder is made anew for each case, so the socket is beside it.
     parts.use(await startRuntime(dirname(folder)));
@@ -55,9 +58,9 @@ function kubelet(path: string, own: (folder: string) => readonly string[]): Setu
       ],
       hasStarted: async () => hasTried(mock, path) && (await listens(health)) && (await listens(port)),
       async probe(signal) {
-        const { code, server } = await ask(port, '/configz', { pair: admin });
-        const isKnown = code !== 0 && code !== 401;
-        return { 'its certificate': server, 'knows a client': isKnown, ...(await clientProbe(mock, path, signal)) };
+        const { code, server } = await ask(port, '/configz', hasJoined ? { pair: admin } : {});
+        const ofClient = hasJoined && { 'knows a client': code !== 0 && code !== 401 };
+        return { 'its certificate': server, ...ofClient, ...(await clientProbe(mock, path, signal)) };
       },
     };
   };
@@ -114,12 +117,16 @@ const joining: Setup = {
       'Wherry serves a self-signed certificate until the cluster has signed one. Upstream refuses the handshake.',
   },
   // The requests that wait for the node's certificate are not compared.
-  open: kubelet('/bootstrap-kubeconfig/apis/certificates.k8s.io', (folder) => [
-    '--rotate-certificates',
-    '--rotate-server-certificates',
-    `--kubeconfig=${folder}/kubelet.conf`,
-    `--client-ca-file=${folder}/trusted.crt`,
-  ]),
+  open: kubelet(
+    '/bootstrap-kubeconfig/apis/certificates.k8s.io',
+    (folder) => [
+      '--rotate-certificates',
+      '--rotate-server-certificates',
+      `--kubeconfig=${folder}/kubelet.conf`,
+      `--client-ca-file=${folder}/trusted.crt`,
+    ],
+    false,
+  ),
 };
 
 export const kubeletSetups = [fixed, rotating, joining];

@@ -32,7 +32,8 @@ export const store: Setup = {
     authorityFile('peer-trusted-ca-file'),
   ],
   accepted: {
-    '--cert-file: changed at its end': "Both run. etcd's gateway is a client of its own port, and logs that it is refused.",
+    '--cert-file: changed at its end':
+      "Both run. etcd's gateway is a client of its own port, and logs that it is refused.",
     '--key-file: changed at its end':
       "The older Go of etcd 3.5 does not check an RSA key's coefficient. Wherry refuses the key, as Kubernetes does.",
   },
