@@ -68,7 +68,10 @@ async function startScheduler(program, flags) {
 
 test.runIf(programs)('every server of a cluster accepts what Go accepts, in its order', async () => {
   const judge = await startScheduler(official, pairFlags(cluster.path('pki/scheduler')));
-  const wanted = await serverProfile(judge.port);
+  const profile = await serverProfile(judge.port);
+  // To a client that offers only RSA it shows a second certificate, which it has made for its own loopback client.
+  const ofEcdsa = (names) => names.filter((name) => name.includes('ECDSA'));
+  const wanted = { ...profile, suitesOfTls12: ofEcdsa(profile.suitesOfTls12), signatures: ofEcdsa(profile.signatures) };
   expect(wanted.suitesOfTls12).toContain('ECDHE-ECDSA-AES128-GCM-SHA256');
   const { ports } = JSON.parse(cluster.read('cluster.json'));
   const { apiserver, schedulers, controllerManagers, metricsServer, hollowNodes } = ports;

@@ -23,6 +23,20 @@ import { removeFolder } from './remove-folder.ts';
 /** containerd's limit for a socket's path, less the ".ttrpc" of its second socket. */
 const SOCKET_BYTES_MAX = 104 - 6;
 
+/** containerd puts its paths into URLs, and into the options of overlay mounts. */
+const UNUSABLE_FOR_CONTAINERD = /[,:]|%(?![0-9a-f]{2})/i;
+/** Upstream's kubelet reads the path of containerd's socket as a URL, and takes only ASCII for `podLogsDir`. */
+const UNUSABLE_FOR_OFFICIAL_KUBELET = /[#?%]|\P{ASCII}/u;
+
+/** @throws Failure if the folder's path has a character with which no pod could start */
+export function checkContainerdFolder({ folder }: ClusterLayout, config: ClusterConfig): void {
+  const patterns = [UNUSABLE_FOR_CONTAINERD, ...(config.official?.kubelet ? [UNUSABLE_FOR_OFFICIAL_KUBELET] : [])];
+  const character = patterns.map((pattern) => pattern.exec(folder)?.[0]).find((found) => found !== undefined);
+  if (character !== undefined) {
+    throw new Failure(`Cannot run pods on containerd in ${folder}, whose path has "${character}". Use another WHERRY_HOME`);
+  }
+}
+
 /** @throws Failure if the cluster's folder is too deep for a socket */
 export async function writeContainerdFiles(layout: ClusterLayout, config: ClusterConfig): Promise<void> {
   const missing = missingCapabilities(readFileSync('/proc/self/status', 'utf8'));

@@ -48,7 +48,7 @@ import { removeVersioned } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { writeConfig } from '../state/stored-config.ts';
 import { configure } from './configure.ts';
-import { prepareContainerd, writeContainerdFiles } from './containerd.ts';
+import { checkContainerdFolder, prepareContainerd, writeContainerdFiles } from './containerd.ts';
 import { removeSurplusNodes, waitForHollowNodes } from './hollow-nodes.ts';
 import { flagsFromRemains, reportLostConfig } from './lost-config.ts';
 import { moveVolumes } from './moved-volumes.ts';
@@ -149,6 +149,7 @@ class Startup {
       ...(secretsEncryption && { secretsEncryption }),
     };
     if (recorded === undefined) checkNodeControllers(config);
+    if (config.runtime === 'containerd' && config.nodes > 0) checkContainerdFolder(this.#layout, config);
     preflight(this.#context, config, this.#progress);
     await checkPorts(this.#layout, config);
     await ensureNodePrograms(this.#context, config, flags, install);
