@@ -42,6 +42,8 @@ for (const component of ['apiserver', 'scheduler', 'controller-manager', 'kubele
       ([, name]) => !notJoined.test(name),
     );
     expect(flags.length).toBeGreaterThan(40);
-    expect(flags.filter(([, name, type]) => joined(`${program}-arg`, name) !== wantedFor(name, type)).map(([line]) => line)).toEqual([]);
+    expect(
+      flags.filter(([, name, type]) => joined(`${program}-arg`, name) !== wantedFor(name, type)).map(([line]) => line),
+    ).toEqual([]);
   });
 }

@@ -4,8 +4,6 @@ import { findProgram } from '@wherry/daemon';
 import type { Context } from '../context/context.ts';
 import { shellWord } from '../host/shell-quote.ts';
 
-export { shellWord };
-
 type Installation = Pick<Context, 'root' | 'environment'>;
 
 /** What the user types to run this installation: `wherry`, `./wherry`, `npx wherry` or its path. */

@@ -12,8 +12,8 @@ import {
   type ClusterFlag,
   clusterCommand,
   failureModeOptions,
-  officialOptions,
   joinRepeats,
+  officialOptions,
   parseCount,
   parsePort,
 } from './options.ts';

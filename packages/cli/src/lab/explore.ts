@@ -17,9 +17,9 @@ import {
   type Trial,
 } from '@wherry/lab';
 import { changeBugs } from '@wherry/presets';
-import { shellWord } from '../bundles/invocation.ts';
 import type { Context } from '../context/context.ts';
 import { readLabFile } from '../host/lab-file.ts';
+import { shellWord } from '../host/shell-quote.ts';
 import { countOf } from './count-flag.ts';
 import { CHECK_FAILED, chooseSeed, createRunFolder, saveRun } from './runs.ts';
 import { PARALLEL_MAX, TrialPool } from './trial-pool.ts';

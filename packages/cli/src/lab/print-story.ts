@@ -12,7 +12,7 @@ import {
   tellStory,
 } from '@wherry/lab';
 import { bugs, mitigations } from '@wherry/presets';
-import { shellWord } from '../bundles/invocation.ts';
+import { shellWord } from '../host/shell-quote.ts';
 import { expectationLine, invariantLines, stepLine } from './print-result.ts';
 
 /** Longer lines are hard to read. */

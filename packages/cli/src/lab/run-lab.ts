@@ -27,12 +27,12 @@ import {
   runExperiment,
 } from '@wherry/lab';
 import { type FailureSettings, failureOptions, hintFor, mitigatedNote } from '@wherry/presets';
-import { shellWord } from '../bundles/invocation.ts';
 import { loadSimulation } from '../bundles/simulation.ts';
 import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { rejectDisplaced } from '../daemons/origin.ts';
 import { requireOwnEngine } from '../engine/crash.ts';
+import { shellWord } from '../host/shell-quote.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import { holdsCluster, namesIn } from '../state/folder-contents.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';

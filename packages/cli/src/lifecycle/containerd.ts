@@ -33,7 +33,9 @@ export function checkContainerdFolder({ folder }: ClusterLayout, config: Cluster
   const patterns = [UNUSABLE_FOR_CONTAINERD, ...(config.official?.kubelet ? [UNUSABLE_FOR_OFFICIAL_KUBELET] : [])];
   const character = patterns.map((pattern) => pattern.exec(folder)?.[0]).find((found) => found !== undefined);
   if (character !== undefined) {
-    throw new Failure(`Cannot run pods on containerd in ${folder}, whose path has "${character}". Use another WHERRY_HOME`);
+    throw new Failure(
+      `Cannot run pods on containerd in ${folder}, whose path has "${character}". Use another WHERRY_HOME`,
+    );
   }
 }
 

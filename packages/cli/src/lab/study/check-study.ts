@@ -22,9 +22,9 @@ import {
   writtenExpectationNames,
 } from '@wherry/lab';
 import { changeBugs, failureOptions } from '@wherry/presets';
-import { shellWord } from '../../bundles/invocation.ts';
 import { loadSimulation } from '../../bundles/simulation.ts';
 import type { Context } from '../../context/context.ts';
+import { shellWord } from '../../host/shell-quote.ts';
 import { clusterLayout } from '../../state/layout.ts';
 import { chosenComponents, officialVersions } from '../../state/official.ts';
 import { requireConfig } from '../../state/stored-config.ts';

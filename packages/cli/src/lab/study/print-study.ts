@@ -1,7 +1,7 @@
 // What a study prints when it is over.
 import { table } from '@wherry/kubectl';
 import { answersOf, counted, fitColumns, rowsOf, type Study, summaryTable } from '@wherry/lab';
-import { shellWord } from '../../bundles/invocation.ts';
+import { shellWord } from '../../host/shell-quote.ts';
 
 /** As `table` lays out its columns. */
 const COLUMN_GAP = 3;
