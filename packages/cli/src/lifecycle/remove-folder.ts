@@ -89,7 +89,14 @@ export async function removeFolder(context: Context, folder: string): Promise<vo
 async function unmountBelow(context: Context, folder: string): Promise<void> {
   const mounts = mountPoints().filter((path) => path.startsWith(`${folder}/`));
   // Newest first, because a nested mount keeps its parent busy and a stacked mount hides the one below.
-  for (const path of mounts.toReversed()) await runProgram('umount', ['-l', path], context);
+  for (const path of mounts.toReversed()) {
+    await runProgram('umount', ['-l', path], context).catch((error: unknown) => {
+      // Below a shared mount a volume is listed once for each peer, and the first unmount removes them all.
+      if (mountPoints().includes(path)) {
+        throw error;
+      }
+    });
+  }
 }
 
 /** Oldest first; none on other systems than Linux. */

@@ -189,6 +189,13 @@ describe('requests', () => {
     await expect(ask('/')).rejects.toThrow();
   });
 
+  it('a GET is sent again if the only endpoint closes its kept connection', async () => {
+    let count = 0;
+    const origin = await backend(({ socket }, response) => (++count === 2 ? socket.destroy() : response.end()));
+    destination = { kind: 'endpoints', origins: [origin] };
+    expect([await ask('/'), await ask('/')]).toMatchObject([{ status: 200 }, { status: 200 }]);
+  });
+
   it('a streamed response is forwarded without buffering', async () => {
     let finish = () => {};
     const origin = await backend((_, response) => {
