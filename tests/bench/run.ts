@@ -16,6 +16,7 @@ const benches: Readonly<Record<string, () => Promise<Bench>>> = {
   simulation: () => import('./simulation.ts'),
   start: () => import('./start.ts'),
   store: () => import('./store.ts'),
+  study: () => import('./study.ts'),
 };
 
 const [name = '', ...parts] = process.argv.slice(2);

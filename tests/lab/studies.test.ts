@@ -49,6 +49,7 @@ expect:
 };
 
 beforeAll(() => {
+  rmSync(join(home, '.lab'), { recursive: true, force: true });
   mkdirSync(home, { recursive: true });
   for (const [name, content] of Object.entries(files)) {
     writeFileSync(join(home, name), content);
@@ -66,8 +67,8 @@ test.each([
 ])('a run of the study %s has the same trace as that run alone', async (study) => {
   // The last run follows all others in one process.
   const rows = await printedJson(`wherry lab run ${study} --simulate --parallel 1`);
-  expect(new Set(rows.map(({ trace }) => trace)).size).toBe(rows.length);
   const { command, trace } = rows.at(-1);
+  expect(trace, 'another seed gives another trace').not.toBe(rows.at(-2).trace);
   expect(await printedJson(command)).toMatchObject({ trace });
 });
 

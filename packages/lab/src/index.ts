@@ -25,7 +25,7 @@ export {
   type ParameterValues,
   withGiven,
 } from './experiments/parameters.ts';
-export { readExperiment, writtenExpectationNames } from './experiments/read-experiment.ts';
+export { readExperiment, writtenNames } from './experiments/read-experiment.ts';
 export { BadExperiment } from './experiments/read-file.ts';
 export { experimentSchema } from './experiments/schema.ts';
 export { Coverage, type Exercised } from './explore/coverage.ts';
@@ -73,6 +73,8 @@ export { eventsOfLogs } from './record/log-event.ts';
 export { readLogs } from './record/read-logs.ts';
 export { compareRuns, controlPlaneOf, describePrograms } from './report/compare.ts';
 export type { PageAssets } from './report/html-page.ts';
+export { ManifestRecord, manifestPaths } from './report/manifests.ts';
+export { describeMode } from './report/mode.ts';
 export { renderComparison, renderLive, renderReport } from './report/render-report.ts';
 export { renderStudy, renderStudyComparison } from './report/render-study.ts';
 export { describeFault, describeStep } from './run/describe.ts';
@@ -84,8 +86,6 @@ export {
   isTime,
   isWithinBounds,
 } from './run/evaluate.ts';
-export { ManifestRecord, manifestPaths } from './report/manifests.ts';
-export { describeMode } from './report/mode.ts';
 export { OpenRun } from './run/open-run.ts';
 export { type DoneStep, describeHits, type FaultTarget, injectAgain, perform, undo } from './run/perform-fault.ts';
 export { restartExitedDaemons } from './run/restart-exited.ts';
@@ -106,5 +106,13 @@ export { BadStudy, parseSettings, STUDY_RUNS_MAX, settingText } from './study/se
 export { isFound, parseSought } from './study/sought.ts';
 export { formatPassed } from './study/statistics.ts';
 export { stepTimes } from './study/step-times.ts';
-export { crashOutcome, measurementsOf, outcomeOf, type RunSummary, type Study, type StudyRun } from './study/study.ts';
+export {
+  crashOutcome,
+  loadWarnings,
+  measurementsOf,
+  outcomeOf,
+  type RunSummary,
+  type Study,
+  type StudyRun,
+} from './study/study.ts';
 export { fitColumns, rowsOf, studyCsv, studyRows, summaryTable } from './study/tables.ts';

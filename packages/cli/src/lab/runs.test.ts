@@ -2,9 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import type { Context } from '../context/context.ts';
 import { allSaved, createRunFolder, findSaved, mapSaved, readRun } from './runs.ts';
 
-let context;
+let context: Context;
 let warnings: string[];
 beforeEach(() => {
   warnings = [];

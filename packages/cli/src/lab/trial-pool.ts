@@ -10,12 +10,14 @@ import { loadSimulation } from '../bundles/simulation.ts';
 import type { Context } from '../context/context.ts';
 
 /**
- * A process is replaced after this many trials. A simulated daemon is never stopped in order, and Node.js keeps every
- * signal of `AbortSignal.any` that still has a listener. So each trial leaves its cluster in memory, about 30 MB.
+ * A process is replaced when it has played this many trials and is this large. A simulated daemon is never stopped in
+ * order, so a trial may leave parts of its cluster in memory. A new process is slow until it has compiled its code.
  */
-const TRIALS_PER_PROCESS = 15;
+const TRIALS_PER_PROCESS_MIN = 15;
+const PROCESS_BYTES_MAX = 450 << 20;
 
 export const PARALLEL_MAX = 256;
+const SIGNAL_DELAY_MS = 100;
 
 interface TrialRequest {
   readonly experiment: Experiment;
@@ -26,7 +28,7 @@ interface TrialRequest {
   readonly isSummary: boolean;
 }
 
-type TrialReply = { readonly result: RunSummary } | { readonly error: string };
+type TrialReply = { readonly result: RunSummary; readonly residentBytes: number } | { readonly error: string };
 
 interface Worker {
   readonly child: ChildProcessByStdio<Writable, Readable, null>;
@@ -65,13 +67,21 @@ export class TrialPool implements Disposable {
     this.#context.signal.throwIfAborted();
     if (done) {
       this.#end(worker);
+      // Ctrl-C ends a process that is still starting, and this one may learn of the signal a moment later.
+      await this.#context.clock.sleep(SIGNAL_DELAY_MS, this.#context.signal);
       throw new Failure(`The process that played ${experiment.name} has ended; with little memory, try --parallel 1`);
     }
     worker.trials++;
-    if (worker.trials < TRIALS_PER_PROCESS) this.#idle.push(worker);
-    else this.#end(worker);
     const reply = JSON.parse(value) as TrialReply;
-    if ('error' in reply) throw new Failure(`Cannot play ${experiment.name}: ${reply.error}`);
+    if ('error' in reply) {
+      this.#end(worker);
+      throw new Failure(`Cannot play ${experiment.name}: ${reply.error}`);
+    }
+    if (worker.trials < TRIALS_PER_PROCESS_MIN || reply.residentBytes < PROCESS_BYTES_MAX) {
+      this.#idle.push(worker);
+    } else {
+      this.#end(worker);
+    }
     return reply.result;
   }
 
@@ -89,8 +99,6 @@ export class TrialPool implements Disposable {
     const child = spawn(node, [commandLineFile(root), 'lab', 'play-trials'], {
       env: environment,
       stdio: ['pipe', 'pipe', 'inherit'],
-      // Ctrl-C must reach only this process, or the trial that it ends would look like a crash.
-      detached: true,
     });
     // Its output then ends too, and `play` reports that.
     child.stdin.on('error', () => child.kill('SIGKILL'));
@@ -101,12 +109,13 @@ export class TrialPool implements Disposable {
 }
 
 /** `wherry lab play-trials`: a process of the pool. It ends with its input. */
-export async function playTrials({ root, clock, signal }: Context): Promise<void> {
+export async function playTrials({ root, clock, signal, takeSignals }: Context): Promise<void> {
+  // Ctrl-C reaches the pool too, which ends its processes. A trial that ended by itself would look like a crash.
+  takeSignals(['SIGINT'], () => undefined);
   const { simulate, nodeFiles: files } = await loadSimulation(root);
   const nextTurn = (fn: () => void) => clock.setTimer(0, fn);
   const common = {
     nextTurn,
-    signal,
     files,
     command: '',
     node: process.version,
@@ -114,8 +123,13 @@ export async function playTrials({ root, clock, signal }: Context): Promise<void
   } as const;
   for await (const line of createInterface({ input: process.stdin, signal })) {
     const { experiment, seed, bugs, profile, isSummary } = JSON.parse(line) as TrialRequest;
-    const reply: TrialReply = await simulate(experiment, { ...common, seed, bugs, profile }).then(
-      (result) => ({ result: isSummary ? omit(result, 'events', 'writes', 'traffic', 'spans', 'curves') : result }),
+    // A signal keeps the cluster of every trial that has listened to it.
+    const options = { ...common, seed, bugs, profile, signal: new AbortController().signal };
+    const reply: TrialReply = await simulate(experiment, options).then(
+      (result) => ({
+        result: isSummary ? omit(result, 'events', 'writes', 'traffic', 'spans', 'curves') : result,
+        residentBytes: process.memoryUsage.rss(),
+      }),
       (error: unknown) => ({ error: messageOf(error) }),
     );
     process.stdout.write(`${JSON.stringify(reply)}\n`);

@@ -95,9 +95,9 @@ export function readRawExperiment(
   return { content, parameters: chosen.values, hasOtherValues: chosen.hasOtherValues, errorAt };
 }
 
-/** The names of a valid file's expectations, with `{{name}}` still in them. */
-export function writtenExpectationNames(text: string): readonly string[] {
+/** The title of a valid file and the names of its expectations, with `{{name}}` still in them. */
+export function writtenNames(text: string): { readonly title: string; readonly expectations: readonly string[] } {
   const [document] = readDocuments(hideBraces(text)).map(restoreBraces);
-  const { expect = [] } = document as { readonly expect?: readonly { name?: string; what?: string }[] };
-  return expect.map(({ name, what }) => String(name ?? what));
+  const { title, expect = [] } = document as { title: string; expect?: readonly { name?: string; what?: string }[] };
+  return { title, expectations: expect.map(({ name, what }) => String(name ?? what)) };
 }

@@ -65,7 +65,7 @@ export interface DotPlot<T> {
 }
 
 export function layOutDotPlot<T>({ xLabel, yLabel, lanes: laneNames, marks }: PlotRequest<T>): DotPlot<T> {
-  // A search tries values that are close together, and lanes have no curve that even distances would distort.
+  // Lanes have no curve that even distances would distort.
   const scale = parameterScale(
     marks.map(({ x }) => x),
     yLabel === undefined,

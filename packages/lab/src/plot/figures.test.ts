@@ -9,6 +9,8 @@ test.each([
   [['1s', '10s', '1m40s'], 'logarithmic', ['1s', '10s', '1m40s'], [0, 0.5, 1]],
   [[0, 50, 100], 'linear', ['0', '50', '100'], [0, 0.5, 1]],
   [['b', 'a', 'b', '5s'], 'even', ['b', 'a', '5s'], [0, 0.5, 1]],
+  [['1s', '8s', '8.2s'], 'linear', ['1s', '8s', '8.2s'], [0, 0.97, 1]],
+  [['1s', '8s', '8.1s'], 'even', ['1s', '8s', '8.1s'], [0, 0.5, 1]],
   [['60s', '1m'], 'even', ['1m'], [0.5]],
 ])('the values %j get a %s axis', (values, kind, labels, positions) => {
   const scale = parameterScale(values, false);
@@ -37,7 +39,7 @@ test('each run is a dot of its own, also one whose value never came and one that
     studyRun({ x: '8s' }, null, { verdict: 'crashed' }),
   ];
   const { figures } = figuresOf([studyOf(runs)], ['x']);
-  expect(figures.map(({ title }) => title)).toEqual(['exit', 'a write hung', 'verdict']);
+  expect(figures.map(({ title }) => title)).toEqual(['exit', 'a write hung', 'runs that did not pass']);
   for (const { plot } of figures) {
     expect(new Set(plot.dots.map(({ x, y }) => `${x} ${y}`)).size).toBe(runs.length);
     expect(plot.dots.filter(({ x, y }) => !(x > 0 && x < PLOT_WIDTH && y > 0 && y <= plot.frame.bottom))).toEqual([]);

@@ -69,7 +69,7 @@ export function figuresOf(
   const mapped = second === undefined ? first : undefined;
   const shareFigure = (title: string, lanes: readonly [string, string], answerOf: Answer): Figure => {
     const laneOf = (answer: boolean | undefined) => (answer === undefined ? 'not reached' : lanes[answer ? 0 : 1]);
-    const heatMap = mapped && heatMapOfShare(mapped, answerOf, `runs: ${lanes[0]}`);
+    const heatMap = mapped && heatMapOfShare(mapped, answerOf, 'runs');
     return { title, plot: plot(lanes, ({ run }) => laneOf(answerOf(run))), ...(heatMap && { heatMap }) };
   };
 
@@ -97,7 +97,7 @@ export function figuresOf(
     }
   }
   if (figures.length === 0 || runs.some(({ verdict }) => verdict !== 'passed')) {
-    figures.push(shareFigure('verdict', ['failed', 'passed'], ({ verdict }) => verdict !== 'passed'));
+    figures.push(shareFigure('runs that did not pass', ['failed', 'passed'], ({ verdict }) => verdict !== 'passed'));
   }
   return { series, figures };
 }

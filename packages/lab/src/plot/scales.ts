@@ -4,6 +4,8 @@ import { amountsOf, canonicalValue, roundStep } from '../study/amount.ts';
 
 /** Values that span this factor or more get a logarithmic axis. */
 const LOGARITHMIC_FACTOR_MIN = 30;
+/** Closer than this on the axis, two values hide each other's dots. A search tries such values. */
+const DISTANCE_MIN = 0.02;
 const VALUE_STEPS_MIN = 3;
 
 export interface Tick {
@@ -31,9 +33,6 @@ export function parameterScale(all: readonly ParameterValue[], isEven: boolean):
   const most = sorted.at(-1)?.number ?? 0;
 
   let kind: ParameterScale['kind'] = least > 0 && most >= LOGARITHMIC_FACTOR_MIN * least ? 'logarithmic' : 'linear';
-  if (isEven || amounts === undefined || least === most) {
-    kind = 'even';
-  }
   const place = (number: number, index: number): number => {
     switch (kind) {
       case 'even':
@@ -44,6 +43,12 @@ export function parameterScale(all: readonly ParameterValue[], isEven: boolean):
         return Math.log(number / least) / Math.log(most / least);
     }
   };
+  const toScale = sorted.map(({ number }, index) => place(number, index));
+  const isCrowded = toScale.slice(1).some((at, index) => at - (toScale[index] ?? 0) < DISTANCE_MIN);
+  const hasRoom = sorted.length * DISTANCE_MIN < 1;
+  if (isEven || amounts === undefined || least === most || (isCrowded && hasRoom)) {
+    kind = 'even';
+  }
   const positions = new Map(sorted.map(({ value, number }, index) => [canonicalValue(value), place(number, index)]));
   const positionOf = (value: ParameterValue) => positions.get(canonicalValue(value)) ?? 0;
   const ticks = sorted.map(({ value }) => ({ at: positionOf(value), label: describeValue(value) }));

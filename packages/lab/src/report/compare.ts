@@ -1,10 +1,10 @@
 import { describeValues } from '../experiments/parameters.ts';
 import { type FactRow, factRows } from '../facts/compare-facts.ts';
 import { describeObserved } from '../run/evaluate.ts';
-import { describeMode } from './mode.ts';
 import type { InvariantResult, RunResult } from '../run/result.ts';
 import type { Statement } from '../story/statement.ts';
 import { tellStory } from '../story/story.ts';
+import { describeMode } from './mode.ts';
 
 export interface NamedRun {
   readonly name: string;

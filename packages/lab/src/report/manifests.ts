@@ -1,9 +1,9 @@
 // The manifests that an experiment applies, for its record.
 import { toYaml } from '@wherry/client';
 import { allSteps, type Step } from '../experiments/experiment.ts';
-import { splitArguments, substituteInObject } from '../steps/command-line.ts';
 import { describeStep } from '../run/describe.ts';
 import type { Manifest } from '../run/result.ts';
+import { splitArguments, substituteInObject } from '../steps/command-line.ts';
 
 const RECORDED_CHARACTERS_MAX = 4 << 20;
 const applyingCommands = ['apply', 'create', 'replace'];

@@ -6,7 +6,7 @@ import { counted } from '../story/statement.ts';
 import { answersOf } from '../study/answer.ts';
 import { COMPARISON_RULE, conclusionsOf, type StudyComparison } from '../study/compare-studies.ts';
 import { formatFigure } from '../study/statistics.ts';
-import type { Study, StudyRun } from '../study/study.ts';
+import { loadWarnings, type Study, type StudyRun } from '../study/study.ts';
 import { rowsOf, summaryTable } from '../study/tables.ts';
 import { escapeHtml, type PageAssets, page } from './html-page.ts';
 import { figureHtml, legendHtml } from './study-figures.ts';
@@ -28,6 +28,7 @@ export function renderStudy(study: Study, assets: PageAssets): string {
     `<h1>${escapeHtml(study.title)}</h1>`,
     paragraph('soft', circumstances(study)),
     study.isComplete ? '' : paragraph('warn', 'The study did not finish. These are its finished runs.'),
+    ...loadWarnings(study).map((warning) => paragraph('warn', warning)),
     ...answersOf(study).map((answer) => paragraph('answer', answer)),
     plotsHtml([study], study.varied),
     `<h2>Summary</h2>${summary}`,

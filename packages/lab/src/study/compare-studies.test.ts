@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { studyOf, studyRun } from '../testing/studies.ts';
 import { compareStudies, conclusionsOf } from './compare-studies.ts';
+import { outcomeOf } from './study.ts';
 
 test.each([
   [[10, 11], [11.5, 12], 'agree'],
@@ -34,4 +35,21 @@ test('studies without common values, and crashed runs, agree in nothing', () => 
   const conclusion = (run) => conclusionsOf(compareStudies(a, studyOf([run])))[0];
   expect(conclusion(studyRun({ x: 2 }, 5))).toContain('no combination of values in common');
   expect(conclusion(studyRun({ x: 1 }, null, { verdict: 'crashed' }))).toContain('agree in 0 of 2 comparisons');
+});
+
+test('a value that a search did not try is compared with its neighbours there', () => {
+  const tried = ['5s', '10s', '20s'].map((x) => studyRun({ x }, null, { found: x !== '5s' }));
+  const search = studyOf(tried, { sought: { kind: 'fact', name: 'it' } });
+  const check = studyOf(['8s', '15s', '1m'].map((x) => studyRun({ x }, null)));
+  expect(compareStudies(search, check).rows).toEqual([
+    { values: { x: '8s' }, what: 'it', seen: ['1/2 at 5s and 10s', '0/1'], agreement: 'unclear' },
+    { values: { x: '15s' }, what: 'it', seen: ['2/2 at 10s and 20s', '0/1'], agreement: 'disagree' },
+  ]);
+  expect(compareStudies(check, search).rows[1].seen).toEqual(['0/1', '2/2 at 10s and 20s']);
+});
+
+test('a comparison says that a host was overloaded', () => {
+  const busy = outcomeOf({ held: true, expectations: [{ observedMs: 9000 }], host: { overloaded: true } });
+  const comparison = compareStudies(studyOf([studyRun({ x: 1 }, 5)]), studyOf([studyRun({ x: 1 }, 9, busy)]));
+  expect(conclusionsOf(comparison).at(-1)).toContain('B: The host was overloaded in 1 of 1 runs');
 });

@@ -1,7 +1,9 @@
 // Where two studies agree, and where they do not.
+import { jsonEqual } from '@wherry/formats';
 import { describeValues, type ParameterValues } from '../experiments/parameters.ts';
 import { counted } from '../story/statement.ts';
-import { frequencyOf } from './search.ts';
+import { amountsOf } from './amount.ts';
+import { frequencyOf, pointsOf } from './search.ts';
 import { describeSought } from './sought.ts';
 import {
   factShare,
@@ -17,7 +19,7 @@ import {
   shareOf,
   spreadOf,
 } from './statistics.ts';
-import type { Measurement, Study } from './study.ts';
+import { loadWarnings, type Measurement, type Study } from './study.ts';
 
 /** Two ranges agree unless the gap between them exceeds this share of the larger median, and for times this much too. */
 const GAP_SHARE_MAX = 0.1;
@@ -38,6 +40,8 @@ export interface StudyComparison {
   readonly unmatchedMeasurements: readonly (readonly string[])[];
   /** For each study, the fixed parameters whose values differ in the other. */
   readonly differingValues: readonly ParameterValues[];
+  /** Why a difference may not be one between the clusters. */
+  readonly warnings: readonly string[];
 }
 
 interface ComparedRow {
@@ -55,8 +59,11 @@ export function compareStudies(a: Study, b: Study): StudyComparison {
   const groupsOfB = groupsOf(b.runs, matchedBy);
   const rows = groupsOfA.flatMap((group) => {
     const other = groupsOfB.find(({ key }) => key === group.key);
-    return other === undefined ? [] : compareGroups(a, group, b, other);
+    return other === undefined ? compareWithSearch(group, a, b, 'B') : compareGroups(a, group, b, other);
   });
+  for (const group of groupsOfB.filter(({ key }) => !groupsOfA.some((other) => other.key === key))) {
+    rows.push(...compareWithSearch(group, b, a, 'A'));
+  }
 
   const without = (groups: readonly Group[], others: readonly Group[]) =>
     groups.filter(({ key }) => !others.some((other) => other.key === key)).map(({ values }) => values);
@@ -75,6 +82,7 @@ export function compareStudies(a: Study, b: Study): StudyComparison {
     unmatched: [without(groupsOfA, groupsOfB), without(groupsOfB, groupsOfA)],
     unmatchedMeasurements: [onlyIn(a, b), onlyIn(b, a)],
     differingValues: [differingIn(valuesOfA), differingIn(valuesOfB)],
+    warnings: [...loadWarnings(a).map((text) => `A: ${text}`), ...loadWarnings(b).map((text) => `B: ${text}`)],
   };
 }
 
@@ -110,7 +118,37 @@ function compareGroups(a: Study, first: Group, b: Study, second: Group): readonl
   return rows;
 }
 
-export function compareShares(one: Share, other: Share): Agreement {
+/**
+ * A search says what to expect between the values that it tried. So a value that only the other study has is compared
+ * with its two neighbours in the search.
+ */
+function compareWithSearch(group: Group, own: Study, search: Study, searchSide: 'A' | 'B'): readonly ComparedRow[] {
+  const { sought } = search;
+  const [parameter = '', ...others] = search.varied;
+  if (sought === undefined || (sought.kind !== 'fact' && !jsonEqual(sought, own.sought))) {
+    return [];
+  }
+  const fixed = [...new Set([...others, ...Object.keys(group.values)])].filter((name) => name !== parameter);
+  const alike = search.runs.filter(({ values }) => keyOf(values, fixed) === keyOf(group.values, fixed));
+  const points = pointsOf(alike, parameter);
+  const [amount, ...tried] = amountsOf([group.values[parameter] ?? '', ...points.map(({ text }) => text)]) ?? [];
+  const index = tried.findIndex(({ value }) => amount !== undefined && value > amount.value);
+  const lower = points[index - 1];
+  const higher = points[index];
+  if (lower === undefined || higher === undefined) {
+    return [];
+  }
+
+  const expected = { count: lower.count + higher.count, of: lower.of + higher.of };
+  const share = sought.kind === 'fact' ? factShare(group.runs, sought.name) : foundShare(group.runs);
+  const inSearch = `${formatShare(expected)} at ${lower.text} and ${higher.text}`;
+  const seen =
+    searchSide === 'A' ? ([inSearch, formatShare(share)] as const) : ([formatShare(share), inSearch] as const);
+  const what = sought.kind === 'fact' ? sought.name : describeSought(sought);
+  return [{ values: group.values, what, seen, agreement: compareShares(expected, share) }];
+}
+
+function compareShares(one: Share, other: Share): Agreement {
   if (one.of === 0 || other.of === 0) {
     return 'unclear';
   }
@@ -121,7 +159,7 @@ export function compareShares(one: Share, other: Share): Agreement {
   return frequencies.includes('sometimes') ? 'unclear' : 'disagree';
 }
 
-export function compareSpreads(one: Spread, other: Spread, unit: Measurement['unit']): Agreement {
+function compareSpreads(one: Spread, other: Spread, unit: Measurement['unit']): Agreement {
   if (one.range !== undefined && other.range !== undefined) {
     const gap = Math.max(one.range.least - other.range.most, other.range.least - one.range.most);
     const largerMedian = Math.max(Math.abs(one.range.median), Math.abs(other.range.median));
@@ -135,7 +173,12 @@ export function compareSpreads(one: Spread, other: Spread, unit: Measurement['un
 const LISTED_MAX = 10;
 
 /** The result in sentences. The studies are called A and B. */
-export function conclusionsOf({ rows, unmatched, unmatchedMeasurements }: StudyComparison): readonly string[] {
+export function conclusionsOf({
+  rows,
+  unmatched,
+  unmatchedMeasurements,
+  warnings,
+}: StudyComparison): readonly string[] {
   const combinations = new Set(rows.map(({ values }) => describeValues(values))).size;
   const withAgreement = (wanted: Agreement) => rows.filter(({ agreement }) => agreement === wanted);
   const rowText = ({ values, what, seen }: ComparedRow) =>
@@ -163,7 +206,7 @@ export function conclusionsOf({ rows, unmatched, unmatchedMeasurements }: StudyC
       lines.push(`Only ${side} has: ${shortened(own).join('; ')}`);
     }
   }
-  return lines;
+  return [...lines, ...warnings];
 }
 
 const shortened = (items: readonly string[]): readonly string[] =>

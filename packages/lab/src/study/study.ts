@@ -52,6 +52,8 @@ export interface StudyRun {
   /** Whether it showed what `--find` looks for. Absent if the run did not get far enough to tell. */
   readonly found?: boolean;
   readonly trace?: string;
+  /** It ran on real processes, on a host with too little CPU for them. */
+  readonly isOverloaded?: true;
   /** The name under which it was saved with its report. A simulated run is not saved, because its command repeats it. */
   readonly run?: string;
   readonly command: string;
@@ -60,7 +62,7 @@ export interface StudyRun {
 /** The parts of a run's result that a study reads. */
 export type RunSummary = Pick<
   RunResult,
-  'steps' | 'expectations' | 'invariants' | 'facts' | 'held' | 'verdict' | 'trace' | 'startedMs' | 'endedMs'
+  'steps' | 'expectations' | 'invariants' | 'facts' | 'held' | 'verdict' | 'trace' | 'startedMs' | 'endedMs' | 'host'
 >;
 
 const PROBLEM_CHARACTERS_MAX = 500;
@@ -85,7 +87,7 @@ function unitOf(measure: Expectation['measure']): Measurement['unit'] {
   return measure === 'errorRate' ? '%' : '';
 }
 
-type Outcome = Pick<StudyRun, 'verdict' | 'problem' | 'measured' | 'facts' | 'trace'>;
+type Outcome = Pick<StudyRun, 'verdict' | 'problem' | 'measured' | 'facts' | 'trace' | 'isOverloaded'>;
 
 export function outcomeOf(result: RunSummary): Outcome {
   const { expectations, facts, trace, held, verdict = held ? 'passed' : 'failed' } = result;
@@ -98,7 +100,15 @@ export function outcomeOf(result: RunSummary): Outcome {
     measured,
     facts: facts?.observed ?? [],
     ...(trace !== undefined && { trace }),
+    ...(result.host?.overloaded === true && { isOverloaded: true }),
   };
+}
+
+/** A measurement has no bound that would make its run inconclusive, so the study itself has to say this. */
+export function loadWarnings({ runs }: Pick<Study, 'runs'>): readonly string[] {
+  const count = runs.filter(({ isOverloaded }) => isOverloaded).length;
+  const warning = `The host was overloaded in ${count} of ${runs.length} runs, so their times and exits may be the host's and not the cluster's.`;
+  return count === 0 ? [] : [warning];
 }
 
 export function crashOutcome(problem: string, measurements: readonly Measurement[]): Outcome {

@@ -53,6 +53,16 @@ test('CSV and JSON have a row for each run', () => {
   ]);
 });
 
+test.each([
+  ['a\nb', '"a\nb"'],
+  ['=1+1', "'=1+1"],
+  ['@a', "'@a"],
+  ['-SUM(A1)', "'-SUM(A1)"],
+  ['-30s', '-30s'],
+])('the value %j is the field %j', (value, field) => {
+  expect(studyCsv(studyOf([studyRun({ x: value }, -1)]))).toBe(`x,seed,verdict,exit\n${field},1,passed,-1\n`);
+});
+
 test('no two columns have one name', () => {
   const expectations = ['outage', 'seed', 'x', 'x'].map((what) => ({ what, measure: 'errorRate' }));
   const names = measurementsOf({ expect: expectations, parameters: { outage: 1 } }).map(({ name }) => name);

@@ -83,10 +83,13 @@ function cellsOf({ parameters, sought }: Study, run: StudyRun): readonly Cell[] 
   return sought === undefined ? cells : [...cells, run.found ?? null];
 }
 
+/** A spreadsheet would evaluate it, even in quotes. Values such as `-30s` and `+100Mi` call nothing, and stay as they are. */
+const FORMULA = /^(?=\s*[=@]|\s*[+-].*[(|!])/s;
+
 /** As RFC 4180, but with line feeds. A value that never came is an empty field. */
 export function studyCsv(study: Study): string {
   const field = (cell: Cell) => {
-    const text = String(cell ?? '');
+    const text = String(cell ?? '').replace(FORMULA, "'");
     return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
   };
   const rows = [columnNames(study), ...study.runs.map((run) => cellsOf(study, run))];

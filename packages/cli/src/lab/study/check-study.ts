@@ -19,7 +19,7 @@ import {
   STUDY_RUNS_MAX,
   type Study,
   type StudyPlan,
-  writtenExpectationNames,
+  writtenNames,
 } from '@wherry/lab';
 import { changeBugs, failureOptions } from '@wherry/presets';
 import { loadSimulation } from '../../bundles/simulation.ts';
@@ -73,16 +73,16 @@ export async function checkStudy(context: Context, given: string, flags: RunFlag
     );
   }
 
-  const writtenNames = writtenExpectationNames(file.text);
+  const written = writtenNames(file.text);
   const expect = first.expect.map((each, index) =>
-    differsIn.has(`name ${index}`) ? { ...each, what: writtenNames[index] ?? each.what } : each,
+    differsIn.has(`name ${index}`) ? { ...each, what: written.expectations[index] ?? each.what } : each,
   );
   const { find } = flags;
   const sought = find === undefined ? undefined : orFailure(() => parseSought(find, { ...first, expect }));
   const isMitigated = makesItsCluster(flags) && !differsIn.has('mode') && first.cluster.failures !== 'upstream';
   const study: Study = {
     experiment: first.name,
-    title: differsIn.has('title') ? experimentOf(file).title : first.title,
+    title: differsIn.has('title') ? written.title : first.title,
     command: ['wherry', ...context.words].map(shellWord).join(' '),
     mode: await modeOf(context, flags, differsIn.has('mode') ? undefined : first),
     simulated: flags.simulate === true,

@@ -54,13 +54,15 @@ export function realPlayer(context: Context, checked: CheckedStudy, onLine: (lin
     };
     const words = [...runFlags(flags, values, seed), '--', name];
     const result = await runLabInChild(context, words, take, context.signal);
-    if (result !== undefined) {
-      return result;
-    }
-    if (makesItsCluster(flags)) {
+    if (result === undefined && makesItsCluster(flags)) {
       await removeLeftCluster({ ...context, signal: new AbortController().signal }, file.name);
     }
-    throw new Failure(lines.join(' ') || 'its process ended without a result');
+    // A run that was interrupted near its end can have a result, with checks that failed for that reason.
+    context.signal.throwIfAborted();
+    if (result === undefined) {
+      throw new Failure(lines.join(' ') || 'its process ended without a result');
+    }
+    return result;
   };
   return { parallel: 1, play, [Symbol.dispose]() {} };
 }

@@ -1,6 +1,15 @@
 // What a study prints when it is over.
 import { table } from '@wherry/kubectl';
-import { answersOf, counted, fitColumns, rowsOf, type Study, summaryTable } from '@wherry/lab';
+import {
+  answersOf,
+  counted,
+  fitColumns,
+  loadWarnings,
+  rowsOf,
+  type Study,
+  type StudyRun,
+  summaryTable,
+} from '@wherry/lab';
 import { shellWord } from '../../host/shell-quote.ts';
 
 /** As `table` lays out its columns. */
@@ -18,16 +27,16 @@ export function studyText(study: Study, name: string, width: number | undefined)
       rowsOf(columns),
     ),
   );
-  const parts = [...tables, ...problems(study), ...answersOf(study), ...caveats(study)];
+  const parts = [...tables, ...problems(study), ...answersOf(study), ...loadWarnings(study), ...caveats(study)];
   return [...parts, `Plot: wherry lab report ${shellWord(name)} --open`].join('\n\n');
 }
 
-/** The first run with each kind of problem. Numbers do not make another kind. */
+/** The first run that failed at each step or check, whatever the numbers in its description. */
 function problems({ runs }: Study): readonly string[] {
   const amiss = runs.filter(({ problem }) => problem !== undefined);
-  const kinds = [
-    ...Map.groupBy(amiss, ({ problem }) => problem?.replace(/[\d.hms]*\d[\d.hms]*/g, '').slice(0, 60)).values(),
-  ];
+  const kindOf = ({ verdict, problem = '' }: StudyRun) =>
+    `${verdict} ${problem.split(': ')[0]?.replace(/\d[\d.hms]*/g, '')}`;
+  const kinds = [...Map.groupBy(amiss, kindOf).values()];
   const lines = kinds.slice(0, PROBLEMS_SHOWN_MAX).flatMap(([first, ...others]) => {
     const how = first?.verdict === 'crashed' ? 'crashed' : 'did not pass';
     const subject = `${counted(1 + others.length, 'run')} ${how}${others.length === 0 ? '' : ', such as this one'}`;
