@@ -87,10 +87,14 @@ function checkExpectation(
   const holdsWithoutValue = isMeasurement(description);
   if (fromMs === undefined || toMs === undefined) return { ...description, held: holdsWithoutValue };
   try {
-    // A later step's condition may have been true already. It has then taken no time.
-    const isInOrder = toMs >= fromMs || (observed.afterMs?.get(to) ?? toMs) >= fromMs;
-    if (!isInOrder) throw new Error(`"${to}" came before "${from}"`);
-    const exact = measureBetween(expectation, fromMs, Math.max(fromMs, toMs), observed);
+    const afterFromMs = observed.afterMs?.get(from) ?? fromMs;
+    const afterToMs = observed.afterMs?.get(to) ?? toMs;
+    if (Math.max(toMs, afterToMs) < fromMs) throw new Error(`"${to}" came before "${from}"`);
+    // A condition may have been true before its step. It has then taken no time, but a period still lies between the steps.
+    const exact =
+      measure === 'time'
+        ? Math.max(0, toMs - fromMs)
+        : measureBetween(expectation, afterFromMs, toMs > afterFromMs ? toMs : afterToMs, observed);
     const value = isTime(measure) ? Math.round(exact) : exact;
     const held = isWithinBounds(expectation, profile, value);
     return { ...description, ...(isTime(measure) ? { observedMs: value } : { observed: value }), held };
@@ -109,7 +113,6 @@ export function isWithinBounds({ atLeast, atMost }: Expectation, profile: 'upstr
 /** @throws Error if there is nothing to measure */
 function measureBetween(expectation: Expectation, fromMs: number, toMs: number, observed: Observations): number {
   const { measure, from = '', to, of, percentile = 99, metric = '', daemon = DEFAULT_DAEMON } = expectation;
-  if (measure === 'time') return toMs - fromMs;
   if (measure === 'writeGap') return observed.longestPauseMs(fromMs, toMs);
   if (measure === 'value' || measure === 'increase') {
     const before = measure === 'increase' ? observed.scrape(daemon, from) : undefined;

@@ -30,19 +30,30 @@ export interface MarkedStatement {
   readonly untilMs: number;
 }
 
-/** The steps that have a phase of the story, and passed. */
-export function stepStatements(run: StoryRecord): readonly MarkedStatement[] {
+/**
+ * The steps of an episode that have a phase of the story, and passed.
+ * @param isFirst whether it is the run's first episode
+ */
+export function stepStatements(run: StoryRecord, period: Period, isFirst: boolean): readonly MarkedStatement[] {
   return passed(run).flatMap((step) => {
-    const { phase, what, note, startedMs, endedMs, momentMs } = step;
-    if (phase === undefined || phase === 'setup' || phase === 'cleanup') return [];
+    const { phase, what, note, startedMs, endedMs } = step;
+    // A fault begins or ends in the millisecond in which the step before it has seen something. That step comes first.
+    const doneMs = onlyWaits(step) ? endedMs : startedMs;
+    const isInPeriod = (isFirst ? doneMs >= period.fromMs : doneMs > period.fromMs) && doneMs <= period.toMs;
+    if (phase === undefined || phase === 'setup' || phase === 'cleanup' || !isInPeriod) {
+      return [];
+    }
+
     const told = { phase, lane: 'lab', text: note ?? what };
     const duration = /^for (\S+): /.exec(what)?.[1];
     if (duration !== undefined) {
       // What a step asserts is already true at its start.
-      const text = note === undefined ? what : `${note.replace(/\.?\s*$/, '.')} This holds for ${duration}.`;
-      return [{ statement: { ...told, text, atMs: startedMs }, untilMs: endedMs }];
+      const text = note === undefined ? what : `${note.trimEnd().replace(/\.?$/, '.')} This holds for ${duration}.`;
+      return [{ statement: { ...told, text, atMs: Math.max(period.fromMs, startedMs) }, untilMs: endedMs }];
     }
-    const atMs = momentMs ?? (onlyWaits(step) ? endedMs : startedMs);
+    // A condition that is older than the fault has survived it, and that is known only when its step has looked.
+    const { momentMs = doneMs } = step;
+    const atMs = momentMs < period.fromMs ? doneMs : momentMs;
     return [{ statement: { ...told, atMs }, untilMs: atMs }];
   });
 }

@@ -471,9 +471,12 @@ test('a condition is told at its event, and an assertion at its start', () => {
   const steps = [
     { ...step('until bad', 1000, 3000, 'impact', 'Bad.'), momentMs: 2200 },
     step('for 4s: bad', 3000, 7000, 'impact', 'It stays bad'),
+    { ...step('until served', 7000, 7001, 'impact', 'Still served.'), momentMs: 500 },
   ];
-  expect(told({ steps }).filter((line) => line.includes(' lab: '))).toEqual([
+  expect(told({ steps, events: [evicts(3000, 'p')] }).filter((line) => / (lab|manager): /.test(line))).toEqual([
     'impact 2200 lab: Bad.',
+    'reaction 3000 manager: Evicts 1 pod: late.',
     'impact 3000 lab: It stays bad. This holds for 4s.',
+    'impact 7001 lab: Still served.',
   ]);
 });

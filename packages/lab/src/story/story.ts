@@ -208,10 +208,10 @@ function episode(
   // A plan is logged after its writes, and so sometimes after their effects. No effect is told before its cause.
   const orderMs = (statement: Statement) => Math.max(statement.atMs, ...causesOf(statement).map(({ atMs }) => atMs));
   const depth = (a: Statement, b: Statement) => causesOf(a).length - causesOf(b).length;
-  // A fault begins or ends in the millisecond in which the step before it has seen something. That step comes first.
-  const marked = stepStatements(run).filter(
-    ({ untilMs }) => (isFirst ? untilMs >= period.fromMs : untilMs > period.fromMs) && untilMs <= period.toMs,
-  );
+  const marked = stepStatements(run, period, isFirst);
+  // What holds for a while comes after the events of its first millisecond, which have brought it about.
+  const lasting = marked.filter(({ statement, untilMs }) => untilMs > statement.atMs).map(({ statement }) => statement);
+  const lastingLast = (a: Statement, b: Statement) => Number(lasting.includes(a)) - Number(lasting.includes(b));
   // That writes go on is no news while every daemon is well.
   const writes = writeStatements(run, period).filter(({ isOverall }) => !isOverall || run.outages.length > 0);
   const statements = [
@@ -227,7 +227,7 @@ function episode(
     ...(isLast ? violationStatements(run, period) : []),
     ...readyStatements(run, period, repair === undefined ? daemons : []),
   ].sort(
-    (a, b) => Number(a.isOverall ?? false) - Number(b.isOverall ?? false) || orderMs(a) - orderMs(b) || depth(a, b),
+    (a, b) => Number(a.isOverall ?? false) - Number(b.isOverall ?? false) || orderMs(a) - orderMs(b) || lastingLast(a, b) || depth(a, b),
   );
   const chainEnd = daemons.toSorted(depth).at(-1)?.event;
   const inOrder = statements.map((each) => ({ ...each, atMs: orderMs(each) }));
