@@ -2,9 +2,9 @@ title: How much packet loss do the store's members bear?
 summary: >-
   The links between the store's leader and its followers lost {{loss}} % of their packets for half a minute.
 description: |
-  TCP sends a lost packet again after at least 200 ms, and doubles that time at each further loss. A write needs only one of
-  the two followers, so a little loss costs little. With more, writes become slow long before any fails. At last a follower
-  misses heartbeats for its election timeout, or the leader hears no quorum, and another member is elected.
+  TCP sends a lost packet again after at least 200 ms, and doubles that time at each further loss. So writes become slow long
+  before any fails. With more loss a follower misses heartbeats for its election timeout, or the leader hears no quorum, and
+  another member is elected. The simulation only approximates TCP: real members may elect at a lower loss.
 
   wherry lab run store-packet-loss --simulate --set loss=1,5,10,20,40,60 --seeds 5
 parameters:

@@ -116,6 +116,9 @@ test('a later step whose condition was true before has taken no time', () => {
 test('requests are measured up to a step whose condition had held all along', () => {
   const afterMs = new Map([['killed', 4000]]);
   const requests = () => [{ atMs: 1200 }, { atMs: 1600, tookMs: 1 }, { atMs: 3900 }];
-  const { expectations } = judged({ measure: 'errorRate', from: 'back', to: 'killed' }, 'upstream', { afterMs, requests });
+  const { expectations } = judged({ measure: 'errorRate', from: 'back', to: 'killed' }, 'upstream', {
+    afterMs,
+    requests,
+  });
   expect(expectations).toMatchObject([{ observed: 50 }]);
 });

@@ -122,12 +122,15 @@ export class StepRunner {
 
   async #runInOrder(steps: readonly Step[], signal: AbortSignal): Promise<StepResult | undefined> {
     const { clock, beforeStep, onStep, onMoment, pace } = this.#options;
-    let sinceMs = clock.now();
+    // When the step before was over, and from when the next one looks for a write.
+    let overMs = clock.now();
+    let sinceMs = overMs;
     for (const step of steps) {
       const held = beforeStep?.(step);
       if (held !== undefined) {
         await held;
-        sinceMs = clock.now();
+        overMs = clock.now();
+        sinceMs = overMs;
       }
       signal.throwIfAborted();
       if (needsApi(step)) await this.#restarted.untilServing(signal);
@@ -138,13 +141,15 @@ export class StepRunner {
       try {
         if (step.as !== undefined && step.kind === 'fault') await onMoment?.(step.as);
         momentMs = await reportWaits(describeStep(step), this.#perform(step, attempt), this.#options);
-        if (step.as !== undefined) this.#noteMoment(step.as, step, momentMs ?? clock.now(), sinceMs);
+        if (step.as !== undefined) this.#noteMoment(step.as, step, momentMs ?? clock.now(), overMs);
         if (step.as !== undefined && step.kind !== 'fault') await onMoment?.(step.as);
       } catch (error) {
         signal.throwIfAborted();
         problem = messageOf(error);
       }
-      sinceMs = momentMs === undefined || step.kind === 'fault' ? clock.now() : Math.max(sinceMs, momentMs);
+      overMs = momentMs === undefined || step.kind === 'fault' ? clock.now() : Math.max(overMs, momentMs);
+      // A fault may have run out long before its `stop`.
+      sinceMs = step.kind === 'stop' ? (momentMs ?? overMs) : overMs;
       const { startedMs, output } = attempt;
       const failure = step.optional === true ? { ignoredProblem: problem } : { problem };
       const more = withoutUndefined({ note: step.note, phase: step.phase, ...failure, output, momentMs });
@@ -155,10 +160,10 @@ export class StepRunner {
     return undefined;
   }
 
-  #noteMoment(name: string, { kind }: Step, momentMs: number, sinceMs: number): void {
+  #noteMoment(name: string, { kind }: Step, momentMs: number, previousOverMs: number): void {
     this.moments.set(name, momentMs);
     // The event that a step has waited for is not after that step.
-    this.afterMs.set(name, Math.max(sinceMs, kind === 'until' ? momentMs + 1 : momentMs));
+    this.afterMs.set(name, Math.max(previousOverMs, kind === 'until' ? momentMs + 1 : momentMs));
   }
 
   /** @returns the step's moment, if that is not its end */

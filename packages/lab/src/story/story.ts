@@ -227,7 +227,11 @@ function episode(
     ...(isLast ? violationStatements(run, period) : []),
     ...readyStatements(run, period, repair === undefined ? daemons : []),
   ].sort(
-    (a, b) => Number(a.isOverall ?? false) - Number(b.isOverall ?? false) || orderMs(a) - orderMs(b) || lastingLast(a, b) || depth(a, b),
+    (a, b) =>
+      Number(a.isOverall ?? false) - Number(b.isOverall ?? false) ||
+      orderMs(a) - orderMs(b) ||
+      lastingLast(a, b) ||
+      depth(a, b),
   );
   const chainEnd = daemons.toSorted(depth).at(-1)?.event;
   const inOrder = statements.map((each) => ({ ...each, atMs: orderMs(each) }));

@@ -122,7 +122,13 @@ test('the step after the end of a fault reaches what that has restarted', async 
     { stop: 'hindered', name: 'at-once' },
     { stop: 'paused' },
     { apply: [configMap('after-both')] },
+    { fault: 'pause', target: 'scheduler', for: '1s', name: 'short' },
+    { wait: '3s' },
+    { stop: 'short', name: 'expired' },
+    { until: { writes: 'acknowledged' }, name: 'written' },
   ]);
+  expect(moment('expired')).toBe(moment('short') + 1_000);
+  expect(moment('written')).toBe(run.writes.acknowledgedMs.find((atMs) => atMs > moment('expired')));
   expect(moment('back')).toBe(run.outages[0].toMs);
   expect(step('back').endedMs).toBeGreaterThan(moment('back'));
   expect(step('at-once').endedMs).toBe(step('at-once').startedMs);
