@@ -1,7 +1,7 @@
 import type { SuiteRecord } from '../runner/record.ts';
 
 /** The commit of the latest release. The rolling upgrade starts from it. */
-export const LATEST_RELEASE = '2e5bc7a8';
+export const LATEST_RELEASE = '44011726';
 
 /**
  * One line for each suite that keeps the checkout from being released.
