@@ -29,6 +29,7 @@ import {
   readBytes,
   type Scope,
   writeAtomically,
+  failsAsUpstream,
 } from '@wherry/daemon';
 import { type Certificate, describeError, explaining, parseCertificates, rfc3339 } from '@wherry/formats';
 import { dump } from 'js-yaml';
@@ -209,9 +210,10 @@ function newCertificateManager(
   /** Uses the current certificate, or the bootstrap token if there is no valid one. */
   const connectionFor = (current: ParsedKeyPair | undefined): ServerConnection => {
     if (current !== undefined) return withPair(found.connection, current);
-    return bootstrapKubeconfig !== undefined && existsSync(bootstrapKubeconfig)
-      ? kubeletConnection(bootstrapKubeconfig)
-      : found.connection;
+    // Upstream's kubelet reads the bootstrap kubeconfig only at its start, so a new token there takes a restart.
+    const readsAgain =
+      !failsAsUpstream(options) && bootstrapKubeconfig !== undefined && existsSync(bootstrapKubeconfig);
+    return readsAgain ? kubeletConnection(bootstrapKubeconfig) : found.connection;
   };
   const withClient: CertificateManagerOptions['withClient'] = async (current, work) => {
     const client = createClient({ ...connectionFor(current), faults: options.faults });
