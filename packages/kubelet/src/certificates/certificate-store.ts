@@ -29,10 +29,10 @@ export class CertificateStore {
    * @throws when the stored one is invalid
    */
   async current(): Promise<ParsedKeyPair | undefined> {
-    const text = readTextIfExists(this.path);
-    if (text === undefined) return undefined;
-    const failure = `could not convert data from "${this.path}" into cert/key pair`;
-    return explaining(failure, () => readPair({ cert: text, key: text }));
+    return explaining(`could not convert data from "${this.path}" into cert/key pair`, () => {
+      const text = readTextIfExists(this.path);
+      return text === undefined ? undefined : readPair({ cert: text, key: text });
+    });
   }
 
   /** Makes `pair` the current certificate. The symlink is replaced atomically. */
