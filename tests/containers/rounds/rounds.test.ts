@@ -1,15 +1,14 @@
 // What a daemon knows of an object must go with that object: after ten rounds it holds about as much as after one.
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { requestProbe } from '../../../packages/cli/src/daemons/health.ts';
 import { type DaemonRecord, observeDaemons } from '../../../packages/cli/src/daemons/records.ts';
 import { flagValue } from '../../../packages/cli/src/state/daemon-spec.ts';
 import { clusterLayout } from '../../../packages/cli/src/state/layout.ts';
 import { Cluster } from '../../harness/cluster.ts';
+import { DEADLINE_MS } from '../../harness/deadline.ts';
 import { eventually } from '../../harness/eventually.ts';
-import { Http2Client } from '../../harness/http2-client.ts';
 import { longTimers } from '../../harness/long-timers.ts';
 import { testFolder } from '../../harness/test-folder.ts';
 import { Round } from './round.ts';
@@ -20,6 +19,8 @@ const MIB = 2 ** 20;
 const GROWTH_BYTES_MAX = 8 * MIB;
 /** The API server keeps the series of the last eight webhooks and policies that were deleted. */
 const earlyRound = /round-[1-6]\b/;
+/** As upstream, the series of a webhook's host stays. Beyond 256 hosts they share one. */
+const limited = /^rest_client_requests_total\{/;
 
 const home = testFolder('rounds');
 const heaps = join(home, 'heaps');
@@ -54,11 +55,16 @@ async function heapOf({ process: { pid } }: DaemonRecord): Promise<number> {
   });
 }
 
-async function seriesOf({ spec: { probe } }: DaemonRecord): Promise<readonly string[]> {
-  const lines = (page = '') => page.split('\n').filter((line) => /^\w/.test(line) && !line.includes('_bucket{'));
-  if (probe.scheme === 'http') return lines((await requestProbe(probe, '/metrics', 60_000))?.body);
-  const client = await Http2Client.open({ ...cluster.credentials(), server: `https://${probe.host}:${probe.port}` });
-  return lines(await text(client.stream('GET', '/metrics')).finally(() => client.close()));
+async function metricsOf({ spec: { kind, probe } }: DaemonRecord): Promise<string> {
+  if (kind === 'kubelet') return cluster.wherryOk(['get', '--raw', '/api/v1/nodes/node-1/proxy/metrics']);
+  const { cert, key } = cluster.credentials();
+  const response = await requestProbe(probe, '/metrics', DEADLINE_MS, { cert, key });
+  return response?.status === 200 ? response.body : '';
+}
+
+async function seriesOf(record: DaemonRecord): Promise<readonly string[]> {
+  const lines = (await metricsOf(record)).split('\n');
+  return lines.filter((line) => /^\w/.test(line) && !line.includes('_bucket{'));
 }
 
 async function read(): Promise<ReadonlyMap<string, Reading>> {
@@ -91,13 +97,11 @@ afterAll(async () => {
 test('no daemon keeps a series of an early round', () => {
   expect(last.get('apiserver-1')?.series.join()).toContain(`round-${ROUNDS}`);
   for (const [name, { series }] of last) {
+    // The proxy serves its metrics only inside the node, and their labels name no object.
+    if (name === 'proxy-node-1') continue;
     expect.soft(series.length, name).toBeGreaterThan(0);
-    expect
-      .soft(
-        series.filter((line) => earlyRound.test(line)),
-        name,
-      )
-      .toEqual([]);
+    const early = series.filter((line) => earlyRound.test(line) && !limited.test(line));
+    expect.soft(early, name).toEqual([]);
   }
 });
 

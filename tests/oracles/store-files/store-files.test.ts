@@ -3,6 +3,7 @@ import { cpSync, globSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { etcdProgram } from '../../bench/peers.ts';
+import { DEADLINE_MS } from '../../harness/deadline.ts';
 import { eventually } from '../../harness/eventually.ts';
 import { StoreProcesses } from '../../harness/store-processes.ts';
 import { damages, EARLY, filesOf, LATE } from './damages.ts';
@@ -96,7 +97,7 @@ describe.each([
     copy(join(store.folder, 'whole'), member);
     damages[damage](filesOf(member, memberOf((victim + 1) % count)));
     // The cluster goes on meanwhile, so a copy of a peer is behind that peer.
-    if (count > 1) await (await store.client()).put({ key: 'later', value: '' });
+    if (count > 1) await (await store.client(undefined, DEADLINE_MS)).put({ key: 'later', value: '' });
     const logged = store.output.length;
     store.start(victim);
     try {
@@ -110,7 +111,7 @@ describe.each([
 
 /** The large values take the store beyond its first segment, which its snapshot then replaces. */
 async function fill(store: StoreProcesses, victim: number): Promise<void> {
-  const client = await store.client();
+  const client = await store.client(undefined, DEADLINE_MS);
   await eventually('a read', () => client.range({ key: 'key-' }));
   const put = (index: number, value: string) => client.put({ key: `key-${index}`, value });
   const values = ['x'.repeat(600_000), 'x'.repeat(600_000), EARLY];

@@ -44,7 +44,8 @@ function writeBehind(disk: Disk): Disk {
         if (++pending > PENDING_MAX) await written;
       };
       const writeLazily = async (bytes: Buffer, position: number) => {
-        written = written.then(() => file.writeLazily(bytes, position));
+        const copy = Buffer.from(bytes);
+        written = written.then(() => file.writeLazily(copy, position));
       };
       return { ...file, writeDurably, writeLazily, close: () => written.then(() => file.close()) };
     },

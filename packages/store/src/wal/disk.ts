@@ -32,7 +32,7 @@ export interface DiskFile {
   write(bytes: Buffer, position: number): Promise<void>;
   /**
    * For a few bytes. They survive the end of the process once this resolves, and become durable in the background, as
-   * does the file's name.
+   * does the file's name. The caller may change `bytes` as soon as the call returns.
    */
   writeLazily(bytes: Buffer, position: number): Promise<void>;
   sync(): Promise<void>;

@@ -8,7 +8,7 @@
 // an earlier end.
 //
 // The invariant. The recorded end is never ahead of the durable log. So a log that ends before it is damaged.
-import { crc32c } from './crc32c.ts';
+import { crc32 } from './checksums.ts';
 import { type Disk, type DiskFile, isDiskFull } from './disk.ts';
 
 export const LOG_END = 'log-end';
@@ -50,19 +50,24 @@ export async function openLogEnd(disk: Disk, end: LogEnd): Promise<DiskFile | un
   }
 }
 
+/** Reused, because this runs between each sync and its acknowledgement. */
+const encoded = Buffer.alloc(FILE_BYTES);
+const view = new DataView(encoded.buffer, encoded.byteOffset, FILE_BYTES);
+const checked = encoded.subarray(0, CHECKSUM_AT);
+
 /** @param end everything before it must be durable */
 export function writeLogEnd(file: DiskFile, end: LogEnd): Promise<void> {
-  const bytes = Buffer.allocUnsafe(FILE_BYTES);
-  let at = 0;
-  for (const field of fields) {
-    bytes.writeDoubleBE(end[field], at);
-    at += FIELD_BYTES;
-  }
-  bytes.writeUInt32BE(crc32c(bytes, 0, CHECKSUM_AT), CHECKSUM_AT);
-  return file.writeLazily(bytes, 0);
+  view.setFloat64(0, end.clusterId);
+  view.setFloat64(FIELD_BYTES, end.memberId);
+  view.setFloat64(2 * FIELD_BYTES, end.sequence);
+  view.setFloat64(3 * FIELD_BYTES, end.position);
+  view.setFloat64(4 * FIELD_BYTES, end.lastIndex);
+  view.setUint32(CHECKSUM_AT, crc32(checked));
+  return file.writeLazily(encoded, 0);
 }
 
 function decode(bytes: Buffer): LogEnd | 'damaged' {
-  if (bytes.length < FILE_BYTES || bytes.readUInt32BE(CHECKSUM_AT) !== crc32c(bytes, 0, CHECKSUM_AT)) return 'damaged';
+  if (bytes.length < FILE_BYTES) return 'damaged';
+  if (bytes.readUInt32BE(CHECKSUM_AT) !== crc32(bytes.subarray(0, CHECKSUM_AT))) return 'damaged';
   return Object.fromEntries(fields.map((field, i) => [field, bytes.readDoubleBE(i * FIELD_BYTES)])) as LogEnd;
 }
