@@ -32,7 +32,7 @@ export const configFlags: readonly string[] = ['config', 'config-dir'];
  * Applies the changes to the recorded flags.
  * @returns undefined when no flags remain
  * @param resolve makes the path of a configuration file absolute
- * @throws Error for a malformed change, a protected flag, or two values of a flag that is not a list
+ * @throws Error for a malformed change or a protected flag
  */
 export function changeExtraFlags(
   recorded: ExtraFlags | undefined,
@@ -75,18 +75,35 @@ function changeFlagsOfKind(
 }
 
 /**
- * The value of a flag that one command line may have given several times.
+ * The value of a flag that one command line may have given several times. As with upstream's programs, lists are joined,
+ * and of any other flag the last value holds.
  * @param option the option that gave it, such as `kubelet-arg`
- * @throws Error for different values of a flag that is not a list
  */
 export function joinValues(option: string, name: string, values: readonly string[]): string {
-  const distinct = [...new Set(values)];
   const separator = listSeparator(option, name);
-  if (separator === undefined && distinct.length > 1) {
-    const [first, second] = distinct;
-    throw new Error(`Cannot use --${option} ${name} twice, with "${first}" and "${second}": it takes one value`);
+  if (separator === undefined) return values.at(-1) ?? '';
+  return [...new Set(values)].filter((value) => value !== '').join(separator);
+}
+
+/** A warning for each value that a later one replaces on the same command line. */
+export function replacedValues(changes: ExtraFlagChanges): readonly string[] {
+  return extraFlagOptions.flatMap(({ option, key }) => replacedValuesOf(option, changes[key] ?? []));
+}
+
+/** The same for one option. */
+export function replacedValuesOf(option: string, changes: readonly string[]): readonly string[] {
+  const warnings: string[] = [];
+  const given = new Map<string, string | undefined>();
+  for (const change of changes) {
+    const [, name = '', value] = changeForm.exec(change) ?? [];
+    const earlier = given.get(name);
+    const isReplaced = earlier !== undefined && value !== undefined && value !== earlier;
+    if (isReplaced && listSeparator(option, name) === undefined) {
+      warnings.push(`--${option} ${name} is given twice and takes one value, so "${value}" replaces "${earlier}"`);
+    }
+    given.set(name, value);
   }
-  return distinct.filter((value) => value !== '').join(separator);
+  return warnings;
 }
 
 /** Replaces flags of the same name, because repeating a list flag would append to it. Each is `--name=value`. */

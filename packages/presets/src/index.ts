@@ -16,6 +16,8 @@ export {
   type ExtraFlags,
   extraFlagOptions,
   joinValues,
+  replacedValues,
+  replacedValuesOf,
   replaceFlags,
 } from './extra-flags.ts';
 export { faultOptions } from './fault-options.ts';

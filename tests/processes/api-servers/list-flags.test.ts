@@ -7,13 +7,7 @@ import { condaPrograms } from '../../harness/conda-programs.ts';
 import { repository } from '../../harness/repository.ts';
 import { run } from '../../harness/run.ts';
 
-function joined(option, name) {
-  try {
-    return joinValues(option, name, ['a', 'b']);
-  } catch {
-    return 'refused';
-  }
-}
+const joined = (option, name) => joinValues(option, name, ['a', 'b']);
 
 /** `up` manages the first ones. The last two have one value upstream. */
 const notJoined = /^(initial-.*|etcd-servers|bind-address|cluster-cidr)$/;
@@ -22,7 +16,7 @@ test.each(extraFlagOptions)("the list flags of Wherry's $kind", async ({ kind, o
   const { stdout } = await run(join(repository, 'wherry'), ['daemon', 'exec', kind, '--help']);
   const lists = [...stdout.matchAll(/--([a-z0-9-]+) <list>/g)].map(([, name]) => name);
   expect(lists).toContain('feature-gates');
-  expect(lists.filter((name) => !notJoined.test(name) && joined(option, name) === 'refused')).toEqual([]);
+  expect(lists.filter((name) => !notJoined.test(name) && joined(option, name) === 'b')).toEqual([]);
 });
 
 function wantedFor(name, type) {
@@ -30,7 +24,7 @@ function wantedFor(name, type) {
   if (/^(stringArray|namedCertKey|reserved-memory)$/.test(type) || name === 'oidc-required-claim') {
     return 'a\nb';
   }
-  return /^(strings|map|colonSeparated|stringToString|\[\]|pattern=)/.test(type) ? 'a,b' : 'refused';
+  return /^(strings|map|colonSeparated|stringToString|\[\]|pattern=)/.test(type) ? 'a,b' : 'b';
 }
 
 for (const component of ['apiserver', 'scheduler', 'controller-manager', 'kubelet']) {

@@ -175,7 +175,7 @@ Profiles:
 
 Flags for daemons:
   --etcd-arg pre-vote=false  sets a flag, replacing a generated one; later runs keep it.
-                             A list flag may be given several times, any other only once.
+                             The values of a repeated list flag are joined. Of any other flag the last holds.
   --etcd-arg pre-vote-       removes it. Use absolute paths for files.
 
 "wherry up" is idempotent: it starts what is not running, restarts what changed, and leaves the rest alone.

@@ -5,10 +5,10 @@ import { hostname } from 'node:os';
 import { join as joinPath, resolve } from 'node:path';
 import { isConditionTrue, isNotFound, isUnauthorized, type Node, resources } from '@wherry/api';
 import { type ApiClient, createClient } from '@wherry/client';
-import { formatHostPort, messageOf } from '@wherry/formats';
+import { formatHostPort } from '@wherry/formats';
 import { durationMs, Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import { hintFor, joinValues } from '@wherry/presets';
+import { hintFor, replacedValuesOf } from '@wherry/presets';
 import type { ClusterInfo } from '../addons/cluster-info.ts';
 import { shippedPath } from '../bundles/invocation.ts';
 import type { Context } from '../context/context.ts';
@@ -17,7 +17,6 @@ import { probeEngine, waitForEngineVersion } from '../engine/docker.ts';
 import { productProblem } from '../engine/products.ts';
 import { dockerHost } from '../engine/provider.ts';
 import { type JoinedNode, joinedFiles, readJoined, writeJoined } from '../specs/joined-node.ts';
-import { flagName } from '../state/daemon-spec.ts';
 import { holdsCluster } from '../state/folder-contents.ts';
 import { unlessDamaged } from '../state/format-version.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
@@ -56,10 +55,10 @@ export async function join(context: Context, target: string, flags: JoinFlags): 
   const endpoint = parseEndpoint(target);
   const token = parseToken(flags.token);
   checkPinning(flags);
-  checkRepeats('kubelet-arg', flags.kubeletArg);
-  checkRepeats('proxy-arg', flags.proxyArg);
   const name = checkNodeName(flags.nodeName ?? hostname().toLowerCase());
   const progress = new Progress(context.terminal, context.clock);
+  for (const warning of replacedValuesOf('kubelet-arg', flags.kubeletArg)) progress.note(warning);
+  for (const warning of replacedValuesOf('proxy-arg', flags.proxyArg)) progress.note(warning);
   const attempt: Attempt = { endpoint, token, name, flags, progress };
   if (flags.out !== undefined) return writeJoinFiles(context, attempt, resolve(flags.out));
   const layout = clusterLayout(context.home, flags.name);
@@ -155,18 +154,6 @@ async function writeJoinFiles(context: Context, attempt: Attempt, folder: string
 
 /** Accepts both `name=value` and `--name=value`. */
 const asFlag = (text: string): string => (text.startsWith('--') ? text : `--${text}`);
-
-/** @throws Failure for different values of a flag that is not a list */
-function checkRepeats(option: string, args: readonly string[]): void {
-  for (const [name, repeats] of Map.groupBy(args.map(asFlag), flagName)) {
-    const values = repeats.map((flag) => /=(.*)/s.exec(flag)?.[1] ?? 'true');
-    try {
-      joinValues(option, name, values);
-    } catch (error) {
-      throw new Failure(messageOf(error));
-    }
-  }
-}
 
 async function checkEngine(context: Context, flags: JoinFlags): Promise<string> {
   const engine = flags.containerRuntimeEndpoint ?? dockerHost(context);

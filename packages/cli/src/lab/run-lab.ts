@@ -26,7 +26,7 @@ import {
   restartExitedDaemons,
   runExperiment,
 } from '@wherry/lab';
-import { type FailureSettings, failureOptions, hintFor, mitigatedNote } from '@wherry/presets';
+import { type FailureSettings, failureOptions, hintFor, mitigatedNote, replacedValues } from '@wherry/presets';
 import { loadSimulation } from '../bundles/simulation.ts';
 import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
@@ -114,6 +114,8 @@ function announceOwn(context: Context, experiment: Experiment, run: RunRequest):
   const programs = components.length === 0 ? 'Wherry' : `official ${listed(components)}`;
   const mode = describeMode(programs, { profile, failures, mitigations, bugs, ...(simulate && { simulated: true }) });
   announce(context, experiment, run, mode, failures === 'upstream' ? undefined : MITIGATED_ADVICE);
+  // On real processes, `up` warns.
+  for (const warning of simulate ? replacedValues(experiment.cluster) : []) context.terminal.err(`Warning: ${warning}`);
 }
 
 /** The width at which the run is told as a story. Undefined if its steps and checks are listed. */

@@ -8,7 +8,7 @@ import { allSettledOrThrow, writeAtomically } from '@wherry/daemon';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { readIfExists } from '@wherry/pki';
-import { auditPolicy, hintFor, hollowNodeNames } from '@wherry/presets';
+import { auditPolicy, hintFor, hollowNodeNames, replacedValues } from '@wherry/presets';
 import { deleteIfExists, ensureHollowRbac, ensureMetricsApi } from '@wherry/presets/addons';
 import { ensureAddons } from '../addons/addons.ts';
 import type { ClusterInfo } from '../addons/cluster-info.ts';
@@ -138,6 +138,7 @@ class Startup {
     const held = new Set(running.map(({ record }) => record.spec.name));
     const known = { held, random: this.#context.random, isRoot: this.#context.userId === 0, layout: this.#layout };
     checkOfficialFlags(flags, recorded);
+    for (const warning of replacedValues(given)) this.#progress.note(warning);
     const configured = await configure(this.#layout.name, flags, recorded, known, this.#findEngine);
     const install = { say: (what: string) => this.#progress.note(what), yes: flags.yes };
     const official = await findOfficialPrograms(this.#context, flags, recorded?.official, install);

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { changeExtraFlags } from '@wherry/presets';
+import { changeExtraFlags, replacedValues } from '@wherry/presets';
 import { expect, test } from 'vitest';
 import type { DaemonSpec } from './daemon-spec.ts';
 import { configOverrides, withExtraFlags } from './extra-flags.ts';
@@ -33,10 +33,12 @@ test.each([
   expect(() => changeExtraFlags(undefined, { etcdArg: [change] })).toThrow(why);
 });
 
-test('two values of a flag that is not a list are refused', () => {
-  expect(() => changeExtraFlags(undefined, { etcdArg: ['v=2', 'v=4'] })).toThrow(
-    'Cannot use --etcd-arg v twice, with "2" and "4": it takes one value',
-  );
+test('of a flag that is not a list the last value holds, with a warning', () => {
+  const changes = {
+    etcdArg: ['v=2', 'v=4', 'v=4', 'cors=a', 'cors=b', 'pre-vote=true', 'pre-vote-', 'pre-vote=false'],
+  };
+  expect(changeExtraFlags(undefined, changes)).toEqual({ store: { v: '4', cors: 'a,b', 'pre-vote': 'false' } });
+  expect(replacedValues(changes)).toEqual(['--etcd-arg v is given twice and takes one value, so "4" replaces "2"']);
 });
 
 test('a later command line replaces a recorded list', () => {

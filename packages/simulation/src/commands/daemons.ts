@@ -14,6 +14,7 @@ import {
   NOT_HEALTHY_CODE,
   noDataMessage,
   notRunningMessage,
+  replacedValues,
   restartColumns,
   restartRows,
   startMessage,
@@ -169,6 +170,7 @@ export function upCommand(parent: Command, { terminal }: Context, { cluster }: C
     .description('Start the daemons that do not run, and restart those whose flags change')
     .action((flags: UpFlags) => {
       for (const fault of cluster.faults.statuses()) terminal.err(`Warning: ${faultLine(fault)}`);
+      for (const warning of replacedValues(flags)) terminal.err(`Warning: ${warning}`);
       return cluster.reconfigure(changeSettings(cluster.settings, flags));
     });
 }
