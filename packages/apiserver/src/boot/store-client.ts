@@ -1,5 +1,5 @@
-import { decodePem } from '@wherry/formats';
 import type { Host } from '@wherry/daemon';
+import { decodePem } from '@wherry/formats';
 import { createStoreClient } from '@wherry/store/client';
 import { ClientStorage } from '../storage/client-storage.ts';
 import { MeteredStorage } from '../storage/metered-storage.ts';

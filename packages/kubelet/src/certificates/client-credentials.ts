@@ -21,6 +21,7 @@ import {
 import {
   type Clock,
   type FaultInjector,
+  failsAsUpstream,
   inGoWording,
   type Logger,
   type Metrics,
@@ -29,7 +30,6 @@ import {
   readBytes,
   type Scope,
   writeAtomically,
-  failsAsUpstream,
 } from '@wherry/daemon';
 import { type Certificate, describeError, explaining, parseCertificates, rfc3339 } from '@wherry/formats';
 import { dump } from 'js-yaml';
