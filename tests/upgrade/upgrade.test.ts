@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { resources } from '@wherry/api';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { stateOf } from '../../packages/cli/src/host/process-identity.ts';
@@ -74,13 +74,30 @@ function atRest({ status: _, metadata: { resourceVersion: __, managedFields: ___
   return isLive ? metadata.uid : { metadata, ...rest };
 }
 
-function expectReleasedObjectsAfterUp() {
+const isVolume = (key) => key.startsWith('persistentvolumes/');
+
+/** The folder is not where the release made it, so `up` creates each volume again with a path in this one. */
+async function expectVolumesMoved() {
+  const found = await cluster.withClient(storedObjects);
+  const volumes = Object.entries(released).filter(([key]) => isVolume(key));
+  expect(volumes).not.toEqual([]);
+  for (const [key, volume] of volumes) {
+    const { uid, creationTimestamp } = found[key].metadata;
+    const local = { path: cluster.path(`data/local-path/${basename(volume.spec.local.path)}`) };
+    const metadata = { ...volume.metadata, uid, creationTimestamp };
+    expect(atRest(found[key], key)).toEqual(atRest({ ...volume, metadata, spec: { ...volume.spec, local } }, key));
+    expect(found[key].status.phase).toBe(volume.status.phase);
+  }
+}
+
+async function expectReleasedObjectsAfterUp() {
+  await expectVolumesMoved();
   // --bind-address makes the metrics-server's Service an ExternalName, which has no IPAddress.
   const ofMetrics = ([key, { spec }]) =>
     key === 'services/kube-system/metrics-server' || spec?.parentRef?.name === 'metrics-server';
   return expectReleasedObjects(
     atRest,
-    Object.entries(released).filter((entry) => !ofMetrics(entry)),
+    Object.entries(released).filter((entry) => !ofMetrics(entry) && !isVolume(entry[0])),
   );
 }
 
