@@ -27,16 +27,16 @@ export function readCredentials(user: CredentialFields, readFile: ReadFile): Cli
 function readPair(user: CredentialFields, readFile: ReadFile): { cert?: string; key?: string } {
   if (!user['client-certificate'] && !user['client-certificate-data']) return {};
   const problems: string[] = [];
-  const read = (field: string, data: string | undefined, path: string | undefined): string | undefined => {
+  const read = (field: 'client-certificate' | 'client-key', upstreamName: string): string | undefined => {
     try {
-      return pemOf(field, data, path, readFile);
+      return pemOf(upstreamName, user[`${field}-data`], user[field], readFile);
     } catch (error) {
-      problems.push(messageOf(error));
+      problems.push(`${field}: ${messageOf(error)}`);
       return undefined;
     }
   };
-  const cert = read('client-cert', user['client-certificate-data'], user['client-certificate']);
-  const key = read('client-key', user['client-key-data'], user['client-key']);
+  const cert = read('client-certificate', 'client-cert');
+  const key = read('client-key', 'client-key');
   if (problems.length > 0) throw new Error(problems.join(', '));
   return withoutUndefined({ cert, key });
 }

@@ -31,7 +31,9 @@ export function followCredentials(user: CredentialFields, folder: string, host: 
     const certificateSource = sharedCertificate(pathOf(certPath), pathOf(keyPath), host);
     return withoutUndefined({ ...ofToken, certificateSource });
   }
-  if (cert && key) loadKeyPair(cert, key);
+  // Upstream presents no certificate that lacks its key.
+  if (!cert || !key) return withoutUndefined(ofToken);
+  loadKeyPair(cert, key);
   return withoutUndefined({ ...ofToken, cert, key });
 }
 
