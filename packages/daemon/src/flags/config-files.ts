@@ -4,7 +4,6 @@ import { readdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { applyMergePatch, byBytes, explaining, isObject, type Json, type JsonObject, messageOf } from '@wherry/formats';
 import { CONFIG_BYTES_MAX } from '../files/limits.ts';
-import { readBytes } from '../files/read-file.ts';
 import { type ReadFields, readFields } from './config-fields.ts';
 import type { ConfigFormat } from './config-format.ts';
 import type { FlagSpec } from './flags.ts';
@@ -14,6 +13,9 @@ export interface ConfigPaths {
   readonly file: string | undefined;
   readonly directory: string | undefined;
 }
+
+/** The caller gives it: an import here would put the reader into a chunk that the playground loads. */
+export type ReadBytes = (path: string, bytesMax: number) => Buffer;
 
 export interface ReadFiles extends Omit<ReadFields, 'paths'> {
   readonly merged: JsonObject;
@@ -30,12 +32,13 @@ export function readConfigFiles(
   spec: FlagSpec,
   { file, directory }: ConfigPaths,
   current: JsonObject,
+  readBytes: ReadBytes,
 ): ReadFiles {
   const warnings: string[] = [];
   const origins = new Map<string, string>();
   const load = (path: string, what: 'config' | 'dropin'): JsonObject => {
     try {
-      const { fields, repeatedKeys } = decode(format, path, what === 'config');
+      const { fields, repeatedKeys } = decode(format, path, what === 'config', readBytes);
       if (repeatedKeys !== undefined) warnings.push(`${path}: ${repeatedKeys.replace(/\s+/g, ' ')}`);
       // Types are checked for each file, so that the error names it.
       // In a drop-in, null removes a field.
@@ -70,7 +73,7 @@ export function readConfigFiles(
 }
 
 /** @param isLenient as upstream's decoder for --config: it takes a doubled key, and `apiVersion` and `kind` in any case */
-function decode(format: ConfigFormat, path: string, isLenient: boolean) {
+function decode(format: ConfigFormat, path: string, isLenient: boolean, readBytes: ReadBytes) {
   const failure = `failed to read ${format.owner} config file "${path}", error`;
   const source = explaining(failure, () => readBytes(path, CONFIG_BYTES_MAX));
   if (source.length === 0) throw new Error(`${format.owner} config file "${path}" was empty`);

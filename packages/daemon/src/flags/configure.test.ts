@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { readBytes } from '../files/read-file.ts';
 import { configurationOf, featureGatesField } from './config-format.ts';
 import { configure } from './configure.ts';
 import { givenFlags } from './flags.ts';
@@ -40,7 +41,7 @@ const daemon = {
   featureGates: ['GracefulNodeShutdown', 'WatchList'],
   restrictingGates: { MemoryQoS: true },
 };
-const run = (...argv) => configure(spec, givenFlags(spec, argv, {}), daemon);
+const run = (...argv) => configure(spec, givenFlags(spec, argv, {}), daemon, readBytes);
 
 let folder = '';
 beforeEach(() => {
@@ -177,7 +178,7 @@ describe('--feature-gates', () => {
     ['WatchList', 'missing bool value for WatchList'],
     ['WatchList=yes', 'invalid value of WatchList=yes, err:'],
   ])('refuses %s in other words for a daemon of the control plane', (text, problem) => {
-    expect(() => configure(spec, givenFlags(spec, [`--feature-gates=${text}`], {}), {})).toThrow(problem);
+    expect(() => configure(spec, givenFlags(spec, [`--feature-gates=${text}`], {}), {}, readBytes)).toThrow(problem);
   });
 
   it.each([
@@ -196,7 +197,8 @@ describe('--feature-gates', () => {
     ['AllAlpha=false,AllBeta=true,MemoryQoS=false', undefined],
   ])('with %s, refuses only what would restrict', (text, problem) => {
     const restrictingGates = { ImageVolume: false, MemoryQoS: true };
-    const read = () => configure(spec, givenFlags(spec, [`--feature-gates=${text}`], {}), { restrictingGates });
+    const read = () =>
+      configure(spec, givenFlags(spec, [`--feature-gates=${text}`], {}), { restrictingGates }, readBytes);
     if (problem === undefined) expect(read).not.toThrow();
     else expect(read).toThrow(problem);
   });

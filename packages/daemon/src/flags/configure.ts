@@ -1,7 +1,7 @@
 // Combines the command line with configuration files and feature gates. Loaded only when a daemon is given one of them.
 import { isDeepStrictEqual } from 'node:util';
 import { messageOf } from '@wherry/formats';
-import { readConfigFiles } from './config-files.ts';
+import { type ReadBytes, readConfigFiles } from './config-files.ts';
 import { type ConfigFormat, configurationOf } from './config-format.ts';
 import { readFeatureGates } from './feature-gates.ts';
 import { FlagError, type FlagSpec, type FlagValues, flagValues, type GivenFlags, parseValue } from './flags.ts';
@@ -42,11 +42,16 @@ function locate(problem: string, origins: readonly Origin[]): string {
 }
 
 /** @throws FlagError with all problems */
-export function configure<S extends FlagSpec>(spec: S, given: GivenFlags, daemon: Configurable): Configured<S> {
+export function configure<S extends FlagSpec>(
+  spec: S,
+  given: GivenFlags,
+  daemon: Configurable,
+  readBytes: ReadBytes,
+): Configured<S> {
   const texts = new Map(given.texts);
   const problems = [...given.problems];
   const { warnings = [], origins = [] } = daemon.configFormat
-    ? applyFiles(daemon.configFormat, spec, texts, problems)
+    ? applyFiles(daemon.configFormat, spec, texts, problems, readBytes)
     : {};
   const located = (problem: string): string => locate(problem, origins);
   const items = (texts.get(GATES) ?? []).flatMap((text) => text.split(',')).filter((item) => item !== '');
@@ -70,6 +75,7 @@ function applyFiles(
   spec: FlagSpec,
   texts: Map<string, readonly string[]>,
   problems: string[],
+  readBytes: ReadBytes,
 ): { readonly warnings: readonly string[]; readonly origins: readonly Origin[] } {
   // Problems of the command line are reported with the final values.
   const current = Object.fromEntries(
@@ -82,7 +88,7 @@ function applyFiles(
   const warnings: string[] = [];
   const origins = new Map<string, Origin>();
   try {
-    const read = readConfigFiles(format, spec, paths, configurationOf(format, spec, current));
+    const read = readConfigFiles(format, spec, paths, configurationOf(format, spec, current), readBytes);
     warnings.push(...read.warnings);
     problems.push(...read.problems, ...(format.validate?.(read.merged, current) ?? []));
     for (const [path, file] of read.origins) origins.set(path, { file, path, names: [path] });

@@ -1,6 +1,7 @@
 // Reads the flags of this process, and ends it for --help, --version, --check-flags and mistakes.
 import { messageOf, omit } from '@wherry/formats';
 import { failureFlags, type Mitigated, mitigationsOf } from '../faults/mitigations.ts';
+import { readBytes } from '../files/read-file.ts';
 import type { Configurable, Configured } from '../flags/configure.ts';
 import { checkFixed, describeFixed, type FixedFlags, specOfFixed } from '../flags/fixed-flags.ts';
 import { describeFlags, FlagError, type FlagSpec, type FlagValues, flagValues, givenFlags } from '../flags/flags.ts';
@@ -113,7 +114,7 @@ export async function readSettings<S extends FlagSpec>(
   const hasFiles = daemon.configFormat !== undefined && (given.texts.has('config') || given.texts.has('config-dir'));
   const configured: Configured<typeof spec> =
     hasGates || hasFiles
-      ? (await import('../flags/configure.ts')).configure(spec, given, daemon)
+      ? (await import('../flags/configure.ts')).configure(spec, given, daemon, readBytes)
       : { flags: flagValues(spec, given) };
   const { flags } = configured;
   const mitigations = mitigationsOf(flags as FlagValues<typeof failureFlags>);
