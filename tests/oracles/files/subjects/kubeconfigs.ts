@@ -49,11 +49,6 @@ const more = {
   'a wrong type in another user': usual.replace('users: [', 'users: [{ name: other, user: { token: 7 } }, '),
 };
 
-const accepted = {
-  'the key of another certificate':
-    'Upstream starts, and then fails each connection. Wherry says so at once, and exits.',
-};
-
 async function openDaemon(side: Side): Promise<Site> {
   const folder = await mkdtemp(join(tmpdir(), 'wherry-kubeconfigs-'));
   const names = { ipAddresses: [], dnsNames: [], serviceIp: '10.96.0.1', clusterDomain: 'cluster.local' };
@@ -75,7 +70,6 @@ const ofDaemon: Subject = {
   name: 'kubeconfig',
   right: kubeconfig(TRUSTED, `${CERTIFICATE}, token: secret, as: reader, as-groups: [readers]`),
   more,
-  accepted,
   open: openDaemon,
 };
 
@@ -86,7 +80,6 @@ const ofWebhook = ofApiserver({
   files: { token: 'of-a-file\n' },
   right: `clusters: [{ cluster: { ${TRUSTED} } }]\nusers: [{ user: { token: secret } }]`,
   more: { ...more, 'a cluster and a user with names': usual },
-  accepted,
   answer({ path, body }) {
     const status = { authenticated: true, user: { username: 'erin' } };
     return path === '/hook' ? { ...JSON.parse(body), status } : undefined;
