@@ -96,7 +96,8 @@ test('a search answers with what it saw', async () => {
   const search = 'wherry lab run away.yaml --simulate --set outage=1s..9s --seeds 2 --find "scheduler exited"';
   const { code, stdout, stderr } = await type(search);
   expect(code, stderr).toBe(0);
-  expect(stdout).toMatch(/never up to [1-4][\d.]*s: 0 of.*always from [2-7][\d.]*s/s);
+  // The scheduler exits after 6.6 s, and its last attempt to renew is a second before that.
+  expect(stdout).toMatch(/never up to 5\.\ds: 0 of.*always from 5\.\ds/s);
 });
 
 test('a run names its mode, and its record has the file, the values and the manifests', async () => {
