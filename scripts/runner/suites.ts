@@ -440,6 +440,11 @@ const full: Queue = [
   },
   { name: 'containers/machines/control-planes', what: 'three control planes', packages: [...machines, 'chromium'] },
   { name: 'containers/machines/released', what: 'a machine of the latest release is resumed', packages: machines },
+  {
+    name: 'containers/machines/pull',
+    what: '`kubeadm config images pull` beside a mock registry: before init, on a running cluster and before an upgrade',
+    packages: machines,
+  },
   { name: 'containers/machines/official', what: "machines with upstream's programs", packages: machines },
   {
     name: 'containers/machines/vagrant',

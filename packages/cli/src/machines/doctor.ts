@@ -12,12 +12,15 @@ import { withAdminClient } from '../lifecycle/wait.ts';
 import { type Cures, checkNodes, checkService, summarize } from '../operations/cluster-checks.ts';
 import { checkFaults, checkPorts } from '../operations/doctor.ts';
 import { checkAddons, checkPolicies, readWorkloads } from './addons.ts';
+import { checkImages } from './image-check.ts';
 import { PROGRAMS } from './installer/paths.ts';
 import type { Machine } from './machine.ts';
 import type { MachineCluster } from './machine-cluster.ts';
 import { type MachineStatus, observeMachine, problemsOf } from './observe.ts';
 
 const REQUEST_MS_MAX = 10_000;
+/** ctr starts once for each image. */
+const IMAGES_MS_MAX = 90_000;
 
 /** The checks of `wherry doctor` for machines. Their cures name the tools that one has on any cluster of kubeadm. */
 export async function checkMachines(cluster: MachineCluster): Promise<readonly Check[]> {
@@ -40,9 +43,15 @@ export async function checkMachines(cluster: MachineCluster): Promise<readonly C
   ];
   if (!isUp) return [...host, warn('cluster', `"${layout.name}" is down`, `${cluster.quote('up')} resumes it`)];
   const faults = await checkFaults(context, layout);
-  const own = [checkStates(cluster, machines), checkPrograms(cluster, machines)];
+  const answering = machines.filter(({ state }) => state === 'running').map(({ name }) => name);
+  const nodes = cluster.machines.filter(({ name }) => answering.includes(name));
+  const images = await checkImages(cluster, nodes, limitedSignal(cluster, IMAGES_MS_MAX));
+  const own = [checkStates(cluster, machines), checkPrograms(cluster, machines), images];
   return [...host, ...own, ...(await checkThroughApi(cluster)), ...faults];
 }
+
+const limitedSignal = ({ context }: MachineCluster, defaultMs: number): AbortSignal =>
+  AbortSignal.any([context.signal, AbortSignal.timeout(waitLimitMs(context, defaultMs))]);
 
 const INOTIFY_PROBE = `
 cat /proc/sys/fs/inotify/max_user_instances
@@ -94,9 +103,8 @@ async function checkThroughApi(cluster: MachineCluster): Promise<readonly Check[
 
 async function checkWorkloads(cluster: MachineCluster, client: ApiClient): Promise<readonly Check[]> {
   const { context } = cluster;
-  const signal = AbortSignal.any([context.signal, AbortSignal.timeout(waitLimitMs(context, REQUEST_MS_MAX))]);
   try {
-    const workloads = await readWorkloads(client, signal);
+    const workloads = await readWorkloads(client, limitedSignal(cluster, REQUEST_MS_MAX));
     return [checkPolicies(cluster, workloads), checkAddons(cluster, workloads)];
   } catch (error) {
     context.signal.throwIfAborted();

@@ -24,13 +24,15 @@ import {
   parseOfficial,
 } from '../../official/outside-programs.ts';
 import { writeAddonManifests } from './addon-manifests.ts';
+import { imageName } from './archived-images.ts';
 import { findOutsidePrograms } from './find-programs.ts';
 import { readHostNetwork, writeNodeAddress } from './host-network.ts';
 import { type ImageTags, kubeadmConfig } from './kubeadm-config.ts';
+import { writeLocalRegistry } from './local-registry.ts';
 import { checkFirstVersion, installPackages, nextReferences } from './next-version.ts';
 import { type AddressFlags, chooseAddress } from './node-address.ts';
-import { KUBEADM_CONFIG, PROGRAMS, RELEASE_FOLDER, SCRIPTS } from './paths.ts';
-import { imageName, podImages } from './pod-images.ts';
+import { IMAGES_FOLDER, KUBEADM_CONFIG, PROGRAMS, RELEASE_FOLDER, SCRIPTS } from './paths.ts';
+import { podImages } from './pod-images.ts';
 import { versionOf } from './program-version.ts';
 
 export interface InstallFlags extends AddressFlags {
@@ -236,12 +238,12 @@ async function writeKubeadmConfig(
   return references;
 }
 
-/** For deploy/kubeadm/import-images.sh. The archive is unpacked, so that containerd can have links to its layers. */
+/** For import-images.sh and registry.sh. The archive is unpacked, so that containerd can have links to its layers. */
 async function writeImages(context: Context, images: readonly ImageSource[]): Promise<void> {
   const pieces = await imageArchive(images, architectureOf(process.arch));
   const hash = createHash('sha256');
   for (const piece of pieces) hash.update(piece);
-  const folder = join(PROGRAMS, 'images');
+  const folder = IMAGES_FOLDER;
   const archive = `${folder}.tar`;
   // In a machine's container, containerd has links to the layers of the earlier installation.
   if (!existsSync(join(PROGRAMS, 'layers'))) await rm(folder, { recursive: true, force: true });
@@ -251,5 +253,6 @@ async function writeImages(context: Context, images: readonly ImageSource[]): Pr
   });
   await runProgram('tar', ['--extract', '--touch', '--file', archive, '--directory', folder], context);
   await rm(archive);
+  await writeLocalRegistry(join(PROGRAMS, 'registry'), folder, await readFile(join(folder, 'manifest.json'), 'utf8'));
   await writeAtomically(join(PROGRAMS, 'images.txt'), `${hash.digest('hex')} ${images.length}\n`);
 }

@@ -5,8 +5,8 @@ import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../../context/context.ts';
 import { runProgram } from '../../host/run-program.ts';
 import { commandOf, nextPrograms, type OutsideProgram } from '../../official/outside-programs.ts';
+import { imageName } from './archived-images.ts';
 import { KUBEADM_CONFIG, NEXT_VERSION_FILE, PROGRAMS, SCRIPTS } from './paths.ts';
-import { imageName } from './pod-images.ts';
 import { versionOf } from './program-version.ts';
 
 type Programs = ReadonlyMap<OutsideProgram, string>;

@@ -4,6 +4,8 @@
 export const RELEASE_FOLDER = '/usr/local/lib/wherry';
 /** Node.js, the outside programs, and the archive of the pods' images. */
 export const PROGRAMS = '/usr/local/lib/wherry-programs';
+/** That archive, unpacked. */
+export const IMAGES_FOLDER = `${PROGRAMS}/images`;
 /** On an upgradable machine, the argument for `kubeadm upgrade apply`. */
 export const NEXT_VERSION_FILE = `${PROGRAMS}/next-version`;
 export const SCRIPTS = `${RELEASE_FOLDER}/deploy/kubeadm`;

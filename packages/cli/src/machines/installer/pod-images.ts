@@ -13,6 +13,7 @@ import { filesOfPrograms, readEntries } from '../../images/program-files.ts';
 import { sampleSources } from '../../images/sample-sources.ts';
 import { isOldCoreDns, upstreamPrograms } from '../../official/outside-programs.ts';
 import { addonImages } from './addon-images.ts';
+import { imageName } from './archived-images.ts';
 import { PROGRAMS, RELEASE_FOLDER, SCRIPTS } from './paths.ts';
 import { versionOf } from './program-version.ts';
 
@@ -20,9 +21,6 @@ const proxyTools = [
   ...['iptables', 'ip6tables'].flatMap((name) => [name, `${name}-save`, `${name}-restore`]),
   ...['nft', 'conntrack', 'ip'],
 ];
-
-/** `etcd` for `example.com/etcd:3.6.5-0`. */
-export const imageName = (reference: string): string => reference.replace(/^.*\//, '').replace(/:.*$/, '');
 
 /**
  * Those images, the add-ons' and the samples. They share the samples' first layer, with Node.js, the C library and a shell.
