@@ -2,17 +2,16 @@ import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
-import { findProgram } from '@wherry/daemon';
 import { architectureOf, ensureImages, type LayerEntry, readProgress, tarPieces } from '@wherry/images';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
 import { releaseFiles } from '../bundles/release.ts';
 import type { Context } from '../context/context.ts';
-import { connectEngine, unlessMissing } from '../engine/docker.ts';
+import { connectEngine } from '../engine/docker.ts';
 import { containerProxies, type Endpoint } from '../engine/endpoint.ts';
 import { nodeForImages, pinnedNodeVersion } from '../host/pinned-node.ts';
-import { runProgram } from '../host/run-program.ts';
+import { engineArchitecture, enginePlatform, hasNativeImage, pullBase, refuseForeignImage } from './base-image.ts';
 import { type HostImage, hostImage } from './host-image.ts';
 
 /** Debian with a Node.js for the engine's architecture. An engine would never pull a floating tag again. */
@@ -37,7 +36,10 @@ export async function ensureClusterImage(context: Context, engine: Endpoint, pro
     return build(source.reference);
   };
   const chosen = context.environment['WHERRY_BASE_IMAGE'];
-  if (chosen) return build(chosen);
+  if (chosen) {
+    await refuseForeignImage(docker, chosen);
+    return build(chosen);
+  }
   const host = (await canRunHostPrograms(context, docker)) ? hostImage(context) : undefined;
   if (host?.isComplete) return buildOnHost(host);
   try {
@@ -66,7 +68,7 @@ export async function copyRelease(context: Context, docker: Docker, container: D
 }
 
 export async function canRunHostPrograms({ platform }: Context, docker: Docker): Promise<boolean> {
-  return platform === 'linux' && architectureOf((await docker.version()).Arch) === architectureOf(process.arch);
+  return platform === 'linux' && (await engineArchitecture(docker)) === architectureOf(process.arch);
 }
 
 export const tarStream = (entries: readonly LayerEntry[]): Readable =>
@@ -82,11 +84,11 @@ async function buildOn(context: Context, engine: Endpoint, base: string, progres
     files.push({ kind: 'file', path, mode: 0o755, content });
   }
   const reference = `wherry/cluster:${hash.digest('hex').slice(0, 16)}`;
-  if ((await unlessMissing(docker.getImage(reference).inspect())) !== undefined) return reference;
-  const options = { t: reference, dockerfile: 'deploy/Dockerfile', target: 'base', forcerm: true };
+  if (await hasNativeImage(docker, reference)) return reference;
+  const platform = await enginePlatform(docker);
+  const options = { t: reference, platform, dockerfile: 'deploy/Dockerfile', target: 'base', forcerm: true };
   const build = async (): Promise<void> => {
-    if ((await unlessMissing(docker.getImage(base).inspect())) === undefined)
-      await pullAsUser(context, engine, base, progress);
+    if (!(await hasNativeImage(docker, base))) await pullBase(context, engine, base, progress);
     const buildargs = { ...containerProxies(context, engine.host), BASE_IMAGE: base };
     const output = await docker.buildImage(tarStream(files), { ...options, buildargs, abortSignal: context.signal });
     await readProgress(output, ({ stream, status }) => {
@@ -100,14 +102,4 @@ async function buildOn(context: Context, engine: Endpoint, base: string, progres
     throw new Failure(`Cannot build the cluster's image on ${base}`, { cause });
   }
   return reference;
-}
-
-/** Only the `docker` command has the user's logins and credential helpers. Failing that, the build pulls anonymously. */
-export async function pullAsUser(context: Context, engine: Endpoint, image: string, progress: Progress): Promise<void> {
-  if (findProgram('docker', context.environment) === undefined) return;
-  const target = engine.context === undefined ? ['--host', engine.host] : ['--context', engine.context];
-  await runProgram('docker', [...target, 'pull', '--quiet', '--', image], context).catch((error: unknown) => {
-    if (!(error instanceof Failure)) throw error;
-    progress.note(`${error.message}. Trying without credentials`);
-  });
 }

@@ -3,6 +3,7 @@ import { createRequest, type LayerEntry, readProgress } from '@wherry/images';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
+import { enginePlatform } from '../container/base-image.ts';
 import { tarStream } from '../container/image.ts';
 import type { Context } from '../context/context.ts';
 import { hasStatus, unlessMissing } from '../engine/docker.ts';
@@ -31,6 +32,7 @@ export async function buildMachineImage(
     const options = {
       dockerfile: 'release/deploy/kubeadm/Dockerfile',
       buildargs: args,
+      platform: await enginePlatform(docker),
       forcerm: true,
       abortSignal: context.signal,
     };

@@ -4,12 +4,13 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findSystemProgram } from '@wherry/daemon';
-import { type Architecture, architectureOf, type LayerEntry, readProgress } from '@wherry/images';
+import { type Architecture, type LayerEntry, readProgress } from '@wherry/images';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
 import { releaseFiles } from '../bundles/release.ts';
-import { canRunHostPrograms, pullAsUser, registryBase } from '../container/image.ts';
+import { engineArchitecture, hasNativeImage, pullBase, refuseForeignImage } from '../container/base-image.ts';
+import { canRunHostPrograms, registryBase } from '../container/image.ts';
 import type { Context } from '../context/context.ts';
 import type { UpstreamProgram } from '../daemons/stand-ins.ts';
 import { connectEngine, unlessMissing } from '../engine/docker.ts';
@@ -26,6 +27,7 @@ import {
 } from '../official/outside-programs.ts';
 import { buildMachineImage, removeUnlessUsed } from './build-image.ts';
 import { findOutsidePrograms } from './installer/find-programs.ts';
+import { controlPlaneOf } from './installer/suitable-versions.ts';
 
 export interface ImageOptions {
   readonly official: readonly UpstreamProgram[];
@@ -52,12 +54,13 @@ export async function ensureMachineImage(
   progress: Progress,
 ): Promise<string> {
   const docker = connectEngine(engine);
-  const architecture = architectureOf((await docker.version()).Arch);
+  const architecture = await engineArchitecture(docker);
   // Debian 13 has etcd's programs.
   const accepted = neededPrograms(official).filter(isOfEtcd);
   const needed = neededPrograms(official).filter((program) => !isOfEtcd(program));
   const wanted = [...optionalPrograms, ...(upgradable ? nextPrograms : [])];
-  const search = { architecture, needed, wanted, accepted, officialDir, yes };
+  const controlPlane = controlPlaneOf(official, upgradable);
+  const search = { architecture, controlPlane, needed, wanted, accepted, officialDir, yes };
   const found = await findOutsidePrograms(context, search, progress);
   const programs = new Map([...found].map(([name, file]) => [`programs/${name}`, file]));
   if (await canRunHostPrograms(context, docker)) programs.set('programs/node', nodeForImages(context));
@@ -70,7 +73,7 @@ export async function ensureMachineImage(
   for (const { path, content } of released.filter((file) => usedByMachines.test(file.path)))
     hash.update(path).update(content);
   const reference = `wherry/machine:${hash.digest('hex').slice(0, 16)}`;
-  if (await hasImage(docker, reference)) return reference;
+  if (await hasNativeImage(docker, reference)) return reference;
 
   const base = await ensureBase(context, engine, architecture, progress);
   // The drills' files have their solutions, which a student's search of a machine must not find.
@@ -111,18 +114,15 @@ async function ensureBase(
   const docker = connectEngine(engine);
   const { WHERRY_BASE_IMAGE: chosen, WHERRY_DEBIAN_MIRROR: mirror } = context.environment;
   const fromRegistry = chosen || registryBase(context.root);
+  if (chosen) await refuseForeignImage(docker, chosen);
   for (const image of chosen ? [chosen] : [fromRegistry, BOOTSTRAP_IMAGE]) {
-    if (await hasImage(docker, image)) return { image, isNew: false };
+    if (await hasNativeImage(docker, image)) return { image, isNew: false };
   }
 
   const hasApt = findSystemProgram('apt-get', context.environment) !== undefined;
   const canBootstrap = !chosen && hasApt && (await canRunHostPrograms(context, docker));
   if (!canBootstrap || !mirror) {
-    const pull = async (): Promise<void> => {
-      await pullAsUser(context, engine, fromRegistry, progress);
-      if (await hasImage(docker, fromRegistry)) return;
-      await readProgress(await docker.pull(fromRegistry, { abortSignal: context.signal }));
-    };
+    const pull = (): Promise<void> => pullBase(context, engine, fromRegistry, progress);
     try {
       await progress.step(`pulling ${fromRegistry}`, pull, () => `image ${fromRegistry} pulled`);
       return { image: fromRegistry, isNew: true };

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { createReadStream, createWriteStream } from 'node:fs';
+import { createReadStream, createWriteStream, existsSync } from 'node:fs';
 import { chmod, mkdir, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { renameDurably } from '@wherry/daemon';
@@ -17,12 +17,13 @@ const curlOptions = [
 ];
 
 /**
- * Downloads a program with curl, which knows the user's proxies and CAs. The file appears verified or not at all.
+ * Downloads a program with curl, which knows the user's proxies and CAs. The file appears verified or not at all,
+ * and only after its companions, which go into the same folder.
  * @throws Failure
  */
 export async function downloadProgram(
   context: Pick<Context, 'environment' | 'signal'>,
-  { location, checksums, member }: Release,
+  { location, checksums, member, companions = [] }: Release,
   file: string,
 ): Promise<void> {
   const mirror = context.environment['WHERRY_RELEASE_MIRROR'];
@@ -46,13 +47,22 @@ export async function downloadProgram(
     const actual = await sha256Of(downloaded);
     if (actual !== expected) throw new Failure(`${location} has the checksum ${actual}, and should have ${expected}`);
 
-    if (member !== undefined) await runProgram('tar', ['-xozf', downloaded, '-C', scratch, member], context);
-    const program = member === undefined ? downloaded : join(scratch, member);
-    await chmod(program, 0o755);
-    await renameDurably(program, file);
+    if (member === undefined) return await keep(downloaded, file);
+    const unpacked = companions.length === 0 ? member : dirname(member);
+    await runProgram('tar', ['-xozf', downloaded, '-C', scratch, unpacked], context);
+    for (const name of companions) {
+      const companion = join(scratch, dirname(member), name);
+      if (existsSync(companion)) await keep(companion, join(dirname(file), name));
+    }
+    await keep(join(scratch, member), file);
   } finally {
     await rm(scratch, { recursive: true, force: true });
   }
+}
+
+async function keep(program: string, file: string): Promise<void> {
+  await chmod(program, 0o755);
+  await renameDurably(program, file);
 }
 
 /** @param text a bare checksum, or lines as sha256sum writes them */

@@ -1,5 +1,4 @@
 // The programs of other makers that a machine has, and where each comes from.
-import { KUBERNETES_VERSION } from '@wherry/daemon';
 import type { Architecture } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import { standIns, type UpstreamProgram } from '../daemons/stand-ins.ts';
@@ -20,10 +19,14 @@ export interface Release {
   readonly checksums: string;
   /** The program's path in the file, if that is an archive. */
   readonly member?: string;
+  /** Programs in the same folder of the archive, which are unpacked with it. */
+  readonly companions?: readonly string[];
 }
 
 /** The newest that conda-forge has. The other versions are those that go with this kubeadm. */
 const KUBERNETES = '1.34.3';
+/** Not the patch that Wherry reports: kubeadm 1.35.0 fails a repeated upgrade, and some joins of etcd members. */
+const NEXT_KUBERNETES = '1.35.9';
 const COREDNS = '1.12.1';
 const ETCD = '3.6.5';
 const CRICTL = '1.34.0';
@@ -49,7 +52,9 @@ export const commandOf = (program: OutsideProgram): string => program.replace(/-
 /** Before 1.10, CoreDNS needs deploy/kubeadm/old-coredns.sh to start with kubeadm's Corefile. */
 export const isOldCoreDns = (version: string): boolean => /^1\.\d\./.test(version);
 
-export const isOfEtcd = (program: OutsideProgram): boolean => program.startsWith('etcd');
+const etcdPrograms: readonly OutsideProgram[] = ['etcd', 'etcdctl', 'etcdutl'];
+
+export const isOfEtcd = (program: OutsideProgram): boolean => etcdPrograms.includes(program);
 
 export function releaseOf(program: OutsideProgram, architecture: Architecture): Release {
   const onGitHub = (repository: string, version: string): string =>
@@ -57,7 +62,12 @@ export function releaseOf(program: OutsideProgram, architecture: Architecture): 
   if (isOfEtcd(program)) {
     const folder = onGitHub('etcd-io/etcd', ETCD);
     const name = `etcd-v${ETCD}-linux-${architecture}`;
-    return { location: `${folder}/${name}.tar.gz`, checksums: `${folder}/SHA256SUMS`, member: `${name}/${program}` };
+    return {
+      location: `${folder}/${name}.tar.gz`,
+      checksums: `${folder}/SHA256SUMS`,
+      member: `${name}/${program}`,
+      companions: etcdPrograms.filter((other) => other !== program),
+    };
   }
   if (program === 'coredns') {
     const location = `${onGitHub('coredns/coredns', COREDNS)}/coredns_${COREDNS}_linux_${architecture}.tgz`;
@@ -71,8 +81,8 @@ export function releaseOf(program: OutsideProgram, architecture: Architecture): 
     const location = `get.helm.sh/helm-v${HELM}-linux-${architecture}.tar.gz`;
     return { location, checksums: `${location}.sha256sum`, member: `linux-${architecture}/helm` };
   }
-  const version = nextPrograms.some((next) => next === program) ? KUBERNETES_VERSION : `v${KUBERNETES}`;
-  const location = `dl.k8s.io/release/${version}/bin/linux/${architecture}/${commandOf(program)}`;
+  const version = nextPrograms.some((next) => next === program) ? NEXT_KUBERNETES : KUBERNETES;
+  const location = `dl.k8s.io/release/v${version}/bin/linux/${architecture}/${commandOf(program)}`;
   return { location, checksums: `${location}.sha256` };
 }
 

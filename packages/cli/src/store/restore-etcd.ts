@@ -5,6 +5,7 @@ import { findSystemProgram, isExecutable } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
+import { completeEtcdRelease } from '../official/fetch-program.ts';
 import { ENCRYPTED_VALUE } from './backup-keys.ts';
 
 /** The members that a backup is restored into. */
@@ -43,7 +44,11 @@ export async function restoreWithEtcd(
   requiresBump: boolean,
 ): Promise<Restored> {
   const { file, initialCluster, initialClusterToken, members, skipHashCheck } = request;
+  if (findTool(context, etcd) === undefined) await completeEtcdRelease(context, etcd);
   const tool = findTool(context, etcd);
+  if (tool === undefined) {
+    throw new Failure(`Cannot restore the data of etcd: there is no etcdutl or etcdctl beside ${etcd} or on PATH`);
+  }
   const snapshot = (...args: readonly string[]) => runProgram(tool, ['snapshot', ...args], context);
   let { bumpRevisions } = request;
   if (bumpRevisions > 0 && !(await snapshot('restore', '--help')).includes('--bump-revision')) {
@@ -74,14 +79,12 @@ export async function restoreWithEtcd(
 }
 
 /** etcdutl exists since etcd 3.5, and etcdctl restores until 3.6. One beside the cluster's etcd has its version. */
-function findTool({ environment }: Context, etcd: string): string {
+function findTool({ environment }: Context, etcd: string): string | undefined {
   const names = ['etcdutl', 'etcdctl'];
   const beside = [dirname(realpathSync(etcd)), dirname(etcd)].flatMap((folder) =>
     names.map((name) => join(folder, name)),
   );
-  const found = beside.find(isExecutable) ?? names.flatMap((name) => findSystemProgram(name, environment) ?? [])[0];
-  if (found !== undefined) return found;
-  throw new Failure(`Cannot restore the data of etcd: there is no etcdutl or etcdctl beside ${etcd} or on PATH`);
+  return beside.find(isExecutable) ?? names.flatMap((name) => findSystemProgram(name, environment) ?? [])[0];
 }
 
 /** etcd keeps each value in one piece, so the file can be searched without reading its format. */

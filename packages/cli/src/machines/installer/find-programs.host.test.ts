@@ -2,15 +2,28 @@
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { systemClock } from '@wherry/daemon';
+import { dirname, join, relative } from 'node:path';
+import { requireProgram, systemClock } from '@wherry/daemon';
+import { architectureOf } from '@wherry/images';
 import { Progress } from '@wherry/kubectl';
 import { describeError } from '@wherry/kubectl/failure';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { findOfficialPrograms } from '../../official/find-programs.ts';
+import { releaseOf } from '../../official/outside-programs.ts';
+import { restoreWithEtcd } from '../../store/restore-etcd.ts';
 import { findOutsidePrograms } from './find-programs.ts';
 
 const KUBEADM = '/dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubeadm';
@@ -40,24 +53,38 @@ function archive(member: string, content: Buffer) {
   return execFileSync('tar', ['-czC', join(folder, 'archive'), member]);
 }
 
-/** By default as on a Mac, where micromamba would give programs that no machine can run. */
-async function find(needed: string[], wanted: string[] = [], laterMs = 0, place = ['darwin', 'arm64']) {
+function contextOn(platform: string, laterMs = 0) {
   const terminal = { err: (line) => messages.push(line), status() {} };
   const environment = {
-    PATH: `${folder}/bin:/usr/bin:/bin`,
+    PATH: `${folder}/bin:${folder}/tools`,
+    BASH_ENV: join(folder, 'bash-env'),
     XDG_CACHE_HOME: join(folder, 'cache'),
     WHERRY_RELEASE_MIRROR: `http://127.0.0.1:${server.address().port}/`,
   };
   const clock = { now: () => systemClock.now() + laterMs };
+  return { platform, clock, terminal, environment, signal: new AbortController().signal };
+}
+
+async function findPaths(platform: string, search: object, laterMs = 0): Promise<string[]> {
+  const context = contextOn(platform, laterMs);
+  const whole = { controlPlane: 'wherry', wanted: [], accepted: [], ...search };
+  const found = await findOutsidePrograms(context, whole, new Progress(context.terminal, systemClock));
+  return [...found.values()];
+}
+
+/** By default as on a Mac, where micromamba would give programs that no machine can run. */
+async function find(needed: string[], wanted: string[] = [], laterMs = 0, place = ['darwin', 'arm64']) {
   const [platform, architecture] = place;
-  const context = { platform, clock, terminal, environment, signal: new AbortController().signal };
-  const search = { architecture, needed, wanted, accepted: [] };
-  const found = await findOutsidePrograms(context, search, new Progress(terminal, systemClock));
-  return [...found.values()].map((path) => readFileSync(path, 'latin1').slice(20));
+  const paths = await findPaths(platform, { architecture, needed, wanted }, laterMs);
+  return paths.map((path) => readFileSync(path, 'latin1').slice(20));
 }
 
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'wherry-releases-'));
+  // The host's own PATH may have a kubectl or an etcd.
+  mkdirSync(join(folder, 'tools'));
+  for (const name of ['cat', 'curl', 'gzip', 'tar'])
+    symlinkSync(requireProgram(name, process.env), join(folder, 'tools', name));
   messages = [];
   files = { [KUBEADM]: elf('released'), [`${KUBEADM}.sha256`]: sha256(elf('released')) };
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -104,13 +131,103 @@ test('a wanted program that cannot be had is reported once, and tried again afte
   expect(await find(['kubeadm'], ['helm'], DAY_MS)).toEqual(['released', 'helm']);
 });
 
-test.each([
-  ['the program', elf('own'), 'own'],
-  ['a script', '#!/bin/sh\nexec other "$@"\n', 'released'],
-  ['a program for another processor', elf('own', 62), 'released'],
-])('%s on PATH', async (_, content, expected) => {
-  put('bin/kubeadm', content);
-  expect(await find(['kubeadm'])).toEqual([expected]);
+test('a program on PATH that cannot be asked for its version is not taken', async () => {
+  put('bin/kubeadm', elf('own'));
+  expect(await find(['kubeadm'])).toEqual(['released']);
+});
+
+test('the next kubeadm is a patch release that can repeat an upgrade', async () => {
+  const path = KUBEADM.replace('1.34.3', '1.35.9');
+  files = { [path]: elf('next'), [`${path}.sha256`]: sha256(elf('next')) };
+  expect(await find(['kubeadm-1.35'])).toEqual(['next']);
+});
+
+describe.runIf(process.platform === 'linux')('for a machine like this host', () => {
+  const architecture = architectureOf(process.arch);
+  const machine = architecture === 'amd64' ? 62 : 183;
+
+  /** A copy of bash is a real program, and BASH_ENV makes it print that text. */
+  function putProgram(path: string, output: string): void {
+    put(path, readFileSync('/bin/bash'));
+    put(`${path}.output`, output);
+    put('bash-env', 'cat "$BASH.output"; exit');
+  }
+
+  /** @returns where the program was found */
+  async function origin(program: string, search: object = {}): Promise<string> {
+    const { location, checksums, member } = releaseOf(program, architecture);
+    const released = member === undefined ? elf('released', machine) : archive(member, elf('released', machine));
+    files = { [`/${location}`]: released, [`/${checksums}`]: sha256(released) };
+    const paths = await findPaths('linux', { architecture, needed: [program], ...search });
+    return relative(realpathSync(folder), paths[0]).split('/')[0];
+  }
+
+  beforeEach(() => put('bin/micromamba', '#!/bin/sh\nexit 1\n'));
+
+  test.each([
+    ['kubectl', 'Client Version: v1.36.2\nKustomize Version: v5.7.1', 'wherry', 'bin'],
+    ['kubectl', 'Client Version: v1.36.2', 'official', 'cache'],
+    ['kubectl', 'Client Version: v1.38.0', 'wherry', 'cache'],
+    ['kubectl', 'Client Version: v1.32.4-dispatcher', 'wherry', 'cache'],
+    ['helm', 'v3.19.0+g3d8990f', 'wherry', 'bin'],
+    ['helm', 'v4.0.1+g12500dd', 'wherry', 'cache'],
+    ['helm', '', 'wherry', 'cache'],
+    ['kubeadm', 'v1.35.6', 'wherry', 'bin'],
+    ['kubeadm', 'v1.35.6', 'upgradable', 'cache'],
+    ['kubeadm-1.35', 'v1.35.0', 'upgradable', 'cache'],
+  ])('%s on PATH prints %j, and the control plane is %s', async (program, output, controlPlane, expected) => {
+    putProgram(`bin/${program}`, output);
+    expect(await origin(program, { controlPlane })).toBe(expected);
+    expect(messages.join().includes(`bin/${program} is not used: it `)).toBe(expected === 'cache');
+  });
+
+  test.each([
+    ['a script', '#!/bin/sh\necho v1.34.3\n'],
+    ['a program for another processor', elf('own', 62 + 183 - machine)],
+    ['a copy of "false"', readFileSync('/bin/false')],
+  ])('%s on PATH is not taken', async (_, content) => {
+    put('bin/kubeadm', content);
+    expect(await origin('kubeadm')).toBe('cache');
+  });
+
+  test('a link to a launcher is not taken for the program', async () => {
+    putProgram('bin/snap', 'v1.34.3');
+    put('bin/kubeadm.output', 'v1.34.3');
+    symlinkSync('snap', join(folder, 'bin/kubeadm'));
+    expect(await origin('kubeadm')).toBe('cache');
+  });
+
+  test('a version in --official-dir that does not suit is named, and taken', async () => {
+    putProgram('named/helm', 'v4.0.1');
+    expect(await origin('helm', { officialDir: join(folder, 'named') })).toBe('named');
+    expect(messages.join()).toContain('named/helm is 4.0.1, and machines need 3. It is used');
+  });
+
+  describe('a fetched etcd', () => {
+    const { location, checksums, member } = releaseOf('etcd', architecture);
+    const request = { initialCluster: '', members: [], bumpRevisions: 0 };
+
+    async function fetchEtcd() {
+      put(`archive/${member}`, '#!/bin/sh\necho etcd Version: 3.6.5\n');
+      for (const tool of ['ctl', 'utl']) put(`archive/${member}${tool}`, `#!/bin/sh\necho '{"revision":7}'\n`);
+      const released = execFileSync('tar', ['-czC', join(folder, 'archive'), dirname(member)]);
+      files = { [`/${location}`]: released, [`/${checksums}`]: sha256(released) };
+      const context = contextOn('linux');
+      const { etcd } = await findOfficialPrograms(context, { official: 'etcd' }, undefined, { say() {}, yes: true });
+      return { context, etcd: etcd.path };
+    }
+
+    test('comes with its tools', async () => {
+      const { etcd } = await fetchEtcd();
+      expect(readdirSync(dirname(etcd))).toEqual(['etcd', 'etcdctl', 'etcdutl']);
+    });
+
+    test('gets them at a restore, if an earlier release has unpacked it alone', async () => {
+      const { context, etcd } = await fetchEtcd();
+      for (const tool of ['ctl', 'utl']) rmSync(`${etcd}${tool}`);
+      expect(await restoreWithEtcd(context, etcd, { ...request, file: etcd }, false)).toMatchObject({ revision: 7 });
+    });
+  });
 });
 
 test.runIf(process.arch === 'x64')("the maker's release is taken when micromamba fails", async () => {
@@ -123,12 +240,6 @@ test.runIf(process.arch === 'x64')("the maker's release is taken when micromamba
 
 test('a curl that may not write to the cache, as that of a snap, downloads too', async () => {
   put('bin/curl', '#!/bin/sh\ncase $* in *--output*) exit 23 ;; esac\nexec /usr/bin/curl "$@"\n');
-  expect(await find(['kubeadm'])).toEqual(['released']);
-});
-
-test('a link to a launcher is not taken for the program', async () => {
-  put('bin/snap', elf('launcher'));
-  symlinkSync('snap', join(folder, 'bin/kubeadm'));
   expect(await find(['kubeadm'])).toEqual(['released']);
 });
 

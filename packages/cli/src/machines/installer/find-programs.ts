@@ -11,10 +11,13 @@ import { confirmInstall } from '../../engine/install.ts';
 import { cacheOf, fetchProgram, releaseFolder } from '../../official/fetch-program.ts';
 import { namedFolders } from '../../official/find-programs.ts';
 import { condaPackages, isOfEtcd, type OutsideProgram } from '../../official/outside-programs.ts';
+import { versionOf } from './program-version.ts';
+import { type ControlPlane, unsuitability } from './suitable-versions.ts';
 
 export interface Search {
   /** That of the machine, which may differ from this host's. */
   readonly architecture: Architecture;
+  readonly controlPlane: ControlPlane;
   /** A program that is not found is fetched, and the search fails without it. */
   readonly needed: readonly OutsideProgram[];
   /** These are fetched if that is possible. Only the first failure is reported. */
@@ -29,9 +32,10 @@ export interface Search {
 
 /** Without a network, an attempt can take as long as the start of a cluster. */
 const RETRY_AFTER_MS = 24 * 3_600_000;
+const VERSION_MS_MAX = 120_000;
 
 /**
- * Finds programs for Linux where `--official` finds its own: in the named folder, on PATH, or in the user's cache. What
+ * Finds programs for Linux where `--official` finds its own: in the named folder, on PATH if the version suits, or in the user's cache. What
  * is missing comes from conda-forge, or failing that from its maker's release.
  * @returns their paths
  * @throws Failure that says how to get a missing program
@@ -41,7 +45,12 @@ export async function findOutsidePrograms(
   search: Search,
   progress: Progress,
 ): Promise<ReadonlyMap<OutsideProgram, string>> {
-  const isMissing = (program: OutsideProgram): boolean => locate(context, search, program) === undefined;
+  const programs = new Set([...search.needed, ...search.wanted, ...search.accepted]);
+  const atHand = new Map<OutsideProgram, string | undefined>();
+  for (const program of programs) atHand.set(program, await findAtHand(context, search, program, progress));
+  const locate = (program: OutsideProgram): string | undefined =>
+    atHand.get(program) ?? findInCache(context, search, program);
+  const isMissing = (program: OutsideProgram): boolean => locate(program) === undefined;
   const isDue = (program: OutsideProgram): boolean => {
     const failure = statSync(failureFile(context, search, program), { throwIfNoEntry: false });
     return failure === undefined || context.clock.now() - failure.mtimeMs > RETRY_AFTER_MS;
@@ -58,7 +67,7 @@ export async function findOutsidePrograms(
   }
 
   for (const program of missing) {
-    // One package of conda-forge has several programs.
+    // One package of conda-forge has several programs, and so has etcd's archive.
     if (!isMissing(program)) continue;
     const isFound = (): boolean => !isMissing(program);
     const wanted = { program, conda: condaPackages[program], micromamba, architecture: search.architecture, isFound };
@@ -83,8 +92,8 @@ export async function findOutsidePrograms(
   }
 
   const found = new Map<OutsideProgram, string>();
-  for (const program of [...search.needed, ...search.wanted, ...search.accepted]) {
-    const path = locate(context, search, program);
+  for (const program of programs) {
+    const path = locate(program);
     if (path !== undefined) found.set(program, realpathSync(path));
   }
   return found;
@@ -94,21 +103,63 @@ export async function findOutsidePrograms(
 const failureFile = (context: Context, search: Search, program: OutsideProgram): string =>
   `${releaseFolder(context, program, search.architecture)}.failed`;
 
-function locate(context: Context, search: Search, program: OutsideProgram): string | undefined {
-  const conda = condaPackages[program];
+/**
+ * The programs that are there before any download: the user's choice, that of an earlier installation, or one on PATH.
+ * Only the last may be there by chance, so only that is passed over if its version does not suit.
+ */
+async function findAtHand(
+  context: Context,
+  search: Search,
+  program: OutsideProgram,
+  progress: Progress,
+): Promise<string | undefined> {
+  const canRun = context.platform === 'linux' && architectureOf(process.arch) === search.architecture;
+  const [named] = programsIn(namedFolders(search.officialDir), program, search);
+  if (named !== undefined) {
+    const problem = canRun ? await versionProblem(context, search, program, named) : undefined;
+    if (problem !== undefined) progress.note(`${named} ${problem}. It is used, since --official-dir has it`);
+    return named;
+  }
+  const [installed] = programsIn([search.installed ?? ''], program, search);
   // Debian 12 and Ubuntu 24.04 have an etcd that is too old for kubeadm.
-  const path = isOfEtcd(program) ? [] : (context.environment['PATH'] ?? '').split(delimiter);
+  if (installed !== undefined || isOfEtcd(program) || !canRun) return installed;
+
+  const onPath = programsIn((context.environment['PATH'] ?? '').split(delimiter), program, search);
+  for (const file of new Set(onPath.map((each) => realpathSync(each)))) {
+    const problem = await versionProblem(context, search, program, file);
+    if (problem === undefined) return file;
+    progress.note(`${file} is not used: it ${problem}`);
+  }
+  return undefined;
+}
+
+async function versionProblem(
+  context: Context,
+  { controlPlane }: Search,
+  program: OutsideProgram,
+  file: string,
+): Promise<string | undefined> {
+  const signal = AbortSignal.any([context.signal, AbortSignal.timeout(VERSION_MS_MAX)]);
+  // A program that fails or hangs here would do so on the machine too.
+  const version = await versionOf({ ...context, signal }, program, file).catch(() => undefined);
+  context.signal.throwIfAborted();
+  return unsuitability(program, version, controlPlane);
+}
+
+function findInCache(context: Context, search: Search, program: OutsideProgram): string | undefined {
+  const conda = condaPackages[program];
   const folders = [
-    ...namedFolders(search.officialDir),
-    search.installed ?? '',
-    ...path,
     releaseFolder(context, program, search.architecture),
     conda === undefined ? '' : join(cacheOf(context, conda), 'bin'),
   ];
+  return programsIn(folders, program, search)[0];
+}
+
+function programsIn(folders: readonly string[], program: OutsideProgram, { architecture }: Search): readonly string[] {
   return folders
     .filter((folder) => folder !== '')
     .map((folder) => resolve(folder, program))
-    .find((file) => isExecutable(file) && isProgramItself(file, search.architecture));
+    .filter((file) => isExecutable(file) && isProgramItself(file, architecture));
 }
 
 /** The values of `e_machine` in an ELF header. */

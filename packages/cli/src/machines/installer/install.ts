@@ -34,6 +34,7 @@ import { type AddressFlags, chooseAddress } from './node-address.ts';
 import { IMAGES_FOLDER, KUBEADM_CONFIG, PROGRAMS, RELEASE_FOLDER, SCRIPTS } from './paths.ts';
 import { podImages } from './pod-images.ts';
 import { versionOf } from './program-version.ts';
+import { controlPlaneOf } from './suitable-versions.ts';
 
 export interface InstallFlags extends AddressFlags {
   readonly official?: string;
@@ -76,6 +77,7 @@ export async function installMachine(caller: Context, flags: InstallFlags): Prom
 
   const search = {
     architecture: architectureOf(process.arch),
+    controlPlane: controlPlaneOf(official, flags.upgradable),
     needed: neededPrograms(official),
     // For an image, the host has tried to get them.
     wanted: isImage ? [] : optionalPrograms,

@@ -10,6 +10,9 @@ const versionArguments: Readonly<Partial<Record<OutsideProgram, readonly string[
   kubectl: ['version', '--client'],
   'kubectl-1.35': ['version', '--client'],
   coredns: ['-version'],
+  helm: ['version', '--short'],
+  etcdctl: ['version'],
+  etcdutl: ['version'],
 };
 
 /** The first version in a program's output, such as `1.34.3`. */
