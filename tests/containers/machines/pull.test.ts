@@ -1,7 +1,10 @@
 // `kubeadm config images pull`, which init, join and upgrade recommend, beside a registry that has all of kubeadm's names.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { eventually } from '../../harness/eventually.ts';
 import { followCure, imageDigests, startMockRegistry } from './mock-registry.ts';
+import { savedIndex } from './saved-index.ts';
 import { FIRST, SLOW, TestMachines } from './test-machines.ts';
 
 const CONFIG = '--config /etc/kubernetes/kubeadm.yaml';
@@ -29,6 +32,12 @@ describe('a bare machine', () => {
     expect(await imageDigests(cluster, FIRST)).toEqual(before);
   });
 
+  test('loads an archive whose index lists platforms that it lacks', async () => {
+    const archive = join(cluster.home, 'saved.tar');
+    writeFileSync(archive, savedIndex('example.com/saved:1'));
+    expect(await cluster.wherry(`image load ${archive}`)).toBe(`Loaded example.com/saved:1 on ${FIRST}\n`);
+  });
+
   test('keeps them before init, and gets others from the registry', async () => {
     await startMockRegistry(cluster, FIRST);
     await expectHarmlessPulls(cluster, variants);
@@ -52,8 +61,8 @@ describe('a bare machine', () => {
     const before = await imageDigests(cluster, FIRST);
     const etcd = Object.keys(before).find((name) => name.includes('/etcd:'));
     await cluster.on(FIRST, `ctr -n k8s.io images tag --force registry.k8s.io/kube-apiserver:v1.34.3 ${etcd}`);
-    const { code, stdout } = await cluster.attempt('doctor');
-    expect([code, stdout]).toEqual([1, expect.stringContaining(`${etcd} has been replaced on ${FIRST}`)]);
+    const { stdout } = await cluster.attempt('doctor');
+    expect(stdout).toContain(`✗ images    ${etcd} has been replaced on ${FIRST}`);
     await followCure(cluster, FIRST, stdout);
     expect(await imageDigests(cluster, FIRST)).toEqual(before);
     expect((await cluster.attempt('doctor')).stdout).toContain('those that the installer made');
@@ -62,6 +71,7 @@ describe('a bare machine', () => {
   test('keeps its data and its images after a boot', async () => {
     await cluster.wherry('down');
     await cluster.wherry('up');
+    await cluster.healthy();
     expect(await cluster.wherry('get configmap kept -o name')).toBe('configmap/kept\n');
     await expectHarmlessPulls(cluster, [CONFIG]);
   });

@@ -1,10 +1,12 @@
 // `wherry image` for machines. Each machine's containerd has its own images.
 import { createReadStream } from 'node:fs';
 import { Readable } from 'node:stream';
-import { architectureOf, imageArchive } from '@wherry/images';
+import { imageArchive } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
+import { engineArchitecture } from '../container/base-image.ts';
 import type { Context } from '../context/context.ts';
 import { engineVersion } from '../engine/docker.ts';
+import { IMPORT_HELP, importArguments, importedNames } from '../images/ctr-import.ts';
 import { engineImage, folderImage, type ImportOptions, isArchiveFile } from '../operations/image.ts';
 import { hasRecord } from '../state/folder-contents.ts';
 import type { ClusterLayout } from '../state/layout.ts';
@@ -38,22 +40,25 @@ export async function importFolder(
   reference: string,
   options: ImportOptions,
 ): Promise<void> {
-  const architecture = architectureOf((await cluster.docker.version()).Arch);
+  const architecture = await engineArchitecture(cluster.docker);
   const pieces = await imageArchive([folderImage(folder, reference, options)], architecture);
   await load(cluster, reference, async () => Readable.from(pieces));
 }
 
 /** gzip passes on an archive that is not compressed. */
-const IMPORT = 'gzip --decompress --stdout --force | ctr --namespace k8s.io images import -';
+const IMPORT = 'gzip --decompress --stdout --force | ctr --namespace k8s.io "$@" -';
 
 async function load(cluster: MachineCluster, source: string, open: () => Promise<Readable>): Promise<void> {
   const machines = await receivers(cluster);
-  const imports = machines.map(async (machine) => machine.shell(IMPORT, [], { input: await open() }));
+  const architecture = await engineArchitecture(cluster.docker);
+  const imports = machines.map(async (machine) => {
+    const args = importArguments(await machine.run(['ctr', ...IMPORT_HELP]), architecture);
+    return machine.shell(IMPORT, args, { input: await open() });
+  });
   const [output = ''] = await Promise.all(imports).catch((cause: unknown) => {
     throw new Failure(`Cannot load ${source}`, { cause });
   });
-  const names = output.match(/(?<=^unpacking )\S+/gm) ?? [source];
-  cluster.context.terminal.out(`Loaded ${names.join(', ')} on ${namesOf(machines)}`);
+  cluster.context.terminal.out(`Loaded ${importedNames(output).join(', ') || source} on ${namesOf(machines)}`);
 }
 
 async function receivers(cluster: MachineCluster): Promise<readonly Machine[]> {

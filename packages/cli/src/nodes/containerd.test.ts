@@ -13,7 +13,7 @@ test('imports that overlap, as those of nodes that start together, each keep the
   mkdirSync(layout.folder);
   // As that of containerd 2.
   const ctr =
-    'case "$3 $7" in --help*) echo "  --local" ;; *--local) read -r text <"$8"; echo "unpacking $text" ;; esac';
+    'case "$3 $7" in --help*) echo "  --local" ;; *--local) read -r text <"$9"; echo "unpacking $text" ;; esac';
   writeFileSync(join(home, 'ctr'), `#!/bin/sh -e\n${ctr}\n`, { mode: 0o755 });
   const environment = { PATH: `${home}:${process.env.PATH}` };
   const context = { environment, pid: process.pid, signal: new AbortController().signal };

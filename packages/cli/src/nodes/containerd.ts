@@ -16,6 +16,7 @@ import { identify, signalProcess } from '../host/process-identity.ts';
 import { listProcesses } from '../host/process-list.ts';
 import { runProgram } from '../host/run-program.ts';
 import { unlessCode } from '../host/unless-code.ts';
+import { IMPORT_HELP, importArguments, importedNames } from '../images/ctr-import.ts';
 import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
 
 const START_IDLE_MS_MAX = 60_000;
@@ -60,13 +61,9 @@ export async function importArchive(
   const file = join(folder, 'images.tar');
   try {
     await pipeline(archive, createWriteStream(file, { mode: 0o600 }), { signal: context.signal });
-    // Only a local import names its images. That is the default before containerd 2, and 1.6 has no such flag.
-    const help = await runProgram('ctr', ['images', 'import', '--help'], context);
-    const local = /--local\b/.test(help) ? ['--local'] : [];
-    const outputs = await Promise.all(
-      nodes.map((node) => ctr(context, layout, node, 'images', 'import', ...local, file)),
-    );
-    return outputs[0]?.match(/(?<=^unpacking )\S+/gm) ?? [];
+    const args = importArguments(await runProgram('ctr', IMPORT_HELP, context), architectureOf(process.arch));
+    const outputs = await Promise.all(nodes.map((node) => ctr(context, layout, node, ...args, file)));
+    return importedNames(outputs[0] ?? '');
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
