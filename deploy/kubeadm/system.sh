@@ -9,13 +9,22 @@ cni=$3
 here=$(dirname "$0")
 config=/etc/containerd/config.toml
 
+# Writes standard input to a file, unless that exists. It appears whole, since the next run would keep a part of it.
+#   create FILE MODE
+create() {
+  [ ! -e "$1" ] || return 0
+  cat >"$1.new"
+  chmod "$2" "$1.new"
+  mv "$1.new" "$1"
+}
+
 mkdir -p /etc/containerd /etc/cni/net.d /etc/kubernetes/manifests /opt/cni/bin
 for plugin in /usr/lib/cni/*; do
-  [ -e "/opt/cni/bin/${plugin##*/}" ] || cp "$plugin" /opt/cni/bin/
+  create "/opt/cni/bin/${plugin##*/}" 755 <"$plugin"
 done
-[ -e /etc/crictl.yaml ] || echo 'runtime-endpoint: unix:///run/containerd/containerd.sock' >/etc/crictl.yaml
-[ -e /etc/default/kubelet ] || echo 'KUBELET_EXTRA_ARGS=' >/etc/default/kubelet
-[ -e /etc/cni/pod-network.template ] || cp "$here/pod-network.template" /etc/cni/
+echo 'runtime-endpoint: unix:///run/containerd/containerd.sock' | create /etc/crictl.yaml 644
+echo 'KUBELET_EXTRA_ARGS=' | create /etc/default/kubelet 644
+create /etc/cni/pod-network.template 644 <"$here/pod-network.template"
 
 {
   # Docker may have its containers and images in the folders that the former file names.

@@ -5,6 +5,8 @@
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 config=/etc/kubernetes/kubeadm.yaml
+# It exists from the start of kubeadm until its success. kubelet.conf does not tell, since kubeadm writes that early.
+unfinished=/etc/kubernetes/kubeadm-unfinished
 export HOME=/root KUBECONFIG=/etc/kubernetes/admin.conf
 
 fail() {
@@ -44,6 +46,11 @@ fi
 [ "$ROLE" != bare ] || exit 0
 
 # 2. Run kubeadm, unless it has run.
+run_kubeadm() {
+  touch $unfinished
+  kubeadm "$@" $KUBEADM_FLAGS || fail "kubeadm $1 has failed. Remove the cause, run \"kubeadm reset\", and run this again"
+  rm $unfinished
+}
 join() {
   echo "Waiting for $ENDPOINT to accept the token, for at most an hour"
   deadline=$(($(date +%s) + 3600))
@@ -53,15 +60,17 @@ join() {
     sleep 5
   done
   # The CA did not exist when these variables were set. So the token's signature on cluster-info identifies the cluster.
-  kubeadm join "$ENDPOINT:6443" --token "$TOKEN" --discovery-token-unsafe-skip-ca-verification "$@" $KUBEADM_FLAGS
+  run_kubeadm join "$ENDPOINT:6443" --token "$TOKEN" --discovery-token-unsafe-skip-ca-verification "$@"
 }
 if [ ! -e /etc/kubernetes/kubelet.conf ]; then
   address=$(sed -n 's/^ *advertiseAddress: \([0-9.]*\).*/\1/p' $config)
   case $ROLE in
-    init) kubeadm init --config $config --skip-token-print $KUBEADM_FLAGS ;;
+    init) run_kubeadm init --config $config --skip-token-print ;;
     control-plane) join --control-plane --certificate-key "$CERTIFICATE_KEY" --apiserver-advertise-address="$address" ;;
     worker) join ;;
   esac
+elif [ -e $unfinished ]; then
+  fail "kubeadm has not finished here. Run \"kubeadm reset\", and run this again. If you have finished by hand, remove $unfinished"
 fi
 [ "$ROLE" != worker ] || exit 0
 

@@ -345,7 +345,7 @@ const full: Queue = [
   {
     name: 'containers/kubelet',
     formerName: 'kubelet',
-    what: 'every `*.docker.test.ts`: the kubelet on a real engine',
+    what: 'every `*.docker.test.ts`: the kubelet on a real engine, and the `docker` command',
     inside: ownEngine('kubelet'),
     packages: nodes,
   },
@@ -448,8 +448,8 @@ const full: Queue = [
   { name: 'containers/machines/official', what: "machines with upstream's programs", packages: machines },
   {
     name: 'containers/machines/vagrant',
-    what: 'Vagrant makes three control planes and a bare machine from deploy/vms, with containers as its guests',
-    packages: [...machines, 'vagrant', 'openssh-client'],
+    what: 'Vagrant gets its box, and makes three control planes and a bare machine with containers as its guests',
+    packages: [...machines, 'vagrant', 'vagrant-libvirt', 'qemu-utils', 'openssh-client'],
   },
   {
     name: 'containers/machines/upgrade',
