@@ -1,8 +1,8 @@
 // The files that deploy/kubeadm/registry.sh serves, each at its path in the OCI distribution API.
 import { createHash } from 'node:crypto';
-import { mkdir, rm, stat, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, rm, stat, symlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { renameDurably } from '@wherry/daemon';
+import { renameDurably, writeAtomically } from '@wherry/daemon';
 import { type ArchivedImage, kubeadmImages } from './archived-images.ts';
 
 /**
@@ -20,7 +20,7 @@ export async function writeLocalRegistry(folder: string, archive: string, index:
     hosts.add(host);
     await addImage(join(staged, 'v2', name), tag, archive, image);
   }
-  await writeFile(join(staged, 'hosts.txt'), [...hosts].map((host) => `${host}\n`).join(''));
+  await writeAtomically(join(staged, 'hosts.txt'), [...hosts].map((host) => `${host}\n`).join(''), 0o644);
   await rm(folder, { recursive: true, force: true });
   await renameDurably(staged, folder);
 }
@@ -44,6 +44,6 @@ async function addImage(repository: string, tag: string, archive: string, image:
   const mediaType = 'application/vnd.docker.distribution.manifest.v2+json';
   const manifest = JSON.stringify({ schemaVersion: 2, mediaType, config, layers });
   const digest = `sha256:${createHash('sha256').update(manifest).digest('hex')}`;
-  await writeFile(join(repository, 'manifests', tag), manifest);
-  await writeFile(join(repository, 'manifests', digest), manifest);
+  await writeAtomically(join(repository, 'manifests', tag), manifest, 0o644);
+  await writeAtomically(join(repository, 'manifests', digest), manifest, 0o644);
 }

@@ -1,4 +1,4 @@
-// Which versions of the outside programs work on a machine. Upstream: kubernetes.io/releases/version-skew-policy.
+// Which versions of the outside programs work on a machine. Those of Kubernetes follow its version skew policy.
 import { isOfEtcd, type OutsideProgram } from '../../official/outside-programs.ts';
 
 /** Whose API server the machines begin with. An upgradable one begins with the official 1.34. */

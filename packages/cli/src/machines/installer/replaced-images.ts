@@ -1,11 +1,8 @@
 // Whether kubeadm's images are still the installer's. On a machine of release 0.5 or earlier, any pull replaces them.
-import { describeError } from '@wherry/kubectl/failure';
-import { type Check, fail, ok, skip, warn } from '../checks/check.ts';
-import { summarize } from '../operations/cluster-checks.ts';
-import { type ArchivedImage, imageName, kubeadmImages } from './installer/archived-images.ts';
-import { IMAGES_FOLDER, SCRIPTS } from './installer/paths.ts';
-import type { Machine } from './machine.ts';
-import type { MachineCluster } from './machine-cluster.ts';
+import { type Check, fail, ok, warn } from '../../checks/check.ts';
+import { summarize } from '../../operations/cluster-checks.ts';
+import { type ArchivedImage, imageName } from './archived-images.ts';
+import { SCRIPTS } from './paths.ts';
 
 export interface ReplacedImage {
   readonly machine: string;
@@ -13,7 +10,7 @@ export interface ReplacedImage {
 }
 
 /** Prints a line for each of the named images that containerd has: the name, and then its manifest or index. */
-const PRINT_MANIFESTS = `
+export const PRINT_MANIFESTS = `
 export CONTAINERD_NAMESPACE=k8s.io
 images=$(ctr images list) || exit
 for name in "$@"; do
@@ -22,28 +19,6 @@ for name in "$@"; do
   manifest=$(ctr content get "$digest") || exit
   echo "$name $(echo "$manifest" | tr -d '\\n')"
 done`;
-
-export async function checkImages(
-  cluster: MachineCluster,
-  machines: readonly Machine[],
-  signal: AbortSignal,
-): Promise<Check> {
-  const results = await Promise.allSettled(machines.map((machine) => replacedOn(machine, signal)));
-  cluster.context.signal.throwIfAborted();
-  const replaced = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
-  const failure = results.find((result) => result.status === 'rejected');
-  if (replaced.length === 0 && failure !== undefined) {
-    return skip('images', `containerd cannot be asked: ${describeError(failure.reason)}`);
-  }
-  return judgeImages(replaced, (command) => cluster.quote(command));
-}
-
-async function replacedOn(machine: Machine, signal: AbortSignal): Promise<readonly ReplacedImage[]> {
-  const images = kubeadmImages(await machine.run(['cat', `${IMAGES_FOLDER}/manifest.json`], { signal }));
-  const references = images.map(({ reference }) => reference);
-  const manifests = await machine.shell(PRINT_MANIFESTS, references, { signal });
-  return findReplaced(images, manifests).map((reference) => ({ machine: machine.name, reference }));
-}
 
 /** @param manifests the output of `PRINT_MANIFESTS` */
 export function findReplaced(images: readonly ArchivedImage[], manifests: string): readonly string[] {

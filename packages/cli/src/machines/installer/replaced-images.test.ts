@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { findReplaced, judgeImages } from './image-check.ts';
-import { kubeadmImages } from './installer/archived-images.ts';
+import { kubeadmImages } from './archived-images.ts';
+import { findReplaced, judgeImages } from './replaced-images.ts';
 
 const ETCD = 'registry.k8s.io/etcd:3.6.5-0';
 const DNS = 'registry.k8s.io/coredns/coredns:v1.12.1';
