@@ -6,7 +6,7 @@ import { Failure } from '@wherry/kubectl/failure';
 import { engineArchitecture } from '../container/base-image.ts';
 import type { Context } from '../context/context.ts';
 import { engineVersion } from '../engine/docker.ts';
-import { IMPORT_HELP, importArguments, importedNames } from '../images/ctr-import.ts';
+import { IMPORT_HELP, importArguments, importedNames } from '../nodes/ctr-import.ts';
 import { engineImage, folderImage, type ImportOptions, isArchiveFile } from '../operations/image.ts';
 import { hasRecord } from '../state/folder-contents.ts';
 import type { ClusterLayout } from '../state/layout.ts';

@@ -16,8 +16,8 @@ import { identify, signalProcess } from '../host/process-identity.ts';
 import { listProcesses } from '../host/process-list.ts';
 import { runProgram } from '../host/run-program.ts';
 import { unlessCode } from '../host/unless-code.ts';
-import { IMPORT_HELP, importArguments, importedNames } from '../images/ctr-import.ts';
 import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
+import { IMPORT_HELP, importArguments, importedNames } from './ctr-import.ts';
 
 const START_IDLE_MS_MAX = 60_000;
 /** How often to look again for the children of a shim, after killing those that were found. */
