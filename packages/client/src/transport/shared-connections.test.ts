@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import {
+  constants,
   createSecureServer,
   type Http2SecureServer,
   type ServerHttp2Session,
@@ -56,6 +57,23 @@ describe('multiplexed requests', () => {
     await transport.request({ method: 'PUT', path: '/lease', body: '{"a":1}', whole: true, multiplexed: true });
     const [body] = await once(streams[1], 'data');
     expect([sessions.length, String(body)]).toEqual([1, '{"a":1}']);
+  });
+
+  it.each([
+    [7, 200],
+    [8, 'ERR_HTTP2_STREAM_ERROR'],
+  ])('that the server refuses %i times without processing them end with %s', async (refusals, outcome) => {
+    server.removeAllListeners('request').removeAllListeners('stream');
+    server.on('stream', (stream) => {
+      stream.on('error', () => undefined);
+      if (streams.push(stream) <= refusals) stream.close(constants.NGHTTP2_REFUSED_STREAM);
+      else stream.respond({ ':status': 200 });
+    });
+    const ended = transport.request(watch).then(
+      ({ status }) => status,
+      ({ code }) => code,
+    );
+    expect(await ended).toBe(outcome);
   });
 
   it('may be read after they have arrived completely', async () => {

@@ -7,6 +7,7 @@ import {
 } from 'node:http2';
 import type { TLSSocket } from 'node:tls';
 import { closeOnReset, type FaultInjector, type TlsClient } from '@wherry/daemon';
+import { hasCode, messageOf } from '@wherry/formats';
 import type { ProxyDialer } from './proxy.ts';
 import { addressOf } from './proxy-rules.ts';
 import { type ApiRequest, type ApiResponse, connectionError, SILENT_MS_MAX } from './transport.ts';
@@ -21,6 +22,11 @@ const STREAM_WINDOW_BYTES = 2 << 20;
 const CONNECTION_WINDOW_BYTES = STREAMS_MAX * STREAM_WINDOW_BYTES;
 /** Node's default of 10 is less than unread streams may buffer, and Node rejects new streams above the limit. */
 const SESSION_MEGABYTES_MAX = 2 * (CONNECTION_WINDOW_BYTES >> 20);
+
+/** As Go's client. */
+const REFUSED_ATTEMPTS_MAX = 8;
+
+type Http2Request = Omit<ApiRequest, 'headers'> & { readonly headers?: OutgoingHttpHeaders };
 
 export interface SharedConnectionOptions {
   /** For example `https://127.0.0.1:6443`. */
@@ -51,13 +57,17 @@ export class SharedConnections {
   }
 
   /** @returns undefined when the server does not support HTTP/2 */
-  async request({
-    method,
-    path,
-    headers,
-    body,
-    signal,
-  }: Omit<ApiRequest, 'headers'> & { readonly headers?: OutgoingHttpHeaders }): Promise<ApiResponse | undefined> {
+  async request(request: Http2Request): Promise<ApiResponse | undefined> {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await this.#send(request);
+      } catch (error) {
+        if (attempt === REFUSED_ATTEMPTS_MAX || !isRefused(error)) throw error;
+      }
+    }
+  }
+
+  async #send({ method, path, headers, body, signal }: Http2Request): Promise<ApiResponse | undefined> {
     signal?.throwIfAborted();
     const session = await this.#reserve();
     if (session === undefined) return undefined;
@@ -226,6 +236,12 @@ function startHealthCheck(session: ClientHttp2Session, socket: TLSSocket, silent
     socket.setTimeout(silentMsMax, check);
   };
   socket.setTimeout(silentMsMax, check);
+}
+
+/** The server has begun to close the connection, and has not processed the request (RFC 9113, 8.7). */
+function isRefused(error: unknown): boolean {
+  const isRefusedStream = hasCode(error, 'ERR_HTTP2_STREAM_ERROR') && messageOf(error).endsWith('REFUSED_STREAM');
+  return isRefusedStream || hasCode(error, 'ERR_HTTP2_GOAWAY_SESSION');
 }
 
 function toError(reason: unknown): Error {
