@@ -1,4 +1,4 @@
-import { generateKeyPairSync } from 'node:crypto';
+import { generateKeyPairSync, hash } from 'node:crypto';
 import { json } from 'node:stream/consumers';
 import { VirtualClock } from '@wherry/daemon';
 import { CompactSign, decodeJwt, SignJWT, UnsecuredJWT } from 'jose';
@@ -108,6 +108,22 @@ describe('--oidc-*', () => {
     expect((await reviewed({}, wide)).error).toContain('failed to verify id token signature');
     for (const change of [{ iat: 'now' }, { iat: null }, { aud: ['kubernetes', 1] }, { at_hash: 1 }])
       expect((await reviewed(change)).error).toContain(`cannot unmarshal the claim "${Object.keys(change)[0]}"`);
+  });
+
+  test("tells when an issuer's keys were fetched, and the hash of what it sent", async () => {
+    const document = JSON.stringify({ issuer: site.url, jwks_uri: site.url, keys: [] }, undefined, 1);
+    serve = (_request, response) => response.end(document);
+    await using api = await site.apiserver(oidc);
+    const token = await first.issue();
+    await review(api, token);
+    const scrape = () => api.metrics.registry.metrics();
+    const issuer = `jwt_issuer_hash="sha256:${hash('sha256', site.url)}"`;
+    expect(await scrape()).toContain(`${issuer},hash="sha256:${hash('sha256', document)}"} 1`);
+    expect(await scrape()).toMatch(/jwks_fetch_last_timestamp_seconds\{.*result="success"\} \d{10}(\.|$)/m);
+    expect(await scrape()).not.toMatch(/jwks_fetch_last_timestamp_seconds\{.*result="failure"/);
+    serve = (_request, response) => response.writeHead(503).end();
+    await review(api, token);
+    expect(await scrape()).toMatch(/jwks_fetch_last_timestamp_seconds\{.*result="failure"/);
   });
 
   test('starts while the issuer is down, follows its keys, and shares one fetch among unknown key IDs', async () => {

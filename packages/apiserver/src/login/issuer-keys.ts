@@ -7,6 +7,7 @@ import { compactVerify, type JWK } from 'jose';
 import { checkTokenKey } from '../auth/token-key.ts';
 import { Endpoint } from '../webhook-client/endpoint.ts';
 import type { JwtIssuer } from './authentication-configuration.ts';
+import { type Fetches, hashLabel } from './key-set-metrics.ts';
 
 /** The least time between two fetches, so that tokens with invented key IDs cannot flood the issuer. */
 const FETCH_EVERY_MS = 1_000;
@@ -14,6 +15,7 @@ const FETCH_TIMEOUT_MS = 10_000;
 
 /** The signing keys of one issuer. They are fetched again when none of them verifies a token. */
 export class IssuerKeys {
+  readonly fetches: Fetches = { lastAtMs: new Map() };
   readonly #issuer: JwtIssuer;
   readonly #host: Pick<Host, 'clock' | 'logger'>;
   readonly #discovery: Endpoint;
@@ -60,15 +62,19 @@ export class IssuerKeys {
     this.#fetchedAtMs = clock.monotonicMs();
     try {
       this.#keySet ??= await this.#discover();
-      const { keys } = await this.#keySet.get(FETCH_TIMEOUT_MS);
+      const { keys } = await this.#keySet.get(FETCH_TIMEOUT_MS, (text) => {
+        this.fetches.hash = hashLabel(text);
+      });
       if (!Array.isArray(keys)) throw new Error('the key set has no list "keys"');
       this.#keys = keys.filter(isObject) as JWK[];
       this.#problem = undefined;
+      this.fetches.lastAtMs.set('success', clock.now());
     } catch (error) {
       const reason = messageOf(error);
       const step = this.#keySet === undefined ? 'initializing plugin' : "cannot fetch an issuer's keys";
       logger.warn({ issuer: this.#issuer.url, err: reason }, `oidc authenticator: ${step}`);
       this.#problem = reason;
+      if (this.#keySet !== undefined) this.fetches.lastAtMs.set('failure', clock.now());
     }
   }
 

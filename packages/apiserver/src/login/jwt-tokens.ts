@@ -1,6 +1,5 @@
 // Upstream: k8s.io/apiserver/plugin/pkg/authenticator/token/oidc/oidc.go, and github.com/coreos/go-oidc, verify.go.
 
-import { createHash } from 'node:crypto';
 import { quote } from '@wherry/api';
 import { authenticated } from '@wherry/client';
 import { type Host, pause } from '@wherry/daemon';
@@ -11,6 +10,7 @@ import { invalidToken, type TokenResult } from '../auth/service-account-tokens.t
 import type { JwtIssuer } from './authentication-configuration.ts';
 import { type Claims, userOfClaims } from './claims.ts';
 import { IssuerKeys } from './issuer-keys.ts';
+import { hashLabel, registerKeySetMetrics } from './key-set-metrics.ts';
 
 export const SIGNING_ALGORITHMS = ['ES256', 'ES384', 'ES512', 'PS256', 'PS384', 'PS512', 'RS256', 'RS384', 'RS512'];
 const NOT_BEFORE_LEEWAY_MS = 60_000;
@@ -43,6 +43,9 @@ export class JwtTokens {
       'Time to check a token of a known issuer',
       LATENCY_BUCKETS,
       ['result', 'jwt_issuer_hash'],
+    );
+    registerKeySetMetrics(host.metrics, () =>
+      [...this.#issuers.values()].map(({ issuer, keys }) => [issuer.url, keys.fetches]),
     );
     host.scope.run('initialize issuers', (signal) => this.#keepInitializing(signal));
   }
@@ -79,8 +82,8 @@ export class JwtTokens {
     const { clock } = this.#host;
     const startMs = clock.monotonicMs();
     const checked = await this.#check(found, token, claims, audiences);
-    const hash = createHash('sha256').update(found.issuer.url).digest('hex');
-    const labels = { result: checked.kind === 'user' ? 'success' : 'failure', jwt_issuer_hash: `sha256:${hash}` };
+    const hash = hashLabel(found.issuer.url);
+    const labels = { result: checked.kind === 'user' ? 'success' : 'failure', jwt_issuer_hash: hash };
     this.#latency.observe(labels, (clock.monotonicMs() - startMs) / 1000);
     return checked;
   }

@@ -75,8 +75,9 @@ export class Endpoint {
     }
   }
 
-  get(timeoutMs: number): Promise<JsonObject> {
-    return this.#call(this.#url, undefined, timeoutMs, false);
+  /** @param onText gets the body of a successful response, before that is parsed */
+  get(timeoutMs: number, onText?: (text: string) => void): Promise<JsonObject> {
+    return this.#call(this.#url, undefined, timeoutMs, false, onText);
   }
 
   /**
@@ -103,7 +104,13 @@ export class Endpoint {
     }
   }
 
-  async #call(url: URL, body: string | undefined, timeoutMs: number, ignoresBody: boolean): Promise<JsonObject> {
+  async #call(
+    url: URL,
+    body: string | undefined,
+    timeoutMs: number,
+    ignoresBody: boolean,
+    onText?: (text: string) => void,
+  ): Promise<JsonObject> {
     const deadline = new AbortController();
     const timer = this.#clock.setTimer(timeoutMs, () => deadline.abort(new Error('context deadline exceeded')));
     let status: number | undefined;
@@ -114,7 +121,7 @@ export class Endpoint {
         response.resume();
         return {};
       }
-      const value = await readResponse(response, RESPONSE_BYTES_MAX);
+      const value = await readResponse(response, RESPONSE_BYTES_MAX, onText);
       if (isObject(value)) return value as JsonObject;
       throw new Error('the response is not a JSON object');
     } catch (error) {

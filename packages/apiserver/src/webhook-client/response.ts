@@ -23,7 +23,11 @@ export class ResponseError extends Error {
 const SHOWN_CHARACTERS_MAX = 2_048;
 
 /** @throws ResponseError; Error when the connection fails or the body is too long */
-export async function readResponse(response: BackendResponse, bytesMax: number): Promise<unknown> {
+export async function readResponse(
+  response: BackendResponse,
+  bytesMax: number,
+  onText?: (text: string) => void,
+): Promise<unknown> {
   const text = await readBodyText(response, bytesMax);
   const status = response.statusCode ?? 0;
   const type = response.headers['content-type'] ?? '';
@@ -31,6 +35,7 @@ export async function readResponse(response: BackendResponse, bytesMax: number):
     const seconds = /^\d+$/.exec(response.headers['retry-after'] ?? '')?.[0];
     throw Object.assign(statusError(status, text, type), seconds && { retryAfterMs: Number(seconds) * 1000 });
   }
+  onText?.(text);
   if (text === '') {
     throw new ResponseError(`0-length response with status code: ${status} and content type: ${type}`, 503);
   }
