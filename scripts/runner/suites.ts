@@ -186,6 +186,8 @@ const full: Queue = [
     needsKubectl: true,
   },
   { name: 'oracles/apiserver/flags', what: 'the flags of exercises on both API servers', needsKubectl: true },
+  { name: 'oracles/apiserver/gates', what: 'both API servers with feature gates off and on', needsKubectl: true },
+  { name: 'oracles/files/flags', what: 'the daemons know each flag of the official programs' },
   { name: 'oracles/files/all', what: 'every mistaken configuration file' },
   {
     name: 'oracles/files/damage',

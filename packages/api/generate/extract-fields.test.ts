@@ -8,6 +8,10 @@ message Order {
   optional .k8s.meta.v1.ObjectMeta metadata = 1;
   optional Address address = 2;
   repeated string Items = 3;
+
+  // How many.
+  // +featureGate=Counting,Numbers
+  // +optional
   optional int64 count = 4;
   map<string, k8s.resource.Quantity> limits = 5;
 }`;
@@ -29,7 +33,7 @@ test('joins the fields of a message with the tags of its Go struct', () => {
       metadata: { n: 1, t: 'k8s.meta.v1.ObjectMeta', omitzero: 1 },
       address: { n: 2, t: 'shop.v1.Address', inline: 1 },
       Items: { n: 3, t: 'string', repeated: 1, json: 'items' },
-      count: { n: 4, t: 'int64', omitempty: 1, pointer: 1 },
+      count: { n: 4, t: 'int64', omitempty: 1, pointer: 1, gates: ['Counting', 'Numbers'] },
       limits: { n: 5, t: 'map<string,.k8s.resource.Quantity>', omitempty: 1 },
     },
   });

@@ -17,12 +17,14 @@ export interface MessageField {
   readonly pointer?: 1;
   /** An embedded struct, whose JSON fields stand among those of the message. */
   readonly inline?: 1;
+  /** The names in its `+featureGate` tags. */
+  readonly gates?: readonly string[];
 }
 
 /** Full name of a message → protobuf name of a field → the field. */
 export type Messages = Readonly<Record<string, Readonly<Record<string, MessageField>>>>;
 
-type GoField = Omit<MessageField, 'n' | 't' | 'repeated'>;
+type GoField = Omit<MessageField, 'n' | 't' | 'repeated' | 'gates'>;
 
 const MODULES = 'staging/src/k8s.io/{api,apimachinery,apiextensions-apiserver,kube-aggregator}';
 const SCALARS = new Set(['string', 'bool', 'int32', 'int64', 'uint32', 'uint64', 'double', 'bytes']);
@@ -46,7 +48,7 @@ export function extractFields(checkout: string): Messages {
  * @param go the text of its Go files
  */
 export function messagesOfPackage(proto: string, go: string): Messages {
-  const { root, package: name = '' } = protobuf.parse(proto, { keepCase: true });
+  const { root, package: name = '' } = protobuf.parse(proto, { keepCase: true, alternateCommentMode: true });
   const structs = parseStructs(go);
   const namespace = root.lookup(name);
   const types = namespace instanceof protobuf.Namespace ? namespace.nestedArray : [];
@@ -57,7 +59,8 @@ export function messagesOfPackage(proto: string, go: string): Messages {
         const { json, ...tags } = structs.get(type.name)?.get(field.id) ?? {};
         const renamed = json !== undefined && json !== field.name;
         const form = { n: field.id, t: typeName(field, name), ...(field.repeated && { repeated: 1 as const }) };
-        return [field.name, { ...form, ...(renamed && { json }), ...tags }];
+        const gates = field.comment?.match(/(?<=\+featureGate=)[\w,]+/g)?.flatMap((names) => names.split(','));
+        return [field.name, { ...form, ...(renamed && { json }), ...tags, ...(gates && { gates }) }];
       });
       return [`${name}.${type.name}`, Object.fromEntries(fields.sort(([a], [b]) => (a < b ? -1 : 1)))];
     });

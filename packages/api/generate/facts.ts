@@ -1,6 +1,5 @@
 // Prints the field facts of every definition as a compact text with one definition on each line, which is parsed on first use.
 
-import { disabledFields } from './disabled.ts';
 import { type Definition, type Definitions, refName, type SchemaDocument } from './document.ts';
 import type { Writing } from './go-fields.ts';
 
@@ -28,9 +27,9 @@ const writingMarks: Readonly<Record<Writing, string>> = { always: 'w', unlessZer
  * - `=<package> <group> <version>` starts a package (`-` for the core group, `-` for no version);
  * - `<Name>[@|@*]|<field>|<field>…` is a definition; `@` marks a kind of the package's group and version,
  *   `@*` one that exists in every group;
- * - a field is `<name>[!] <type>[ l<listType>][ k<mapKeys,>][ m<mergeKey>][ s<strategy,>][ a<mapType>][ e<enum,>][ d<default>][ z][ w|o|n][ g]`,
+ * - a field is `<name>[!] <type>[ l<listType>][ k<mapKeys,>][ m<mergeKey>][ s<strategy,>][ a<mapType>][ e<enum,>][ d<default>][ z][ w|o|n]`,
  *   where `z` marks a field whose schema has an empty default, `w` one that Go writes even if it is empty, and `o` one
- *   that it leaves out then; `n` marks a pointer that it writes as null, and `g` a field whose feature gate is off;
+ *   that it leaves out then; `n` marks a pointer that it writes as null;
  * - a type is a letter (see `src/schema/table.ts`), `[]T`, `{}T` or `#<line number of a definition>`.
  */
 export function factsFile(
@@ -93,7 +92,6 @@ function definitionLine(
       option('d', preset !== undefined && !isZero(preset) ? String(preset) : undefined),
       isZero(preset) && (typeof preset === 'object' || required.has(field)) ? 'z' : '',
       writingMarks[writingOf(fullName, field) ?? 'ifGiven'],
-      disabledFields.has(`${fullName}.${field}`) ? 'g' : '',
     ];
     return parts.filter((part) => part !== '').join(' ');
   });

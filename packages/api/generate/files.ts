@@ -1,21 +1,34 @@
 import { join } from 'node:path';
+import { gateOfResource, gateTable } from '@wherry/formats';
+import { apiParts } from './api-parts.ts';
 import { readDefaults, readDefinitions } from './document.ts';
 import type { Messages } from './extract-fields.ts';
 import { factsFile } from './facts.ts';
 import { goFields } from './go-fields.ts';
 import { flatNames } from './names.ts';
-import { readResources, resourceFile, versionRanks } from './resources.ts';
+import { openDecisions } from './open-decisions.ts';
+import { readResources, resourceFile, type ServedResource, versionRanks } from './resources.ts';
 import { withRetiredProperties } from './retired-fields.ts';
 import { typeFiles } from './types.ts';
+import { readUpstreamGates, upstreamGatesFile } from './upstream-gates.ts';
 
 /**
  * The generated files, by their path relative to src/generated.
- * @throws when the checkout lacks a document
+ * @throws when the checkout lacks a document, or has something that the table of gates does not account for
  */
-export function generatedFiles(checkout: string, messages: Messages): ReadonlyMap<string, string> {
+export function generatedFiles(checkout: string, release: string, messages: Messages): ReadonlyMap<string, string> {
   const openApi = join(checkout, 'api/openapi-spec');
   const definitions = readDefinitions(openApi, withRetiredProperties);
-  const served = readResources(checkout);
+  const resources = readResources(checkout);
+  const gates = readUpstreamGates(checkout, release);
+  const open = openDecisions(gateTable, gates, apiParts(resources, definitions, messages));
+  if (open.length > 0) {
+    const table = 'packages/formats/src/gates/gate-table.ts';
+    throw new Error(
+      `${open.join('\n')}\nNothing was generated: ${release} needs these ${open.length} decisions in ${table}`,
+    );
+  }
+  const served = resources.filter(isServed);
   const flat = flatNames(definitions, versionRanks(served));
   const typeNames = new Map<string, string>();
   for (const { fullName, kinds } of definitions.all.values()) {
@@ -30,6 +43,13 @@ export function generatedFiles(checkout: string, messages: Messages): ReadonlyMa
   return new Map([
     ...typeFiles(definitions, flat),
     ['../resources/generated/table.ts', resourceFile(served, typeName)],
+    ['../../../formats/src/gates/generated/upstream-gates.ts', upstreamGatesFile(gates)],
     ['facts.ts', factsFile(definitions, readDefaults(openApi), goFields(messages))],
   ]);
+}
+
+function isServed({ group, resource }: ServedResource): boolean {
+  const name = gateOfResource(`${group}/${resource}`);
+  const gate = name && gateTable[name];
+  return gate?.state !== 'absent' || gate.isStored === true;
 }

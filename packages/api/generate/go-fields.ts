@@ -10,9 +10,14 @@ export type Writing = 'always' | 'unlessZero' | 'ifGiven' | 'orNull';
 /** Looks up when a field of an OpenAPI definition is written. */
 export function goFields(messages: Messages): (definition: string, field: string) => Writing | undefined {
   return (definition, field) => {
-    const found = findField(messages, messageOf(definition), field);
+    const found = fieldOf(messages, definition, field);
     return found === undefined ? undefined : writingOf(messages, found);
   };
+}
+
+/** Looks up a field of an OpenAPI definition, also in the structs that are embedded in it. */
+export function fieldOf(messages: Messages, definition: string, field: string): MessageField | undefined {
+  return findField(messages, messageOf(definition), field);
 }
 
 /** `io.k8s.api.core.v1.Pod` is the message `k8s.io.api.core.v1.Pod`. */

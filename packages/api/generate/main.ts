@@ -1,5 +1,5 @@
 // npm run generate -- <checkout of Kubernetes' source> <its release, as v1.35.6>
-// Writes the API types, the field facts, the table of resources and the protobuf tables. See CONTRIBUTING.md.
+// Writes the API types, the field facts, the table of resources, the feature gates and the protobuf tables. See CONTRIBUTING.md.
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -17,7 +17,7 @@ function generate(checkout: string, release: string): void {
   write(fieldsFile, `${JSON.stringify(messages, undefined, 1)}\n`);
   console.log(`Extracted the fields of ${Object.keys(messages).length} messages to ${fieldsFile}`);
 
-  const files = generatedFiles(checkout, messages);
+  const files = generatedFiles(checkout, release, messages);
   const output = join(root, 'packages/api/src/generated');
   rmSync(output, { recursive: true, force: true });
   for (const [name, text] of files) write(join(output, name), `${header}\n${text}`);

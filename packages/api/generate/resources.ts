@@ -1,6 +1,5 @@
 // Prints the table of served resources from the two discovery documents.
 import { join } from 'node:path';
-import { disabledResources } from './disabled.ts';
 import { capitalize, type GroupVersionKind, readJson } from './document.ts';
 import { furtherVersionOf, furtherVersions } from './further-versions.ts';
 
@@ -53,19 +52,19 @@ interface AggregatedGroup {
   readonly versions: readonly { readonly version: string; readonly resources: readonly AggregatedResource[] }[];
 }
 
-/** All served resources, in discovery order: the core group first, the preferred version of each group first. */
+/** All resources, in discovery order: the core group first, the preferred version of each group first. */
 export function readResources(checkout: string): readonly ServedResource[] {
   const folder = join(checkout, 'api/discovery');
   const core = readJson<{ resources: readonly CoreResource[] }>(join(folder, 'api__v1.json'));
   const groups = readJson<{ items: readonly AggregatedGroup[] }>(join(folder, 'aggregated_v2.json'));
   const returning = kindsReturnedByDelete(join(checkout, 'api/openapi-spec'));
-  return [...coreResources(core.resources), ...groups.items.map(withFurtherResources).flatMap(groupResources)]
-    .filter(({ group, resource }) => !disabledResources.has(`${group}/${resource}`))
-    .map((resource) => {
+  return [...coreResources(core.resources), ...groups.items.map(withFurtherResources).flatMap(groupResources)].map(
+    (resource) => {
       const { group, version, kind } = resource;
       const documented = furtherVersionOf(group, version, kind)?.from ?? version;
       return { ...resource, returnsDeleted: returning.has(`${group}/${documented}/${kind}`) };
-    });
+    },
+  );
 }
 
 interface OperationDocument {

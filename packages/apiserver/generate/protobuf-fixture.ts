@@ -37,6 +37,9 @@ for (const file of readdirSync(folder).filter((name) => name.endsWith('.json')))
   const checksum = createHash('sha256').update(bytes).digest('hex').slice(0, 16);
   lines.push(`  ['${named.apiVersion}', '${name}', '${checksum}'],`);
 }
+if (lines.length === 0) {
+  problems.push("The checkout's testdata/HEAD has no pair of a .json and a .pb file");
+}
 if (problems.length > 0) {
   throw new Error(problems.join('\n'));
 }

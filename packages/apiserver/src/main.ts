@@ -4,7 +4,7 @@ import { flags } from './boot/flags.ts';
 import { nodePlatform } from './boot/node-platform.ts';
 import { startApiserver } from './boot/start.ts';
 import { readRuntimeConfig } from './resources/runtime-config.ts';
-import { ensureCertificate, fixedFlags, restrictingGates, standIn } from './stand-in.ts';
+import { ensureCertificate, fixedFlags, standIn } from './stand-in.ts';
 import { checkPublishedValues } from './upstream-refusals.ts';
 
 runDaemon({
@@ -12,15 +12,9 @@ runDaemon({
   standIn,
   flags,
   fixedFlags,
-  featureGates: [
-    'APIResponseCompression',
-    'AuthorizePodWebsocketUpgradeCreatePermission',
-    'MaxUnavailableStatefulSet',
-    'WatchList',
-  ],
-  restrictingGates,
   faultKinds: ['cache', 'watch', 'field', 'client'],
   cachesPods: 'serving',
+  notifiesSystemd: true,
   check(values) {
     if (values['etcd-servers'].length === 0) throw new Error('--etcd-servers must be specified');
     if (values['request-timeout'] <= 0) throw new Error('--request-timeout must be longer than 0');

@@ -78,35 +78,6 @@ function fixedVersion(minor: number): OneWaySetting {
   return { always: `1.${minor}`, isStricter: (text) => Number(/\b1\.(\d+)/.exec(text)?.[1]) < minor };
 }
 
-/** With these values upstream drops a field, serves less, accepts less of a credential, or validates more. */
-export const restrictingGates: Readonly<Record<string, boolean>> = {
-  AllowParsingUserUIDFromCertAuth: false,
-  CSIServiceAccountTokenSecrets: false,
-  ContainerRestartRules: false,
-  DRAAdminAccess: false,
-  DRAPrioritizedList: false,
-  DRAResourceClaimDeviceStatus: false,
-  EnvFiles: false,
-  HPAConfigurableTolerance: false,
-  HostnameOverride: false,
-  ImageVolume: false,
-  InPlacePodVerticalScaling: false,
-  JobManagedBy: false,
-  MatchLabelKeysInPodTopologySpread: false,
-  MutableCSINodeAllocatableCount: false,
-  MutatingAdmissionPolicy: false,
-  PodLevelResources: false,
-  PortForwardWebsockets: false,
-  PreferSameTrafficDistribution: false,
-  ProcMountType: false,
-  RemoteRequestHeaderUID: false,
-  SELinuxChangePolicy: false,
-  StrictIPCIDRValidation: true,
-  TranslateStreamCloseWebsocketRequests: false,
-  UserNamespacesSupport: false,
-  VolumeAttributesClass: false,
-};
-
 export const fixedFlags: FixedFlags = {
   ignored: {
     ...omit(fixedServerFlags.ignored, 'emulated-version', 'min-compatibility-version', 'profiling'),
@@ -119,6 +90,7 @@ export const fixedFlags: FixedFlags = {
     'audit-log-batch-throttle-qps': '0',
     'audit-log-compress': false,
     'audit-log-truncate-max-batch-size': 10485760,
+    'audit-webhook-batch-initial-backoff': '10s',
     'aggregator-reject-forwarding-redirect': true,
     'coordinated-leadership-lease-duration': '15s',
     'coordinated-leadership-renew-deadline': '10s',
@@ -133,6 +105,8 @@ export const fixedFlags: FixedFlags = {
     'etcd-count-metric-poll-period': '1m',
     'etcd-db-metric-poll-interval': '30s',
     'goaway-chance': '0',
+    'kubelet-port': 10250,
+    'kubelet-read-only-port': 10255,
     'kubelet-timeout': '5s',
     'lease-reuse-duration-seconds': 60,
     'peer-advertise-ip': '',

@@ -1,5 +1,6 @@
 import { leaderElectionFlags, requestLimitFlags, securePortFlags } from '@wherry/client';
 import { bugFlag, type FlagSpec, type FlagValues } from '@wherry/daemon';
+import { type Gated, isGateOn } from '@wherry/formats';
 import { nodeMaskSizes } from './controllers/node-ipam/mask-sizes.ts';
 import { controllerNames, disablesAbsentController, isKnownController } from './controllers.ts';
 import type { Options } from './runtime/options.ts';
@@ -211,10 +212,10 @@ export interface Files {
 }
 
 /**
- * @param disabledGates without it, every feature gate has its default
+ * @param gated without it, every feature gate has its default
  * @throws Error that lists every invalid setting
  */
-export function parseOptions(values: Flags, files: Files, disabledGates?: ReadonlySet<string>): Options {
+export function parseOptions(values: Flags, files: Files, gated: Gated = {}): Options {
   const problems: string[] = [];
   const rate = (
     name:
@@ -283,7 +284,7 @@ export function parseOptions(values: Flags, files: Files, disabledGates?: Readon
     clusterName: values['cluster-name'],
     localMachines: isLocal && machines !== '' ? machines : undefined,
     loadBalancerCidrs: isLocal ? values['load-balancer-cidrs'] : [],
-    hasMaxUnavailableStatefulSet: disabledGates?.has('MaxUnavailableStatefulSet') === false,
+    hasMaxUnavailableStatefulSet: isGateOn(gated, 'MaxUnavailableStatefulSet'),
     autoscaling: {
       syncPeriodMs: values['horizontal-pod-autoscaler-sync-period'],
       downscaleStabilizationMs: values['horizontal-pod-autoscaler-downscale-stabilization'],

@@ -13,8 +13,6 @@ runDaemon({
   standIn,
   fixedFlags,
   flags,
-  featureGates: ['DynamicResourceAllocation', 'MaxUnavailableStatefulSet'],
-  restrictingGates: { DRAAdminAccess: false, DRAPrioritizedList: false },
   check: checkSecurePortFlags,
   cachesPods: true,
   hasBuildInfo: true,

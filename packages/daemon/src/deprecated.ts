@@ -12,6 +12,8 @@ export {
   /** @deprecated Import it from `@wherry/formats`. */
   type HostPort,
   /** @deprecated Import it from `@wherry/formats`. */
+  isKubernetesGate,
+  /** @deprecated Import it from `@wherry/formats`. */
   parseDuration,
   /** @deprecated Import it from `@wherry/formats`. */
   parseHostPort,

@@ -37,7 +37,13 @@ export {
   fixedLoggingFields,
 } from './flags/config-format.ts';
 export type { FieldType } from './flags/field-types.ts';
-export { type FixedFlags, fixedLimit, fixedServerFlags, type OneWaySetting } from './flags/fixed-flags.ts';
+export {
+  type FixedFlags,
+  fixedLimit,
+  fixedLoggingFlags,
+  fixedServerFlags,
+  type OneWaySetting,
+} from './flags/fixed-flags.ts';
 export {
   type BooleanFlag,
   type DurationFlag,
@@ -51,7 +57,6 @@ export {
   parseFlags,
   type StringFlag,
 } from './flags/flags.ts';
-export { isKubernetesGate } from './flags/known-gates.ts';
 export type { StandIn } from './flags/stand-in.ts';
 export { parseBoolean, UsageError } from './flags/upstream-syntax.ts';
 export { isClosedByPeer, isReplayable } from './host/closed-connection.ts';
@@ -77,6 +82,7 @@ export { selfSignedPair } from './host/self-signed.ts';
 export { renameDurably, writeAtomically } from './host/state-files.ts';
 export { systemClock } from './host/system-clock.ts';
 export { systemRandom } from './host/system-random.ts';
+export { notifySystemd } from './host/systemd.ts';
 export { TlsAgent } from './host/tls-agent.ts';
 export { type ClientCertificate, clientCertificate } from './host/verify-client.ts';
 export { type CertificateSource, TlsClient, type TlsSettings, UNTRUSTED_SERVER } from './host/verify-server.ts';
@@ -121,6 +127,7 @@ export { DEFAULT_BUCKETS, exponentialBuckets, type Observer, QuickHistogram } fr
 export { type IsGone, onSeriesRemoval, removeSeries } from './ops/remove-series.ts';
 export { shortSocketPath } from './ops/socket-path.ts';
 export { KUBERNETES_VERSION, registerBuildInfo, type VersionInfo, versionInfo } from './ops/version.ts';
+export { type ZPage, ZPages } from './ops/z-pages.ts';
 export { jitter, type Random, randomSuffix, seededRandom, shuffled } from './random/random.ts';
 export { allSettledOrThrow } from './scope/all-settled.ts';
 export { keepReloading } from './scope/keep-reloading.ts';

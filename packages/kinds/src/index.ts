@@ -31,6 +31,7 @@ export {
 export { bootstrapPolicy } from './rbac/bootstrap/policy.ts';
 export { systemPriorityClasses } from './scheduling/priority-class.ts';
 export { defaultStrategy } from './strategy/define.ts';
+export { GatedFields } from './strategy/gated-fields.ts';
 export type { Column, Strategy, StrategyContext } from './strategy/strategy.ts';
 export { metadataSchema, schemaOf } from './validation/equality.ts';
 export { forbidden, withErrorLimit } from './validation/errors.ts';

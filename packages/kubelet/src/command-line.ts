@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import type { CommandLine } from '@wherry/daemon';
-import { fixedKubeletFlags, restrictingGates } from './config/fixed-flags.ts';
-import { kubeletGates } from './config/plan/validation.ts';
+import { fixedKubeletFlags } from './config/fixed-flags.ts';
 import { kubeletConfigFormat } from './config-format.ts';
 import { kubeletFlags } from './flags.ts';
 import { checkFlags, type Flags } from './run.ts';
@@ -13,10 +12,8 @@ export const kubeletCommandLine: CommandLine<typeof kubeletFlags> = {
   flags: kubeletFlags,
   fixedFlags: fixedKubeletFlags,
   configFormat: kubeletConfigFormat,
-  featureGates: kubeletGates,
-  restrictingGates,
-  check: (flags, disabledGates) => {
-    const warnings = checkFlags(flags, disabledGates);
+  check: (flags, gated) => {
+    const warnings = checkFlags(flags, gated);
     checkClientCa(flags);
     return warnings;
   },

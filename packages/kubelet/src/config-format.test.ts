@@ -46,6 +46,7 @@ it('the kubelet takes a required flag from its file, and names what has no effec
     'preloadedImagesVerificationAllowlist: [a.test/*]',
     'seccompDefault: true',
     'kubeReserved: { pid: "100" }',
+    'evictionHard: { containerfs.available: 5% }',
   ];
   writeFileSync(join(folder, 'config.yaml'), lines.join('\n'));
   const { stdout } = await promisify(execFile)(process.execPath, [
@@ -57,6 +58,7 @@ it('the kubelet takes a required flag from its file, and names what has no effec
     'kubelet: field "syncFrequency" has no effect: it is always "1m0s"',
     'kubelet: field "port" has no effect: --port=10250 overrides it',
     'kubelet: with anonymous requests and AlwaysAllow, anyone who reaches the kubelet controls its pods',
+    'kubelet: the eviction threshold for containerfs.available has no effect: that of nodefs applies',
   ]);
 });
 
@@ -73,6 +75,25 @@ it("takes kubeadm's configuration without a warning", async () => {
   ];
   const { stdout } = await promisify(execFile)(process.execPath, [join(import.meta.dirname, 'main.ts'), ...flags]);
   expect(stdout).toBe('');
+});
+
+it.each([
+  [{}, ['--feature-gates=AllBeta=true'], true],
+  [{ featureGates: { NodeLogQuery: true } }, ['--feature-gates=NodeLogQuery=false'], false],
+])('with %j and %j, enableSystemLogQuery is accepted: %s', async (fields, flags, isAccepted) => {
+  const folder = mkdtempSync(join(tmpdir(), 'kubelet-config-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const { apiVersion, kind } = kubeletConfigFormat;
+  writeFileSync(join(folder, 'config'), JSON.stringify({ apiVersion, kind, enableSystemLogQuery: true, ...fields }));
+  const args = ['--stand-in', '--kubeconfig=k', `--config=${folder}/config`, '--check-flags', ...flags];
+  const ended = promisify(execFile)(process.execPath, [join(import.meta.dirname, 'main.ts'), ...args]);
+  const said = await ended.then(
+    ({ stdout }) => stdout,
+    ({ stderr }) => stderr,
+  );
+  expect(said).toContain(
+    isAccepted ? 'field "enableSystemLogQuery" has no effect' : 'NodeLogQuery feature gate is required',
+  );
 });
 
 it('says that Wherry has no CPU manager', async () => {

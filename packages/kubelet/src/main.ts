@@ -3,7 +3,7 @@
 import { mkdir } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { commandRunner, type Host, pause, runDaemon, tlsPolicyOf } from '@wherry/daemon';
+import { commandRunner, type Health, type Host, notifySystemd, pause, runDaemon, tlsPolicyOf } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { kubeletClients } from './apiclient/request-limits.ts';
 import type { KubeletAdapters } from './assembly/adapters.ts';
@@ -27,6 +27,7 @@ import { machineInfo, measureHost } from './host/machine-info.ts';
 import { nodeAddress, withoutForeignAddresses } from './host/node-address.ts';
 import type { MachineInfo } from './host/plan/machine.ts';
 import { ignoreUserSettings } from './host/user-settings.ts';
+import { keepNotifying, watchdogTimeoutMs } from './host/watchdog.ts';
 import { Cni } from './network/cni.ts';
 import { resolvConfProblem } from './network/host-resolver.ts';
 import { KernelNetworkPlugin } from './network/kernel-plugin.ts';
@@ -43,7 +44,7 @@ import { KubeletServer } from './server/kubelet-server.ts';
 import { serveReadOnly } from './server/read-only-server.ts';
 import { Logind } from './shutdown/logind.ts';
 
-runDaemon({ ...kubeletCommandLine, hasBuildInfo: true, start });
+runDaemon({ ...kubeletCommandLine, hasBuildInfo: true, notifiesSystemd: true, start });
 
 /** Interval between attempts to connect to the engine. */
 const ENGINE_RETRY_MS = 1_000;
@@ -167,8 +168,18 @@ async function prepareHost(flags: Flags, { clock, logger, scope, standsIn }: Hos
     scope.run('iptables chains', (signal) => keepUtilChains(commandRunner(), clock, logger, signal));
 }
 
+function startWatchdog({ clock, logger, scope }: Host, health: () => Health | undefined): void {
+  const timeoutMs = watchdogTimeoutMs(process.env, process.pid);
+  if (timeoutMs !== undefined) {
+    const notify = () => notifySystemd('WATCHDOG=1');
+    scope.run('watchdog', (signal) => keepNotifying({ clock, logger, timeoutMs, health, notify }, signal));
+  }
+}
+
 async function start(flags: Flags, host: Host): Promise<void> {
   ignoreUserSettings(process);
+  let health: Health | undefined;
+  startWatchdog(host, () => health);
   const rootDirectory = resolve(flags['root-dir']);
   const { podLogsDirectory, logLimits, logCheckMs } = criOptions(flags);
   const given = configOf(flags, host);
@@ -214,7 +225,9 @@ async function start(flags: Flags, host: Host): Promise<void> {
     given: cert === undefined || key === undefined ? undefined : { cert, key },
     rotate: flags['rotate-server-certificates'],
   });
-  await runKubelet(flags, config, { ...adapters, statics }, async (serving) => {
+  await runKubelet(flags, config, { ...adapters, statics }, async (ofKubelet) => {
+    const serving = { ...ofKubelet, zPages: host.zPages };
+    health = serving.health;
     if (flags['enable-server']) {
       const tls = { ...credentials.pair, clientCa, policy: tlsPolicyOf(flags) };
       const server = new KubeletServer({ ...serving, address: flags.address, port: flags.port, tls });

@@ -2,7 +2,7 @@
 
 import { quantityToNumber } from '@wherry/api';
 import { configurationOf, FlagError, type FlagValues, type Mitigated, tlsPolicyOf } from '@wherry/daemon';
-import { messageOf, pick } from '@wherry/formats';
+import { type Gated, isGateOn, messageOf, pick } from '@wherry/formats';
 import { ratesInForce } from './apiclient/request-limits.ts';
 import type { KubeletAdapters } from './assembly/adapters.ts';
 import { failureChoices } from './assembly/mitigations.ts';
@@ -20,7 +20,7 @@ import { configurationProblems } from './config/plan/validation.ts';
 import { pullLimitsOf, pullProblems, withPullDefaults } from './config/pull-flags.ts';
 import { countCpus, parseReserved, type ReservedAmounts } from './config/reservation.ts';
 import { kubeletConfigFormat } from './config-format.ts';
-import { parseThresholds } from './eviction/plan/eviction.ts';
+import { ignoredSignals, parseThresholds } from './eviction/plan/eviction.ts';
 import { kubeletFlags } from './flags.ts';
 import { verificationPolicyOf } from './images/plan/pull-verification.ts';
 import { startKubelet } from './kubelet.ts';
@@ -64,18 +64,25 @@ export async function runKubelet(
  * @returns warnings
  * @throws FlagError
  */
-export function checkFlags(flags: Flags, disabledGates?: ReadonlySet<string>): readonly string[] {
+export function checkFlags(flags: Flags, gated: Gated = {}): readonly string[] {
   checkEach(flags);
   const hasFile = Boolean(flags.config || flags['config-dir']);
   const settings = { ...configOf(flags), hasFile, rotatesServerCertificates: flags['rotate-server-certificates'] };
-  const problems = [...configurationProblems(settings, disabledGates), ...pullProblems(flags)];
+  const problems = [...configurationProblems(settings, gated), ...pullProblems(flags)];
   if ((flags['tls-cert-file'] === undefined) !== (flags['tls-private-key-file'] === undefined)) {
     problems.push(
       'tlsCertFile (--tls-cert-file) and tlsPrivateKeyFile (--tls-private-key-file) must be given together',
     );
   }
   if (problems.length > 0) throw new FlagError(problems);
-  return accessWarnings(flags);
+  return [...accessWarnings(flags), ...thresholdWarnings(flags)];
+}
+
+function thresholdWarnings(flags: Flags): readonly string[] {
+  const signals = [...flags['eviction-hard'], ...flags['eviction-soft']].map((threshold) => threshold.split('<')[0]);
+  return ignoredSignals
+    .filter((signal) => signals.includes(signal))
+    .map((signal) => `the eviction threshold for ${signal} has no effect: that of nodefs applies`);
 }
 
 /** @throws FlagError that names each flag whose value cannot be parsed */
@@ -109,7 +116,7 @@ function reservedOf(flags: Flags): ReservedAmounts {
 }
 
 /** @param host its mitigations decide the defaults of some flags */
-export function configOf(flags: Flags, host: Mitigated = {}): KubeletConfig {
+export function configOf(flags: Flags, host: Mitigated & Gated = {}): KubeletConfig {
   const defaults = failureChoices(host);
   const hardThresholds = parseThresholds(flags['eviction-hard']);
   return {
@@ -155,6 +162,7 @@ export function configOf(flags: Flags, host: Mitigated = {}): KubeletConfig {
     },
     restartBackoffMsMax: flags['max-container-restart-period'],
     hasSeccompDefault: flags['seccomp-default'],
+    ignoresStopSignals: !isGateOn(host, 'ContainerStopSignals'),
     eviction: {
       thresholds: [...hardThresholds, ...parseThresholds(flags['eviction-soft'], flags['eviction-soft-grace-period'])],
       transitionMs: flags['eviction-pressure-transition-period'],

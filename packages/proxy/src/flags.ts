@@ -1,5 +1,6 @@
 import { type RequestLimit, requestLimitFlags } from '@wherry/client';
 import type { FixedFlags, FlagSpec, FlagValues } from '@wherry/daemon';
+import { fixedLoggingFlags } from '@wherry/daemon';
 
 const CHECK_PERIOD_MS = 10_000;
 
@@ -89,7 +90,10 @@ export const proxyFlags = {
 
 export const fixedProxyFlags: FixedFlags = {
   ignored: {
+    ...fixedLoggingFlags,
     'bind-address': '0.0.0.0',
+    'bind-address-hard-fail': false,
+    'boot-id-file': '/proc/sys/kernel/random/boot_id',
     'config-sync-period': '0s',
     'conntrack-max-per-core': 0,
     'conntrack-min': 0,
@@ -98,13 +102,28 @@ export const fixedProxyFlags: FixedFlags = {
     'conntrack-tcp-timeout-established': '0s',
     'conntrack-udp-timeout': '0s',
     'conntrack-udp-timeout-stream': '0s',
+    'healthz-port': 10256,
+    'ipvs-exclude-cidrs': '',
+    'ipvs-tcp-timeout': '0s',
+    'ipvs-tcpfin-timeout': '0s',
+    'ipvs-udp-timeout': '0s',
     'kube-api-content-type': 'application/json',
-    'log-flush-frequency': '5s',
+    'machine-id-file': '/etc/machine-id,/var/lib/dbus/machine-id',
+    'metrics-port': 10249,
     'oom-score-adj': 0,
+    'pod-bridge-interface': '',
+    'pod-interface-name-prefix': '',
     profiling: false,
-    vmodule: '',
+    'show-hidden-metrics-for-version': '',
   },
-  refused: { 'detect-local-mode': 'ClusterCIDR', 'iptables-masquerade-bit': 14, 'masquerade-all': false, master: '' },
+  refused: {
+    'detect-local-mode': 'ClusterCIDR',
+    'init-only': false,
+    'iptables-masquerade-bit': 14,
+    'masquerade-all': false,
+    master: '',
+    'write-config-to': '',
+  },
 };
 
 export type Flags = FlagValues<typeof proxyFlags>;

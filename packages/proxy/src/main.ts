@@ -90,7 +90,7 @@ async function start(given: Flags, host: Host): Promise<void> {
 
 async function serve(
   flags: Flags,
-  { metrics, mitigations, scope }: Host,
+  { metrics, mitigations, scope, zPages }: Host,
   currentHealth: () => ProxyHealth,
 ): Promise<void> {
   const addressOf = (flag: 'healthz-bind-address' | 'metrics-bind-address') => parseBindAddress(flag, flags[flag]);
@@ -101,6 +101,7 @@ async function serve(
     ...addressOf('metrics-bind-address'),
     health: new Health(),
     metrics,
+    zPages,
     extra: (request, response) => {
       const { proxyMode: mode } = currentHealth();
       if (request.url === '/proxyMode') response.end(mode);

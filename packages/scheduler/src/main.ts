@@ -12,8 +12,6 @@ runDaemon({
     refused: { ...fixedLeaderFlags.refused, 'write-config-to': '' },
   },
   flags,
-  featureGates: ['DynamicResourceAllocation'],
-  restrictingGates: { DRAAdminAccess: false, DRAPrioritizedList: false, GangScheduling: true },
   check: checkSecurePortFlags,
   cachesPods: true,
   hasBuildInfo: true,

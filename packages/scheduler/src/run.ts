@@ -139,7 +139,7 @@ async function readSettings(flags: Flags, host: Host, platform: SchedulerPlatfor
   const parser = await platform.loaded(import('./configuration/read.ts'));
   const source = platform.readFile(path, CONFIG_BYTES_MAX);
   try {
-    const read = parser.readConfiguration(source, host.disabledGates);
+    const read = parser.readConfiguration(source, host.gates);
     const warn = fileWarnings(host.logger, path);
     for (const warning of read.warnings) warn(warning);
     const settings = await settingsOf(flags, read, host, platform);
@@ -156,7 +156,7 @@ async function settingsOf(
   host: Host,
   platform: SchedulerPlatform,
 ): Promise<Settings> {
-  const { disabledGates } = host;
+  const { gates } = host;
   const { clientConnection, leaderElection = {}, extenders = [] } = read?.configuration ?? {};
   // kube-scheduler ignores --kubeconfig if it has --config.
   const kubeconfig = clientConnection?.kubeconfig || (read && host.standsIn ? '' : flags.kubeconfig);
@@ -167,7 +167,7 @@ async function settingsOf(
     limit: schedulerLimit(flags, read?.configuration, host),
     // kube-scheduler ignores --profiling too, and its default is true.
     profiling: read?.configuration.enableProfiling ?? (read && host.standsIn ? true : flags.profiling),
-    profiles: read?.profiles ?? [disabledGates?.size ? makeProfile({}, { disabledGates }) : defaultProfile],
+    profiles: read?.profiles ?? [gates !== undefined ? makeProfile({}, { gates }) : defaultProfile],
     extenders: await platform.connectExtenders(extenders),
     limits: { ...QUEUE_LIMITS, ...read?.limits },
     election: {

@@ -89,6 +89,7 @@ if (process.argv[2] === 'operate') {
     name: 'store',
     standIn,
     readsFeatureGates: true,
+    notifiesSystemd: true,
     flags,
     fixedFlags,
     logLevel,

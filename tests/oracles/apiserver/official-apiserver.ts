@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gateNames, gateTable, obeysGate } from '@wherry/formats';
 import { eventually } from '../../harness/eventually.ts';
 
 export interface OfficialOptions {
@@ -49,7 +50,7 @@ function runningPid(pidFile: string): number | undefined {
 }
 
 /**
- * Feature gates that Wherry implements, as v1.35 does or can, and that the older official server disables by default.
+ * Feature gates that the older official server disables by default, and whose fields Wherry stores or can store.
  */
 const newerGates = [
   'ClearingNominatedNodeNameAfterBinding',
@@ -73,6 +74,7 @@ const newerGates = [
   'NominatedNodeNameForExpectation',
   'PodCertificateRequest',
   'PodTopologyLabelsAdmission',
+  'ResourceHealthStatus',
   'StorageVersionMigrator',
 ];
 
@@ -94,10 +96,17 @@ const olderVersions = [
   'storagemigration.k8s.io/v1alpha1',
 ];
 
+const switchedOn = (gates: readonly string[]): string => gates.map((gate) => `${gate}=true`).join(',');
+
+/** With this value of `--feature-gates` Wherry stores all that it can validate. `gates.test.ts` has the defaults. */
+export const storingGates = switchedOn(
+  gateNames().filter((name) => gateTable[name].state === 'absent' && obeysGate('kube-apiserver', name)),
+);
+
 /** With these flags the official server has the resources and fields that Wherry has. */
 export const sameApis = [
   `--runtime-config=${olderVersions.map((version) => `${version}=true`).join(',')}`,
-  `--feature-gates=${newerGates.map((gate) => `${gate}=true`).join(',')}`,
+  `--feature-gates=${switchedOn(newerGates)}`,
 ];
 
 function storeUrl(home: string): string {

@@ -5,7 +5,7 @@ import { longTimers } from '../../harness/long-timers.ts';
 import { repository } from '../../harness/repository.ts';
 import { freePorts } from '../../harness/store-processes.ts';
 import { ApiClient } from './api-client.ts';
-import { startOfficialApiserver, stopOfficialApiserver } from './official-apiserver.ts';
+import { startOfficialApiserver, stopOfficialApiserver, storingGates } from './official-apiserver.ts';
 
 const [port = 0, officialPort = 0] = await freePorts(2);
 /** Each checkout has a cluster of its own, so that several can run the oracle at once. */
@@ -19,6 +19,7 @@ const cluster = new Cluster({
   flags: [
     '--kube-apiserver-arg=enable-admission-plugins=OwnerReferencesPermissionEnforcement',
     `--kube-apiserver-arg=runtime-config=${newerVersions.map((version) => `${version}=false`).join(',')}`,
+    `--kube-apiserver-arg=feature-gates=${storingGates}`,
     ...longTimers,
   ],
 });

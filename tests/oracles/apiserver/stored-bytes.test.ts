@@ -5,7 +5,7 @@ import { ControlPlane } from '../../harness/control-plane.ts';
 import { officialApiServerProgram } from '../../harness/official-apiserver.ts';
 import { type ApiAnswer, ApiClient } from './api-client.ts';
 import { namespace } from './cases.ts';
-import { sameApis } from './official-apiserver.ts';
+import { sameApis, storingGates } from './official-apiserver.ts';
 import { collectionPath, readResources } from './resources.ts';
 import { readSamples } from './samples.ts';
 
@@ -33,7 +33,7 @@ describe.skipIf(program === undefined)('two servers on one store', () => {
   let official: ApiClient;
 
   beforeAll(async () => {
-    plane = await ControlPlane.start(flags);
+    plane = await ControlPlane.start([...flags, `--feature-gates=${storingGates}`]);
     officialPlane = await ControlPlane.startOfficial(program, plane.store, [...flags, ...sameApis]);
     wherry = new ApiClient(plane.server, plane.credentials());
     official = new ApiClient(officialPlane.server, plane.credentials());

@@ -61,7 +61,7 @@ export function fitsSchema(node: SchemaNode, value: unknown): boolean {
 function fieldsFit({ fields, alwaysWritten }: ObjectNode, value: JsonObject): boolean {
   for (const key in value) {
     const field = fields.get(key);
-    if (field === undefined || field.isDisabled || !fitsSchema(field.node, value[key])) return false;
+    if (field === undefined || !fitsSchema(field.node, value[key])) return false;
   }
   return alwaysWritten.every(({ name, required }) => !required || value[name] !== undefined);
 }
@@ -131,7 +131,7 @@ class Decoder {
       if (field === undefined) {
         this.#unknown(key);
         dropped = (dropped ?? new Set()).add(key);
-      } else if (input === null || field.isDisabled) {
+      } else if (input === null) {
         dropped = (dropped ?? new Set()).add(key);
       } else if (needsNoDecoding(field.node.type, input)) {
         if (field.omitsZero && (input === '' || input === false)) dropped = (dropped ?? new Set()).add(key);

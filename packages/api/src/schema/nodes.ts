@@ -24,7 +24,7 @@ export interface Field {
   readonly omitsZero: boolean;
   /** Whether upstream writes null when the field is not set. Here such a list is empty, and anything else absent. */
   readonly writesNull?: boolean;
-  /** Whether the field's feature gate is off, so that decoding drops it without a warning. */
+  /** @deprecated It is never set. `gateTable` of `@wherry/formats` has the fields of each feature gate. */
   readonly isDisabled?: boolean;
 }
 

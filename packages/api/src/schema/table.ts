@@ -152,7 +152,6 @@ function parseField(text: string): [string, Field] {
     written: option('w') !== undefined,
     omitsZero: option('o') !== undefined,
     writesNull: option('n') !== undefined || (option('w') !== undefined && nullWhenUnset.has(node.type)),
-    isDisabled: option('g') !== undefined,
     ...(listType === 'atomic' || listType === 'set' || listType === 'map' ? { listType } : {}),
     ...(mapType === 'atomic' || mapType === 'granular' ? { mapType } : {}),
     ...(patchMergeKey === undefined ? {} : { patchMergeKey }),

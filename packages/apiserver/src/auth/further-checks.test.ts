@@ -86,14 +86,14 @@ it('a continue token that names another namespace reads none of its objects', as
 });
 
 describe('a WebSocket to a pod', () => {
-  const gate = new Set(['AuthorizePodWebsocketUpgradeCreatePermission']);
+  const gate = new Map([['AuthorizePodWebsocketUpgradeCreatePermission', false]]);
   // The pod has no node, so a request that is allowed ends with 400.
   it.each([
     [['get'], undefined, 403],
     [['get', 'create'], undefined, 400],
     [['get'], gate, 400],
-  ])('with the verbs %j and the gates %o off gets %i', async (verbs, disabledGates, status) => {
-    await using api = await serverWith([rule(verbs, '', ['*'])], { disabledGates });
+  ])('with the verbs %j and the gates %o gets %i', async (verbs, gates, status) => {
+    await using api = await serverWith([rule(verbs, '', ['*'])], { gates });
     await create(api, `${core}/pods`, { metadata: { name: 'web' }, spec });
     const headers = { connection: 'Upgrade', upgrade: 'websocket' };
     for (const stream of ['exec?command=id&stdout=true', 'attach?stdout=true', 'portforward?ports=80']) {

@@ -1,4 +1,5 @@
 import type { FrontProxy, Profiles } from '@wherry/client';
+import type { ZPages } from '@wherry/daemon';
 import {
   type Clock,
   type FaultRegistry,
@@ -9,6 +10,7 @@ import {
   type Scope,
   versionInfo,
 } from '@wherry/daemon';
+import type { Gates } from '@wherry/formats';
 import { AdmissionMetrics } from '../admission/admission-metrics.ts';
 import { AdmissionChain } from '../admission/chain.ts';
 import { type AdmissionOptions, admissionPlugins } from '../admission/plugins/enabled-plugins.ts';
@@ -56,6 +58,7 @@ import { type ConsistencyRules, consistencyRules } from '../registry/consistency
 import type { Registry } from '../registry/context.ts';
 import { conversionMetrics } from '../registry/custom/conversion-metrics.ts';
 import { CustomKinds } from '../registry/custom/custom-kinds.ts';
+import { GatedApi } from '../registry/gated-api.ts';
 import { ConnectHandler } from '../registry/subresources/connect.ts';
 import { Reviews } from '../registry/virtual/reviews.ts';
 import { WatchMetrics } from '../registry/watch-metrics.ts';
@@ -94,6 +97,7 @@ export interface ApiserverOptions extends Login, Pick<HandlerOptions, 'requestMs
   readonly trustsLegacyTokens?: boolean;
   /** Absent without --profiling. */
   readonly profiles?: Profiles | undefined;
+  readonly zPages?: ZPages | undefined;
   /** Users from --token-auth-file, by token hash. */
   readonly tokenFile: ReadonlyMap<string, UserInfo>;
   readonly kubelets: KubeletOptions | undefined;
@@ -115,7 +119,7 @@ export interface ApiserverOptions extends Login, Pick<HandlerOptions, 'requestMs
   readonly isServed?: KindTableOptions['isServed'];
   readonly inflight: InflightLimits;
   readonly priorityAndFairness: boolean;
-  readonly disabledGates?: ReadonlySet<string> | undefined;
+  readonly gates?: Gates | undefined;
   readonly auditor?: Auditor;
   readonly serverAddress: string;
   readonly platform: CorePlatform;
@@ -138,8 +142,8 @@ export function assemble(options: ApiserverOptions): Apiserver {
   const { defer, compression } = platform;
   const watchCache = new WatchCache({ rules: parts.cache, storage, clock, logger, faults, defer, compression });
   const reader = new ObjectReader(watchCache);
-  const { eventTtlSeconds, isServed, mediaType } = options;
-  const kinds = new KindTable({ watchCache, reader, eventTtlSeconds, isServed, mediaType });
+  const { eventTtlSeconds, isServed, mediaType, gates } = options;
+  const kinds = new KindTable({ watchCache, reader, eventTtlSeconds, isServed, mediaType, gates });
   const objects = new ObjectStore(storage, watchCache, faults);
   const tokens = new ServiceAccountTokens(options.tokens, reader, clock, random);
   const bearerTokens = new BearerTokens({
@@ -211,7 +215,8 @@ export function assemble(options: ApiserverOptions): Apiserver {
     watchMetrics: new WatchMetrics(metrics),
     watchSecondsMin: options.watchSecondsMin || WATCH_SECONDS_MIN,
     deniesPrivileged: options.admission.deniesPrivileged === true,
-    disabledGates: options.disabledGates,
+    gates: options.gates,
+    gatedApi: new GatedApi(options),
   };
   const bookmarks = new Bookmarks(watchCache, clock);
   const seats = options.inflight.readOnly + options.inflight.mutating;
@@ -225,7 +230,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     bookmarks,
     nodes: new ConnectHandler(kubelets, outbound, clock, logger),
     probes: componentProbes(options.healthUrls, storage, outbound, clock),
-    disabledGates: options.disabledGates,
+    gates: options.gates,
   });
   const requestMetrics = new RequestMetrics(metrics);
   const aggregation: Aggregation = {
@@ -242,6 +247,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     kinds,
     flowControl,
     profiles: options.profiles,
+    zPages: options.zPages,
     health: options.health,
     metrics,
     beforeScrape: followDeletions(metrics, kinds, reader),
@@ -281,7 +287,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     transportSecurity: options.transportSecurity,
     compress: platform.compress,
     meter: platform.meter,
-    disabledGates: options.disabledGates,
+    gates: options.gates,
     auditor: options.auditor,
     clock,
     random,

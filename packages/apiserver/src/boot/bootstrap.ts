@@ -24,6 +24,8 @@ import { extensionAuthentication, kubernetesService, serviceCidr, systemNamespac
 import { isProtected, reconciledBinding, reconciledRole } from './rbac-reconciliation.ts';
 
 export interface BootstrapOptions {
+  /** Further paths that the role `system:monitoring` may read. */
+  readonly monitoredPaths?: readonly string[] | undefined;
   readonly serviceRange: string;
   readonly securePort: number;
   /** Of the Service default/kubernetes. */
@@ -112,11 +114,16 @@ export function systemObjects(options: BootstrapOptions): readonly SystemObjects
   ];
 }
 
-function rbacSteps(server: Apiserver, { authorizationModes, standsIn }: BootstrapOptions): readonly Step[] {
+function rbacSteps(server: Apiserver, options: BootstrapOptions): readonly Step[] {
+  const { authorizationModes, standsIn, monitoredPaths = [] } = options;
+  const monitoring = monitoredPaths.map((path) => ({ verbs: ['get'], nonResourceURLs: [path] }));
+  const clusterRoles = bootstrapPolicy.clusterRoles.map((role) =>
+    role.metadata?.name === 'system:monitoring' ? { ...role, rules: [...(role.rules ?? []), ...monitoring] } : role,
+  );
   const extra = standsIn || authorizationModes.includes('Node') ? [] : bootstrapPolicy.withoutNodeAuthorizer;
   const bindings = bootstrapPolicy.clusterRoleBindings.filter((binding) => !(standsIn && lendsControllerRole(binding)));
   return [
-    ...bootstrapPolicy.clusterRoles.map((role) => () => reconcileRole(server, 'clusterroles', role)),
+    ...clusterRoles.map((role) => () => reconcileRole(server, 'clusterroles', role)),
     ...[...bindings, ...extra].map((binding) => () => reconcileClusterBinding(server, binding)),
     ...bootstrapPolicy.roles.map((role) => () => reconcileRole(server, 'roles', role)),
     ...bootstrapPolicy.roleBindings.map((binding) => () => reconcileBinding(server, 'rolebindings', binding)),

@@ -128,6 +128,7 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
     frontProxy: files.frontProxy,
     authorizationModes: login.authorizationModes,
     standsIn: host.standsIn,
+    monitoredPaths: host.zPages?.paths,
   };
   const { first, others } = bootstrapHooks(server, bootstrap);
   const addresses = flags['bind-address'].split(',').map((address) => formatHostPort(address, port));
@@ -317,7 +318,8 @@ function assembleFromFlags(
     transportSecurity: flags['strict-transport-security-directives'].join('; '),
     eventTtlSeconds: Math.ceil(flags['event-ttl'] / 1000),
     isServed: readRuntimeConfig(flags['runtime-config'], host.standsIn).isServed,
-    disabledGates: host.disabledGates,
+    gates: host.gates,
+    zPages: host.zPages,
     priorityAndFairness: flags['enable-priority-and-fairness'],
     inflight: { readOnly: flags['max-requests-inflight'], mutating: flags['max-mutating-requests-inflight'] },
     serverAddress: formatHostPort(flags['external-hostname'] ?? flags['advertise-address'], flags['secure-port']),

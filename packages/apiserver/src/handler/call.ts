@@ -1,4 +1,5 @@
 import type { Clock, Logger, Random } from '@wherry/daemon';
+import type { Gates } from '@wherry/formats';
 import type { ExtensionProxy } from '../aggregation/extension-proxy.ts';
 import type { AuditContext, Auditor } from '../audit/auditor.ts';
 import type { AuthMetrics } from '../auth/auth-metrics.ts';
@@ -60,7 +61,7 @@ export interface HandlerOptions {
   /** The value of the header Strict-Transport-Security; empty for none. */
   readonly transportSecurity?: string | undefined;
   readonly meter?: Meter | undefined;
-  readonly disabledGates?: ReadonlySet<string> | undefined;
+  readonly gates?: Gates | undefined;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;

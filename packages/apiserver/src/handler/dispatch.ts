@@ -16,6 +16,8 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/installer.go, which registers a route for each resource and verb instead.
 
 import { badRequest, methodNotSupported, notFound } from '@wherry/api';
+import type { Gates } from '@wherry/formats';
+import { isGateOn } from '@wherry/formats';
 import type { ServiceAccountTokens } from '../auth/service-account-tokens.ts';
 import { authorizeCreate } from '../registry/authorize-create.ts';
 import type { Bookmarks } from '../registry/bookmarks.ts';
@@ -48,7 +50,7 @@ export interface DispatchOptions {
   readonly bookmarks: Bookmarks;
   readonly nodes: ConnectHandler;
   readonly probes: ComponentProbes;
-  readonly disabledGates: ReadonlySet<string> | undefined;
+  readonly gates?: Gates | undefined;
 }
 
 /** Routes a resource request to its verb or subresource handler. */
@@ -97,7 +99,7 @@ export class Dispatcher {
     const attributes = { ...requestAttributes(context, false), operation: 'CONNECT', object } as const;
     await context.registry.admission.admitUnstored(attributes, object);
     // A WebSocket is opened by a GET, which a role that may only read allows.
-    if (isStream && !this.#options.disabledGates?.has('AuthorizePodWebsocketUpgradeCreatePermission')) {
+    if (isStream && isGateOn(this.#options, 'AuthorizePodWebsocketUpgradeCreatePermission')) {
       await authorizeCreate(context);
     }
     return this.#options.nodes.connect(context);

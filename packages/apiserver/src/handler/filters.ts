@@ -1,7 +1,10 @@
 // The filters that handler.ts lists. Upstream: k8s.io/apiserver/pkg/endpoints/filters and pkg/server/filters.
+
 import { forbidden } from '@wherry/api';
+import { isGateOn } from '@wherry/formats';
 import { attributesOf, forbiddenText, retryUntilWebhooksAnswer } from '../auth/authorizer.ts';
 import { impersonated } from '../auth/impersonate.ts';
+import { anonymous } from '../auth/user.ts';
 import { textResponse, warningHeaders } from '../codecs/respond.ts';
 import { clientOf } from '../faults/match-client.ts';
 import { unlimited } from '../flowcontrol/max-in-flight.ts';
@@ -28,9 +31,9 @@ export const withMetrics: Filter = async ({ clock, metrics, kinds }, { request, 
   return metrics.observe(observed, response, signal);
 };
 
-export const withCompression: Filter = async ({ compress, disabledGates }, { request }, next) => {
+export const withCompression: Filter = async ({ compress, gates }, { request }, next) => {
   const response = await next();
-  if (compress === undefined || disabledGates?.has('APIResponseCompression')) return response;
+  if (compress === undefined || !isGateOn({ gates }, 'APIResponseCompression')) return response;
   return compress(request, response);
 };
 
@@ -58,9 +61,19 @@ export const withRequestDeadline: Filter = ({ requestMsMax }, call, next) => {
   return next();
 };
 
-export const withAuthentication: Filter = async ({ authenticator, authMetrics, clock }, call, next) => {
+/**
+ * As upstream, a client without valid credentials cannot keep an HTTP/2 connection, on which it could open and reset
+ * streams without end (CVE-2023-44487).
+ */
+export const withAuthentication: Filter = async ({ authenticator, authMetrics, clock, gates }, call, next) => {
   const startedMs = clock.monotonicMs();
-  call.user = await authenticator.authenticate(call.request);
+  let isKnown = false;
+  try {
+    call.user = await authenticator.authenticate(call.request);
+    isKnown = call.user.name !== anonymous.name;
+  } finally {
+    if (!isKnown && isGateOn({ gates }, 'UnauthenticatedHTTP2DOSMitigation')) call.request.closeConnection?.();
+  }
   authMetrics.authenticated(call.request.peer, clock.now(), clock.monotonicMs() - startedMs);
   return next();
 };

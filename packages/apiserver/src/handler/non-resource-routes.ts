@@ -1,6 +1,6 @@
 import { groupVersion } from '@wherry/api';
 import type { Profiles } from '@wherry/client';
-import type { Health, Loaded, Metrics, VersionInfo } from '@wherry/daemon';
+import type { Health, Loaded, Metrics, VersionInfo, ZPages } from '@wherry/daemon';
 import { formatHostPort, isInCidr } from '@wherry/formats';
 import type { MergedDiscovery } from '../aggregation/merged-discovery.ts';
 import type { ServiceAccountTokens } from '../auth/service-account-tokens.ts';
@@ -20,6 +20,8 @@ import type { KindTable } from '../resources/served-kind.ts';
 /** The port of the Service `kubernetes`. */
 const SERVICE_PORT = 443;
 
+const OPERATIONS: readonly string[] = ['/healthz', '/livez', '/readyz', '/metrics'];
+
 export interface RouteOptions {
   readonly kinds: KindTable;
   readonly loaded: Loaded;
@@ -38,6 +40,7 @@ export interface RouteOptions {
   readonly flowControl: FlowControl | undefined;
   readonly mergedDiscovery: MergedDiscovery;
   readonly profiles?: Profiles | undefined;
+  readonly zPages?: ZPages | undefined;
 }
 
 /** The non-resource paths: discovery, OpenAPI, version, health, metrics and OIDC discovery. */
@@ -100,6 +103,9 @@ export class Routes {
         return this.#health(path, query);
       case 'metrics':
         return third === undefined ? this.#metrics(second) : undefined;
+      case 'flagz':
+      case 'statusz':
+        return this.#zPage(request);
       case 'debug':
         if (second === 'pprof') return this.#profile(request.path, query);
         return second === 'api_priority_and_fairness' && rest.length === 0
@@ -172,6 +178,11 @@ export class Routes {
     return answer === undefined ? undefined : textResponse(answer.status, answer.body);
   }
 
+  #zPage(request: ApiRequest): ApiResponse | undefined {
+    const page = this.#options.zPages?.answer(request.path, request.header('accept'), [...OPERATIONS, '/version']);
+    return page && bytesResponse(page.status, { 'content-type': page.contentType }, Buffer.from(page.body));
+  }
+
   async #profile(path: string, query: URLSearchParams): Promise<ApiResponse | undefined> {
     const answer = await this.#options.profiles?.(path, query);
     return answer && bytesResponse(answer.status, answer.headers, Buffer.from(answer.body));
@@ -224,7 +235,7 @@ export class Routes {
     const groups = [...group.keys()].map((name) => `/apis/${name}`);
     const versions = [...resources.keys()].map((name) => (name === 'v1' ? '/api/v1' : `/apis/${name}`));
     const documents = ['/api', '/apis', '/openapi/v2', '/openapi/v3', '/version'];
-    const operations = ['/healthz', '/livez', '/readyz', '/metrics'];
+    const operations = [...OPERATIONS, ...(this.#options.zPages?.paths ?? [])];
     const openId = ['/.well-known/openid-configuration', '/openid/v1/jwks'];
     const paths = [...documents, ...operations, ...openId, ...groups, ...versions].sort();
     return valueResponse(200, { paths }, plainJson);

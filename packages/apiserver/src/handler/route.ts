@@ -1,5 +1,6 @@
 // What serves a request that has passed the filters: an extension server, a path such as /healthz, or a resource's verb.
 
+import { isGateOn } from '@wherry/formats';
 import {
   isPretty,
   negotiate,
@@ -63,7 +64,7 @@ async function serveResource(server: HandlerOptions, call: Call): Promise<ApiRes
   const kind = kinds.find(group, version, resource) ?? (await customKinds.find(group, version, resource));
   if (kind === undefined) return unknownPath(call, kinds.hasGroup(group) && !kinds.isCustomGroup(group));
   if (!isPathOf(kind, info)) return unknownPath(call, kind.custom === undefined);
-  if (info.verb === 'watch' && server.disabledGates?.has('WatchList')) refuseWatchList(query);
+  if (info.verb === 'watch' && !isGateOn(server, 'WatchList')) refuseWatchList(query);
   const representation = negotiateRepresentation(request, info, query, kind);
   return server.dispatcher.dispatch({
     request,

@@ -1,5 +1,6 @@
 import type { ApiObject } from '@wherry/api';
 import type { Clock, FaultRegistry, Logger, Random } from '@wherry/daemon';
+import type { Gates } from '@wherry/formats';
 import { type CheckSignature, rfc3339 } from '@wherry/formats';
 import type { StrategyContext } from '@wherry/kinds';
 import type { AdmissionChain, AdmissionContext } from '../admission/chain.ts';
@@ -17,6 +18,7 @@ import type { ServedKind, StoredKind } from '../resources/served-kind.ts';
 import type { Storage } from '../storage/storage.ts';
 import type { ServiceAllocation } from './allocation/service-allocation.ts';
 import type { ConsistencyRules } from './consistency-rules.ts';
+import type { GatedApi } from './gated-api.ts';
 import type { WatchMetrics } from './watch-metrics.ts';
 
 /** The components that the verbs use, shared by all requests. */
@@ -46,7 +48,8 @@ export interface Registry {
   readonly needsWholeCache: boolean;
   /** --allow-privileged=false */
   readonly deniesPrivileged: boolean;
-  readonly disabledGates: ReadonlySet<string> | undefined;
+  readonly gates?: Gates | undefined;
+  readonly gatedApi: GatedApi;
 }
 
 /** The object of a write that the API server makes itself, in its storage version. */
@@ -90,7 +93,7 @@ export function strategyContext(registry: Registry, user: UserInfo): StrategyCon
     user,
     serviceFamilies: registry.allocation.families,
     checkSignature: registry.checkSignature,
-    disabledGates: registry.disabledGates,
+    gates: registry.gates,
   };
 }
 

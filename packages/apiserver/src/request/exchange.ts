@@ -20,6 +20,8 @@ export interface ApiRequest {
   /** The body as a stream, for proxied requests. */
   bodyStream(): AsyncIterable<Uint8Array>;
   readonly peer: Peer;
+  /** Over HTTP/2: lets the open requests of the connection finish, and accepts no more. */
+  closeConnection?(): void;
 }
 
 export interface Peer {

@@ -9,7 +9,7 @@ import {
   resourceTable,
   type ServedResource,
 } from '@wherry/api';
-import { byBytes, Interner } from '@wherry/formats';
+import { byBytes, type Gated, gateOfResource, gateTable, Interner, isGateOn } from '@wherry/formats';
 import {
   type CustomResourceDecoder,
   compareVersionPriority,
@@ -111,7 +111,7 @@ const virtualResources = new Set([
 /** The verbs that discovery lists while a CustomResourceDefinition is terminating. */
 const terminatingVerbs = ['delete', 'deletecollection', 'get', 'list', 'watch'];
 
-export interface KindTableOptions {
+export interface KindTableOptions extends Gated {
   readonly watchCache: WatchCache;
   readonly reader: ObjectReader;
   readonly eventTtlSeconds: number;
@@ -239,7 +239,7 @@ export class KindTable {
       strategy: strategyFor(resource),
       custom: undefined,
     };
-    if (options.isServed?.(resource) !== false) {
+    if (options.isServed?.(resource) !== false && !isSwitchedOff(id, options)) {
       this.#served.set(`${resource.group}/${resource.version}/${resource.resource}`, served);
     }
     storedKind?.versions.set(served.apiVersion, served);
@@ -288,6 +288,12 @@ const olderStorageVersions: Readonly<Record<string, string>> = {
   'certificates.k8s.io/podcertificaterequests': 'v1alpha1',
   'storagemigration.k8s.io/storageversionmigrations': 'v1alpha1',
 };
+
+/** The resources of an absent feature stay served, since releases have served them. */
+function isSwitchedOff(id: string, gated: Gated): boolean {
+  const gate = gateOfResource(id);
+  return gate !== undefined && gateTable[gate].state === 'works' && !isGateOn(gated, gate);
+}
 
 function inStorageVersion(id: string, resource: ServedResource): ServedResource {
   return { ...resource, version: olderStorageVersions[id] ?? resource.version };

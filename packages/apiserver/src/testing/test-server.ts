@@ -4,6 +4,7 @@ import type { FrontProxy } from '@wherry/client';
 import type { ClientCertificate, FaultRegistry, Logger, Mitigation } from '@wherry/daemon';
 import { createMetrics, Health, Scope, seededRandom, silentLogger } from '@wherry/daemon';
 import { stallFreeClock } from '@wherry/daemon/testing';
+import type { Gates } from '@wherry/formats';
 import { createMemoryStore } from '@wherry/store/client';
 import { defaultConfiguration } from '../admission/configuration/admission-file.ts';
 import type { AdmissionOptions } from '../admission/plugins/enabled-plugins.ts';
@@ -92,7 +93,7 @@ export interface TestServerOptions {
   readonly faults?: FaultRegistry;
   /** All by default. */
   readonly mitigations?: ReadonlySet<Mitigation>;
-  readonly disabledGates?: ReadonlySet<string>;
+  readonly gates?: Gates | undefined;
   /**
    * As --service-cluster-ip-range.
    * @default '10.96.0.0/12'
@@ -117,7 +118,7 @@ export async function startTestServer(options: TestServerOptions = {}): Promise<
     health: new Health(),
     faults: options.faults,
     parts: failurePartsOf({ clock: stallFreeClock, mitigations: options.mitigations }),
-    disabledGates: options.disabledGates,
+    gates: options.gates,
     tokens: {
       keys: pemTokenKeys({ path: 'sa.key', text: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString() }, [
         { path: 'sa.pub', text: publicKey.export({ type: 'spki', format: 'pem' }).toString() },

@@ -57,6 +57,10 @@ class Http2Request implements ApiRequest {
   bodyStream(): AsyncIterable<Uint8Array> {
     return this.#stream;
   }
+
+  closeConnection(): void {
+    this.#stream.session?.close();
+  }
 }
 
 export function serveHttp2(

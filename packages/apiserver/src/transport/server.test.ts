@@ -290,6 +290,19 @@ describe('HttpServer', () => {
     expect([roles.status, JSON.parse(roles.text).items.length]).toEqual([200, expect.any(Number)]);
   });
 
+  it.each([
+    ['no credentials', false, {}, [200, true]],
+    ['a wrong token', false, { authorization: 'Bearer wrong' }, [401, true]],
+    ['a certificate', true, {}, [200, false]],
+  ])('closes an HTTP/2 connection unless its client is known: %s', async (_, hasCertificate, headers, expected) => {
+    const session = connect(`https://127.0.0.1:${server.address.port}`, { ca, ...(hasCertificate && admin) });
+    onTestFinished(() => session.destroy());
+    const stream = session.request({ ':path': '/healthz', ...headers });
+    const [response] = await once(stream, 'response');
+    await once(stream.resume(), 'end');
+    expect([response[':status'], session.closed]).toEqual(expected);
+  });
+
   it('streams watch events over HTTP/2', async () => {
     const session = connect(`https://127.0.0.1:${server.address.port}`, { ca, ...admin });
     const stream = session.request({

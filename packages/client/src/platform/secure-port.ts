@@ -33,6 +33,7 @@ export async function serveSecurePort(
     port,
     health,
     metrics: host.metrics,
+    zPages: host.zPages,
     distrustsLoopback: standsIn,
     ...withoutUndefined({
       tls,

@@ -1,5 +1,5 @@
 // How the fields of a daemon's configuration file correspond to its flags.
-import { applyMergePatch, formatDuration, type Json, type JsonObject } from '@wherry/formats';
+import { applyMergePatch, formatDuration, type Gated, type Json, type JsonObject } from '@wherry/formats';
 import type { FieldType } from './field-types.ts';
 import type { FlagSpec, FlagValue } from './flags.ts';
 
@@ -66,7 +66,7 @@ export interface ConfigFormat {
    * @param values those of the command line
    * @returns problems, each of which names its field
    */
-  validate?(file: JsonObject, values: Readonly<Record<string, FlagValue | undefined>>): readonly string[];
+  validate?(file: JsonObject, values: Readonly<Record<string, FlagValue | undefined>>, gated: Gated): readonly string[];
 }
 
 export const featureGatesField: FlagField = { flag: 'feature-gates', separator: '=', values: 'bool' };

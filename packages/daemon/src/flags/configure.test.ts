@@ -36,11 +36,7 @@ const configFormat = {
     mode: { always: 'Webhook', choices: ['Webhook', 'AlwaysAllow', 'Deny'], isStricter: (text) => text === 'Deny' },
   },
 };
-const daemon = {
-  configFormat,
-  featureGates: ['GracefulNodeShutdown', 'WatchList'],
-  restrictingGates: { MemoryQoS: true },
-};
+const daemon = { name: 'kubelet', configFormat };
 const run = (...argv) => configure(spec, givenFlags(spec, argv, {}), daemon, readBytes);
 
 let folder = '';
@@ -154,59 +150,11 @@ describe('configuration files', () => {
   });
 });
 
-describe('--feature-gates', () => {
-  it.each([
-    ['', []],
-    [' WatchList = false ,', ['WatchList']],
-    ['kube:WatchList=0', ['WatchList']],
-    ['WatchList=false,WatchList=true', []],
-    ['WatchList=true,AllBeta=false', ['GracefulNodeShutdown']],
-  ])('"%s" switches off %j', (text, disabled) => {
-    expect([...run(`--feature-gates=${text}`).disabledGates]).toEqual(disabled);
-  });
-
-  it.each([
-    ['Nope=true', 'unrecognized feature gate: Nope'],
-    ['WatchList', 'malformed pair, expect string=bool'],
-    ['WatchList=yes', 'invalid value of WatchList: yes, err: strconv.ParseBool: parsing "yes": invalid syntax'],
-    ['SidecarContainers=false', 'cannot set feature gate SidecarContainers to false, feature is locked to true'],
-  ])('refuses %s', (text, problem) => {
-    expect(() => run(`--feature-gates=${text}`)).toThrow(problem);
-  });
-
-  it.each([
-    ['WatchList', 'missing bool value for WatchList'],
-    ['WatchList=yes', 'invalid value of WatchList=yes, err:'],
-  ])('refuses %s in other words for a daemon of the control plane', (text, problem) => {
-    expect(() => configure(spec, givenFlags(spec, [`--feature-gates=${text}`], {}), {}, readBytes)).toThrow(problem);
-  });
-
-  it.each([
-    ['new in 1.35', 'GangScheduling=true'],
-    ['removed in 1.35', 'PodIndexLabel=true'],
-    ['locked in 1.35', 'InPlacePodVerticalScaling=false'],
-  ])('accepts a gate that is %s', (_, text) => {
-    expect(() => run(`--feature-gates=${text}`)).not.toThrow();
-  });
-
-  it.each([
-    ['ImageVolume=false', 'feature gate ImageVolume=false is not implemented'],
-    ['AllBeta=false', 'feature gate ImageVolume=false, which AllBeta=false sets, is not implemented'],
-    ['AllAlpha=true', 'feature gate MemoryQoS=true, which AllAlpha=true sets, is not implemented'],
-    ['AllBeta=false,ImageVolume=true', undefined],
-    ['AllAlpha=false,AllBeta=true,MemoryQoS=false', undefined],
-  ])('with %s, refuses only what would restrict', (text, problem) => {
-    const restrictingGates = { ImageVolume: false, MemoryQoS: true };
-    const read = () =>
-      configure(spec, givenFlags(spec, [`--feature-gates=${text}`], {}), { restrictingGates }, readBytes);
-    if (problem === undefined) expect(read).not.toThrow();
-    else expect(read).toThrow(problem);
-  });
-
-  it('names each gate that has no effect', () => {
-    expect(run('--feature-gates=WatchList=false,EventedPLEG=true,SidecarContainers=true').warnings).toEqual([
-      'feature gate EventedPLEG=true has no effect: this daemon behaves the same with either value',
-      'Setting GA feature gate SidecarContainers=true. It will be removed in a future release.',
-    ]);
-  });
+it("gives the format's rules the gates of both the file and the command line", () => {
+  const validate = (_file, _values, { gates }) => [JSON.stringify([...gates])];
+  const argv = [file({ featureGates: { NodeLogQuery: true, WatchList: true } }), '--feature-gates=NodeLogQuery=F'];
+  const own = { ...daemon, configFormat: { ...configFormat, validate } };
+  expect(() => configure(spec, givenFlags(spec, argv, {}), own, readBytes)).toThrow(
+    '[["NodeLogQuery",false],["WatchList",true]]',
+  );
 });

@@ -1,23 +1,20 @@
 // Combines the command line with configuration files and feature gates. Loaded only when a daemon is given one of them.
 import { isDeepStrictEqual } from 'node:util';
-import { messageOf } from '@wherry/formats';
+import { type Gated, messageOf } from '@wherry/formats';
 import { type ReadBytes, readConfigFiles } from './config-files.ts';
 import { type ConfigFormat, configurationOf } from './config-format.ts';
 import { readFeatureGates } from './feature-gates.ts';
 import { FlagError, type FlagSpec, type FlagValues, flagValues, type GivenFlags, parseValue } from './flags.ts';
 
 export interface Configurable {
+  /** Upstream's component name, for example `kube-scheduler`. */
+  readonly name: string;
   /** The format of `--config`, and of `--config-dir` if the daemon has that flag. */
   readonly configFormat?: ConfigFormat;
-  /** The feature gates that it acts on, all of them on by default. Any other is warned of. */
-  readonly featureGates?: readonly string[];
-  /** Gates that it does not act on, each with the value that would restrict something. That value is refused. */
-  readonly restrictingGates?: Readonly<Record<string, boolean>>;
 }
 
-export interface Configured<S extends FlagSpec> {
+export interface Configured<S extends FlagSpec> extends Gated {
   readonly flags: FlagValues<S>;
-  readonly disabledGates?: ReadonlySet<string>;
   /** One for each setting that has no effect. */
   readonly warnings?: readonly string[];
   /** Adds field and file to a problem that names a setting from a file. */
@@ -50,23 +47,24 @@ export function configure<S extends FlagSpec>(
 ): Configured<S> {
   const texts = new Map(given.texts);
   const problems = [...given.problems];
-  const { warnings = [], origins = [] } = daemon.configFormat
-    ? applyFiles(daemon.configFormat, spec, texts, problems, readBytes)
-    : {};
-  const located = (problem: string): string => locate(problem, origins);
+  const files = daemon.configFormat && applyFiles(daemon.configFormat, spec, texts, problems, readBytes);
+  const located = (problem: string): string => locate(problem, files?.origins ?? []);
   const items = (texts.get(GATES) ?? []).flatMap((text) => text.split(',')).filter((item) => item !== '');
-  const gates = readFeatureGates(
-    items,
-    daemon.featureGates ?? [],
-    daemon.configFormat !== undefined,
-    daemon.restrictingGates,
-  );
+  const read = readFeatureGates(daemon.name, items);
   texts.set(
     GATES,
-    Object.entries(gates.given).map(([name, value]) => `${name}=${value}`),
+    [...read.given].map(([name, value]) => `${name}=${value}`),
   );
-  const flags = flagValues(spec, { texts, problems: [...problems, ...gates.problems].map(located) });
-  return { flags, disabledGates: gates.disabled, warnings: [...warnings, ...gates.warnings], locate: located };
+  problems.push(...(files?.validate(read) ?? []), ...read.problems);
+  const flags = flagValues(spec, { texts, problems: problems.map(located) });
+  return { flags, gates: read.gates, warnings: [...(files?.warnings ?? []), ...read.warnings], locate: located };
+}
+
+interface AppliedFiles {
+  readonly warnings: readonly string[];
+  readonly origins: readonly Origin[];
+  /** The format's own rules, some of which depend on the gates of both the files and the command line. */
+  validate(gated: Gated): readonly string[];
 }
 
 /** Adds the files' fields to `texts`, and their problems to `problems`. */
@@ -76,7 +74,7 @@ function applyFiles(
   texts: Map<string, readonly string[]>,
   problems: string[],
   readBytes: ReadBytes,
-): { readonly warnings: readonly string[]; readonly origins: readonly Origin[] } {
+): AppliedFiles {
   // Problems of the command line are reported with the final values.
   const current = Object.fromEntries(
     Object.entries(spec).map(([name, flag]) => {
@@ -90,7 +88,7 @@ function applyFiles(
   try {
     const read = readConfigFiles(format, spec, paths, configurationOf(format, spec, current), readBytes);
     warnings.push(...read.warnings);
-    problems.push(...read.problems, ...(format.validate?.(read.merged, current) ?? []));
+    problems.push(...read.problems);
     for (const [path, file] of read.origins) origins.set(path, { file, path, names: [path] });
     for (const { path, field, texts: ofFile } of read.set) {
       const { flag: name } = field;
@@ -112,8 +110,9 @@ function applyFiles(
       } else if (invalid.length === 0) texts.set(name, ofFile);
       else problems.push(...invalid.map((text) => text.replace(`--${name}`, `invalid configuration: ${path} ($&)`)));
     }
+    const validate = (gated: Gated) => format.validate?.(read.merged, current, gated) ?? [];
+    return { warnings, origins: [...origins.values()], validate };
   } catch (error) {
     throw new FlagError([...problems, messageOf(error)]);
   }
-  return { warnings, origins: [...origins.values()] };
 }

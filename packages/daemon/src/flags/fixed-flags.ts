@@ -39,17 +39,22 @@ function valuesOf(oneWay: FixedFlags['oneWay'] = {}): FixedValues {
   return Object.fromEntries(Object.entries(oneWay).map(([name, { always }]) => [name, always]));
 }
 
+/** Ignored by all five components, whose logs are not buffered. */
+export const fixedLoggingFlags: FixedValues = {
+  vmodule: '',
+  'log-flush-frequency': '5s',
+  'log-json-info-buffer-size': '0',
+  'log-json-split-stream': false,
+  'log-text-info-buffer-size': '0',
+  'log-text-split-stream': false,
+};
+
 /** Those that the API server, the scheduler and the controller manager share. */
 export const fixedServerFlags: FixedFlags = {
   ignored: {
     profiling: false,
     'contention-profiling': false,
-    vmodule: '',
-    'log-flush-frequency': '5s',
-    'log-json-info-buffer-size': '0',
-    'log-json-split-stream': false,
-    'log-text-info-buffer-size': '0',
-    'log-text-split-stream': false,
+    ...fixedLoggingFlags,
     'show-hidden-metrics-for-version': '',
     'permit-address-sharing': true,
     'permit-port-sharing': false,
@@ -64,15 +69,19 @@ export const fixedServerFlags: FixedFlags = {
   },
 };
 
+/** The value that describes the daemon, by flag. */
+export function fixedValues({ ignored, refused, oneWay }: FixedFlags): FixedValues {
+  return { ...ignored, ...refused, ...valuesOf(oneWay) };
+}
+
 /** For the parser. */
-export function specOfFixed({ ignored, refused, oneWay }: FixedFlags): FlagSpec {
+export function specOfFixed(flags: FixedFlags): FlagSpec {
   const flagOf = (value: FixedValues[string]): Flag => {
     const common = { optional: true, help: '' } as const;
     if (typeof value === 'boolean') return { kind: 'boolean', ...common };
     return { kind: typeof value === 'number' ? 'integer' : 'string', ...common };
   };
-  const all = { ...ignored, ...refused, ...valuesOf(oneWay) };
-  return Object.fromEntries(Object.entries(all).map(([name, value]) => [name, flagOf(value)]));
+  return Object.fromEntries(Object.entries(fixedValues(flags)).map(([name, value]) => [name, flagOf(value)]));
 }
 
 /**

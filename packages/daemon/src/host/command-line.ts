@@ -1,9 +1,9 @@
 // Reads the flags of this process, and ends it for --help, --version, --check-flags and mistakes.
-import { messageOf, omit } from '@wherry/formats';
+import { formatDuration, type Gated, messageOf, omit } from '@wherry/formats';
 import { failureFlags, type Mitigated, mitigationsOf } from '../faults/mitigations.ts';
 import { readBytes } from '../files/read-file.ts';
 import type { Configurable, Configured } from '../flags/configure.ts';
-import { checkFixed, describeFixed, type FixedFlags, specOfFixed } from '../flags/fixed-flags.ts';
+import { checkFixed, describeFixed, type FixedFlags, fixedValues, specOfFixed } from '../flags/fixed-flags.ts';
 import { describeFlags, FlagError, type FlagSpec, type FlagValues, flagValues, givenFlags } from '../flags/flags.ts';
 import { asksForStandIn, type StandIn, standInFlags, withUpstreamDefaults } from '../flags/stand-in.ts';
 import { translateArguments, UsageError, unknownEtcdVariables } from '../flags/upstream-syntax.ts';
@@ -15,8 +15,6 @@ import { nameProcess } from './process-name.ts';
 import { systemClock } from './system-clock.ts';
 
 export interface CommandLine<S extends FlagSpec> extends Configurable {
-  /** Upstream's component name, for example `kube-scheduler`. */
-  readonly name: string;
   readonly flags: S;
   /** Without it the daemon has no `--stand-in`. */
   readonly standIn?: StandIn;
@@ -28,7 +26,7 @@ export interface CommandLine<S extends FlagSpec> extends Configurable {
    * @returns warnings
    * @throws Error
    */
-  check?(flags: FlagValues<S>, disabledGates: ReadonlySet<string> | undefined): readonly string[];
+  check?(flags: FlagValues<S>, gated: Gated): readonly string[];
 }
 
 const commonFlags = {
@@ -62,7 +60,10 @@ const VERSION_FLAG = /^--?version(=true|=raw)?$/;
 
 const helpFlag = { help: { kind: 'boolean', default: false, help: '' } } as const satisfies FlagSpec;
 
-export type Settings<S extends FlagSpec> = Configured<S & typeof commonFlags> & Mitigated;
+export interface Settings<S extends FlagSpec> extends Configured<S & typeof commonFlags>, Mitigated {
+  /** Every flag with its value, for `/flagz`. */
+  readonly flagTexts: Readonly<Record<string, string>>;
+}
 
 /** @returns undefined if the daemon is not to run. The reason has then been printed, and the exit code set. */
 export async function readCommandLine<S extends FlagSpec>(daemon: CommandLine<S>): Promise<Settings<S> | undefined> {
@@ -126,7 +127,25 @@ export async function readSettings<S extends FlagSpec>(
     ...checkSettings(daemon, configured),
   ];
   if (flags['check-flags'] === true) return warnings.map((warning) => `${name}: ${warning}\n`).join('');
-  return { ...configured, mitigations, warnings };
+  return { ...configured, mitigations, warnings, flagTexts: flagTexts(spec, flags, fixedValues(fixedFlags)) };
+}
+
+/** The values as Go's pflag prints them. */
+function flagTexts(
+  spec: FlagSpec,
+  values: Readonly<Record<string, unknown>>,
+  fixed: Readonly<Record<string, unknown>>,
+): Readonly<Record<string, string>> {
+  const texts: Record<string, string> = {};
+  for (const [name, { kind }] of Object.entries(spec)) {
+    const value = values[name] ?? fixed[name] ?? '';
+    if (kind === 'duration' && typeof value === 'number') {
+      texts[name] = formatDuration(value);
+    } else {
+      texts[name] = kind === 'list' && name !== 'feature-gates' ? `[${value}]` : String(value);
+    }
+  }
+  return texts;
 }
 
 /**
@@ -135,10 +154,10 @@ export async function readSettings<S extends FlagSpec>(
  */
 function checkSettings<S extends FlagSpec>(
   daemon: Pick<CommandLine<S>, 'check'>,
-  { flags, disabledGates, locate = (problem) => problem }: Configured<S>,
+  { flags, gates, locate = (problem) => problem }: Configured<S>,
 ): readonly string[] {
   try {
-    return daemon.check?.(flags, disabledGates) ?? [];
+    return daemon.check?.(flags, { gates }) ?? [];
   } catch (error) {
     throw new FlagError((error instanceof FlagError ? error.problems : [messageOf(error)]).map(locate));
   }

@@ -62,15 +62,15 @@ runDaemon({ name: 'kubelet', standIn: { program: 'kubelet' }, flags: {}, start }
 `;
 
 it('the metrics of a component have the stage and the value of each feature gate', async () => {
-  const gates = '--feature-gates=AllBeta=false,WatchList=true,HPAScaleToZero=true';
+  const gates = '--feature-gates=GracefulNodeShutdown=false,ComponentFlagz=true';
   const args = ['--input-type=module', '--eval', printingMetrics, '--', 'kubelet', gates];
   const { stdout } = await promisify(execFile)(process.execPath, args);
   expect(stdout.split('\n')).toEqual(
     expect.arrayContaining([
-      'kubernetes_feature_enabled{name="HPAScaleToZero",stage="ALPHA"} 1',
+      'kubernetes_feature_enabled{name="ComponentFlagz",stage="ALPHA"} 1',
       'kubernetes_feature_enabled{name="MemoryQoS",stage="ALPHA"} 0',
       'kubernetes_feature_enabled{name="WatchList",stage="BETA"} 1',
-      'kubernetes_feature_enabled{name="PodDeletionCost",stage="BETA"} 0',
+      'kubernetes_feature_enabled{name="GracefulNodeShutdown",stage="BETA"} 0',
       'kubernetes_feature_enabled{name="SidecarContainers",stage=""} 1',
       'kubernetes_feature_enabled{name="KMSv1",stage="DEPRECATED"} 0',
     ]),

@@ -1,4 +1,5 @@
 import dns from 'node:dns';
+import type { Gated } from '@wherry/formats';
 import type { Clock } from '../clock/clock.ts';
 import { sharedLookup } from '../dns/shared-lookup.ts';
 import type { FaultKind } from '../faults/fault.ts';
@@ -12,6 +13,7 @@ import type { FlagSpec, FlagValues } from '../flags/flags.ts';
 import { FATAL_EXIT_CODE, type Logger, type LogLevel } from '../logging/logger.ts';
 import { createMetrics, type Metrics } from '../ops/metrics.ts';
 import { KUBERNETES_VERSION, registerBuildInfo, versionInfo } from '../ops/version.ts';
+import { ZPages } from '../ops/z-pages.ts';
 import type { Random } from '../random/random.ts';
 import { Scope } from '../scope/scope.ts';
 import { type CommandLine, readCommandLine, type Settings } from './command-line.ts';
@@ -21,18 +23,19 @@ import { platformName } from './platform-name.ts';
 import { addProcessMetrics } from './process-metrics.ts';
 import { systemClock } from './system-clock.ts';
 import { systemRandom } from './system-random.ts';
+import { notifySystemd } from './systemd.ts';
 import { collectGarbage, leaveWebAssemblyUnoptimized, limitHeapGrowth } from './v8-flags.ts';
 
 /** The dependencies that `runDaemon` injects into a daemon. */
-export interface Host extends Mitigated {
+export interface Host extends Mitigated, Gated {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: Metrics;
   /** Undefined without `--enable-fault-injection`, so the hooks then cost nothing. */
   readonly faults?: FaultInjector | undefined;
-  /** Those of the daemon's `featureGates` that are switched off. */
-  readonly disabledGates?: ReadonlySet<string> | undefined;
+  /** `/flagz` and `/statusz`. Undefined for a daemon that is no component of Kubernetes. */
+  readonly zPages?: ZPages | undefined;
   /** It runs with `--stand-in`, in the place of upstream's program. */
   readonly standsIn?: boolean | undefined;
   /** Closes on the first signal. A failure of work started directly in it ends the process. */
@@ -50,6 +53,8 @@ export interface Daemon<S extends FlagSpec> extends CommandLine<S> {
   readonly cachesPods?: true | 'serving';
   /** Its metrics include `kubernetes_build_info`, as those of upstream's components do. */
   readonly hasBuildInfo?: true;
+  /** As upstream's program, it tells a systemd unit of the type `notify` when it has started. */
+  readonly notifiesSystemd?: true;
   /** For a daemon that has a flag for it besides `--v`. */
   logLevel?(flags: FlagValues<S>): LogLevel;
   start(flags: FlagValues<S>, host: Host): Promise<void>;
@@ -69,7 +74,7 @@ export function runDaemon<const S extends FlagSpec>(daemon: Daemon<S>): void {
 }
 
 function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void {
-  const { flags, disabledGates, mitigations, warnings = [] } = settings;
+  const { flags, flagTexts, gates, mitigations, warnings = [] } = settings;
   const verbosity = Number(flags['v']);
   const isText = flags['logging-format'] === 'text';
   const level = verbosity >= 4 ? 'debug' : (daemon.logLevel?.(flags) ?? 'info');
@@ -112,8 +117,10 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
   process.on('unhandledRejection', (error) => crash(error, 'unhandled rejection'));
   const metrics = createMetrics();
   addProcessMetrics(metrics.registry);
-  if (daemon.hasBuildInfo) registerBuildInfo(metrics, versionInfo(platformName(), process.version));
-  if (daemon.standIn && !daemon.readsFeatureGates) registerFeatureGates(metrics, flags['feature-gates'] as string[]);
+  const version = versionInfo(platformName(), process.version);
+  if (daemon.hasBuildInfo) registerBuildInfo(metrics, version);
+  const isComponent = daemon.standIn !== undefined && !daemon.readsFeatureGates;
+  if (isComponent) registerFeatureGates(metrics, daemon.name, flags['feature-gates'] as string[]);
   const faultSocket = flags['enable-fault-injection'] as string | undefined;
   const faults = faultSocket === undefined ? undefined : enableFaultInjection(daemon, faultSocket, logger, scope);
   const clock = faults === undefined ? systemClock : faultyClock(systemClock, faults.registry);
@@ -123,7 +130,8 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
     logger,
     metrics,
     faults,
-    disabledGates,
+    gates,
+    zPages: isComponent ? new ZPages({ name: daemon.name, flags: flagTexts, gates, version, clock }) : undefined,
     mitigations,
     standsIn: flags['stand-in'] === true,
     scope,
@@ -137,7 +145,12 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
   // Process-wide, like the thread pool it protects: every socket without its own `lookup` uses this.
   Object.assign(dns, { lookup: sharedLookup(dns.lookup, systemClock) });
   if (daemon.hasBuildInfo) logger.info({ version: KUBERNETES_VERSION }, 'Starting');
-  daemon.start(flags, host).catch((error: unknown) => {
+  const onStarted = (): void => {
+    if (daemon.notifiesSystemd && process.env['NOTIFY_SOCKET'] && !ending) {
+      notifySystemd('READY=1').catch((error: unknown) => logger.error({ err: error }, 'cannot notify systemd'));
+    }
+  };
+  daemon.start(flags, host).then(onStarted, (error: unknown) => {
     if (ending) return;
     if (!host.standsIn) crash(withoutStack(error), 'start failed');
     if (daemon.standIn?.program !== 'etcd') crash(withoutStack(error), 'command failed');
@@ -146,9 +159,12 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
   });
 }
 
-function registerFeatureGates(metrics: Metrics, items: readonly string[]): void {
-  const gauge = metrics.gauge('kubernetes_feature_enabled', 'Whether a feature gate is set to true', ['name', 'stage']);
-  for (const { isOn, ...labels } of gateStates(items)) gauge.set(labels, isOn ? 1 : 0);
+function registerFeatureGates(metrics: Metrics, daemon: string, items: readonly string[]): void {
+  const gauge = metrics.gauge('kubernetes_feature_enabled', 'Whether the daemon has the feature of a gate', [
+    'name',
+    'stage',
+  ]);
+  for (const { isOn, ...labels } of gateStates(daemon, items)) gauge.set(labels, isOn ? 1 : 0);
 }
 
 function enableFaultInjection(

@@ -10,6 +10,7 @@ import type { Health } from './health.ts';
 import { closerOf, listenHost, listenOn } from './listen.ts';
 import type { Metrics } from './metrics.ts';
 import { listenOnPrivateSocket } from './private-socket.ts';
+import type { ZPages } from './z-pages.ts';
 
 export interface OpsServerOptions {
   readonly host: string;
@@ -18,6 +19,7 @@ export interface OpsServerOptions {
   readonly health: Health;
   /** Undefined: only health is served. */
   readonly metrics: Metrics | undefined;
+  readonly zPages?: ZPages | undefined;
   /** PEM texts. Without them the server uses plain HTTP. */
   readonly tls?: {
     readonly cert: string;
@@ -54,7 +56,9 @@ export interface OpsServer {
 /** The content type of the record that begins a TLS connection (RFC 8446, 5.1). */
 const TLS_HANDSHAKE = 22;
 
-/** Serves `/healthz`, `/livez`, `/readyz` and `/metrics` of a daemon. */
+const OPS_PATHS: readonly string[] = ['/healthz', '/livez', '/metrics', '/readyz'];
+
+/** Serves `/healthz`, `/livez`, `/readyz`, `/metrics`, `/flagz` and `/statusz` of a daemon. */
 export async function startOpsServer(options: OpsServerOptions): Promise<OpsServer> {
   const listener = listenerOf(options);
   const { host, port, tls } = options;
@@ -138,6 +142,11 @@ async function handle(options: Handling, request: IncomingMessage, response: Ser
     const { registry } = options.metrics;
     response.setHeader('content-type', registry.contentType);
     response.end(url.pathname === '/metrics' ? await registry.metrics() : options.health.slis());
+    return;
+  }
+  const page = options.zPages?.answer(url.pathname, request.headers.accept, OPS_PATHS);
+  if (page !== undefined) {
+    response.writeHead(page.status, { 'content-type': page.contentType }).end(page.body);
     return;
   }
   const health = await options.health.answer(

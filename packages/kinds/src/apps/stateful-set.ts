@@ -1,4 +1,5 @@
 // Upstream: pkg/apis/apps/validation/validation.go, ValidateStatefulSet.
+
 import {
   type PodTemplateSpec,
   resources,
@@ -6,6 +7,7 @@ import {
   type StatefulSetSpec,
   type StatefulSetUpdateStrategy,
 } from '@wherry/api';
+import { isGateOn } from '@wherry/formats';
 import { templateWarnings } from '../core/pod/warnings.ts';
 import { validateClaimSpec } from '../core/volume/claim-spec.ts';
 import { claimWarnings } from '../core/volume/warnings.ts';
@@ -44,8 +46,8 @@ export const statefulSetStrategy = defineStrategy<StatefulSet>({
   // The name becomes part of the pods' hostnames, so it must be a DNS label.
   validateName: asPrefix(dns1123Label),
   generation: true,
-  prepareForCreate: (set, context) => gateMaxUnavailable(set, undefined, context),
-  prepareForUpdate: gateMaxUnavailable,
+  prepareForCreate: withMaxUnavailable,
+  prepareForUpdate: (next, _old, context) => withMaxUnavailable(next, context),
   validateCreate: (errors, { spec }) => validateStatefulSetSpec(errors, spec, true),
   validateChange: (errors, next, old) => {
     validateStatefulSetSpec(errors, next.spec, false);
@@ -67,15 +69,14 @@ export const statefulSetStrategy = defineStrategy<StatefulSet>({
   ],
 });
 
-/** With MaxUnavailableStatefulSet the field has a default. Without it, only a set that already has the field keeps it. */
-function gateMaxUnavailable(next: StatefulSet, old: StatefulSet | undefined, context: StrategyContext): StatefulSet {
+/** The field has a default only with MaxUnavailableStatefulSet. */
+function withMaxUnavailable(next: StatefulSet, context: StrategyContext): StatefulSet {
   const { spec } = next;
-  if (spec?.updateStrategy?.rollingUpdate === undefined) return next;
-  // The gate is off by default, which applies when the context does not say which gates are off.
-  const isOn = context.disabledGates?.has('MaxUnavailableStatefulSet') === false;
-  if (!isOn && old?.spec?.updateStrategy?.rollingUpdate?.maxUnavailable !== undefined) return next;
+  if (spec?.updateStrategy?.rollingUpdate === undefined || !isGateOn(context, 'MaxUnavailableStatefulSet')) {
+    return next;
+  }
   const { maxUnavailable = 1, ...others } = spec.updateStrategy.rollingUpdate;
-  const rollingUpdate = isOn ? { ...others, maxUnavailable } : others;
+  const rollingUpdate = { ...others, maxUnavailable };
   return { ...next, spec: { ...spec, updateStrategy: { ...spec.updateStrategy, rollingUpdate } } };
 }
 

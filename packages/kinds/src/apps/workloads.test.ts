@@ -327,11 +327,3 @@ describe('a ControllerRevision', () => {
     expect(row(controllerRevisionStrategy, revision)).toMatchObject({ Controller: 'daemonset.apps/d', Revision: 2 });
   });
 });
-
-it('a StatefulSet that is stored with maxUnavailable keeps the field while its feature gate is off', () => {
-  const withMax = (maxUnavailable: number): StatefulSet => ({
-    metadata,
-    spec: { selector, template, updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable } } },
-  });
-  expect(statefulSetStrategy.prepareForUpdate(withMax(2), withMax(1), testContext)).toEqual(withMax(2));
-});

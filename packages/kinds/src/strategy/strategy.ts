@@ -14,7 +14,7 @@
 // Upstream: k8s.io/apiserver/pkg/registry/rest, RESTCreateStrategy, RESTUpdateStrategy, RESTGracefulDeleteStrategy.
 
 import type { ApiObject, FieldError, TableRowCondition } from '@wherry/api';
-import type { CheckSignature, IpFamily } from '@wherry/formats';
+import type { CheckSignature, Gated, IpFamily } from '@wherry/formats';
 
 /**
  * Built-in kinds do not implement it by hand but call `defineStrategy`, which fills in the defaults.
@@ -24,7 +24,8 @@ import type { CheckSignature, IpFamily } from '@wherry/formats';
  *   uid, creationTimestamp and generation, and dropped `status` according to `acceptsStatus`;
  * - on update: decoded and defaulted the body, and copied immutable metadata from the old object, and `status`
  *   according to `acceptsStatus`;
- * - on an update of the status subresource: copied all but `metadata` and `status` from the old object.
+ * - on an update of the status subresource: copied all but `metadata` and `status` from the old object;
+ * - always: dropped the fields whose feature gate is off.
  *
  * After `prepareForUpdate` it increments `metadata.generation` if anything outside metadata and status has changed,
  * and skips the write if nothing has. It also validates ObjectMeta, so `validate` covers only the rest of the object.
@@ -108,7 +109,7 @@ export interface UpdateStrategy<T extends ApiObject = ApiObject> {
   warnings?(next: T): readonly string[];
 }
 
-export interface StrategyContext {
+export interface StrategyContext extends Gated {
   /** The wall clock, in milliseconds. */
   readonly nowMs: number;
   /** The same instant as a metav1.Time: RFC 3339, whole seconds, UTC. */
@@ -119,8 +120,6 @@ export interface StrategyContext {
   /** The IP families of the cluster's Service ranges, the default first. */
   readonly serviceFamilies: readonly IpFamily[];
   readonly checkSignature: CheckSignature;
-  /** The API server's feature gates that are off. Without it, every gate has its default. */
-  readonly disabledGates?: ReadonlySet<string> | undefined;
 }
 
 export interface StrategyUser {

@@ -83,7 +83,7 @@ async function startServices(config: KubeletConfig, base: Base, parts: ServicePa
   const { sources, ...services } = processServices(
     base,
     parts,
-    { ...files, hasSeccompDefault: config.hasSeccompDefault },
+    { ...files, hasSeccompDefault: config.hasSeccompDefault, ignoresStopSignals: config.ignoresStopSignals },
     images,
   );
   const logs = config.logs && new PodLogs({ ...config.logs, runtime, clock, logger });

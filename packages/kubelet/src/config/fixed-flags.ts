@@ -1,4 +1,4 @@
-import { type FixedFlags, fixedLimit, type OneWaySetting } from '@wherry/daemon';
+import { type FixedFlags, fixedLimit, fixedLoggingFlags, type OneWaySetting } from '@wherry/daemon';
 
 /** Stricter values give pods resources of their own, refuse pods, or limit the node's daemons. */
 export const oneWayFlags = {
@@ -13,54 +13,75 @@ export const oneWayFlags = {
   },
 } as const satisfies Record<string, OneWaySetting>;
 
-/** With these values upstream refuses pods that use a feature, demands more permissions, or limits memory. */
-export const restrictingGates: Readonly<Record<string, boolean>> = {
-  ContainerRestartRules: false,
-  EnvFiles: false,
-  HostnameOverride: false,
-  ImageVolume: false,
-  InPlacePodVerticalScaling: false,
-  KubeletFineGrainedAuthz: false,
-  MemoryQoS: true,
-  PodLevelResources: false,
-  QOSReserved: true,
-  UserNamespacesSupport: false,
+/** Upstream's kubelet has these by mistake, from the cAdvisor that it embeds. */
+const cadvisorFlags: FixedFlags['ignored'] = {
+  'application-metrics-count-limit': 100,
+  'boot-id-file': '/proc/sys/kernel/random/boot_id',
+  'container-hints': '/etc/cadvisor/container_hints.json',
+  containerd: '/run/containerd/containerd.sock',
+  'containerd-namespace': 'k8s.io',
+  'enable-load-reader': false,
+  'event-storage-age-limit': 'default=0',
+  'event-storage-event-limit': 'default=0',
+  'global-housekeeping-interval': '1m',
+  'housekeeping-interval': '10s',
+  'log-cadvisor-usage': false,
+  'machine-id-file': '/etc/machine-id,/var/lib/dbus/machine-id',
+  'storage-driver-buffer-duration': '1m',
+  'storage-driver-db': 'cadvisor',
+  'storage-driver-host': 'localhost:8086',
+  'storage-driver-password': 'root',
+  'storage-driver-secure': false,
+  'storage-driver-table': 'stats',
+  'storage-driver-user': 'root',
 };
 
 export const fixedKubeletFlags: FixedFlags = {
   ignored: {
+    ...fixedLoggingFlags,
+    ...cadvisorFlags,
     'cgroups-per-qos': true,
     'contention-profiling': false,
     'cpu-cfs-quota': true,
     'cpu-cfs-quota-period': '100ms',
+    'cpu-manager-policy-options': '',
     'cpu-manager-reconcile-period': '10s',
     'enable-controller-attach-detach': true,
     'eviction-minimum-reclaim': '',
+    'experimental-allocatable-ignore-eviction': false,
+    'experimental-mounter-path': '',
     'file-check-frequency': '20s',
     'hairpin-mode': 'promiscuous-bridge',
-    'housekeeping-interval': '10s',
     'http-check-frequency': '20s',
     'kernel-memcg-notification': false,
     'kube-api-content-type': 'application/json',
     'kube-reserved-cgroup': '',
     'kubelet-cgroups': '',
     'local-storage-capacity-isolation': true,
-    'log-flush-frequency': '5s',
+    'manifest-url-header': '',
+    'maximum-dead-containers': -1,
+    'maximum-dead-containers-per-container': 1,
+    'minimum-container-ttl-duration': '0s',
     'oom-score-adj': 0,
+    'qos-reserved': '',
+    'reserved-memory': '',
     'runtime-cgroups': '',
     'sync-frequency': '1m',
     'system-cgroups': '',
     'system-reserved-cgroup': '',
+    'topology-manager-policy-options': '',
     'topology-manager-scope': 'container',
-    vmodule: '',
     'volume-plugin-dir': '/usr/libexec/kubernetes/kubelet-plugins/volume/exec/',
     'volume-stats-agg-period': '1m',
   },
   oneWay: oneWayFlags,
   refused: {
     'cgroup-root': '/',
+    'exit-on-lock-contention': false,
     'image-credential-provider-bin-dir': '',
     'image-credential-provider-config': '',
     'image-service-endpoint': '',
+    'lock-file': '',
+    runonce: false,
   },
 };

@@ -63,6 +63,8 @@ export interface KubeletConfig extends Pick<NodeDescription, 'hasCloudProvider' 
   /** See `DiskVolumesOptions`. */
   readonly mountsEachSecret?: boolean | undefined;
   readonly hasSeccompDefault?: boolean;
+  /** The feature gate ContainerStopSignals is off. */
+  readonly ignoresStopSignals?: boolean;
   /** Absent on a node without a disk. */
   readonly logs?: PodLogsSettings;
   readonly imageGc: ImageGcPolicy;

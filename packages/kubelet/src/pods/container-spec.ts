@@ -38,6 +38,8 @@ export interface SpecSources extends ContainerFiles {
 export interface ContainerFiles {
   /** Whether a container that names no seccomp profile gets the runtime's. */
   readonly hasSeccompDefault?: boolean | undefined;
+  /** Whether `lifecycle.stopSignal` is ignored, so that the image's signal holds. */
+  readonly ignoresStopSignals?: boolean | undefined;
   /** Reads the values of `fileKeyRef` variables. */
   fileValues(inputs: ContainerInputs): Promise<(source: FileKeySelector) => string | undefined>;
   /** @returns the environment with the variables of devices added */
@@ -156,7 +158,7 @@ export async function containerSpec(inputs: ContainerInputs, sources: SpecSource
     tty: container.tty === true,
     stdin: container.stdin === true,
     stdinOnce: container.stdinOnce === true,
-    stopSignal: container.lifecycle?.stopSignal,
+    stopSignal: sources.ignoresStopSignals ? undefined : container.lifecycle?.stopSignal,
     runtimeHandler: await sources.runtimeHandler(pod),
     processes: processNamespace(inputs),
     hostIpc: pod.spec?.hostIPC === true,

@@ -237,3 +237,12 @@ it.runIf(process.platform === 'linux')('seccompDefault confines the containers t
   await run({ name: 'b', spec: { securityContext: { seccompProfile: { type: 'Unconfined' } } } });
   expect(specsOf('c').map(({ security }) => security.seccomp)).toEqual(['runtime', 'unconfined']);
 });
+
+it.runIf(process.platform === 'linux').each([
+  [false, 'SIGUSR1'],
+  [true, undefined],
+])('if the gate of the stop signal is off (%s), the runtime gets %s', async (ignoresStopSignals, stopSignal) => {
+  const { run, specsOf } = await start({ hasDisk: true, run: async () => '', config: { ignoresStopSignals } });
+  await run({ name: 'a', container: { lifecycle: { stopSignal: 'SIGUSR1' } } });
+  expect(specsOf('c').map((spec) => spec.stopSignal)).toEqual([stopSignal]);
+});

@@ -46,7 +46,9 @@ export function disabledEndpoints(flags: AccessFlags): ReadonlyMap<string, HttpE
   if (!flags['enable-system-log-handler']) disabled.set('logs', new HttpError(405, 'logs endpoint is disabled.'));
   if (flags['enable-debugging-handlers']) return disabled;
   for (const segment of debuggingSegments) disabled.set(segment, new HttpError(405, 'Debug endpoints are disabled.'));
-  return disabled.set('configz', new HttpError(404, '404 page not found'));
+  for (const segment of ['checkpoint', 'configz', 'flagz'])
+    disabled.set(segment, new HttpError(404, '404 page not found'));
+  return disabled;
 }
 
 /**
@@ -84,6 +86,7 @@ const methods = new Map<string, readonly string[]>([
   ['runningpods', ['GET']],
   ['logs', ['GET']],
   ['containerLogs', ['GET']],
+  ['checkpoint', ['POST']],
   ['stats', ['GET', 'POST']],
   ['exec', ['GET', 'POST']],
   ['attach', ['GET', 'POST']],

@@ -379,6 +379,15 @@ describe('KubeletServer', () => {
     expect(await as('made up', '/metrics')).toMatchObject({ status: 401 });
   });
 
+  it.each([
+    ['POST', 'web/c', 501, 'checkpointing of default/web/c failed (Wherry lacks the feature ContainerCheckpoint)'],
+    ['POST', 'web/other', 404, 'container not found'],
+    ['GET', 'web/c', 405, 'Method Not Allowed'],
+  ])('answers %s /checkpoint for %s with %i', async (method, target, status, words) => {
+    const answer = await get(`/checkpoint/default/${target}`, { ...caller, method });
+    expect(answer).toEqual({ status, body: expect.stringContaining(words) });
+  });
+
   it('serves health, pods and metrics', async () => {
     expect(await get('/healthz')).toEqual({ status: 200, body: 'ok' });
     expect(JSON.parse((await get('/pods')).body)).toMatchObject({

@@ -194,7 +194,7 @@ export class KubeletServer {
     }
     const left = new AbortController();
     if (kind === 'containerLogs') response.on('close', () => left.abort());
-    const { status, contentType, body } = await answer(url, served, this.#options, left.signal);
+    const { status, contentType, body } = await answer(url, served, this.#options, left.signal, request.headers.accept);
     response.statusCode = status;
     response.setHeader('content-type', contentType);
     if (typeof body === 'string') response.end(body);

@@ -8,7 +8,7 @@ import { HttpError } from './http-error.ts';
 import { type Answer, answer, PLAIN_TEXT, type Serving, segmentsOf, servedNode, statusOf } from './routes.ts';
 
 /** The first segments of the paths that it serves. */
-const readOnlySegments: readonly string[] = ['healthz', 'pods', 'stats', 'metrics'];
+const readOnlySegments: readonly string[] = ['healthz', 'pods', 'stats', 'metrics', 'statusz'];
 
 /** @returns its port, and a function that closes it */
 export async function serveReadOnly(
@@ -34,7 +34,8 @@ async function answerReadOnly(request: IncomingMessage, serving: Serving): Promi
     if (!readOnlySegments.includes(segment)) throw new HttpError(404, '404 page not found');
     checkMethod(segment, request.method ?? 'GET');
     // Only container logs, which are not served here, would use the signal.
-    return await answer(url, servedNode(serving, request.socket.localAddress ?? ''), serving, AbortSignal.abort());
+    const node = servedNode(serving, request.socket.localAddress ?? '');
+    return await answer(url, node, serving, AbortSignal.abort(), request.headers.accept);
   } catch (error) {
     const status = statusOf(error);
     if (status === 500) serving.logger[levelOfFailure(error)]({ err: error }, 'a request failed');

@@ -1,13 +1,13 @@
 // The plain requests to the kubelet's port: logs, pods, statistics, metrics and health.
 // Upstream: pkg/kubelet/server/server.go.
 import type { Access } from '@wherry/client';
-import type { Clock, Health, Logger, Metrics } from '@wherry/daemon';
+import type { Clock, Health, Logger, Metrics, ZPages } from '@wherry/daemon';
 import type { PodDirectory } from '../pods/pod-directory.ts';
 import { type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import type { NodeStats } from '../stats/node-stats.ts';
 import { containerLogs } from './container-logs.ts';
 import { HttpError } from './http-error.ts';
-import { runningPods } from './pod-lookup.ts';
+import { findContainer, runningPods } from './pod-lookup.ts';
 
 /** A node that this server serves. A hollow-nodes process has many. */
 export interface ServedNode {
@@ -33,6 +33,7 @@ export interface Serving {
   /** From `disabledEndpoints`. */
   readonly disabled?: ReadonlyMap<string, HttpError>;
   readonly health: Health;
+  readonly zPages?: ZPages | undefined;
   readonly metrics: Metrics;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -44,18 +45,22 @@ export interface Answer {
   readonly body: string | AsyncIterable<Buffer>;
 }
 
+const LISTED_PATHS: readonly string[] = ['/configz', '/healthz', '/metrics'];
+
 export const PLAIN_TEXT = 'text/plain; charset=utf-8';
 
 /**
  * Answers an authorized request.
  * @param signal aborts when the client has left
+ * @param accept the request's header
  * @throws what `statusOf` maps
  */
 export async function answer(
   url: URL,
   { directory, runtime, stats, configuration }: ServedNode,
-  { health, metrics: { registry }, clock }: Serving,
+  { health, metrics: { registry }, clock, zPages }: Serving,
   signal: AbortSignal,
+  accept?: string,
 ): Promise<Answer> {
   const ok = (contentType: string, body: Answer['body']): Answer => ({ status: 200, contentType, body });
   const json = (value: unknown) => ok('application/json', JSON.stringify(value));
@@ -76,6 +81,14 @@ export async function answer(
     return json({ kind: 'PodList', apiVersion: 'v1', metadata: {}, items });
   }
   if (kind === 'configz') return json({ kubeletconfig: configuration });
+  const page = zPages?.answer(url.pathname, accept, LISTED_PATHS);
+  if (page !== undefined) return page;
+  if (kind === 'checkpoint') {
+    const [namespace = '', pod = '', container = ''] = names;
+    findContainer(directory, namespace, pod, container);
+    const reason = 'Wherry lacks the feature ContainerCheckpoint';
+    throw new HttpError(501, `checkpointing of ${namespace}/${pod}/${container} failed (${reason})`);
+  }
   const measured = await stats.answer(url);
   if (measured !== undefined) return ok(measured.contentType, measured.body);
   if (kind === 'exec' || kind === 'attach' || kind === 'portForward') {

@@ -38,6 +38,7 @@ const WAIT_MS_MAX = 600_000;
 const nameOf = (handle: string): string => `kubernetes.io/csi/d^${handle}`;
 
 export class CsiWorld {
+  readonly warnings: string[] = [];
   readonly clock = new VirtualClock();
   readonly disks = new Map<string, Disk>();
   readonly pods = new Map<string, Worker>();
@@ -206,7 +207,7 @@ export class CsiWorld {
       wake: (uid: string) => this.woken.push(uid),
       disk,
       clock: this.clock,
-      logger: silentLogger,
+      logger: { ...silentLogger, warn: (_fields, message) => this.warnings.push(message) },
       scope,
     } as unknown as CsiVolumesOptions);
     await this.volumes.reconstruct();

@@ -1,4 +1,5 @@
 // Upstream: pkg/scheduler/framework/runtime/framework.go, NewFramework.
+import { type Gates, isGateOn } from '@wherry/formats';
 import type { Profile, WeightedScorePlugin } from '../framework/plugin.ts';
 import type { PluginArguments } from '../plugins/arguments.ts';
 import { type PluginParts, registry } from '../plugins/registry.ts';
@@ -24,7 +25,7 @@ export interface CommonSettings {
   readonly percentageOfNodesToScore?: number | undefined;
   /** Resources that extenders manage. */
   readonly ignoredResources?: readonly string[];
-  readonly disabledGates?: ReadonlySet<string> | undefined;
+  readonly gates?: Gates | undefined;
 }
 
 /** The extension points at which plugins can be configured. The others have only built-in behaviour. */
@@ -45,7 +46,7 @@ export function makeProfile(configuration: ProfileConfiguration = {}, common: Co
     if (known !== undefined) return known;
     const given = pluginConfig.find((entry) => entry.name === name)?.args;
     const args = name === 'NodeResourcesFit' ? withIgnored(given, common.ignoredResources) : given;
-    const isOff = name === 'DynamicResources' && common.disabledGates?.has('DynamicResourceAllocation');
+    const isOff = name === 'DynamicResources' && !isGateOn(common, 'DynamicResourceAllocation');
     const parts = isOff ? {} : (registry.get(name)?.make(args) ?? {});
     instances.set(name, parts);
     return parts;

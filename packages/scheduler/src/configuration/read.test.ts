@@ -12,7 +12,7 @@ const curve = (from: number, to: number) =>
 describe('readConfiguration', () => {
   it('leaves out DynamicResources when its feature gate is off', () => {
     const [on] = readConfiguration(head).profiles;
-    const [off] = readConfiguration(head, new Set(['DynamicResourceAllocation'])).profiles;
+    const [off] = readConfiguration(head, new Map([['DynamicResourceAllocation', false]])).profiles;
     expect(on.devices).toBeDefined();
     expect(off.devices).toBeUndefined();
     expect(off.filters).toHaveLength(on.filters.length - 1);

@@ -1,5 +1,6 @@
 import { isExtendedResourceName } from '@wherry/api';
 import type { Source } from '@wherry/client';
+import type { Gates } from '@wherry/formats';
 import type { Profile } from '../framework/plugin.ts';
 import type { QueueLimits } from '../queue/scheduling-queue.ts';
 import { ConfigurationError, type SchedulerConfiguration } from './configuration.ts';
@@ -19,7 +20,7 @@ export interface ReadConfiguration {
  * Parses and validates the `--config` file.
  * @throws ConfigurationError with all problems
  */
-export function readConfiguration(source: Source, disabledGates?: ReadonlySet<string>): ReadConfiguration {
+export function readConfiguration(source: Source, gates?: Gates): ReadConfiguration {
   const configuration = decodeConfiguration(source);
   const { podInitialBackoffSeconds: initial = 1, podMaxBackoffSeconds: max = 10 } = configuration;
   const problems = [
@@ -27,7 +28,7 @@ export function readConfiguration(source: Source, disabledGates?: ReadonlySet<st
     ...validateLock(configuration),
     ...validateExtenders(configuration),
   ];
-  const profiles = buildProfiles(configuration, problems, disabledGates);
+  const profiles = buildProfiles(configuration, problems, gates);
   if (problems.length > 0) throw new ConfigurationError(problems);
   const limits = { backoffMsMin: initial * 1000, backoffMsMax: max * 1000 };
   return { configuration, profiles, limits, warnings: configurationWarnings(configuration) };
@@ -36,7 +37,7 @@ export function readConfiguration(source: Source, disabledGates?: ReadonlySet<st
 function buildProfiles(
   configuration: SchedulerConfiguration,
   problems: string[],
-  disabledGates: ReadonlySet<string> | undefined,
+  gates: Gates | undefined,
 ): readonly Profile[] {
   const profiles = configuration.profiles?.length ? configuration.profiles : [{}];
   const { extenders = [], percentageOfNodesToScore } = configuration;
@@ -50,7 +51,7 @@ function buildProfiles(
       problems.push(`profiles[${index}].schedulerName: Required value`);
     }
     try {
-      built.push(makeProfile(profile, { percentageOfNodesToScore, ignoredResources: ignored, disabledGates }));
+      built.push(makeProfile(profile, { percentageOfNodesToScore, ignoredResources: ignored, gates }));
     } catch (error) {
       if (!(error instanceof ConfigurationError)) throw error;
       problems.push(...error.problems.map((problem) => `profiles[${index}].${problem}`));

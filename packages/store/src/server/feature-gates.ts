@@ -1,5 +1,6 @@
 // Upstream: etcd, server/features/feature_gate.go.
-import { isKubernetesGate, parseBoolean } from '@wherry/daemon';
+import { parseBoolean } from '@wherry/daemon';
+import { isKubernetesGate } from '@wherry/formats';
 
 const withoutEffect: readonly string[] = [
   'AllAlpha',

@@ -1,7 +1,7 @@
 // Upstream: pkg/kubeapiserver/options/plugins.go, AllOrderedPlugins.
 
 import type { Clock, Logger, Metrics, Random } from '@wherry/daemon';
-import { assert, messageOf } from '@wherry/formats';
+import { assert, type Gated, isGateOn, messageOf } from '@wherry/formats';
 import type { Authorizer } from '../../auth/authorizer.ts';
 import type { RbacAuthorizer } from '../../auth/rbac.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
@@ -78,7 +78,7 @@ export interface AdmissionOptions {
   readonly deniesPrivileged?: boolean;
 }
 
-export interface AdmissionDependencies {
+export interface AdmissionDependencies extends Gated {
   readonly admission: AdmissionOptions;
   readonly reader: ObjectReader;
   readonly objects: ObjectStore;
@@ -212,7 +212,9 @@ function allPlugins(dependencies: AdmissionDependencies): readonly (AdmissionPlu
     escalationCheck(rbac, authorizer, reader),
     // Upstream's acts only with the feature gate NodeDeclaredFeatures, which is off here.
     { name: 'NodeDeclaredFeatureValidator', create: () => ({}) },
-    mutatingAdmissionPolicy(policyDependencies, new PolicyMetrics(metrics, 'mutating')),
+    isGateOn(dependencies, 'MutatingAdmissionPolicy')
+      ? mutatingAdmissionPolicy(policyDependencies, new PolicyMetrics(metrics, 'mutating'))
+      : { name: 'MutatingAdmissionPolicy' },
     mutatingAdmissionWebhook(reader, selection, caller),
     validatingAdmissionPolicy(policyDependencies, new PolicyMetrics(metrics, 'validating')),
     validatingAdmissionWebhook(reader, selection, caller),

@@ -208,7 +208,8 @@ async function prepareAndValidate(
     ...(strategy.generation === true ? { generation: 1 } : {}),
   };
   const strategyInput = strategyContext(registry, user);
-  const candidate = strategy.prepareForCreate({ ...admitted, metadata }, strategyInput);
+  const enabled = registry.gatedApi.withoutDisabledFields(kind, { ...admitted, metadata });
+  const candidate = strategy.prepareForCreate(enabled, strategyInput);
 
   const errors = [
     ...metadataErrors({ ...storedKind, strategy }, candidate.metadata ?? {}),
@@ -218,6 +219,7 @@ async function prepareAndValidate(
   if (errors.length > 0) {
     throw invalid(storedKind, name, errors);
   }
+  warnings.push(...registry.gatedApi.warningsOfCreate(kind));
   if (strategy.warnings !== undefined) {
     for (const warning of strategy.warnings(candidate, undefined)) warnings.push(warning);
   }

@@ -176,7 +176,8 @@ async function planUpdate(
       : keepUnwritable(withSystemMetadata(repairAdmittedMetadata(changed, merged, warnings), old), old, context);
   const strategyInput = strategyContext(registry, user);
   const rules = info.subresource === '' ? strategy : strategy.subresources?.[info.subresource];
-  const candidate = withGeneration(rules?.prepareForUpdate(admitted, old, strategyInput) ?? admitted, old, context);
+  const enabled = registry.gatedApi.withoutDisabledFields(kind, admitted, old);
+  const candidate = withGeneration(rules?.prepareForUpdate(enabled, old, strategyInput) ?? enabled, old, context);
   const errors: readonly FieldError[] = [
     ...metadataUpdateErrors(kind, candidate.metadata ?? {}, old.metadata ?? {}),
     ...withErrorLimit(() => rules?.validateUpdate(candidate, old, strategyInput) ?? []),

@@ -1,6 +1,15 @@
 // Rules for configuration files that the flags do not have, mostly between fields that this kubelet does not act on.
 // Upstream: pkg/kubelet/apis/config/validation/validation.go, and ParseThresholdConfig in pkg/kubelet/eviction.
-import { isList, isObject, type Json, type JsonObject, parseDuration, parseIp } from '@wherry/formats';
+import {
+  type Gated,
+  isGateOn,
+  isList,
+  isObject,
+  type Json,
+  type JsonObject,
+  parseDuration,
+  parseIp,
+} from '@wherry/formats';
 import { isKnownSignal } from '../../eviction/plan/eviction.ts';
 
 /** Go's HTTP/2 server needs one of them. */
@@ -15,16 +24,22 @@ const millisecondsOf = (field: Json | undefined): number | undefined =>
  * @param flags those of the command line
  * @returns upstream's messages
  */
-export function fileProblems(file: JsonObject, flags: Readonly<Record<string, unknown>>): readonly string[] {
-  const { featureGates, enforceNodeAllocatable = null, shutdownGracePeriodByPodPriority: byPriority = null } = file;
-  const isOn = (gate: string): boolean =>
-    String(flags['feature-gates']).includes(`${gate}=true`) || (featureGates as JsonObject | null)?.[gate] === true;
+export function fileProblems(
+  file: JsonObject,
+  flags: Readonly<Record<string, unknown>>,
+  gated: Gated,
+): readonly string[] {
+  const { enforceNodeAllocatable = null, shutdownGracePeriodByPodPriority: byPriority = null } = file;
   const enforced = isList(enforceNodeAllocatable) ? enforceNodeAllocatable : ['pods'];
   const periods = ['shutdownGracePeriod', 'shutdownGracePeriodCriticalPods'].map((name) => ({
     name,
     ms: millisecondsOf(file[name]) ?? 0,
   }));
-  const graces = [...keysOf(file['evictionSoftGracePeriod']), String(flags['eviction-soft-grace-period'])];
+  const gracesOfFlag = (flags['eviction-soft-grace-period'] ?? []) as readonly string[];
+  const graces = [
+    ...keysOf(file['evictionSoftGracePeriod']),
+    ...gracesOfFlag.map((item) => item.split('=')[0]?.trim()),
+  ];
   const suites = String(file['tlsCipherSuites'] ?? '');
   const rules = [
     Boolean(file['address']) && parseIp(String(file['address'])) === undefined && 'address must be an IP address',
@@ -49,10 +64,10 @@ export function fileProblems(file: JsonObject, flags: Readonly<Record<string, un
       !flags['cgroup-root'] &&
       'systemCgroups (--system-cgroups) was specified and cgroupRoot (--cgroup-root) was not specified',
     (millisecondsOf(file['cpuCFSQuotaPeriod']) ?? 100) !== 100 &&
-      !isOn('CustomCPUCFSQuotaPeriod') &&
+      !isGateOn(gated, 'CustomCPUCFSQuotaPeriod') &&
       'cpuCFSQuotaPeriod (--cpu-cfs-quota-period) requires feature gate CustomCPUCFSQuotaPeriod',
     file['enableSystemLogQuery'] === true &&
-      !isOn('NodeLogQuery') &&
+      !isGateOn(gated, 'NodeLogQuery') &&
       'NodeLogQuery feature gate is required for enableSystemLogQuery',
     (millisecondsOf(file['containerLogMonitorInterval']) ?? 3_000) < 3_000 &&
       'containerLogMonitorInterval must be a positive time duration greater than or equal to 3s',
@@ -63,7 +78,7 @@ export function fileProblems(file: JsonObject, flags: Readonly<Record<string, un
       'Cannot specify both shutdownGracePeriodByPodPriority and shutdownGracePeriod at the same time',
     ...keysOf(file['evictionSoft']).map(
       (signal) =>
-        !graces.some((grace) => grace.includes(signal)) &&
+        !graces.includes(signal) &&
         !['0%', '100%'].includes(String((file['evictionSoft'] as JsonObject)[signal])) &&
         `evictionSoft: grace period must be specified for the soft eviction threshold ${signal}, in evictionSoftGracePeriod`,
     ),

@@ -30,7 +30,7 @@ it.each([
   [{}, 'GracefulNodeShutdown', 'requires feature gate GracefulNodeShutdown'],
   [{}, 'RotateKubeletServerCertificate', 'requires feature gate RotateKubeletServerCertificate'],
 ])('%j with "%s" off has the problem: %s', (change, gate, problem) => {
-  expect(configurationProblems({ ...valid, ...change }, new Set([gate]))).toEqual(
+  expect(configurationProblems({ ...valid, ...change }, { gates: new Map([[gate, false]]) })).toEqual(
     problem === undefined ? [] : [expect.stringContaining(problem)],
   );
 });

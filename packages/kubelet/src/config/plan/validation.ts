@@ -1,10 +1,7 @@
 // Rules between settings. Upstream: pkg/kubelet/apis/config/validation/validation.go.
-import { formatDuration } from '@wherry/formats';
+import { formatDuration, type Gated, isGateOn } from '@wherry/formats';
 import { allowlistProblem, defaultVerification } from '../../images/plan/pull-verification.ts';
 import type { KubeletConfig } from '../kubelet-config.ts';
-
-/** The feature gates that the kubelet acts on. As upstream, a setting that needs one is refused when it is off. */
-export const kubeletGates = ['GracefulNodeShutdown', 'RotateKubeletServerCertificate'] as const;
 
 export interface Settings
   extends Pick<KubeletConfig, 'imageGc' | 'shutdown' | 'pullVerification' | 'restartBackoffMsMax'> {
@@ -14,11 +11,10 @@ export interface Settings
 }
 
 /** @returns upstream's messages */
-export function configurationProblems(settings: Settings, disabledGates: ReadonlySet<string> | undefined): string[] {
+export function configurationProblems(settings: Settings, gated: Gated): string[] {
   const { imageGc, shutdown, hasFile, restartBackoffMsMax } = settings;
   const { ageMsMin, ageMsMax = 0 } = imageGc;
   const { policy, allowlist } = settings.pullVerification ?? defaultVerification;
-  const isOff = (gate: (typeof kubeletGates)[number]) => disabledGates?.has(gate) === true;
   const rules = [
     hasFile &&
       imageGc.low >= imageGc.high &&
@@ -38,10 +34,10 @@ export function configurationProblems(settings: Settings, disabledGates: Readonl
     ...allowlist
       .flatMap((pattern) => allowlistProblem(pattern) ?? [])
       .map((problem) => `invalid image pattern in \`preloadedImagesVerificationAllowlist\`: ${problem}`),
-    isOff('GracefulNodeShutdown') &&
+    !isGateOn(gated, 'GracefulNodeShutdown') &&
       shutdown.allMs + shutdown.criticalMs > 0 &&
       'specifying shutdownGracePeriod or shutdownGracePeriodCriticalPods requires feature gate GracefulNodeShutdown',
-    isOff('RotateKubeletServerCertificate') &&
+    !isGateOn(gated, 'RotateKubeletServerCertificate') &&
       settings.rotatesServerCertificates &&
       'serverTLSBootstrap true requires feature gate RotateKubeletServerCertificate',
   ];

@@ -36,7 +36,7 @@ const aliases = new Map<string, Signal>([
   ['allocatableMemory.available', 'memory.available'],
 ]);
 /** Upstream accepts thresholds for these, and replaces them with those of nodefs. */
-const ignoredSignals: readonly string[] = ['containerfs.available', 'containerfs.inodesFree'];
+export const ignoredSignals: readonly string[] = ['containerfs.available', 'containerfs.inodesFree'];
 
 function parseSignal(name: string): Signal | undefined {
   return Object.hasOwn(signals, name) ? (name as Signal) : aliases.get(name);

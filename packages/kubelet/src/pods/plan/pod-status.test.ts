@@ -372,3 +372,9 @@ describe('a rejected pod', () => {
     expect(rejectedStatus(ready, rejection, nowMs).conditions).toMatchObject([{ type: 'Ready', status: 'False' }]);
   });
 });
+
+it('PodReadyToStartContainers is true once the pod has a sandbox', () => {
+  const conditionOf = (state: RuntimePod) =>
+    status(pod(), state).conditions?.find(({ type }) => type === 'PodReadyToStartContainers')?.status;
+  expect([runtime(), runtime(ran('c', 'created'))].map(conditionOf)).toEqual(['False', 'True']);
+});

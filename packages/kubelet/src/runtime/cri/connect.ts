@@ -28,8 +28,7 @@ export async function connectCri(options: CriOptions): Promise<CriRuntime> {
   try {
     const { name, version } = await client.call('Version');
     const { features } = await client.call('Status');
-    const driver = (await client.call('RuntimeConfig').catch(unlessUnimplemented))?.linux?.value;
-    const isSystemd = driver === undefined ? options.cgroupDriver === 'systemd' : driver === SYSTEMD;
+    const isSystemd = await usesSystemd(client, options.cgroupDriver);
     const mounts = cgroupMounts(readFileSync('/proc/self/mountinfo', 'utf8'));
     const groups = await prepareNodeCgroups({
       mounts,
@@ -63,4 +62,10 @@ export async function connectCri(options: CriOptions): Promise<CriRuntime> {
     client[Symbol.dispose]();
     throw error;
   }
+}
+
+/** The runtime's cgroup driver wins over the configured one, which is for runtimes that do not tell theirs. */
+export async function usesSystemd(client: Pick<CriClient, 'call'>, configured: string | undefined): Promise<boolean> {
+  const driver = (await client.call('RuntimeConfig').catch(unlessUnimplemented))?.linux?.value;
+  return driver === undefined ? configured === 'systemd' : driver === SYSTEMD;
 }

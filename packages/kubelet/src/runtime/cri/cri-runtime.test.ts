@@ -6,6 +6,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { containerSpec, podIdentity, sandboxSpec } from '../../testing/specs.ts';
 import { containerLabels } from '../docker/labels.ts';
 import { sandboxConfig } from './configs.ts';
+import { usesSystemd } from './connect.ts';
 import { CriRuntime } from './cri-runtime.ts';
 import { criMessages, criMethods } from './messages.ts';
 import { runningPodUids } from './statuses.ts';
@@ -95,3 +96,15 @@ it('takes a pod for running while its sandbox or a container does, whoever start
   };
   expect([...(await runningPodUids({ call: async (name) => ({ items: lists[name] }) }))]).toEqual(['a', 'b']);
 });
+
+it.each([
+  [{ linux: { value: 0 } }, 'cgroupfs', true],
+  [{ linux: { value: 1 } }, 'systemd', false],
+  [{}, 'systemd', true],
+])(
+  'the cgroup driver of a runtime that answers %j, with %s configured, is systemd: %s',
+  async (answer, configured, expected) => {
+    const call = async (name) => throughWire(criMethods[name][1], answer);
+    expect(await usesSystemd({ call }, configured)).toBe(expected);
+  },
+);

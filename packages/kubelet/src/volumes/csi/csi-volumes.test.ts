@@ -305,3 +305,15 @@ describe('a node that shares its host', () => {
     expect(pathForPlugin('/data/n1/pods/p', '/data/n1', '/data/n1/plugins/x/csi.sock')).toBe('/data/n1/pods/p');
   });
 });
+
+it.each([
+  [{ seLinuxOptions: { level: 's0:c1' } }, ['seLinuxMount has no effect: the volume is relabelled file by file']],
+  [{ seLinuxOptions: { level: 's0:c1' }, seLinuxChangePolicy: 'Recursive' }, []],
+  [{}, []],
+])('with a driver that has seLinuxMount, a pod with %j causes the warnings %j', async (context, warnings) => {
+  world.driverSpec = { seLinuxMount: true };
+  world.addPod('p');
+  Object.assign(world.pods.get('p').request.pod.spec.securityContext, context);
+  await world.run(10_000);
+  expect([world.runs('p'), world.warnings]).toEqual([true, warnings]);
+});

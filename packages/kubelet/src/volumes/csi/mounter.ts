@@ -235,6 +235,10 @@ export class Mounter {
     const { pod, source, csiDriver, driver, driverPath, notOlderThanMs } = attempt;
     const secrets = await this.#secret(source.secrets.publish, notOlderThanMs);
     const tokens = await this.#tokens(pod, csiDriver);
+    if (csiDriver?.spec.seLinuxMount === true && hasSeLinuxLevel(pod)) {
+      const fields = { driver: source.driver, pod: `${pod.metadata.namespace}/${pod.metadata.name}` };
+      this.#options.logger.warn(fields, 'seLinuxMount has no effect: the volume is relabelled file by file');
+    }
     // Drivers may log the volume context, but never secrets (KEP-5538).
     const areSecret = csiDriver?.spec.serviceAccountTokenInSecrets === true;
     const request = {
@@ -327,4 +331,11 @@ function stageRequest(attempt: Attempt, secrets: TextMap): StageRequest {
     secrets,
     volumeContext: source.attributes,
   };
+}
+
+/** Upstream mounts a volume with the pod's SELinux label only if the pod states one, and has not opted out. */
+function hasSeLinuxLevel({ spec }: Attempt['pod']): boolean {
+  const contexts = [spec?.securityContext, ...(spec?.containers ?? []).map((each) => each.securityContext)];
+  const hasLevel = contexts.some((context) => context?.seLinuxOptions?.level !== undefined);
+  return hasLevel && spec?.securityContext?.seLinuxChangePolicy !== 'Recursive';
 }

@@ -1,0 +1,55 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { openDecisions } from './open-decisions.ts';
+import { readUpstreamGates } from './upstream-gates.ts';
+
+const on = { stage: 'BETA', default: true };
+const off = { stage: 'ALPHA', default: false };
+const absent = { state: 'absent' };
+const field = (more) => ({ name: 'Pod.tint', gates: [], isNew: false, ...more });
+
+it.each([
+  [{ Tint: absent }, { Tint: off }, [field()], []],
+  [{}, { Tint: on }, [], ['New gate that is on: Tint (BETA)']],
+  [{}, { Tint: off }, [], ['New gate that is off: Tint (ALPHA)']],
+  [{ Tint: absent }, {}, [], ['Removed gate: Tint']],
+  [{ Tint: absent }, { Tint: on }, [], ['Absent gate that is now on: Tint (BETA)']],
+  [{ Tint: { ...absent, notice: 'It is refused' } }, { Tint: on }, [], []],
+  [{ Tint: { state: 'works', isOn: true } }, { Tint: on }, [], ['Working gate that no longer needs isOn: Tint (BETA)']],
+  [{ Tint: absent }, { Tint: off }, [field({ gates: ['Tint'] })], ['Field without an entry: Pod.tint (Tint)']],
+  [{}, {}, [field({ isNew: true })], ['Field without an entry: Pod.tint']],
+  [{}, {}, [field({ name: 'apps/tints', isNew: true })], ['Resource without an entry: apps/tints']],
+  [{ Tint: { ...absent, fields: ['Pod.tint'] } }, { Tint: off }, [field({ gates: ['Tint'], isNew: true })], []],
+  [{ Tint: { ...absent, fields: ['Pod.hue'] } }, { Tint: off }, [field()], ['Removed field or resource: Pod.hue']],
+])('the table %j with the gates %j and the parts %j leaves %j', (table, gates, parts, expected) => {
+  expect(openDecisions(table, new Map(Object.entries(gates)), parts)).toEqual(expected);
+});
+
+it('reads each gate as it is in the release, under the name that the flag takes', () => {
+  const checkout = mkdtempSync(join(tmpdir(), 'gates-'));
+  onTestFinished(() => rmSync(checkout, { recursive: true }));
+  const spec = (version, preRelease, isOn, lockToDefault) => ({ version, preRelease, default: isOn, lockToDefault });
+  const listed = [
+    { name: 'Tint', versionedSpecs: [spec('1.8', 'Alpha', false, false), spec('1.10', 'GA', true, true)] },
+    { name: 'Old', versionedSpecs: [spec('1.9', 'Deprecated', false, true)] },
+    { name: 'Later', versionedSpecs: [spec('1.10', 'Alpha', false, false), spec('1.11', 'Beta', true, false)] },
+  ];
+  const files = {
+    'test/compatibility_lifecycle/reference/versioned_feature_list.yaml': JSON.stringify(listed),
+    'pkg/features/kube_features.go': '\tTint featuregate.Feature = "CustomTint"\n',
+    'staging/src/k8s.io/client-go/features/known_features.go':
+      '\tQuick: {\n\t\t{Version: version.MustParse("1.9"), Default: true, PreRelease: Beta},\n\t},\n',
+  };
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(checkout, path)), { recursive: true });
+    writeFileSync(join(checkout, path), text);
+  }
+  expect(Object.fromEntries(readUpstreamGates(checkout, 'v1.10.2'))).toEqual({
+    CustomTint: { stage: 'GA', default: true, lockedSince: 'this version' },
+    Old: { stage: 'DEPRECATED', default: false, lockedSince: 'earlier' },
+    Later: off,
+    Quick: on,
+  });
+});

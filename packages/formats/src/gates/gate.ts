@@ -1,0 +1,54 @@
+// What Wherry has decided about a feature gate of Kubernetes. Upstream's own facts are in generated/upstream-gates.ts.
+
+/** The daemons that have upstream's gates. */
+export type GatedComponent = 'kube-apiserver' | 'kube-controller-manager' | 'kube-scheduler' | 'kubelet' | 'kube-proxy';
+
+export interface UpstreamGate {
+  readonly stage: 'ALPHA' | 'BETA' | 'GA' | 'DEPRECATED';
+  readonly default: boolean;
+  /** Upstream refuses the other value. Wherry does so only if the previous version did, so that its flags stay valid. */
+  readonly lockedSince?: 'this version' | 'earlier';
+}
+
+interface GatedApi {
+  /** Each `Definition.field`, in the version that is stored. The API server drops them while the gate is off. */
+  readonly fields?: readonly string[];
+  /** Fields of the feature that upstream does not simply drop. */
+  readonly otherFields?: readonly string[];
+  /** Each `group/resource`. */
+  readonly resources?: readonly string[];
+  /** The daemons that refuse the value that is not the default, since upstream's restrict something with it. */
+  readonly refusedIn?: readonly GatedComponent[];
+}
+
+export interface WorkingGate extends GatedApi {
+  readonly state: 'works';
+  /** The test that shows it: its file below `packages`, a colon, and a part of its title or of its row. */
+  readonly test: string;
+  /** It is on by default, although upstream has it off. */
+  readonly isOn?: true;
+  /** The daemons that obey either value. In the others the feature keeps its default. */
+  readonly switchedIn?: readonly GatedComponent[];
+  /** For the manual: what the other value does. */
+  readonly otherwise?: string;
+  /** For the manual: the part of the feature that is missing. */
+  readonly lacks?: string;
+}
+
+export interface AbsentGate extends GatedApi {
+  readonly state: 'absent';
+  /** For the manual: what a user of the feature sees. Required if upstream has the gate on. */
+  readonly notice?: string;
+  /**
+   * The API server can validate and store the feature's fields, and does while the gate is on. It serves the feature's
+   * resources with either value.
+   */
+  readonly isStored?: true;
+}
+
+/** The gate concerns Windows, or only the inside of upstream's programs. */
+export interface InapplicableGate extends GatedApi {
+  readonly state: 'inapplicable';
+}
+
+export type Gate = WorkingGate | AbsentGate | InapplicableGate;
