@@ -232,7 +232,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     probes: componentProbes(options.healthUrls, storage, outbound, clock),
     gates: options.gates,
   });
-  const requestMetrics = new RequestMetrics(metrics);
+  const requestMetrics = new RequestMetrics(metrics, clock);
   const aggregation: Aggregation = {
     onDiscoveryRefused: () => requestMetrics.discoveryRefused(),
     servers: new ExtensionServers(reader, usesClusterIp),

@@ -27,6 +27,12 @@ test('a server reports its object counts, under the old and the new metric name'
   expect(size).toBeGreaterThan(1000);
 });
 
+test('a server reports its version', async () => {
+  const { gitVersion } = (await api.request('GET', '/version')).json;
+  const { text } = await api.request('GET', '/metrics');
+  expect(/^kubernetes_build_info\{.*git_version="([^"]*)".*\} (.*)/m.exec(text)?.slice(1)).toEqual([gitVersion, '1']);
+});
+
 test('a server reports unavailable APIServices, and how often they became so', async () => {
   const services = '/apis/apiregistration.k8s.io/v1/apiservices';
   const name = 'v1.far.example';

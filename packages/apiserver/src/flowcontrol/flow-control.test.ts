@@ -121,7 +121,7 @@ describe('priority and fairness', () => {
     const path = '/api/v1/namespaces/default/configmaps';
     await test.request('POST', path, { body: { metadata: { name: 'large' }, data: { text: 'x'.repeat(100_000) } } });
     const inFlight = async () =>
-      /^apiserver_current_inflight_requests{request_kind="readOnly"} (\d+)/m.exec(
+      /^apiserver_flowcontrol_current_executing_requests{.*"exempt".*} (\d+)/m.exec(
         (await test.request('GET', '/metrics')).text,
       )[1];
     const { chunks } = await test.handle('GET', path);

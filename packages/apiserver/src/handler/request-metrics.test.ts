@@ -1,4 +1,5 @@
-import { createMetrics } from '@wherry/daemon';
+import { createMetrics, VirtualClock } from '@wherry/daemon';
+import { scrape } from '@wherry/daemon/testing';
 import { describe, expect, it, test } from 'vitest';
 import type { ApiRequest, ApiResponse, StreamOutput } from '../request/exchange.ts';
 import { parseRequestInfo } from '../request/request-info.ts';
@@ -38,7 +39,7 @@ test.each([
   ['GET', '/healthz', '', { subresource: '/healthz', scope: '', component: '' }],
 ])('%s %s has upstream’s labels', async (method, path, query, labels) => {
   const metrics = createMetrics();
-  new RequestMetrics(metrics).observe(asked(method, path, query), bytes, open);
+  new RequestMetrics(metrics, new VirtualClock()).observe(asked(method, path, query), bytes, open);
   expect(await read(metrics, 'apiserver_request_total')).toMatchObject([
     { labels: { ...labels, code: '200' }, value: 1 },
   ]);
@@ -47,7 +48,7 @@ test.each([
 describe('a completed request', () => {
   it('records its size, and its duration without webhooks', async () => {
     const metrics = createMetrics();
-    const requests = new RequestMetrics(metrics);
+    const requests = new RequestMetrics(metrics, new VirtualClock());
     requests.observe(asked('GET', `${pods}/x`), bytes, open);
     requests.observe(asked('PUT', `${pods}/x`), bytes, open);
     requests.observe(asked('PUT', `${pods}/x`, 'dryRun=All'), bytes, open);
@@ -67,7 +68,7 @@ describe('a completed request', () => {
 
   it('reports deprecated APIs', async () => {
     const metrics = createMetrics();
-    const observed = new RequestMetrics(metrics);
+    const observed = new RequestMetrics(metrics, new VirtualClock());
     observed.observe(asked('GET', '/api/v1/endpoints'), bytes, open);
     observed.observe(asked('GET', '/apis/networking.k8s.io/v1beta1/servicecidrs'), bytes, open);
     expect(await read(metrics, 'apiserver_requested_deprecated_apis')).toEqual([
@@ -87,7 +88,11 @@ it('a watch runs until its connection is closed, and counts then', async () => {
     headers: {},
     run: (output) => output.write(Buffer.alloc(70)),
   };
-  const answer = new RequestMetrics(metrics).observe(asked('GET', pods, 'watch=1'), watch, connection.signal);
+  const answer = new RequestMetrics(metrics, new VirtualClock()).observe(
+    asked('GET', pods, 'watch=1'),
+    watch,
+    connection.signal,
+  );
   const output: StreamOutput = { write: (chunk) => written.push(chunk.length) > 0, end: () => {}, onDrain: () => {} };
   if (answer.kind === 'stream') answer.run(output, connection.signal);
   expect(written).toEqual([70]);
@@ -98,4 +103,30 @@ it('a watch runs until its connection is closed, and counts then', async () => {
   expect(await read(metrics, 'apiserver_longrunning_requests')).toEqual([{ ...running, value: 0 }]);
   expect(await read(metrics, 'apiserver_request_total')).toMatchObject([{ labels: { verb: 'WATCH' }, value: 1 }]);
   expect(await read(metrics, 'apiserver_response_sizes_sum')).toMatchObject([{ value: 70 }]);
+});
+
+it('reports the most requests that were in flight during the last second', async () => {
+  const metrics = createMetrics();
+  const clock = new VirtualClock();
+  const requests = new RequestMetrics(metrics, clock);
+  const ends = [true, true, true, false].map((isMutating) => requests.begin(isMutating));
+  await clock.advance(10);
+  for (const end of ends) end();
+  const inFlightAfter = async (ms: number) => {
+    await clock.advance(ms);
+    const samples = await scrape(metrics);
+    return ['mutating', 'readOnly'].map((kind) => samples[`apiserver_current_inflight_requests{request_kind=${kind}}`]);
+  };
+  expect(await inFlightAfter(0)).toEqual([0, 0]);
+  expect(await inFlightAfter(1_000)).toEqual([3, 1]);
+  expect(await inFlightAfter(1_000)).toEqual([0, 0]);
+});
+
+it('counts a request that it has terminated, with the code', async () => {
+  const metrics = createMetrics();
+  const { info, request } = asked('POST', pods);
+  new RequestMetrics(metrics, new VirtualClock()).terminated(info, request, 429);
+  expect(await read(metrics, 'apiserver_request_terminations_total')).toMatchObject([
+    { labels: { ...ofPods, verb: 'POST', code: '429' }, value: 1 },
+  ]);
 });

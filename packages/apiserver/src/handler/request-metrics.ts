@@ -1,12 +1,21 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/metrics/metrics.go.
 
-import { type Count, type Metrics, type Observer, onSeriesRemoval, QuickCounter, QuickHistogram } from '@wherry/daemon';
+import {
+  type Clock,
+  type Count,
+  type Metrics,
+  type Observer,
+  onSeriesRemoval,
+  QuickCounter,
+  QuickHistogram,
+} from '@wherry/daemon';
 import { omit } from '@wherry/formats';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
 import { isLongRunning, type RequestInfo } from '../request/request-info.ts';
 import { removedRelease } from '../resources/deprecation.ts';
 import { DURATION_BUCKETS } from '../storage/metered-storage.ts';
 import { type CountedResponse, counted } from './counted-response.ts';
+import { InFlightWatermark } from './in-flight-watermark.ts';
 import { labelsOf, type RequestLabels } from './request-labels.ts';
 
 /** Requests for further resources of extension API servers are counted without that label. */
@@ -61,11 +70,12 @@ export class RequestMetrics {
   readonly #lateEnds;
   readonly #aggregatedResources = new Set<string>();
   readonly #deprecated;
-  readonly #inflight = { readOnly: 0, mutating: 0 };
+  readonly #inFlight: Readonly<Record<'readOnly' | 'mutating', InFlightWatermark>>;
   readonly #series = new Map<string, Series>();
 
-  constructor(metrics: Metrics) {
+  constructor(metrics: Metrics, clock: Clock) {
     const { registry } = metrics;
+    this.#inFlight = { readOnly: new InFlightWatermark(clock), mutating: new InFlightWatermark(clock) };
     this.#total = new QuickCounter(
       registry,
       'apiserver_request_total',
@@ -130,19 +140,17 @@ export class RequestMetrics {
     const mutating = current.labels('mutating');
     Object.assign(current, {
       collect: () => {
-        readOnly.set(this.#inflight.readOnly);
-        mutating.set(this.#inflight.mutating);
+        readOnly.set(this.#inFlight.readOnly.ofLastPeriod());
+        mutating.set(this.#inFlight.mutating.ofLastPeriod());
       },
     });
   }
 
   /** Counts a request as in flight until the returned function is called. */
   begin(mutating: boolean): () => void {
-    const kind = mutating ? 'mutating' : 'readOnly';
-    this.#inflight[kind] += 1;
-    return () => {
-      this.#inflight[kind] -= 1;
-    };
+    const watermark = this.#inFlight[mutating ? 'mutating' : 'readOnly'];
+    watermark.add(1);
+    return () => watermark.add(-1);
   }
 
   /**

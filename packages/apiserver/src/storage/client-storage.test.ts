@@ -62,5 +62,7 @@ it('records requests in upstream’s metrics', async () => {
   ]) {
     expect(text).toContain(line);
   }
-  expect(text).toMatch(/apiserver_storage_size_bytes\{storage_cluster_id="etcd-0"\} [1-9]/);
+  const { sizeBytes } = await storage.status();
+  expect(sizeBytes).toBeGreaterThan(0);
+  expect(text).toContain(`apiserver_storage_size_bytes{storage_cluster_id="etcd-0"} ${sizeBytes}\n`);
 });

@@ -1,4 +1,5 @@
-import { silentLogger, VirtualClock } from '@wherry/daemon';
+import { createMetrics, silentLogger, VirtualClock } from '@wherry/daemon';
+import { scrape } from '@wherry/daemon/testing';
 import { describe, expect, it } from 'vitest';
 import { json, ScriptedTransport } from '../testing/scripted-transport.ts';
 import { withRetryAfter } from '../transport/retry-after.ts';
@@ -16,13 +17,18 @@ function setUp(answers = []) {
     sent.push(`${path} ${clock.monotonicMs() - startMs}`);
     return answers.shift() ?? json({});
   });
-  const throttle = new ClientThrottle({ clock, logger: { ...silentLogger, info: (fields) => logged.push(fields) } });
+  const metrics = createMetrics();
+  const throttle = new ClientThrottle({
+    clock,
+    metrics,
+    logger: { ...silentLogger, info: (fields) => logged.push(fields) },
+  });
   const client = new ApiClient(withRetryAfter(transport, clock));
   const limited = (qps, burst) => {
     const own = throttle.limited(client, { qps, burst });
     return (path, signal) => own.raw({ method: 'GET', path, signal });
   };
-  return { clock, sent, logged, limited };
+  return { clock, sent, logged, limited, metrics };
 }
 
 describe('ClientThrottle', () => {
@@ -33,6 +39,17 @@ describe('ClientThrottle', () => {
     void limited(2, 2)('/other');
     await clock.advance(1_000);
     expect(sent).toEqual(['/e?watch=true 0', '/a 0', '/b 0', '/other 0', '/c 500', '/d 1000']);
+  });
+
+  it('has the seconds that requests have waited in its metrics', async () => {
+    const { clock, limited, metrics } = setUp();
+    const get = limited(2, 1);
+    for (const path of ['/a', '/b', '/c']) void get(path);
+    await clock.advance(1_000);
+    expect(await scrape(metrics)).toMatchObject({
+      'rest_client_rate_limiter_duration_seconds_sum{verb=GET}': 1.5,
+      'rest_client_rate_limiter_duration_seconds_count{verb=GET}': 3,
+    });
   });
 
   it('takes a token for a retry too', async () => {

@@ -1,5 +1,6 @@
 import type { Pod } from '@wherry/api';
 import { seededRandom, VirtualClock } from '@wherry/daemon';
+import { parseSamples } from '@wherry/daemon/testing';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ResourceUsage } from '../cgroups/plan/resource-usage.ts';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
@@ -69,13 +70,13 @@ const counters = {
   rxBytes: 5,
   rxPackets: 1,
   rxErrors: 0,
-  rxDropped: 0,
+  rxDropped: 2,
   txBytes: 6,
-  txPackets: 1,
+  txPackets: 3,
   txErrors: 0,
-  txDropped: 0,
+  txDropped: 4,
 };
-const disk = { device: '8:0', reads: 3, writes: 0, readBytes: 0, writtenBytes: 0 };
+const disk = { device: '8:0', reads: 3, writes: 4, readBytes: 512, writtenBytes: 1024 };
 const machine: Machine = {
   total: () => usage(clock.now(), 1000, 1000),
   ownProcess: () => usage(clock.now(), 1, 10),
@@ -86,7 +87,8 @@ const machine: Machine = {
 /** In the place of `stat` and `du`, which volume-meter.host.test.ts runs. */
 const runCommand: RunCommand = async (program, args) => {
   if (args.includes('/not/there')) throw new CommandError(`${program} failed`);
-  return program === 'stat' ? '4096 100 50 30 20\n' : `12\t${volumePath}\n`;
+  if (program === 'stat') return '4096 100 50 30 20\n';
+  return `${args.includes('--inodes') ? 12 : 8192}\t${volumePath}\n`;
 };
 
 beforeEach(() => {
@@ -216,6 +218,55 @@ describe('NodeStats', () => {
     expect(text).toContain('\nmachine_cpu_cores 2\n');
   });
 
+  describe('with a different value in each field', () => {
+    beforeEach(() => {
+      containers = [{ ...container('a'), createdAtMs: 1_000, startedAtMs: 1_500 }];
+      const memory = { usageBytes: 90, workingSetBytes: 80, rssBytes: 70, cacheBytes: 20, swapBytes: 10 };
+      const throttling = { periods: 9, throttledPeriods: 4, throttledSeconds: 1 };
+      const plain = usage(2_000, 2.5, 0);
+      runtime.told.set('a', { ...plain, memory: { ...plain.memory, ...memory }, throttling, disks: [disk] });
+    });
+
+    it('serves the stable metrics in seconds and bytes', async () => {
+      // The node's usage includes the kubelet's, which is 1 s and 10 bytes.
+      expect(parseSamples(await answer('/metrics/resource'))).toEqual({
+        'container_cpu_usage_seconds_total{container=a,namespace=default,pod=web}': 2.5,
+        'container_memory_working_set_bytes{container=a,namespace=default,pod=web}': 80,
+        'container_start_time_seconds{container=a,namespace=default,pod=web}': 1.5,
+        'pod_cpu_usage_seconds_total{namespace=default,pod=web}': 2.5,
+        'pod_memory_working_set_bytes{namespace=default,pod=web}': 80,
+        node_cpu_usage_seconds_total: 3.5,
+        node_memory_working_set_bytes: 90,
+        resource_scrape_error: 0,
+      });
+    });
+
+    it('serves each field under cAdvisor’s name for it', async () => {
+      const samples = Object.entries(parseSamples(await answer('/metrics/cadvisor')));
+      const ofContainer = samples.filter(([series]) => /container=a,|interface=eth0/.test(series));
+      expect(Object.fromEntries(ofContainer.map(([series, value]) => [series.split('{')[0], value]))).toMatchObject({
+        container_cpu_usage_seconds_total: 2.5,
+        container_cpu_cfs_periods_total: 9,
+        container_cpu_cfs_throttled_periods_total: 4,
+        container_memory_usage_bytes: 90,
+        container_memory_working_set_bytes: 80,
+        container_memory_rss: 70,
+        container_memory_cache: 20,
+        container_memory_swap: 10,
+        container_fs_reads_total: 3,
+        container_fs_writes_total: 4,
+        container_fs_reads_bytes_total: 512,
+        container_fs_writes_bytes_total: 1024,
+        container_network_receive_bytes_total: 5,
+        container_network_receive_packets_total: 1,
+        container_network_receive_packets_dropped_total: 2,
+        container_network_transmit_bytes_total: 6,
+        container_network_transmit_packets_total: 3,
+        container_network_transmit_packets_dropped_total: 4,
+      });
+    });
+  });
+
   it('serves the limits of containers, and their OOM kills', async () => {
     containers = [{ ...container('a'), cgroup: { cpuShares: 102, cpuQuotaMicros: 10_000, memoryBytes: 0 } }];
     runtime.told.set('a', { ...usage(2_000, 5, 100), oomKills: 2, threads: 7 });
@@ -243,11 +294,15 @@ describe('NodeStats', () => {
   });
 
   it('reports the usage of claimed volumes', async () => {
-    const text = await statsOf().volumes();
-    expect(text).toMatch(
-      /^kubelet_volume_stats_used_bytes{namespace="default",persistentvolumeclaim="web-data"} [1-9]\d+$/m,
-    );
-    expect(text.match(/^# TYPE/gm)).toHaveLength(6);
+    const of = '{namespace=default,persistentvolumeclaim=web-data}';
+    expect(parseSamples(await statsOf().volumes())).toEqual({
+      [`kubelet_volume_stats_capacity_bytes${of}`]: 100 * 4096,
+      [`kubelet_volume_stats_available_bytes${of}`]: 50 * 4096,
+      [`kubelet_volume_stats_used_bytes${of}`]: 8192,
+      [`kubelet_volume_stats_inodes${of}`]: 30,
+      [`kubelet_volume_stats_inodes_free${of}`]: 20,
+      [`kubelet_volume_stats_inodes_used${of}`]: 12,
+    });
   });
 
   it.runIf(process.platform === 'linux')('leaves out volumes that are removed during the measurement', async () => {

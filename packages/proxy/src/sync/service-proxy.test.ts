@@ -1,6 +1,7 @@
 import { type EndpointSlice, type Node, SERVICE_NAME_LABEL, type Service, serviceKeyOf } from '@wherry/api';
 import { InformerCache, type PlanRecord } from '@wherry/client';
 import { createMetrics, Scope, silentLogger, VirtualClock } from '@wherry/daemon';
+import { scrape } from '@wherry/daemon/testing';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Dataplane } from '../dataplane/dataplane.ts';
 import type { RuleChange } from '../plan/difference.ts';
@@ -37,6 +38,7 @@ describe('ServiceProxy', () => {
   let proxy: ServiceProxy;
   let calls: string[];
   let failures: number;
+  let writeMs: number;
   let intact: boolean;
   let drainings: number;
   let metrics: ReturnType<typeof createMetrics>;
@@ -57,6 +59,7 @@ describe('ServiceProxy', () => {
     health = new Map();
     calls = [];
     failures = 0;
+    writeMs = 0;
     intact = true;
     drainings = 0;
     metrics = createMetrics();
@@ -66,7 +69,7 @@ describe('ServiceProxy', () => {
       calls.push(what);
       during();
       during = () => undefined;
-      await Promise.resolve();
+      await (writeMs > 0 ? clock.sleep(writeMs) : Promise.resolve());
       if (failures-- > 0) throw new Error('nft says no');
     };
     const dataplane: Dataplane = {
@@ -146,6 +149,32 @@ describe('ServiceProxy', () => {
       'endpoint 10.244.0.2:8080 added, endpoint 10.244.0.1:8080 removed',
       'service port shop/web:80/tcp is gone',
     ]);
+  });
+
+  it('has the seconds of each sync in its metrics, and the time of the last one that succeeded', async () => {
+    writeMs = 250;
+    await start();
+    await clock.advance(250);
+    const syncedAtSeconds = clock.now() / 1000;
+    await clock.advance(5_000);
+    failures = 1;
+    slices.upsert(slice('a', '10.244.0.2'));
+    await clock.advance(250);
+    expect(await scrape(metrics)).toMatchObject({
+      'kubeproxy_sync_proxy_rules_duration_seconds_sum{ip_family=IPv4}': 0.5,
+      'kubeproxy_sync_full_proxy_rules_duration_seconds_sum{ip_family=IPv4}': 0.25,
+      'kubeproxy_sync_proxy_rules_last_timestamp_seconds{ip_family=IPv4}': syncedAtSeconds,
+      'kubeproxy_sync_proxy_rules_nftables_sync_failures_total{ip_family=IPv4}': 1,
+    });
+  });
+
+  it.each(['iptables', 'ipvs'] as const)('counts a failure of %s as one of iptables-restore', async (mode) => {
+    const own = createMetrics();
+    createSyncMetrics(own, mode, () => ['IPv4', 'IPv6']).failed();
+    expect(await scrape(own)).toEqual({
+      'kubeproxy_sync_proxy_rules_iptables_restore_failures_total{ip_family=IPv4}': 1,
+      'kubeproxy_sync_proxy_rules_iptables_restore_failures_total{ip_family=IPv6}': 1,
+    });
   });
 
   it('measures the latency of each change once, and of none from before its start', async () => {

@@ -173,24 +173,26 @@ export class ServiceProxy {
     const keys = [...this.#dirty.keys()];
     const touched = new Map(this.#dirty);
     const resyncRequests = this.#resyncRequests;
+    const full = this.#needsResync;
     this.#dirty.clear();
     try {
       const changes = this.#plan(keys);
       const planned = this.#byService(changes);
-      const full = this.#needsResync;
       if (full) await dataplane.resync([...this.#rules.values()].flat());
       else if (changes.length > 0) await dataplane.apply(changes);
       this.#needsResync = this.#resyncRequests !== resyncRequests;
       this.#updateHealthChecks(keys);
       this.#syncedAtMs = clock.now();
       const durationMs = clock.monotonicMs() - startMs;
-      metrics.synced(full ? 'full' : 'partial', durationMs, this.#syncedAtMs);
+      metrics.synced(this.#syncedAtMs);
       if (full)
         logger.info({ rules: [...this.#rules.values()].flat().length, durationMs }, 'all service rules are programmed');
       this.#report(planned);
     } catch (error) {
       for (const [key, since] of touched) if (!this.#dirty.has(key)) this.#dirty.set(key, since);
       throw error;
+    } finally {
+      metrics.attempted(full ? 'full' : 'partial', clock.monotonicMs() - startMs);
     }
   }
 

@@ -4,7 +4,9 @@ import type { ProxyMode } from '../dataplane/dataplane.ts';
 
 /** The proxy's metrics, under kube-proxy's names. */
 export interface SyncMetrics {
-  synced(kind: 'full' | 'partial', durationMs: number, atMs: number): void;
+  /** A sync has ended, whether or not it has succeeded. */
+  attempted(kind: 'full' | 'partial', durationMs: number): void;
+  synced(atMs: number): void;
   failed(): void;
   /** Records the time from a pod's change until its rules are programmed. */
   programmed(family: string, latencyMs: number): void;
@@ -42,10 +44,12 @@ export function createSyncMetrics(
   const last = metrics.gauge(
     'kubeproxy_sync_proxy_rules_last_timestamp_seconds',
     'The last time proxy rules were successfully synced',
+    ['ip_family'],
   );
   const failures = metrics.counter(
-    `kubeproxy_sync_proxy_rules_${mode === 'iptables' ? 'iptables_restore' : 'nftables_sync'}_failures_total`,
+    `kubeproxy_sync_proxy_rules_${mode === 'iptables' || mode === 'ipvs' ? 'iptables_restore' : 'nftables_sync'}_failures_total`,
     'Cumulative proxy rules sync failures',
+    ['ip_family'],
   );
   const programming = metrics.histogram(
     'kubeproxy_network_programming_duration_seconds',
@@ -54,14 +58,22 @@ export function createSyncMetrics(
     ['ip_family'],
   );
   return {
-    synced(kind, durationMs, atMs) {
+    attempted(kind, durationMs) {
       for (const ip_family of families()) {
         duration.observe({ ip_family }, durationMs / 1000);
         if (kind === 'full') fullDuration.observe({ ip_family }, durationMs / 1000);
       }
-      last.set(atMs / 1000);
     },
-    failed: () => failures.inc(),
+    synced(atMs) {
+      for (const ip_family of families()) {
+        last.set({ ip_family }, atMs / 1000);
+        // A rate misses the first failure of a series that begins with it.
+        failures.inc({ ip_family }, 0);
+      }
+    },
+    failed() {
+      for (const ip_family of families()) failures.inc({ ip_family });
+    },
     programmed: (ip_family, latencyMs) => programming.observe({ ip_family }, Math.max(0, latencyMs) / 1000),
   };
 }

@@ -114,7 +114,7 @@ export class Cluster implements ClusterView {
   onPod({ kind, object, previous }: Change<Stored<Pod>>): void {
     const key = objectKey(object);
     const placed = this.#placed.get(key);
-    this.#gated.delete(key);
+    const wasGated = this.#gated.delete(key);
     if (kind === 'deleted' || isPodTerminal(object)) {
       this.#options.queue.remove(key);
       this.#clearNomination(key);
@@ -126,10 +126,14 @@ export class Cluster implements ClusterView {
     if (nodeName !== '') {
       this.#options.onResolved(key);
       this.#onPlacedPod(object, nodeName, placed);
-    } else if (this.#isResponsibleFor(object)) this.#onPendingPod(object, previous, placed);
-    else {
+    } else if (this.#isResponsibleFor(object)) {
+      this.#onPendingPod(object, previous, placed, wasGated);
+    } else {
       const refusal = { plugin: 'SchedulingGates', profile: object.spec?.schedulerName ?? '' };
-      if (this.#isOurs(object)) this.#gated.set(key, refusal);
+      if (this.#isOurs(object)) {
+        this.#gated.set(key, refusal);
+        if (!wasGated) this.#options.queue.countGated();
+      }
       this.#options.queue.remove(key);
       this.#clearNomination(key);
       // An assumed pod that is being deleted cannot be bound any more.
@@ -165,7 +169,12 @@ export class Cluster implements ClusterView {
     this.onEvent(isNew ? { kind: 'pod-placed', pod: info } : { kind: 'pod-changed', pod: info, previous: placed.info });
   }
 
-  #onPendingPod(pod: Stored<Pod>, previous: Stored<Pod> | undefined, placed: Placed | undefined): void {
+  #onPendingPod(
+    pod: Stored<Pod>,
+    previous: Stored<Pod> | undefined,
+    placed: Placed | undefined,
+    wasGated: boolean,
+  ): void {
     const { queue, clock, wake } = this.#options;
     // A bound pod is pending again after the store was restored from a backup.
     if (placed?.assumed === false) this.#leave(placed);
@@ -186,7 +195,11 @@ export class Cluster implements ClusterView {
     const nominatedNode = pod.status?.nominatedNodeName ?? '';
     if (nominatedNode !== this.nominations.nodeOf(info.key)) this.#clearNomination(info.key);
     if (nominatedNode !== '') this.nominations.set(info, nominatedNode);
-    queue.update(info, clock.monotonicMs());
+    if (wasGated) {
+      queue.add(info, clock.monotonicMs(), 'UnschedulablePodUpdatePodSchedulingGatesEliminated');
+    } else {
+      queue.update(info, clock.monotonicMs());
+    }
     wake();
   }
 

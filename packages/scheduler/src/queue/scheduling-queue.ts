@@ -31,7 +31,8 @@ export interface QueuedPod {
   attempts: number;
   /** The number of unschedulable and failed attempts, which sets the back-off. */
   failures: number;
-  readonly addedMs: number;
+  /** When the pod was first ready for an attempt. */
+  addedMs: number;
   /** When the pod entered its current state. */
   sinceMs: number;
   backoffUntilMs: number;
@@ -80,7 +81,7 @@ export class SchedulingQueue {
   }
 
   /** Adds a new pending pod. */
-  add(info: PodInfo, nowMs: number): void {
+  add(info: PodInfo, nowMs: number, event = 'UnschedulablePodAdd'): void {
     const queued: QueuedPod = {
       info,
       state: 'active',
@@ -94,7 +95,12 @@ export class SchedulingQueue {
     this.remove(info.key);
     this.#pods.set(info.key, queued);
     this.#active.push(queued);
-    this.#onIncoming('active', 'UnschedulablePodAdd');
+    this.#onIncoming('active', event);
+  }
+
+  /** Counts a new pod that has scheduling gates. It is added when they are gone. */
+  countGated(): void {
+    this.#onIncoming('unschedulable', 'UnschedulablePodAdd');
   }
 
   /** Updates a pending pod. An unschedulable one is retried if its spec or labels changed. */
@@ -275,7 +281,8 @@ export class SchedulingQueue {
   #requeue(queued: QueuedPod, nowMs: number, event: string): void {
     if (queued.state !== 'unschedulable') return;
     this.#unschedulable.delete(queued);
-    this.#gated.delete(queued);
+    const wasHeldBack = this.#gated.delete(queued);
+    if (wasHeldBack && queued.failures === 0) queued.addedMs = nowMs;
     if (queued.backoffUntilMs <= nowMs) {
       this.#activate(queued, nowMs, event);
       return;

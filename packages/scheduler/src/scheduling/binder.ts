@@ -104,7 +104,8 @@ export class Binder {
     }
     queue.placed(queued);
     metrics.attempted(info.schedulerName, 'scheduled', clock.monotonicMs() - attempt.startMs);
-    metrics.bound(clock.monotonicMs() - queued.addedMs, queued.attempts);
+    // `queued.attempts` also counts the times that the pod was held back.
+    metrics.bound(clock.monotonicMs() - queued.addedMs, queued.failures + 1);
     const message = `Successfully assigned ${info.key} to ${nodeName}`;
     const event = { type: 'Normal', reason: 'Scheduled', action: 'Binding', message } as const;
     events.get(info.schedulerName)?.event(podReference(queued), event);

@@ -14,11 +14,11 @@ import type { OnIncoming } from '../queue/scheduling-queue.ts';
 
 /** The scheduler's metrics under upstream's names. */
 export interface SchedulerMetrics {
-  /** The nodes have been filtered and scored, whether or not one fits. */
+  /** The nodes have been filtered and scored. If none fits, the time includes the search for victims. */
   evaluated(durationMs: number): void;
   /** A successful attempt ends with its binding. */
   attempted(profile: string, result: 'scheduled' | 'unschedulable' | 'error', durationMs: number): void;
-  /** From the pod's arrival in the queue to its binding. */
+  /** From the pod's arrival in the active queue to its binding. */
   bound(waitedMs: number, attempts: number): void;
   leading(isLeader: boolean): void;
   /** Times extension points. Each begins where the one before it has ended, and the first one now. */
@@ -103,7 +103,7 @@ export function createSchedulerMetrics(
       duration.observe({ result, profile }, durationMs / 1000);
     },
     bound(waitedMs, tries) {
-      sli.observe({ attempts: tries > 15 ? '15+' : `${tries}` }, waitedMs / 1000);
+      sli.observe({ attempts: tries >= 15 ? '15+' : `${tries}` }, waitedMs / 1000);
       attemptsOfPod.observe(tries);
     },
     timePoints: pointTimer(metrics, clock),

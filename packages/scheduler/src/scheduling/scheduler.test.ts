@@ -9,6 +9,7 @@ import {
   SeriesRecorder,
 } from '@wherry/client';
 import { createMetrics, type Logger, Scope, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
+import { scrape } from '@wherry/daemon/testing';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Cluster } from '../cluster/cluster.ts';
 import { defaultProfile } from '../configuration/profiles.ts';
@@ -50,6 +51,7 @@ describe('Scheduler', () => {
   let beforeResponse: () => void;
   /** How long a patch takes to reach the API server. */
   let patchDelayMs: number;
+  let bindingDelayMs: number;
 
   const answer = (request: ApiRequest): ApiResponse => {
     beforeResponse();
@@ -99,20 +101,22 @@ describe('Scheduler', () => {
     refuseBinding = false;
     bindingsLost = 0;
     patchDelayMs = 0;
+    bindingDelayMs = 0;
     const request = async (sent: ApiRequest) => {
       if (sent.method === 'PATCH' && patchDelayMs > 0) await clock.sleep(patchDelayMs);
+      if (sent.path.endsWith('/binding') && bindingDelayMs > 0) await clock.sleep(bindingDelayMs);
       return answer(sent);
     };
     const client = new ApiClient({ request, close: async () => undefined });
     plans = [];
     beforeResponse = () => undefined;
     const logger: Logger = { ...silentLogger, info: ({ plan }) => plan && plans.push(plan as PlanRecord) };
-    const queue = new SchedulingQueue([defaultProfile]);
     const component = 'default-scheduler';
     const events = new Map([[component, new SeriesRecorder({ client, clock, logger, scope, component })]]);
     const failures = new FailureReporter({ client, events, clock, logger, scope });
     registered = createMetrics();
     const metrics = createSchedulerMetrics(registered, clock, () => cluster);
+    const queue = new SchedulingQueue([defaultProfile], undefined, metrics.incoming);
     const cluster = new Cluster({
       queue,
       listers: { namespaceLabels: () => undefined, workloadSelector: () => undefined, storage: storageOf() },
@@ -248,6 +252,28 @@ describe('Scheduler', () => {
       expect(bindings()).toEqual(['bind b to n']);
     });
 
+    it('the metrics have the seconds of each attempt, and those that the pod has waited', async () => {
+      bindingDelayMs = 250;
+      await clock.advance(20_000);
+      pods.remove('default/a');
+      await clock.advance(5_000);
+      const profile = 'profile=default-scheduler';
+      expect(await scrape(registered)).toMatchObject({
+        scheduler_scheduling_algorithm_duration_seconds_sum: 2,
+        [`scheduler_scheduling_attempt_duration_seconds_sum{${profile},result=unschedulable}`]: 1,
+        [`scheduler_scheduling_attempt_duration_seconds_sum{${profile},result=scheduled}`]: 1.25,
+        [`scheduler_schedule_attempts_total{${profile},result=unschedulable}`]: 1,
+        [`scheduler_schedule_attempts_total{${profile},result=scheduled}`]: 1,
+        [`scheduler_framework_extension_point_duration_seconds_sum{extension_point=Bind,${profile},status=Success}`]: 0.25,
+        'scheduler_pod_scheduling_sli_duration_seconds_sum{attempts=2}': 21.25,
+        scheduler_pod_scheduling_attempts_sum: 2,
+        scheduler_pod_scheduling_attempts_count: 1,
+        'scheduler_queue_incoming_pods_total{event=UnschedulablePodAdd,queue=active}': 1,
+        'scheduler_queue_incoming_pods_total{event=ScheduleAttemptFailure,queue=unschedulable}': 1,
+        'scheduler_queue_incoming_pods_total{event=AssignedPodDelete,queue=active}': 1,
+      });
+    });
+
     it('a pod that is deleted during its attempt is dropped', async () => {
       await clock.advance(500);
       pods.remove('default/a');
@@ -292,6 +318,54 @@ describe('Scheduler', () => {
       'scheduler_schedule_attempts_total{result="error",profile="default-scheduler"} 1',
       'scheduler_scheduling_algorithm_duration_seconds_count 1',
     ]);
+  });
+
+  it.each([
+    [14, '14'],
+    [15, '15+'],
+    [16, '15+'],
+  ])('gives a pod that is bound at attempt %i the label %s', async (count, label) => {
+    let made = 0;
+    beforeResponse = () => {
+      refuseBinding = made < count;
+    };
+    reserve = () => void made++;
+    nodes.upsert(node('n'));
+    pods.upsert(pod('p'));
+    await clock.advance(200_000);
+    expect(await scrape(registered)).toMatchObject({
+      [`scheduler_pod_scheduling_sli_duration_seconds_count{attempts=${label}}`]: 1,
+      scheduler_pod_scheduling_attempts_sum: count,
+    });
+  });
+
+  it('counts a pod with gates as unschedulable, and its wait from when they are removed', async () => {
+    bindingDelayMs = 250;
+    nodes.upsert(node('n'));
+    pods.upsert(pod('p', { spec: { schedulingGates: [{ name: 'a' }, { name: 'b' }] } }));
+    pods.upsert(pod('p', { spec: { schedulingGates: [{ name: 'a' }] } }));
+    await clock.advance(60_000);
+    pods.upsert(pod('p'));
+    await clock.advance(1_000);
+    const samples = await scrape(registered);
+    expect(Object.entries(samples).filter(([series]) => series.includes('incoming'))).toEqual([
+      ['scheduler_queue_incoming_pods_total{event=UnschedulablePodAdd,queue=unschedulable}', 1],
+      ['scheduler_queue_incoming_pods_total{event=UnschedulablePodUpdatePodSchedulingGatesEliminated,queue=active}', 1],
+    ]);
+    expect(samples['scheduler_pod_scheduling_sli_duration_seconds_sum{attempts=1}']).toBe(0.25);
+  });
+
+  it('counts each search for victims, and the victims of each preemption', async () => {
+    nodes.upsert(node('n'));
+    for (const name of ['a', 'b']) pods.upsert(placed(pod(name, { requests: { cpu: '2' } }), 'n'));
+    pods.upsert(large('equal'));
+    pods.upsert(pod('vip', { requests: { cpu: '3' }, spec: { priority: 10 } }));
+    await clock.advance(10);
+    expect(await scrape(registered)).toMatchObject({
+      scheduler_preemption_attempts_total: 2,
+      scheduler_preemption_victims_count: 1,
+      scheduler_preemption_victims_sum: 2,
+    });
   });
 
   it('keeps a pod assumed while the outcome of its binding is unknown', async () => {

@@ -225,21 +225,23 @@ export class Scheduler {
     const { queue, failures, claims, metrics, clock } = this.#options;
     const { queued } = state;
     const { info } = queued;
-    metrics.evaluated(clock.monotonicMs() - state.startMs);
 
     const error = [...attempt.refusals.values()].find(({ isError }) => isError);
     if (error !== undefined) {
       const message = `running "${error.plugin}" filter plugin: ${error.reasons.join(', ')}`;
+      metrics.evaluated(clock.monotonicMs() - state.startMs);
       this.#record(state, attempt, { message });
       this.#fail(state, message);
       return;
     }
 
-    metrics.attempted(info.schedulerName, 'unschedulable', clock.monotonicMs() - state.startMs);
     queue.refused(queued, attempt.plugins, clock.monotonicMs());
     const onPoint = metrics.timePoints(info.schedulerName);
     const preemption = preempt();
     onPoint('PostFilter', postFilterStatus(preemption));
+    const durationMs = clock.monotonicMs() - state.startMs;
+    metrics.evaluated(durationMs);
+    metrics.attempted(info.schedulerName, 'unschedulable', durationMs);
     const { devices } = state.cycle.profile;
     const ofClaims = devices && attempt.preFilterMessage === undefined ? claims?.deallocate(info, devices) : undefined;
     const ofPreemption = preemption?.kind === 'evict' ? undefined : preemption?.message;

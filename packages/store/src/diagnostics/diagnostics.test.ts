@@ -1,4 +1,5 @@
 import { createMetrics } from '@wherry/daemon';
+import { scrape } from '@wherry/daemon/testing';
 import { expect, test } from 'vitest';
 import { votersOnly } from '../raft/types.ts';
 import { CallMetrics } from './call-metrics.ts';
@@ -61,4 +62,16 @@ test.each([
   const { parts, metrics } = setUp();
   new CallMetrics(parts, false).begin(`/etcdserverpb.${path}`)(code);
   expect((await metrics.registry.metrics()).match(/(?<=grpc_code=")\w+(?=.* 1$)/gm)).toEqual([name]);
+});
+
+test('--metrics=extensive adds the seconds of each call', async () => {
+  const { parts, metrics, clock } = setUp();
+  const end = new CallMetrics(parts, true).begin('/etcdserverpb.KV/Range');
+  clock.nowMs = 250;
+  end(0);
+  const labels = 'grpc_method=Range,grpc_service=etcdserverpb.KV,grpc_type=unary';
+  expect(await scrape(metrics)).toMatchObject({
+    [`grpc_server_handling_seconds_sum{${labels}}`]: 0.25,
+    [`grpc_server_handled_total{grpc_code=OK,${labels}}`]: 1,
+  });
 });

@@ -23,7 +23,8 @@ import { Controller } from '../../runtime/controller.ts';
 import { controllerKey } from '../../runtime/owner-keys.ts';
 import { type CronJobPlan, delayAfterChangeMs, planCronJob, withActive } from './plan.ts';
 
-type OnCreated = (scheduledMs: number) => void;
+/** @param skewMs from when the run was due to its Job's creationTimestamp */
+type OnCreated = (skewMs: number) => void;
 
 export function startCronJobs(context: ControllerContext): void {
   const { caches, options } = context;
@@ -35,7 +36,7 @@ export function startCronJobs(context: ControllerContext): void {
     'Time from when a run was due to the creation of its Job',
     exponentialBuckets(1, 2, 10),
   );
-  const onCreated: OnCreated = (scheduledMs) => skew.observe((context.clock.now() - scheduledMs) / 1000);
+  const onCreated: OnCreated = (skewMs) => skew.observe(skewMs / 1000);
   const recorder = context.recorder('cronjob-controller');
   const reconciler = workloadReconciler(resources.cronjobs, recorder, (workload) => reconcile(workload, onCreated));
   controller.watch(
@@ -73,7 +74,7 @@ async function act(workload: Workload<CronJob>, plan: CronJobPlan, onCreated: On
   let { status } = plan;
   const { scheduledMs } = plan;
   if (plan.create !== undefined && scheduledMs !== undefined) {
-    const created = await createJob(workload, plan.create, () => onCreated(scheduledMs));
+    const created = await createJob(workload, plan.create, (createdMs) => onCreated(createdMs - scheduledMs));
     if (created === undefined) return;
     status = withActive(status ?? {}, created, plan.replace, rfc3339(scheduledMs));
   }
@@ -81,10 +82,14 @@ async function act(workload: Workload<CronJob>, plan: CronJobPlan, onCreated: On
 }
 
 /** A Job's name contains its scheduled time, so one run cannot be created twice. */
-async function createJob(workload: Workload, job: Job, onCreated: () => void): Promise<Stored<Job> | undefined> {
+async function createJob(
+  workload: Workload,
+  job: Job,
+  onCreated: (createdMs: number) => void,
+): Promise<Stored<Job> | undefined> {
   try {
     const created = await workload.sync.create(resources.jobs, job);
-    onCreated();
+    onCreated(Date.parse(created.metadata.creationTimestamp));
     workload.event('Normal', 'SuccessfulCreate', `Created job ${created.metadata.name}`);
     return created;
   } catch (error) {

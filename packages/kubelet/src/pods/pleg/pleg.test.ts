@@ -1,4 +1,5 @@
 import { createMetrics, Scope, silentLogger, VirtualClock } from '@wherry/daemon';
+import { scrape } from '@wherry/daemon/testing';
 import { expect, onTestFinished, test } from 'vitest';
 import { podTimings } from '../../metrics/pod-timings.ts';
 import { Pleg } from './pleg.ts';
@@ -18,17 +19,18 @@ function startPleg() {
     version: async () => 'test://1',
     watch: async (onHint) => onHint({ kind: 'container', podUid: 'a', id: 'a', action: 'die' }),
   };
-  const metrics = { counts: new RunningCounts(createMetrics()), timings: podTimings(createMetrics()) };
+  const metrics = createMetrics();
   const pleg = new Pleg({
     runtime,
     clock,
     logger: silentLogger,
     scope,
-    ...metrics,
+    counts: new RunningCounts(metrics),
+    timings: podTimings(metrics),
     onChange: (uid) => woken.push(uid),
   });
   pleg.start();
-  return { clock, pods, woken, runtime, pleg };
+  return { clock, pods, woken, runtime, pleg, metrics };
 }
 
 test('wakes a pod at the next relist, also if a worker has read the change before', async () => {
@@ -69,4 +71,22 @@ test('the runtime is down 30 s after its last health check', async () => {
   expect(pleg.problems).toEqual([]);
   await clock.advance(1_000);
   expect(pleg.problems).toEqual(['container runtime is down']);
+});
+
+test('the metrics have the seconds of each relist and between two, and count what runs', async () => {
+  const { clock, pods, runtime, metrics } = startPleg();
+  pods.set('a', { ...podWith('a', 'running'), sandboxes: [{ id: 's', ready: true }] });
+  pods.set('b', { ...podWith('b', 'exited'), sandboxes: [{ id: 't', ready: false }] });
+  await clock.advance(500);
+  const list = runtime.list;
+  runtime.list = () => clock.sleep(250).then(list);
+  // As upstream, the period of one second begins when a relist ends: they begin at 1 and 2.25 s.
+  await clock.advance(2_500);
+  expect(await scrape(metrics)).toMatchObject({
+    kubelet_pleg_relist_duration_seconds_sum: 0.5,
+    kubelet_pleg_relist_interval_seconds_sum: 1.25,
+    kubelet_running_pods: 1,
+    'kubelet_running_containers{container_state=running}': 1,
+    'kubelet_running_containers{container_state=exited}': 1,
+  });
 });
