@@ -83,6 +83,14 @@ describe('boundaries', () => {
     expect(offences(ofCli, ({ text }) => text.match(asValue) ?? [])).toEqual([]);
   });
 
+  it("lets only the CLI's providers ask whether a cluster is in a container or on machines", () => {
+    const question = /\bread(?:Container|Machines)Record\(|\bhasRecord\(\w+, '(?:container|machines)'/g;
+    // `state` names the files, and a drill always runs on machines.
+    const mayAsk = /^packages\/cli\/src\/(clusters\/|container\/|machines\/|state\/folder-contents|drills\/)/;
+    const others = production.filter(({ path }) => !mayAsk.test(path));
+    expect(offences(others, ({ text }) => text.match(question) ?? [])).toEqual([]);
+  });
+
   it('lets only the API server import the store, and the simulation, which runs both', () => {
     const users = sources.filter(({ imports }) =>
       imports.some(({ specifier }) => specifier.startsWith('@wherry/store')),

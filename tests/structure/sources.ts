@@ -7,8 +7,11 @@ export const root = fileURLToPath(new URL('../..', import.meta.url));
 interface Boundaries {
   /** Package → what it may import of the others: `name`, or `name/subpath`. */
   readonly packages: Readonly<Record<string, readonly string[]>>;
-  /** Package → its layers, lowest first. A layer lists folders of src/, separated by spaces. */
-  readonly layers: Readonly<Record<string, readonly string[]>>;
+  /**
+   * Package → its layers, lowest first. A layer lists folders of src/, separated by spaces. They may import each other
+   * only if the layers have names.
+   */
+  readonly layers: Readonly<Record<string, readonly string[] | Readonly<Record<string, string>>>>;
   readonly pureFolders: readonly string[];
   /** Where the host's clock, randomness, environment and console may be touched. */
   readonly hostAccess: readonly string[];

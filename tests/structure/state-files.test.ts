@@ -9,7 +9,7 @@ const exceptions = {
   'apiserver/src/audit/audit-log.ts': 'a log',
   'cli/src/host/spawn-detached.ts': 'a log',
   'cli/src/lifecycle/restart-exited.ts': 'a log',
-  'cli/src/supervisor/keep-logs.ts': 'copies of logs',
+  'cli/src/clusters/on-host.ts': 'copies of logs',
   'kubelet/src/logs/log-copy.ts': "containers' logs",
   'kubelet/src/runtime/cri/log-rotation.ts': "containers' logs",
   'store/src/wal': "the store's log and snapshots, which are simulated with a disk of their own",

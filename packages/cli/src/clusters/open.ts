@@ -1,4 +1,4 @@
-// The one place where a command finds out which kind of cluster it has.
+// Chooses a cluster's provider. No folder above this one asks which kind of cluster it has.
 import type { ConnectionFlags } from '@wherry/kubectl';
 import type { Command } from 'commander';
 import { readContainerRecord } from '../container/record.ts';
@@ -10,28 +10,46 @@ import { unknownFormat, unlessDamaged } from '../state/format-version.ts';
 import { layoutOfKubeconfig } from '../state/kubeconfig-cluster.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { isOwnCluster, readConfig } from '../state/stored-config.ts';
-import type { Cluster, Target } from './cluster.ts';
 import { inContainer } from './in-container.ts';
 import { onHost } from './on-host.ts';
 import { onMachines } from './on-machines.ts';
+import type { Entry, Provider, Target } from './provider.ts';
 
 interface OpenOptions {
   /** The command handles a copied or moved folder itself, or only reads it. */
-  readonly acceptsAnyFolder?: true;
+  readonly acceptsAnyFolder?: boolean;
   /** A flag such as --out points the command at something other than the cluster, so it runs on this host. */
   readonly hasOtherTarget?: boolean;
 }
 
 /**
- * The cluster of the command's `--name`.
+ * The provider of the command's `--name`.
  * @throws Failure for a copied or moved folder; Damaged
  */
-export function openCluster(context: Context, command: Command, options: OpenOptions = {}): Cluster {
+export function openCluster(context: Context, command: Command, options: OpenOptions = {}): Provider {
   const target = targetOf(context, command.opts<{ name: string }>().name);
   if (!options.acceptsAnyFolder && !options.hasOtherTarget) rejectDisplaced(target.layout);
   warnAboutHollowNodes(context, target.layout);
-  const cluster = clusterAt(target, command);
-  return options.hasOtherTarget ? onHost(target) : cluster;
+  const provider = providerOf(target);
+  return options.hasOtherTarget ? onHost(target) : provider;
+}
+
+export type ReachOptions = OpenOptions & Entry;
+
+/**
+ * Begins a command that works on the daemons and files of `wherry up`. It returns only if they are on this host.
+ * @param instead the advice for a cluster of kubeadm
+ * @throws Exit after the command has run in the cluster's container; Failure
+ */
+export async function reachDaemons(
+  context: Context,
+  command: Command,
+  instead: string,
+  { acceptsAnyFolder = false, hasOtherTarget = false, ...entry }: ReachOptions = {},
+): Promise<void> {
+  const provider = openCluster(context, command, { acceptsAnyFolder, hasOtherTarget });
+  await provider.requireOwnDaemons(command, instead);
+  await provider.enter(entry);
 }
 
 export const targetOf = (context: Context, name: string): Target => ({
@@ -47,15 +65,15 @@ export async function targetOfKubeconfig(context: Context, flags: ConnectionFlag
 }
 
 /** @throws Damaged */
-export function clusterAt(target: Target, command: Command): Cluster {
+export function providerOf(target: Target): Provider {
   const record = readContainerRecord(target.layout);
   if (record !== undefined) return inContainer(target, record);
-  return hasRecord(target.layout, 'machines') ? onMachines(target, command) : onHost(target);
+  return hasRecord(target.layout, 'machines') ? onMachines(target) : onHost(target);
 }
 
 /** For operations that a container shares with the host, and that must work without its record, such as `down`. */
-export function clusterEvenIfDamaged(target: Target, command: Command): Cluster {
-  if (hasRecord(target.layout, 'machines')) return onMachines(target, command);
+export function providerEvenIfDamaged(target: Target): Provider {
+  if (hasRecord(target.layout, 'machines')) return onMachines(target);
   const record = hasRecord(target.layout, 'container')
     ? unlessDamaged(() => readContainerRecord(target.layout))
     : undefined;

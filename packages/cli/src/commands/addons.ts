@@ -1,6 +1,6 @@
 import { type ConnectionFlags, durationMs, withConnectionFlags } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import { clusterEvenIfDamaged, targetOfKubeconfig } from '../clusters/open.ts';
+import { providerEvenIfDamaged, targetOfKubeconfig } from '../clusters/open.ts';
 import type { CommandDefinition, Context } from '../context/context.ts';
 
 interface AddonsFlags extends ConnectionFlags {
@@ -8,6 +8,9 @@ interface AddonsFlags extends ConnectionFlags {
   readonly metrics?: boolean;
   readonly timeout: string;
 }
+
+const ON_MACHINES =
+  'run "kubeadm init phase addon all --config /etc/kubernetes/kubeadm.yaml", and "kubectl apply -f /etc/kubernetes/addons"';
 
 /** `wherry addons`: the add-on step of `wherry up`, for clusters that are assembled by hand. */
 export const addonsCommands: CommandDefinition = (parent, context) => {
@@ -20,9 +23,9 @@ export const addonsCommands: CommandDefinition = (parent, context) => {
     .option('--metrics', 'also register the metrics.k8s.io APIService, served by the metrics-server daemon')
     .option('--timeout <duration>', 'how long to wait for the API server; 0s waits forever', '2m0s')
     .action(async (flags: AddonsFlags, command) => {
-      const here = () => applyAddons(context, flags);
       const target = await targetOfKubeconfig(context, flags);
-      await (target === undefined ? here() : clusterEvenIfDamaged(target, command).applyAddons(here));
+      if (target !== undefined) await providerEvenIfDamaged(target).requireOwnDaemons(command, ON_MACHINES);
+      await applyAddons(context, flags);
     });
 };
 

@@ -1,8 +1,9 @@
 import { Option } from 'commander';
 import { openCluster } from '../clusters/open.ts';
+import type { Entry } from '../clusters/provider.ts';
 import type { ConsoleFlags } from '../console/run-console.ts';
 import type { PlaygroundFlags } from '../console/run-playground.ts';
-import type { CommandDefinition } from '../context/context.ts';
+import type { CommandDefinition, Context } from '../context/context.ts';
 import { clusterCommand, parsePort } from './options.ts';
 
 export const consoleCommand: CommandDefinition = (parent, context) => {
@@ -10,8 +11,22 @@ export const consoleCommand: CommandDefinition = (parent, context) => {
     .option('--port <port>', "the page's port on 127.0.0.1 (default: a free one)", parsePort)
     .option('--open', 'open the page in a browser')
     .addHelpText('after', "\nThe printed link gives an administrator's rights until the command ends.")
-    .action((flags: ConsoleFlags, command) => openCluster(context, command).console(flags));
+    .action(async (flags: ConsoleFlags, command) => {
+      const { machines } = await openCluster(context, command).enter(inContainer(context, flags));
+      if (machines === undefined) await (await import('../console/run-console.ts')).runConsole(context, flags);
+      else await (await import('../console/machine-console.ts')).runMachineConsole(await machines(), flags);
+    });
 };
+
+function inContainer(context: Context, { name, port = 0, open }: ConsoleFlags): Entry {
+  // The link is all that the command prints to stdout.
+  const onOutput = async (bytes: Buffer) => {
+    await context.terminal.write(bytes);
+    const [link] = /^http:\/\/127\.0\.0\.1:\d+\/\w+\/$/m.exec(String(bytes)) ?? [];
+    if (link !== undefined && open) await (await import('../console/run-console.ts')).showLink(context, link);
+  };
+  return { words: ['console', '--name', name], pagePort: port, changes: 'runs', onOutput };
+}
 
 export const playgroundCommand: CommandDefinition = (parent, context) => {
   parent

@@ -1,3 +1,4 @@
+import { USE_USUAL_TOOLS } from '../clusters/on-machines.ts';
 import { openCluster } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import { clusterCommand } from './options.ts';
@@ -9,8 +10,12 @@ export const containerCommands: CommandDefinition = (parent, context) => {
     group,
     'up <flags>',
     'in the container: start the cluster with these flags (JSON), and print the result as JSON',
-  ).action((flags: string, _, command) => openCluster(context, command).upInside(JSON.parse(flags)));
-  clusterCommand(group, 'tunnel', "on the host: forward the cluster's ports").action((_, command) =>
-    openCluster(context, command).tunnel(),
-  );
+  ).action(async (flags: string, { name }, command) => {
+    await openCluster(context, command).requireOwnDaemons(command, USE_USUAL_TOOLS);
+    await (await import('../clusters/up.ts')).runUpInside(context, name, JSON.parse(flags));
+  });
+  clusterCommand(group, 'tunnel', "on the host: forward the cluster's ports").action(async ({ name }, command) => {
+    await openCluster(context, command).requireOwnDaemons(command, USE_USUAL_TOOLS);
+    await (await import('../container/forward.ts')).runTunnel(context, name);
+  });
 };

@@ -1,14 +1,13 @@
 import { Option } from 'commander';
 import { openCluster } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
-import type { DoctorFlags } from '../operations/doctor.ts';
 import { clusterCommand } from './options.ts';
 
 export const doctorCommand: CommandDefinition = (parent, context) => {
   clusterCommand(parent, 'doctor', 'check this computer and a running cluster, and suggest fixes')
     .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
     .addHelpText('after', outcome)
-    .action((flags: DoctorFlags, command) => openCluster(context, command).doctor(flags));
+    .action(({ output }, command) => openCluster(context, command).doctor(output));
 };
 
 const outcome = `

@@ -1,4 +1,4 @@
-import { clusterEvenIfDamaged, targetOf } from '../clusters/open.ts';
+import { providerEvenIfDamaged, targetOf } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import { type ClusterFlag, clusterCommand } from './options.ts';
 
@@ -9,7 +9,5 @@ interface DownFlags extends ClusterFlag {
 export const downCommand: CommandDefinition = (parent, context) => {
   clusterCommand(parent, 'down', 'stop a cluster and keep its data')
     .option('--delete', 'also delete its data, certificates, containers and network')
-    .action((flags: DownFlags, command) =>
-      clusterEvenIfDamaged(targetOf(context, flags.name), command).down(flags.delete === true),
-    );
+    .action((flags: DownFlags) => providerEvenIfDamaged(targetOf(context, flags.name)).down(flags.delete === true));
 };

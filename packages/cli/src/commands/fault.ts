@@ -9,8 +9,12 @@ import { clusterCommand } from './options.ts';
 /** `wherry fault`: injects single faults by hand. `wherry lab` runs scripted experiments. */
 export const faultCommands: CommandDefinition = (parent, context) => {
   const group = parent.command('fault').description('inject faults into a running cluster, and clear them');
-  const cluster = (flags: SiteFlags, command: Command) =>
-    openCluster(context, command, { hasOtherTarget: flags.compose !== undefined || flags.host !== undefined });
+  const actions = () => import('../lab/fault-actions.ts');
+  async function withSite<T extends SiteFlags>(flags: T, command: Command, needsEngine = false): Promise<T> {
+    const hasOtherTarget = flags.compose !== undefined || flags.host !== undefined;
+    const { faultSite } = await openCluster(context, command, { hasOtherTarget }).enter();
+    return faultSite === undefined ? flags : { ...flags, site: await faultSite(needsEngine) };
+  }
   const add = siteCommand(
     group,
     'add <kind> <targets...>',
@@ -19,23 +23,32 @@ export const faultCommands: CommandDefinition = (parent, context) => {
   for (const [flag, help, initial] of faultOptions) add.option(flag, help, initial);
   add
     .addHelpText('after', targets)
-    .action((kind: string, targets: string[], flags: FaultFlags & SiteFlags, command) =>
-      cluster(flags, command).addFault(kind, targets, flags),
-    );
+    .action(async (kind: string, targets: string[], flags: FaultFlags & SiteFlags, command) => {
+      const located = await withSite(flags, command, true);
+      await (await actions()).addFault(context, kind, targets, located);
+    });
   group
     .command('kinds')
     .description('list the kinds of faults')
-    .action(async () => (await import('../lab/fault-actions.ts')).listKinds(context));
-  siteCommand(group, 'list', 'list the active faults, and how often each has hit').action((flags: SiteFlags, command) =>
-    cluster(flags, command).listFaults(flags),
+    .action(async () => (await actions()).listKinds(context));
+  siteCommand(group, 'list', 'list the active faults, and how often each has hit').action(
+    async (flags: SiteFlags, command) => {
+      const located = await withSite(flags, command);
+      await (await actions()).listFaults(context, located);
+    },
   );
   siteCommand(group, 'clear [id]', 'end a fault, or all of them with --all')
     .option('--all', 'end all faults, including those of experiments')
-    .action((id: string | undefined, { all, ...flags }: SiteFlags & { readonly all?: true }, command) =>
-      cluster(flags, command).clearFaults(id, all, flags),
-    );
-  siteCommand(group, 'keep', 'end faults when they expire', { hidden: true }).action((flags: SiteFlags, command) =>
-    cluster(flags, command).keepFaults(flags),
+    .action(async (id: string | undefined, { all, ...flags }: SiteFlags & { readonly all?: true }, command) => {
+      const located = await withSite(flags, command);
+      const { chosenFaults, clearFaults } = await actions();
+      await clearFaults(context, located, chosenFaults(id, all));
+    });
+  siteCommand(group, 'keep', 'end faults when they expire', { hidden: true }).action(
+    async (flags: SiteFlags, command) => {
+      const located = await withSite(flags, command);
+      await (await actions()).keep(context, located);
+    },
   );
 };
 

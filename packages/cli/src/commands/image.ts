@@ -1,7 +1,7 @@
 import { collectArray } from '@wherry/kubectl';
 import type { Command } from 'commander';
-import type { Cluster } from '../clusters/cluster.ts';
-import { clusterAt, openCluster, targetOf } from '../clusters/open.ts';
+import { openCluster, providerOf, targetOf } from '../clusters/open.ts';
+import type { Provider } from '../clusters/provider.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import { clusterCommand } from './options.ts';
 
@@ -15,19 +15,18 @@ interface ImportFlags {
  */
 export const imageCommands: CommandDefinition = (parent, context) => {
   const group = parent.command('image').description('build and load images without a registry');
-  async function receivers(command: Command): Promise<readonly Cluster[]> {
+  async function receivers(command: Command): Promise<readonly Provider[]> {
     const named = openCluster(context, command);
     if (command.getOptionValueSource('name') !== 'default') return [named];
-    const { hasRunningMachines } = await import('../machines/images.ts');
-    const names = await (await import('../operations/image-targets.ts')).targetClusters(context, hasRunningMachines);
-    return names.map((name) => clusterAt(targetOf(context, name), command));
+    const names = await (await import('../clusters/image-targets.ts')).targetClusters(context);
+    return names.map((name) => providerOf(targetOf(context, name)));
   }
   group.addHelpText('after', '\nWithout --name, "load" and "import" apply to all running clusters.');
   clusterCommand(
     group,
     'samples',
     'build the sample images wherry/echo:1 and :2, wherry/client:1 and wherry/webhook:1',
-  ).action((_, command) => openCluster(context, command).makeSamples());
+  ).action(async (_, command) => (await openCluster(context, command).enter()).makeSamples());
   clusterCommand(
     group,
     'load <image-or-archive>',

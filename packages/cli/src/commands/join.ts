@@ -42,7 +42,9 @@ export const joinCommand: CommandDefinition = (parent, context) => {
     .option('--kubelet-arg <name=value>', 'extra flag for the kubelet; may be repeated', collectArray, [])
     .option('--proxy-arg <name=value>', 'extra flag for the proxy; may be repeated', collectArray, [])
     .option('--out <folder>', 'write the kubelet bootstrap files to this folder and start nothing (for systemd)')
-    .action((endpoint: string, flags: JoinFlags, command) =>
-      openCluster(context, command, { hasOtherTarget: flags.out !== undefined }).join(endpoint, flags),
-    );
+    .action(async (endpoint: string, flags: JoinFlags, command) => {
+      const provider = openCluster(context, command, { hasOtherTarget: flags.out !== undefined });
+      await provider.requireOwnDaemons(command, 'run "kubeadm token create --print-join-command"');
+      await (await import('../joining/join.ts')).join(context, endpoint, flags);
+    });
 };

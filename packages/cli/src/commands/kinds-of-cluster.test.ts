@@ -10,11 +10,12 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { writeLocation } from '../state/location.ts';
 
 const implementations = `
-  console/run-console container/forward joining/join joining/reset lab/fault-actions lab/run-lab lab/watch-lab
-  lifecycle/restart-exited machines/console machines/doctor machines/down machines/engine machines/faults
-  machines/images machines/nodes machines/shell machines/status machines/up operations/daemon operations/daemon-logs
-  operations/doctor operations/down operations/image operations/node operations/status operations/up
-  pki/encryption-keys pki/init pki/kubeconfig pki/node pki/renew pki/rotate pki/store store/site supervisor/supervise`;
+  clusters/container-operations clusters/down clusters/up console/machine-console console/run-console container/forward
+  joining/join joining/reset lab/fault-actions lab/run-lab lab/watch-lab lifecycle/restart-exited machines/doctor
+  machines/down machines/engine machines/faults machines/images machines/nodes machines/shell machines/status
+  machines/up operations/daemon operations/daemon-logs operations/doctor operations/image operations/node
+  operations/status pki/encryption-keys pki/init pki/kubeconfig pki/node pki/renew pki/rotate pki/store store/site
+  supervisor/supervise`;
 
 const lines = `
   up --nodes 1 --timeout 9s | up --kubeadm | up --bare | up --addons | down | down --delete | status -o json

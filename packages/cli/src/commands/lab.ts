@@ -1,6 +1,7 @@
 import { collect, collectArray } from '@wherry/kubectl';
+import { hintFor } from '@wherry/presets';
 import { Option } from 'commander';
-import { clusterEvenIfDamaged, openCluster, targetOf } from '../clusters/open.ts';
+import { providerEvenIfDamaged, reachDaemons, targetOf } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { ExploreFlags } from '../lab/explore.ts';
 import type { RunFlags } from '../lab/prepare-run.ts';
@@ -95,9 +96,13 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .addHelpText('after', outcome)
     .action(async (name: string, flags: RunFlags, command) => {
       const { isStudy } = await import('../lab/study/check-study.ts');
-      if (isStudy(flags)) await (await import('../lab/study/run-study.ts')).runStudy(context, name, flags);
-      else if (flags.cluster === undefined) await (await import('../lab/run-lab.ts')).runLab(context, name, flags);
-      else await clusterEvenIfDamaged(targetOf(context, flags.cluster), command).runLab(name, flags);
+      if (isStudy(flags)) return (await import('../lab/study/run-study.ts')).runStudy(context, name, flags);
+      if (flags.cluster !== undefined) {
+        const target = targetOf(context, flags.cluster);
+        const instead = `break it by hand, or use ${hintFor(target.layout, 'fault add')} from outside`;
+        await providerEvenIfDamaged(target).requireOwnDaemons(command, instead);
+      }
+      await (await import('../lab/run-lab.ts')).runLab(context, name, flags);
     });
   group
     .command('explore')
@@ -122,7 +127,11 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .option('--all', 'show every log record')
     .option('--browser', 'serve a live timeline page instead, and print its URL')
     .option('--port <port>', "the page's port (default: a free one)", parsePort)
-    .action((flags: WatchFlags, command) => openCluster(context, command).watchLab(flags));
+    .action(async (flags: WatchFlags, command) => {
+      const instead = 'run "kubectl get events -A --watch" or "journalctl -f"';
+      await reachDaemons(context, command, instead, flags.browser ? { pagePort: flags.port ?? 0 } : {});
+      await (await import('../lab/watch-lab.ts')).watchLab(context, flags);
+    });
   group
     .command('runs')
     .description('list the saved runs and studies')

@@ -11,10 +11,10 @@ export const nodeCommands: CommandDefinition = (parent, context) => {
     .command('node')
     .description('kill and start whole nodes; open a shell on a machine, or prepare one');
   clusterCommand(group, 'kill <node>', "kill a node's kubelet, proxy and containers, like a power failure").action(
-    (node: string, _, command) => openCluster(context, command).killNode(node),
+    async (node: string, _, command) => (await openCluster(context, command).enter()).kill(node),
   );
   clusterCommand(group, 'start <node>', 'restart a killed node with the same name and address').action(
-    (node: string, _, command) => openCluster(context, command).startNode(node),
+    async (node: string, _, command) => (await openCluster(context, command).enter()).start(node),
   );
   clusterCommand(
     group,

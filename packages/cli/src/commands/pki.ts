@@ -2,7 +2,7 @@ import { parseDuration } from '@wherry/formats';
 import { collect } from '@wherry/kubectl';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';
-import { openCluster } from '../clusters/open.ts';
+import { type ReachOptions, reachDaemons } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { PkiFolderOptions } from '../pki/folder.ts';
 import type { InitOptions } from '../pki/init.ts';
@@ -13,11 +13,13 @@ import type { RotateOptions } from '../pki/rotate.ts';
 import type { MemberOptions } from '../pki/store.ts';
 import { clusterCommand, clusterOption } from './options.ts';
 
+const USE_CERTS_PHASE = 'use "kubeadm init phase certs" and the files in /etc/kubernetes/pki';
+
 /** `wherry pki`: creates certificates for clusters that are assembled by hand, and renews them. */
 export const pkiCommands: CommandDefinition = (parent, context) => {
   const group = parent.command('pki').description('create and renew certificates and kubeconfigs');
-  const cluster = (flags: PkiFolderOptions, command: Command) =>
-    openCluster(context, command, { hasOtherTarget: flags.out !== undefined });
+  const reach = (command: Command, instead = USE_CERTS_PHASE, options: ReachOptions = {}) =>
+    reachDaemons(context, command, instead, { hasOtherTarget: command.opts()['out'] !== undefined, ...options });
   withPkiFolder(group.command('init'))
     .description("create a cluster's CAs, certificates and admin kubeconfig; valid ones are kept")
     .option(
@@ -26,28 +28,41 @@ export const pkiCommands: CommandDefinition = (parent, context) => {
       collect,
       [],
     )
-    .action((flags: InitOptions, command) => cluster(flags, command).initPki(flags));
+    .action(async (flags: InitOptions, command) => {
+      await reach(command);
+      await (await import('../pki/init.ts')).initPki(context, flags);
+    });
   withPkiFolder(group.command('node <node>'))
     .description("create a node's certificates; valid ones are kept")
     .option('--address <address>', 'address of the node; may be repeated', collect, [])
     .option('--server <url>', 'URL of the API server; also writes the folder nodes/<node> to copy to the node')
-    .action((node: string, flags: NodeOptions, command) => cluster(flags, command).nodePki(node, flags));
+    .action(async (node: string, flags: NodeOptions, command) => {
+      await reach(command);
+      await (await import('../pki/node.ts')).nodePki(context, node, flags);
+    });
   withPkiFolder(group.command('store <member>'))
     .description('create the certificates of a store member on its own host; valid ones are kept')
     .option('--address <address>', 'address or name of the member; may be repeated', collect, [])
-    .action((member: string, flags: MemberOptions, command) => cluster(flags, command).storePki(member, flags));
+    .action(async (member: string, flags: MemberOptions, command) => {
+      await reach(command);
+      await (await import('../pki/store.ts')).storePki(context, member, flags);
+    });
   withPkiFolder(group.command('kubeconfig <identity>'))
     .description('write the kubeconfig of admin, scheduler, controller-manager, proxy, dns or node/<name>')
     .requiredOption('--server <url>', 'URL of the API server')
     .requiredOption('--file <file>', 'output file')
-    .action((identity: string, flags: KubeconfigOptions, command) =>
-      cluster(flags, command).writeKubeconfig(identity, flags),
-    );
+    .action(async (identity: string, flags: KubeconfigOptions, command) => {
+      await reach(command, 'run "kubeadm kubeconfig user --client-name NAME"', {
+        writes: flags.file,
+        worksWhenDown: true,
+      });
+      await (await import('../pki/kubeconfig.ts')).writeKubeconfig(context, identity, flags);
+    });
   withPkiFolder(group.command('expiration'))
     .description('show when certificates expire')
-    .action((flags: PkiFolderOptions, command) => {
-      const hasOtherTarget = flags.out !== undefined;
-      return openCluster(context, command, { acceptsAnyFolder: true, hasOtherTarget }).showExpiration(flags);
+    .action(async (flags: PkiFolderOptions, command) => {
+      await reach(command, 'run "kubeadm certs check-expiration"', { acceptsAnyFolder: true, worksWhenDown: true });
+      await (await import('../pki/renew.ts')).showExpiration(context, flags);
     });
   withPkiFolder(group.command('renew [certificates...]'))
     .description('renew the named certificates (see "pki expiration"), or all of them')
@@ -56,14 +71,18 @@ export const pkiCommands: CommandDefinition = (parent, context) => {
         .argParser(parseValidity)
         .default(365 * 86_400_000, '8760h'),
     )
-    .action((names: readonly string[], flags: RenewOptions, command) =>
-      cluster(flags, command).renewCertificates(names, flags),
-    );
+    .action(async (names: readonly string[], flags: RenewOptions, command) => {
+      await reach(command, 'run "kubeadm certs renew all"', { changes: 'kubeconfig', worksWhenDown: true });
+      await (await import('../pki/renew.ts')).renewCertificates(context, names, flags);
+    });
   clusterCommand(group, 'rotate-ca', 'replace the CAs of a cluster created by "wherry up"')
     .addHelpText('after', () => `\nSee ${shippedPath(context, 'docs/operate/certificates.md')}.`)
     .addOption(new Option('--until <phase>', 'stop after this phase').choices(['trust', 'reissue']))
     .option('--force', 'continue even if nodes have joined from other hosts; they must join again')
-    .action((flags: RotateOptions, command) => openCluster(context, command).rotateAuthorities(flags));
+    .action(async (flags: RotateOptions, command) => {
+      await reach(command, USE_CERTS_PHASE, { changes: 'kubeconfig' });
+      await (await import('../pki/rotate.ts')).rotateAuthorities(context, flags);
+    });
 };
 
 function parseValidity(text: string): number {

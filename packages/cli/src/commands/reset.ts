@@ -10,7 +10,8 @@ interface ResetFlags extends ClusterFlag {
 export const resetCommand: CommandDefinition = (parent, context) => {
   clusterCommand(parent, 'reset', 'undo "wherry join" on this host')
     .option('-f, --force', 'confirm that the pods of the node are stopped and its files deleted')
-    .action((flags: ResetFlags, command) =>
-      openCluster(context, command, { acceptsAnyFolder: true }).reset(flags.force === true),
-    );
+    .action(async ({ name, force }: ResetFlags, command) => {
+      await openCluster(context, command, { acceptsAnyFolder: true }).requireOwnDaemons(command, 'run "kubeadm reset"');
+      await (await import('../joining/reset.ts')).reset(context, name, force === true);
+    });
 };

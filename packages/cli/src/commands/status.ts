@@ -1,14 +1,13 @@
 import { Option } from 'commander';
 import { openCluster } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
-import type { StatusFlags } from '../operations/status.ts';
 import { clusterCommand } from './options.ts';
 
 export const statusCommand: CommandDefinition = (parent, context) => {
   clusterCommand(parent, 'status', 'show every daemon of a cluster and whether it is healthy, and the active faults')
     .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
     .addHelpText('after', exitCodes)
-    .action((flags: StatusFlags, command) => openCluster(context, command).status(flags));
+    .action(({ output }, command) => openCluster(context, command).status(output));
 };
 
 const exitCodes = `
@@ -21,12 +20,7 @@ export const clustersCommand: CommandDefinition = (parent, context) => {
     .description('list the clusters on this computer')
     .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
     .addHelpText('after', columns)
-    .action(async ({ output }: { readonly output?: 'json' }) => {
-      const { listClusters } = await import('../operations/list-clusters.ts');
-      await listClusters(context, output, async (...args) =>
-        (await import('../machines/status.ts')).readMachines(...args),
-      );
-    });
+    .action(async ({ output }) => (await import('../clusters/list.ts')).listClusters(context, output));
 };
 
 const columns = `

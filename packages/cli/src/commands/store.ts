@@ -1,7 +1,14 @@
 import * as kubectl from '@wherry/kubectl';
-import { openCluster } from '../clusters/open.ts';
+import { hintFor } from '@wherry/presets';
+import { MANIFESTS } from '../clusters/on-machines.ts';
+import { reachDaemons } from '../clusters/open.ts';
+import type { Entry } from '../clusters/provider.ts';
 import type { CommandDefinition } from '../context/context.ts';
+import { clusterLayout, keysFileOf } from '../state/layout.ts';
 import { clusterOption } from './options.ts';
+
+const ETCDCTL =
+  'etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key';
 
 export const storeCommands: CommandDefinition = (parent, context) =>
   kubectl.storeCommands(parent, {
@@ -9,6 +16,36 @@ export const storeCommands: CommandDefinition = (parent, context) =>
     open: async (flags) => (await import('../store/site.ts')).storeSite(context, flags),
     locate(flags, command, here) {
       const hasOtherTarget = flags.endpoints !== undefined || flags.dataDir !== undefined;
-      return openCluster(context, command, { hasOtherTarget }).store(here);
+      const reach = (instead: string, entry?: Entry) =>
+        reachDaemons(context, command, instead, { hasOtherTarget, ...entry });
+      return {
+        async request(etcdctl, send) {
+          await reach(`run "${ETCDCTL} ${etcdctl}"`);
+          await here.request(etcdctl, send);
+        },
+        async printEnvironment() {
+          const own = hintFor(clusterLayout(context.home, flags.name), 'store');
+          const refusal = `The store of a cluster inside a container is not published: use ${own}, not etcdctl`;
+          await reach(`run "${ETCDCTL} COMMAND"`, { refusal });
+          await here.printEnvironment();
+        },
+        async save(file, given) {
+          // The keys must leave a container too: its volume goes with `down --delete`.
+          const keysFile = given ?? keysFileOf(file);
+          const words = given ? context.words : [...context.words, `--keys-file=${keysFile}`];
+          await reach(`run "${ETCDCTL} snapshot save"`, { words, writes: file, keysFile });
+          await here.save(file, given);
+        },
+        async restore(file, all) {
+          const instead = `run "etcdutl snapshot restore FILE --data-dir FOLDER", and name that folder in ${MANIFESTS}/etcd.yaml`;
+          await reach(instead, { reads: file, keysFile: all.keysFile ?? keysFileOf(file), worksWhenDown: true });
+          await here.restore(file, all);
+        },
+        async recover(all) {
+          const instead = `start the remaining member once with --force-new-cluster in ${MANIFESTS}/etcd.yaml`;
+          await reach(instead, { worksWhenDown: true });
+          await here.recover(all);
+        },
+      };
     },
   });

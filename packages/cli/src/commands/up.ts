@@ -4,7 +4,7 @@ import { extraFlagOptions } from '@wherry/presets';
 import { InvalidArgumentError, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';
 import { onMachines } from '../clusters/on-machines.ts';
-import { clusterEvenIfDamaged, targetOf } from '../clusters/open.ts';
+import { providerEvenIfDamaged, targetOf } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import { withWaitLimit } from '../context/wait-limit.ts';
 import type { MachineFlags } from '../machines/settings.ts';
@@ -150,10 +150,10 @@ export const upCommand: CommandDefinition = (parent, context) => {
     .option('--etcd-prefix <prefix>', "prefix of the cluster's keys in etcd (default: /registry)")
     .optionsGroup('Daemons:')
     .addHelpText('after', () => `${profiles}\nThe manual is in ${shippedPath(context, 'docs')}.`)
-    .action(({ name, timeout, ...flags }: ClusterFlag & MachineFlags & { readonly timeout?: string }, command) => {
+    .action(({ name, timeout, ...flags }: ClusterFlag & MachineFlags & { readonly timeout?: string }) => {
       const target = targetOf(withWaitLimit(context, timeout), name);
-      const cluster = flags.kubeadm ? onMachines(target, command) : clusterEvenIfDamaged(target, command);
-      return cluster.up(flags);
+      const provider = flags.kubeadm ? onMachines(target) : providerEvenIfDamaged(target);
+      return provider.up(flags);
     });
   for (const { option, kind } of extraFlagOptions)
     command.option(`--${option} <flag=value>`, `extra flag for each ${kind}, see below`, collectArray);

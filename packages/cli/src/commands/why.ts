@@ -1,5 +1,5 @@
 import * as kubectl from '@wherry/kubectl';
-import { clusterAt, targetOfKubeconfig } from '../clusters/open.ts';
+import { providerOf, targetOfKubeconfig } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 
 export const whyCommand: CommandDefinition = (parent, context) =>
@@ -7,8 +7,9 @@ export const whyCommand: CommandDefinition = (parent, context) =>
     parent,
     context,
     async (flags) => (await import('../why/why-site.ts')).whySite(context, flags),
-    async (flags, command, here) => {
+    async (flags, _, here) => {
       const target = await targetOfKubeconfig(context, flags);
-      await (target === undefined ? here() : clusterAt(target, command).why(here));
+      if (target !== undefined) await providerOf(target).enter();
+      await here();
     },
   );

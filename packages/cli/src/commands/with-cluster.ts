@@ -1,6 +1,7 @@
 import { collect, type FileFlags, withFiles } from '@wherry/kubectl';
 import { Exit } from '@wherry/kubectl/failure';
 import { type Command, Option } from 'commander';
+import { USE_USUAL_TOOLS } from '../clusters/on-machines.ts';
 import { openCluster } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { UpFlags } from '../state/config.ts';
@@ -72,7 +73,10 @@ The exit code is the command's, or 128 plus the number of the signal that ended 
 export const superviseCommand: CommandDefinition = (parent, context) => {
   clusterCommand(parent, 'supervise', 'manage a cluster on behalf of "with-cluster" or startCluster()', {
     hidden: true,
-  }).action((_, command) => openCluster(context, command).supervise());
+  }).action(async ({ name }, command) => {
+    await openCluster(context, command).requireOwnDaemons(command, USE_USUAL_TOOLS);
+    await (await import('../supervisor/supervise.ts')).supervise(context, name);
+  });
 };
 
 /** `wherry envtest`, and the hidden commands that the scripts in its folder run. */

@@ -8,11 +8,11 @@ import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { chooseApiserverPort } from '../specs/ports.ts';
-import type { ClusterLayout } from '../state/layout.ts';
+import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import { ClusterContainer } from './cluster-container.ts';
 import { copyKubeconfig } from './lifecycle.ts';
-import type { ContainerRecord } from './record.ts';
+import { type ContainerRecord, hostPorts, readContainerRecord } from './record.ts';
 import { openTunnel } from './tunnel.ts';
 
 /** How to run a command inside a cluster's container. */
@@ -95,14 +95,13 @@ async function copyRuns(context: Context, container: ClusterContainer): Promise<
 }
 
 /** `wherry container tunnel`: forwards the ports until the process is stopped. */
-export async function runTunnel(
-  context: Context,
-  container: ClusterContainer,
-  ports: readonly number[],
-): Promise<void> {
+export async function runTunnel(context: Context, name: string): Promise<void> {
+  const layout = clusterLayout(context.home, name);
+  const record = readContainerRecord(layout);
+  if (record === undefined) throw new Failure(`Cluster "${name}" does not run inside a container`);
   let last = '';
   // Repeated errors are logged once.
-  const close = await openTunnel(container, ports, (problem) => {
+  const close = await openTunnel(new ClusterContainer(context, layout, record), hostPorts(record), (problem) => {
     if (problem !== last) context.terminal.err(problem);
     last = problem;
   });

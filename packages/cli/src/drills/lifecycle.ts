@@ -2,16 +2,15 @@ import { join } from 'node:path';
 import { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type { Drill } from '@wherry/lab';
+import { providerEvenIfDamaged } from '../clusters/open.ts';
 import type { Context } from '../context/context.ts';
 import { UNSET_ADVICE } from '../lab/challenges/lifecycle.ts';
 import { challengeCluster, unusedCluster } from '../lab/challenges/progress.ts';
 import { chooseSeed } from '../lab/runs.ts';
-import { rejectCopiedFolder, runMachinesDown } from '../machines/down.ts';
+import { rejectCopiedFolder } from '../machines/down.ts';
 import { MachineCluster } from '../machines/machine-cluster.ts';
 import { readMachinesRecord } from '../machines/record.ts';
 import { formatOfficial, parseOfficial } from '../official/outside-programs.ts';
-import { runDown } from '../operations/down.ts';
-import { hasRecord } from '../state/folder-contents.ts';
 import { unlessDamaged } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
@@ -169,8 +168,5 @@ export async function stop(context: Context, name: string | undefined): Promise<
 }
 
 export function removeCluster(context: Context, layout: ClusterLayout): Promise<void> {
-  return withDrillLock(context, layout, async () => {
-    if (hasRecord(layout, 'machines')) await runMachinesDown(context, layout, layout.name, true);
-    else await runDown(context, layout.name, true);
-  });
+  return withDrillLock(context, layout, () => providerEvenIfDamaged({ context, name: layout.name, layout }).down(true));
 }

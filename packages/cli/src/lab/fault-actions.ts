@@ -17,6 +17,7 @@ import { isBackingOff, type ObservedDaemon, observeDaemons } from '../daemons/re
 import { withAdminClient } from '../lifecycle/wait.ts';
 import { waitForStarted } from '../lifecycle/wait-for-started.ts';
 import { undoneNote } from '../operations/active-faults.ts';
+import type { FaultSite } from '../operations/fault-site.ts';
 import { requireKnown } from '../specs/joined-node.ts';
 import { faultSocket, isServer } from '../specs/specs.ts';
 import { damagedFaults, type FaultRecord, readFaults, removeFaultRecord } from '../state/fault-records.ts';
@@ -27,7 +28,6 @@ import { composeSite } from './sites/compose.ts';
 import { hostSite } from './sites/host.ts';
 import { listInjected } from './sites/injection-client.ts';
 import { ownSite } from './sites/local-cluster.ts';
-import type { FaultSite } from './sites/site.ts';
 
 const REQUEST_MS_MAX = 10_000;
 

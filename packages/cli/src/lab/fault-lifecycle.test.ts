@@ -7,12 +7,12 @@ import type { FaultTarget } from '@wherry/lab';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Context } from '../context/context.ts';
 import { down } from '../lifecycle/down.ts';
+import type { FaultSite } from '../operations/fault-site.ts';
 import { readFaults, removeFaultRecords, writeFault } from '../state/fault-records.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { Locked } from '../state/lock.ts';
 import { beginFault, endAllFaults, endFault, keepFaults } from './fault-lifecycle.ts';
 import { ownSite } from './sites/local-cluster.ts';
-import type { FaultSite } from './sites/site.ts';
 
 const owner = { name: 'a test', bound: false };
 let home: string;

@@ -6,9 +6,9 @@ import { type DoneStep, type FaultRequest, injectAgain, perform, undo } from '@w
 import { commandLineFile } from '../bundles/programs.ts';
 import type { Context } from '../context/context.ts';
 import { identify, stateOf } from '../host/process-identity.ts';
+import type { FaultSite } from '../operations/fault-site.ts';
 import { type FaultRecord, readFaults, removeFaultRecord, writeFault } from '../state/fault-records.ts';
 import { Locked, withLock } from '../state/lock.ts';
-import type { FaultSite } from './sites/site.ts';
 
 const POLL_MS = 200;
 /** How long the keeper waits before it retries a fault that it could not end. */

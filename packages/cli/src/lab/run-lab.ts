@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { seededRandom, writeAtomically } from '@wherry/daemon';
 import { formatDuration, omit, withoutUndefined } from '@wherry/formats';
 import { wrapAfter } from '@wherry/kubectl';
-import { Exit, Failure } from '@wherry/kubectl/failure';
+import { Failure } from '@wherry/kubectl/failure';
 import {
   allSteps,
   describeMode,
@@ -28,7 +28,8 @@ import {
 } from '@wherry/lab';
 import { type FailureSettings, failureOptions, hintFor, mitigatedNote, replacedValues } from '@wherry/presets';
 import { loadSimulation } from '../bundles/simulation.ts';
-import { readContainerRecord } from '../container/record.ts';
+import { providerOf } from '../clusters/open.ts';
+import type { Entry } from '../clusters/provider.ts';
 import type { Context } from '../context/context.ts';
 import { rejectDisplaced } from '../daemons/origin.ts';
 import { requireOwnEngine } from '../engine/crash.ts';
@@ -154,26 +155,20 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
   const components = chosenComponents(flags.official, own ? {} : readConfig(layout)?.official);
   checkOfficialExperiment(context, experiment, components);
   // Without root, a cluster with nodes runs inside a container, which has cgroups of its own.
-  const isOnHost = own ? experiment.cluster.nodes === 0 : readContainerRecord(layout) === undefined;
-  if (isOnHost && hasLimits(experiment.steps)) requireCgroups(context);
+  if (own && experiment.cluster.nodes === 0 && hasLimits(experiment.steps)) requireCgroups(context);
   if (own) {
     announceOwn(context, experiment, run);
     await start(forPeople(context, flags), layout, experiment, flags);
   }
   // Ctrl-C aborts the experiment, but not the cleanup.
   const cleanupContext: Context = { ...forPeople(context, flags), signal: new AbortController().signal };
-  const record = readContainerRecord(layout);
-  if (record !== undefined) {
-    const { forward } = await import('../container/forward.ts');
-    const more = [...(own ? ['--own-cluster'] : []), ...(flags.output === undefined ? [] : ['-o', flags.output])];
-    if (flags.verbose) more.push('--verbose');
-    more.push(...setFlags(run.values));
-    const words = ['lab', 'run', '--cluster', layout.name, '--seed', String(run.seed), ...more, '--', run.name];
-    const command = { words, changes: 'runs', ...(isExperimentFile(run.name) ? { reads: run.name } : {}) } as const;
-    throw new Exit(
-      await forward(context, layout, record, command).finally(() => keepCluster || remove(cleanupContext, layout)),
-    );
+  try {
+    await providerOf({ context, name: layout.name, layout }).enter(inContainer(layout, run));
+  } catch (error) {
+    if (!keepCluster) await remove(cleanupContext, layout);
+    throw error;
   }
+  if (!own && hasLimits(experiment.steps)) requireCgroups(context);
   if (!own) checkCluster(layout, experiment);
   const cluster = labCluster(cleanupContext, layout);
   const before = keepCluster ? await cluster.members() : [];
@@ -210,6 +205,16 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
     if (keepCluster) await restartExitedDaemons(cluster, before, context.clock);
     else await remove(cleanupContext, layout);
   }
+}
+
+/** The same run, for a cluster inside a container. */
+function inContainer(layout: ClusterLayout, { name, seed, flags, values }: RunRequest): Entry {
+  const words = ['lab', 'run', '--cluster', layout.name, '--seed', String(seed)];
+  if (flags.cluster === undefined) words.push('--own-cluster');
+  if (flags.output !== undefined) words.push('-o', flags.output);
+  if (flags.verbose) words.push('--verbose');
+  words.push(...setFlags(values), '--', name);
+  return { words, changes: 'runs', ...(isExperimentFile(name) && { reads: name }) };
 }
 
 async function runSimulated(context: Context, experiment: Experiment, run: RunRequest): Promise<void> {
@@ -268,7 +273,7 @@ async function start(
     );
   }
   await writeAtomically(mark, '');
-  const { runUp } = await import('../operations/up.ts');
+  const { runUp } = await import('../clusters/up.ts');
   // Suppress the "Next:" hints of `up`.
   const quiet: Context = { ...context, terminal: { ...context.terminal, out: () => undefined } };
   // The official kubelet has some of these only in its configuration file.
@@ -300,7 +305,7 @@ export async function removeLeftCluster(context: Context, experiment: string): P
 }
 
 async function remove(context: Context, layout: ClusterLayout): Promise<void> {
-  const { runDown } = await import('../operations/down.ts');
+  const { runDown } = await import('../clusters/down.ts');
   await runDown(context, layout.name, true);
 }
 

@@ -7,7 +7,7 @@ import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { commandFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
-import { findOrigin, type Origin } from '../daemons/origin.ts';
+import { findOrigin } from '../daemons/origin.ts';
 import type { FindEngine } from '../engine/provider.ts';
 import { portsIn } from '../host/port-reservations.ts';
 import { shellWord } from '../host/shell-quote.ts';
@@ -18,7 +18,7 @@ import { type ClusterConfig, nodeNetwork, type UpFlags } from '../state/config.t
 import { readCheckedConfig } from '../state/config-schema.ts';
 import { finishDataSwitch } from '../state/data-switch.ts';
 import { removeFaultRecords } from '../state/fault-records.ts';
-import { hasRecord, membersWithData, readRemains } from '../state/folder-contents.ts';
+import { membersWithData, readRemains } from '../state/folder-contents.ts';
 import { addFormerFolder, withMovedPaths } from '../state/former-place.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { writeLocation } from '../state/location.ts';
@@ -45,10 +45,6 @@ export async function takeOverFolder(
   await acceptCopiedLogs(layout);
   const origin = findOrigin(layout);
   if (origin === undefined) return flags;
-  if (hasRecord(layout, 'container')) {
-    checkContainerFolder(layout, origin);
-    return flags;
-  }
   if (origin.kind !== 'moved') rejectSharedFiles(layout, origin.layout);
   if (origin.kind === 'copied') checkCopy(layout, origin.layout, flags);
   const before = readCheckedConfig(layout);
@@ -87,8 +83,10 @@ async function separateStore(layout: ClusterLayout): Promise<void> {
 /** etcd keeps the addresses of its members in its data. */
 const hasFixedPorts = ({ official, stores }: ClusterConfig): boolean => official?.etcd !== undefined && stores > 1;
 
-/** Such a folder only points to the container's volumes, which know the cluster by its first name. */
-function checkContainerFolder(layout: ClusterLayout, origin: Origin): void {
+/** The folder of a cluster inside a container only points to its volumes, which know the cluster by its first name. */
+export function checkContainerFolder(layout: ClusterLayout): void {
+  const origin = findOrigin(layout);
+  if (origin === undefined) return;
   const { folder, name } = origin.layout;
   if (origin.kind === 'copied') throw cannotStart(layout, origin.layout, "its data is in the original's container");
   if (origin.kind === 'restored' || name !== layout.name)

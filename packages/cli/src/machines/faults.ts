@@ -1,8 +1,8 @@
 import { createRequest } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Member, planOnMachines } from '@wherry/lab';
-import type { FaultSite } from '../lab/sites/site.ts';
-import { asUserError } from '../lab/sites/user-error.ts';
+import { asUserError } from '../context/user-error.ts';
+import type { FaultSite } from '../operations/fault-site.ts';
 import type { Machine, MachineState } from './machine.ts';
 import type { MachineCluster } from './machine-cluster.ts';
 import { isUnit, type MachineStatus, processName } from './observe.ts';

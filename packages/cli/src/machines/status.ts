@@ -4,13 +4,10 @@ import { table } from '@wherry/kubectl';
 import { Exit } from '@wherry/kubectl/failure';
 import { NOT_HEALTHY_CODE, statusColumns, statusRow } from '@wherry/presets';
 import { hostPorts } from '../container/record.ts';
-import type { Context } from '../context/context.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
 import { activeFaults, faultLines } from '../operations/active-faults.ts';
-import { type Facts, serverAt, stateOf } from '../operations/list-clusters.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
-import type { ClusterLayout } from '../state/layout.ts';
-import { MachineCluster } from './machine-cluster.ts';
+import type { MachineCluster } from './machine-cluster.ts';
 import { type MachineStatus, observeMachine, type ProgramStatus, problemsOf } from './observe.ts';
 import { type VersionedProgram, withVersions } from './versions.ts';
 
@@ -77,14 +74,6 @@ export async function showMachineStatus(cluster: MachineCluster, output: 'json' 
   out(`These are processes and addresses on the machines. Published: ${published.join(', ')}`);
   for (const line of await faultLines(context, layout)) out(line);
   if (!healthy) throw new Exit(NOT_HEALTHY_CODE);
-}
-
-/** For `wherry clusters`. */
-export async function readMachines(context: Context, layout: ClusterLayout): Promise<Facts> {
-  const cluster = new MachineCluster(context, layout);
-  const running = await cluster.running();
-  const state = stateOf(cluster.machines.map((machine) => running.includes(machine)));
-  return { state, nodes: cluster.machines.length, server: serverAt(cluster.record.port) };
 }
 
 function rowOf(daemon: VersionedProgram): string[] {

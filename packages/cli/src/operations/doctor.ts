@@ -5,14 +5,12 @@ import * as checks from '../checks/machine-checks.ts';
 import * as facts from '../checks/machine-facts.ts';
 import { checkPodNetwork } from '../checks/pod-network.ts';
 import { checkApiReachable } from '../checks/preflight.ts';
-import { ClusterContainer } from '../container/cluster-container.ts';
-import { type ContainerRecord, hostPorts, readContainerRecord } from '../container/record.ts';
 import { accepts } from '../container/tunnel.ts';
 import type { Context } from '../context/context.ts';
 import { readDataPlane } from '../daemons/data-plane.ts';
 import { decideEngine } from '../engine/decide.ts';
 import { dockerAt, type EngineInfo, probeEngine } from '../engine/docker.ts';
-import { describeEndpoint, findEndpoint } from '../engine/endpoint.ts';
+import { describeEndpoint, type Endpoint, findEndpoint } from '../engine/endpoint.ts';
 import { readHostFacts } from '../engine/host-facts.ts';
 import { productOf } from '../engine/products.ts';
 import { pinnedNodeVersion } from '../host/pinned-node.ts';
@@ -22,26 +20,20 @@ import { isFree } from '../specs/ports.ts';
 import { type ClusterConfig, defaultPorts, nodeNames, nodeNetwork } from '../state/config.ts';
 import { hasClusterData } from '../state/folder-contents.ts';
 import { Damaged } from '../state/format-version.ts';
-import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 import { readConfig, requireConfig } from '../state/stored-config.ts';
 import { faultCure, faultLines } from './active-faults.ts';
 import { allDaemons } from './all-daemons.ts';
 import { checkCertificates, checkCluster, checkDaemons } from './cluster-checks.ts';
 
-export interface DoctorFlags {
-  readonly name: string;
-  readonly output?: 'json';
-}
-
-const FAILED = 2;
+export const FAILED = 2;
 const marks = { ok: '✓', warn: '!', fail: '✗', skip: '-' } as const;
 
 /**
  * `wherry doctor`.
  * @throws Exit when a check has failed
  */
-export async function doctor(context: Context, { name, output }: DoctorFlags): Promise<void> {
-  const layout = clusterLayout(context.home, name);
+export async function doctor(context: Context, layout: ClusterLayout, output: 'json' | undefined): Promise<void> {
   const found = await runChecks(context, layout).catch((error: unknown) => {
     if (!(error instanceof Damaged)) throw error;
     return [fail('cluster', error.message, 'see docs/use/troubleshooting.md')];
@@ -58,22 +50,12 @@ export function showChecks(context: Context, found: readonly Check[], output: 'j
 }
 
 async function runChecks(context: Context, layout: ClusterLayout): Promise<readonly Check[]> {
-  const record = readContainerRecord(layout);
   const config = readConfig(layout) ?? (hasClusterData(layout) ? requireConfig(layout) : undefined);
   const hasRealNodes = config !== undefined && nodeNetwork(config) !== undefined;
-  const endpoint = record?.engine ?? findEndpoint(context);
-  const host = readHostFacts(context);
-  const state = await probeEngine(endpoint, context.signal);
-  const info = state.kind === 'answers' ? state.info : undefined;
-  const decision = decideEngine(host, endpoint, state);
-  const where = `${productOf(info)} ${info?.ServerVersion} at ${describeEndpoint(endpoint)}`;
-  const engine = checks.checkEngine(decision, where, hasRealNodes || record !== undefined, layout);
-  if (record !== undefined && info !== undefined) {
-    const container = new ClusterContainer(context, layout, record);
-    if (await container.isRunning()) return runChecksInContainer(container, where);
-  }
+  const endpoint = findEndpoint(context);
+  const { host, info, decision, check: engine } = await examineEngine(context, layout, endpoint, hasRealNodes);
   const isRunning = config !== undefined && allDaemons(context, layout).length > 0;
-  const isOnHost = host.platform === 'linux' && decision.kind !== 'container' && record === undefined;
+  const isOnHost = host.platform === 'linux' && decision.kind !== 'container';
   const running = isRunning && hasRealNodes && info !== undefined ? { config, host: endpoint.host } : undefined;
   const node = isOnHost && running !== undefined ? await firstNode(running.config, running.host) : undefined;
   // Without a cluster of `up`, this host itself may be a node.
@@ -94,17 +76,15 @@ async function runChecks(context: Context, layout: ClusterLayout): Promise<reado
   const faults = await checkFaults(context, layout);
   const cluster = isRunning ? await checkCluster(context, layout, hasRealNodes) : [];
   // After the daemons: a connection to a published port that no Service has makes its balancer unready for a moment.
-  const ports = await checkPorts(layout, chosenPorts(config, record), isRunning);
-  const nodeJs = checks.checkNodeJs(process.versions.node, pinnedNodeVersion(context.root), layout);
-  const machine = [engine, ...nodeChecks, ports, checks.checkDisk(facts.readDisk(context.home)), nodeJs];
+  const ports = await checkPorts(layout, chosenPorts(config), isRunning);
+  const machine = [engine, ...nodeChecks, ports, ...checkDiskAndNodeJs(context, layout)];
   if (isRunning) return [...machine, ...cluster, ...faults];
   // A joined host has no admin kubeconfig, so only its daemons can be checked.
   if (readJoined(layout) !== undefined) {
     return [...machine, ...(await checkCertificates(context, layout)), await checkDaemons(context, layout), ...faults];
   }
-  if (config === undefined && record === undefined)
-    return [...machine, skip('cluster', `there is no cluster "${layout.name}"`)];
-  return [...machine, warn('cluster', `"${layout.name}" is down`, `${hintFor(layout, 'up')} resumes it`)];
+  if (config === undefined) return [...machine, skip('cluster', `there is no cluster "${layout.name}"`)];
+  return [...machine, clusterIsDown(layout)];
 }
 
 /** A cluster without faults has no such line. */
@@ -113,23 +93,26 @@ export async function checkFaults(context: Context, layout: ClusterLayout): Prom
   return lines.length === 0 ? [] : [warn('faults', lines.join('. '), faultCure(layout))];
 }
 
-/** Runs the checks inside the container, and substitutes the host's results for the engine and the ports. */
-async function runChecksInContainer(container: ClusterContainer, engine: string): Promise<readonly Check[]> {
-  const output: Buffer[] = [];
-  const code = await container.wherry(['doctor', '-o', 'json'], (bytes) => {
-    output.push(bytes);
-  });
-  if (code !== 0 && code !== FAILED) throw new Exit(code);
-  const inside: readonly Check[] = JSON.parse(Buffer.concat(output).toString()).checks;
-  const ports = await checkPorts(container.layout, hostPorts(container.record), true);
-  const runs = ok('engine', `${engine}; the cluster runs inside container ${container.record.container}`);
-  return inside.map(
-    (check) => (check.verdict === 'ok' && [runs, ports].find(({ name }) => name === check.name)) || check,
-  );
+/** Asks the engine at this endpoint. */
+export async function examineEngine(context: Context, layout: ClusterLayout, endpoint: Endpoint, isNeeded: boolean) {
+  const host = readHostFacts(context);
+  const state = await probeEngine(endpoint, context.signal);
+  const info = state.kind === 'answers' ? state.info : undefined;
+  const decision = decideEngine(host, endpoint, state);
+  const where = `${productOf(info)} ${info?.ServerVersion} at ${describeEndpoint(endpoint)}`;
+  return { host, info, decision, where, check: checks.checkEngine(decision, where, isNeeded, layout) };
 }
 
+export const checkDiskAndNodeJs = (context: Context, layout: ClusterLayout): readonly Check[] => [
+  checks.checkDisk(facts.readDisk(context.home)),
+  checks.checkNodeJs(process.versions.node, pinnedNodeVersion(context.root), layout),
+];
+
+export const clusterIsDown = (layout: ClusterLayout): Check =>
+  warn('cluster', `"${layout.name}" is down`, `${hintFor(layout, 'up')} resumes it`);
+
 /** When nodes would run in a container, only the engine's own info is available before it starts. */
-function checksFromEngineInfo(info: EngineInfo | undefined): readonly Check[] {
+export function checksFromEngineInfo(info: EngineInfo | undefined): readonly Check[] {
   const skipped = (name: string): Check =>
     skip(
       name,
@@ -169,8 +152,7 @@ async function checkFirewall(context: Context, node: RunningNode | undefined): P
 }
 
 /** The ports that `up` never changes by itself: the API port and the published ones. */
-function chosenPorts(config: ClusterConfig | undefined, record: ContainerRecord | undefined): readonly number[] {
-  if (record !== undefined) return hostPorts(record);
+function chosenPorts(config: ClusterConfig | undefined): readonly number[] {
   return config === undefined
     ? []
     : [config.ports.apiserver, ...(config.ports.published ?? []).map(({ port }) => port)];

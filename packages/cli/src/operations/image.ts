@@ -6,12 +6,9 @@ import { ensureImages, type ImageSource, type LayerEntry, readProgress } from '@
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type Docker from 'dockerode';
-import { ClusterContainer } from '../container/cluster-container.ts';
-import { dialIn } from '../container/exec.ts';
-import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { findDaemon } from '../daemons/records.ts';
-import { connectEngine, dockerThrough, engineVersion, isLocalSocket, unlessMissing } from '../engine/docker.ts';
+import { connectEngine, engineVersion, isLocalSocket, unlessMissing } from '../engine/docker.ts';
 import { type Endpoint, findEndpoint } from '../engine/endpoint.ts';
 import { sampleSources } from '../images/sample-sources.ts';
 import { ensureNodeImages, importArchive } from '../nodes/containerd.ts';
@@ -47,12 +44,13 @@ export async function loadImage(context: Context, cluster: string, source: strin
     });
     return context.terminal.out(`Loaded ${names.join(', ') || source} on ${own.nodes.join(', ')}`);
   }
-  const engine = await clusterEngine(context, cluster);
-  const archive = isArchive ? createReadStream(source) : await savedImage(context, cluster, source);
-  if (archive === undefined)
-    return context.terminal.out(
-      `${source} is there already for clusters on this host, whose nodes use the same engine`,
-    );
+  const engine = await sharedEngine(context);
+  if (isArchive) return loadArchive(context, engine, source, createReadStream(source));
+  await engineImage(findEndpoint(context), source);
+  context.terminal.out(`${source} is there already for clusters on this host, whose nodes use the same engine`);
+}
+
+export async function loadArchive(context: Context, engine: Docker, source: string, archive: NodeJS.ReadableStream) {
   try {
     let isRenamed = false;
     await readProgress(await engine.loadImage(archive, { quiet: true }), ({ stream }) => {
@@ -61,20 +59,10 @@ export async function loadImage(context: Context, cluster: string, source: strin
       isRenamed ||= stream.startsWith(`Loaded image: localhost/${source}`);
     });
     // Podman calls an image that it has built localhost/<name>, but a pod may give the name that the user knows.
-    if (isRenamed && !isArchive) await engine.getImage(`localhost/${source}`).tag({ repo: source });
+    if (isRenamed && !isArchiveFile(source)) await engine.getImage(`localhost/${source}`).tag({ repo: source });
   } catch (cause) {
     throw new Failure(`Cannot load ${source}`, { cause });
   }
-}
-
-/**
- * Exports an image from the user's engine.
- * @returns undefined if the nodes share that engine
- */
-async function savedImage(context: Context, cluster: string, name: string): Promise<NodeJS.ReadableStream | undefined> {
-  const record = readContainerRecord(clusterLayout(context.home, cluster));
-  const image = await engineImage(record?.engine ?? findEndpoint(context), name);
-  return record && image.get();
 }
 
 export async function engineImage(endpoint: Endpoint, name: string): Promise<Docker.Image> {
@@ -91,15 +79,16 @@ export interface ImportOptions {
   readonly env: readonly string[];
 }
 
+/** Resolves to the references of the images that were missing. */
+type Loader = (sources: readonly ImageSource[]) => Promise<readonly string[]>;
+type FolderImage = Parameters<typeof folderImage>;
+
 /** Builds an image from a folder's contents. */
-export async function importFolder(
-  context: Context,
-  cluster: string,
-  folder: string,
-  reference: string,
-  options: ImportOptions,
-): Promise<void> {
-  const load = await loaderOf(context, cluster);
+export async function importFolder(context: Context, cluster: string, ...image: FolderImage): Promise<void> {
+  await importWith(context, await loaderOf(context, cluster), ...image);
+}
+
+export async function importWith(context: Context, load: Loader, ...[folder, reference, options]: FolderImage) {
   await load([folderImage(folder, reference, options)]);
   context.terminal.out(`${reference} imported from ${resolve(folder)}`);
 }
@@ -147,26 +136,14 @@ function containerdCluster(context: Context, cluster: string) {
   return { layout, nodes };
 }
 
-async function loaderOf(
-  context: Context,
-  cluster: string,
-): Promise<(sources: readonly ImageSource[]) => Promise<readonly string[]>> {
+async function loaderOf(context: Context, cluster: string): Promise<Loader> {
   const own = containerdCluster(context, cluster);
   if (own !== undefined) return (sources) => ensureNodeImages(context, own.layout, own.nodes, sources);
-  const engine = await clusterEngine(context, cluster);
+  const engine = await sharedEngine(context);
   return (sources) => ensureImages(engine, sources);
 }
 
-/** The engine that runs the cluster's pods: the one inside its container, or the user's. */
-async function clusterEngine(context: Context, cluster: string): Promise<Docker> {
-  const layout = clusterLayout(context.home, cluster);
-  const record = readContainerRecord(layout);
-  if (record !== undefined) {
-    const container = new ClusterContainer(context, layout, record);
-    if (!(await container.isRunning()))
-      throw new Failure(`Cluster "${cluster}" is down: ${hintFor({ name: cluster }, 'up')} resumes it`);
-    return dockerThrough(() => dialIn(container.handle, '/var/run/docker.sock'));
-  }
+async function sharedEngine(context: Context): Promise<Docker> {
   const endpoint = findEndpoint(context);
   if (isLocalSocket(endpoint.host) && (await engineVersion(endpoint.host)) === undefined)
     throw new Failure(`No Docker engine answers at ${endpoint.host}: "wherry engine start" provides one`);

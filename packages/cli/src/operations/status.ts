@@ -9,11 +9,9 @@ import {
   statusColumns,
   statusRow,
 } from '@wherry/presets';
-import { hostPorts, readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { dataPlaneNotes } from '../daemons/data-plane.ts';
 import { daemonStatuses } from '../daemons/health.ts';
-import { LOOPBACK } from '../specs/addresses.ts';
 import { requireKnown } from '../specs/joined-node.ts';
 import { clusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
@@ -21,33 +19,19 @@ import { activeFaults, faultLines } from './active-faults.ts';
 import { allDaemons } from './all-daemons.ts';
 import { describeExpiry, expiredCertificates } from './expired-certificates.ts';
 
-export interface StatusFlags {
-  readonly name: string;
-  readonly output?: 'json';
-}
-
 /**
  * `wherry status`.
  * @throws Exit unless every daemon is healthy or JSON is asked for
  */
-export async function showStatus(context: Context, { name, output }: StatusFlags): Promise<void> {
+export async function showStatus(context: Context, name: string, output: 'json' | undefined): Promise<void> {
+  requireKnown(clusterLayout(context.home, name));
+  await showDaemons(context, name, output);
+}
+
+/** A folder without daemons is shown as a cluster that is down. */
+export async function showDaemons(context: Context, name: string, output: 'json' | undefined): Promise<void> {
   const { out } = context.terminal;
   const layout = clusterLayout(context.home, name);
-  const record = readContainerRecord(layout);
-  if (record === undefined) requireKnown(layout);
-  else {
-    const { ClusterContainer } = await import('../container/cluster-container.ts');
-    const container = new ClusterContainer(context, layout, record);
-    if (await container.isRunning()) {
-      const code = await container.wherry(['status', ...(output === undefined ? [] : ['-o', output])]);
-      const published = hostPorts(record).map((port) => `${LOOPBACK}:${port}`);
-      if (output === undefined)
-        out(
-          `\nThese are processes and addresses inside container ${record.container}. Published: ${published.join(', ')}`,
-        );
-      throw new Exit(code);
-    }
-  }
   const known = allDaemons(context, layout);
   const expired = await expiredCertificates(layout, known, context.clock.now());
   const daemons = (await daemonStatuses(known)).map((daemon) =>

@@ -7,6 +7,7 @@ import { describeError, Failure } from '@wherry/kubectl/failure';
 import type { Manifest } from '@wherry/kubectl/lazy';
 import type { OpenRun } from '@wherry/lab';
 import { hintFor } from '@wherry/presets';
+import { providerOf } from '../clusters/open.ts';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { killDaemon, killProcess } from '../daemons/stop.ts';
@@ -19,7 +20,6 @@ import { faultSocket } from '../specs/specs.ts';
 import { runsController } from '../state/controllers.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
-import { keepLogs } from './keep-logs.ts';
 import { applyManifests, loadManifests, type Wait } from './manifests.ts';
 import { runCommand } from './run-command.ts';
 
@@ -95,11 +95,18 @@ export class SupervisedCluster {
       const context = { ...this.#context, signal: new AbortController().signal };
       const folder = this.#logsFolder;
       if (folder === undefined) return;
-      await keepLogs(context, this.#layout, folder).catch((cause: unknown) => {
-        throw new Failure(`Cannot keep the logs in ${folder}`, { cause });
-      });
+      await this.#keepLogs(context, folder);
     } finally {
       await this.#removeCluster();
+    }
+  }
+
+  async #keepLogs(context: Context, folder: string): Promise<void> {
+    const { name } = this.#layout;
+    try {
+      await providerOf({ context, name, layout: this.#layout }).copyLogs(join(folder, name));
+    } catch (cause) {
+      throw new Failure(`Cannot keep the logs in ${folder}`, { cause });
     }
   }
 

@@ -1,9 +1,9 @@
 import { Failure } from '@wherry/kubectl/failure';
 import { type Challenge, setUpChallenge } from '@wherry/lab';
+import { runDown } from '../../clusters/down.ts';
+import { runUp } from '../../clusters/up.ts';
 import type { Context } from '../../context/context.ts';
 import { observeDaemons } from '../../daemons/records.ts';
-import { runDown } from '../../operations/down.ts';
-import { runUp } from '../../operations/up.ts';
 import { LOOPBACK } from '../../specs/addresses.ts';
 import type { ClusterLayout } from '../../state/layout.ts';
 import { requireConfig } from '../../state/stored-config.ts';

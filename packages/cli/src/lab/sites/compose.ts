@@ -3,11 +3,11 @@ import { Failure } from '@wherry/kubectl/failure';
 import { type Member, planInCompose } from '@wherry/lab';
 import type { ContainerInspectInfo as Container } from 'dockerode';
 import type { Context } from '../../context/context.ts';
+import { asUserError } from '../../context/user-error.ts';
 import { reportsLeader } from '../../daemons/health.ts';
 import { runProgram } from '../../host/run-program.ts';
+import { type FaultSite, outsideFolder } from '../../operations/fault-site.ts';
 import { leaderProbes } from './leader-probes.ts';
-import { type FaultSite, outsideFolder } from './site.ts';
-import { asUserError } from './user-error.ts';
 
 const LABEL = 'com.docker.compose';
 const PROBE_TIMEOUT_SECONDS = 5;

@@ -5,16 +5,16 @@ import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Member, planOnHost } from '@wherry/lab';
 import type { Context } from '../../context/context.ts';
+import { asUserError } from '../../context/user-error.ts';
 import { isLeader } from '../../daemons/health.ts';
 import { killProcess } from '../../daemons/stop.ts';
 import { signalProcess, stateOf } from '../../host/process-identity.ts';
 import { runProgram } from '../../host/run-program.ts';
 import { spawnDetached } from '../../host/spawn-detached.ts';
 import { runNft } from '../../nodes/nft.ts';
+import { type FaultSite, outsideFolder } from '../../operations/fault-site.ts';
 import { type HostDaemon, hostDaemons } from './host-daemons.ts';
 import { leaderProbes } from './leader-probes.ts';
-import { type FaultSite, outsideFolder } from './site.ts';
-import { asUserError } from './user-error.ts';
 
 /** This machine as a standalone host (docs/operate/three-hosts.md). Its daemons are named by their kind. */
 export function hostSite(context: Context): FaultSite {

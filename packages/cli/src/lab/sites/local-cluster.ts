@@ -1,11 +1,13 @@
 import { isLimit, isLimitStep, killsEngine, type Member, planFault, rejectSecondLimit, targetedPod } from '@wherry/lab';
 import type { Context } from '../../context/context.ts';
+import { asUserError } from '../../context/user-error.ts';
 import { isLeader } from '../../daemons/health.ts';
 import { limitsOf } from '../../daemons/limits.ts';
 import { findDaemon } from '../../daemons/records.ts';
 import { killEngine, requireOwnEngine, restartEngine } from '../../engine/crash.ts';
 import { dockerHost } from '../../engine/provider.ts';
 import { runNft } from '../../nodes/nft.ts';
+import type { FaultSite } from '../../operations/fault-site.ts';
 import type { ClusterLayout } from '../../state/layout.ts';
 import { withLock } from '../../state/lock.ts';
 import { chosenComponents } from '../../state/official.ts';
@@ -15,8 +17,6 @@ import { beginLimit, endLimit, requireCgroups, withCgroup } from './limit-faults
 import { checkOfficialFault } from './official-faults.ts';
 import { breakPod, planOnPod, restorePod } from './pod-faults.ts';
 import { withLeadersFor } from './roles.ts';
-import type { FaultSite } from './site.ts';
-import { asUserError } from './user-error.ts';
 
 /** A cluster or node started by `wherry up` or `wherry join`. */
 export function ownSite(caller: Context, layout: ClusterLayout): FaultSite {

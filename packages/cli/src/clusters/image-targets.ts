@@ -4,18 +4,15 @@ import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { containerdNodes } from '../lifecycle/containerd.ts';
+import { hasRunningMachines } from '../machines/images.ts';
 import { hasAnyRecord } from '../state/folder-contents.ts';
 import { layoutsIn } from '../state/kubeconfig-cluster.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 
 /**
  * The clusters that receive an image when --name is omitted: every cluster running in a container, on machines or on containerd,
  * and one other cluster on this host, since those share an engine. If there are none, "default", which need not exist yet.
  */
-export async function targetClusters(
-  context: Context,
-  hasRunningMachines: (context: Context, layout: ClusterLayout) => Promise<boolean>,
-): Promise<readonly string[]> {
+export async function targetClusters(context: Context): Promise<readonly string[]> {
   const layouts = layoutsIn(context.home).filter(hasAnyRecord);
   const onEngine = layouts.filter((layout) => existsSync(layout.config) && containerdNodes(layout).length === 0);
   const onContainerd = layouts.filter(

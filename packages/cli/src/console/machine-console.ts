@@ -4,18 +4,18 @@ import { type ConsoleCluster, type DaemonView, Refused } from '@wherry/console';
 import { Failure } from '@wherry/kubectl/failure';
 import { httpVisit, nodePortUrl } from '@wherry/lab';
 import { commandFor, describeFailures } from '@wherry/presets';
-import { askWhy, consoleFaults, LOG_LINES, refusing } from '../console/console-cluster.ts';
-import { runInChild } from '../console/experiments.ts';
-import { podTraffic } from '../console/pod-traffic.ts';
-import { type ConsoleFlags, serveConsole } from '../console/run-console.ts';
-import { etcdRaft } from '../console/sample-daemons.ts';
 import { allExperiments } from '../lab/experiments.ts';
 import { hostCpus } from '../lab/host-cpus.ts';
-import { followEvents } from './console-events.ts';
-import { machineSite, memberState } from './faults.ts';
-import type { MachineCluster } from './machine-cluster.ts';
-import { isUnit, type MachineStatus, nodePrograms, type ProgramStatus } from './observe.ts';
-import { observeCluster } from './status.ts';
+import { machineSite, memberState } from '../machines/faults.ts';
+import type { MachineCluster } from '../machines/machine-cluster.ts';
+import { isUnit, type MachineStatus, nodePrograms, type ProgramStatus } from '../machines/observe.ts';
+import { observeCluster } from '../machines/status.ts';
+import { askWhy, consoleFaults, LOG_LINES, refusing } from './console-cluster.ts';
+import { runInChild } from './experiments.ts';
+import { followEvents } from './machine-events.ts';
+import { podTraffic } from './pod-traffic.ts';
+import { type ConsoleFlags, serveConsole } from './run-console.ts';
+import { etcdRaft } from './sample-daemons.ts';
 
 /** A sample starts processes on every machine. */
 const SAMPLE_EVERY_MS = 2500;

@@ -11,11 +11,12 @@ import { ensureSampleImages } from '../images/samples.ts';
 import { imageLoader } from '../lifecycle/containerd.ts';
 import { recordLocation } from '../lifecycle/record-location.ts';
 import { shareKubeconfig } from '../lifecycle/sudo-user.ts';
-import { takeOverFolder } from '../lifecycle/take-over.ts';
+import { checkContainerFolder, takeOverFolder } from '../lifecycle/take-over.ts';
 import { findUnreadableSecret, missingKeyCure } from '../lifecycle/unreadable-secrets.ts';
 import { up } from '../lifecycle/up.ts';
 import { showSummary, summarizeUp, type UpSummary } from '../lifecycle/up-summary.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
+import { faultLines, warnOfFaults } from '../operations/active-faults.ts';
 import { checkFlags, hollowWarning, NODES_DEFAULT, nodeNetwork, type UpFlags } from '../state/config.ts';
 import { addEncryptionKeys, keptKeys } from '../state/encryption-config.ts';
 import { hasClusterData, hasRecord } from '../state/folder-contents.ts';
@@ -23,7 +24,6 @@ import { unlessDamaged } from '../state/format-version.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { withLockInTurn } from '../state/lock.ts';
 import { officialVersions } from '../state/official.ts';
-import { faultLines, warnOfFaults } from './active-faults.ts';
 
 const SECRETS_MS_MAX = 30_000;
 
@@ -38,7 +38,9 @@ export async function runUp(context: Context, name: string, flags: UpFlags): Pro
   const summary = await withLockInTurn(context, layout, async () => {
     if (hasRecord(layout, 'joined'))
       throw new Failure(`"${name}" is a node that joined a cluster elsewhere: choose another --name`);
-    const ownFlags = await takeOverFolder(context, layout, flags, progress, findEngine);
+    const hasContainer = hasRecord(layout, 'container');
+    if (hasContainer) checkContainerFolder(layout);
+    const ownFlags = hasContainer ? flags : await takeOverFolder(context, layout, flags, progress, findEngine);
     try {
       const engine = await containerEngine(context, layout, ownFlags, findEngine);
       if (engine === undefined) return await upOnHost(context, layout, ownFlags, progress, findEngine);

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { FaultRequest, FaultStep, FaultTarget } from '@wherry/lab';
-import type { Context } from '../../context/context.ts';
+import type { Context } from '../context/context.ts';
 
 /**
  * An environment in which faults can be made: a `wherry up` cluster, the docker-compose cluster, or a standalone host.

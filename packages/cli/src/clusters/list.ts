@@ -14,7 +14,7 @@ import { layoutsIn } from '../state/kubeconfig-cluster.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
 
-export interface Facts {
+interface Facts {
   /** `degraded`: only some of its daemons or machines run. */
   readonly state: 'running' | 'degraded' | 'down' | 'copied' | 'moved' | 'unknown';
   /** Absent for a cluster inside a container, which alone knows it. */
@@ -24,19 +24,16 @@ export interface Facts {
   readonly problem?: string;
 }
 
-export interface ListedCluster extends Facts {
+interface ListedCluster extends Facts {
   readonly name: string;
   readonly kind: 'host' | 'container' | 'machines' | 'joined';
   readonly folder: string;
 }
 
-/** The code for machines is in a higher layer. */
-type ReadMachines = (context: Context, layout: ClusterLayout) => Promise<Facts>;
-
-export async function listClusters(context: Context, output: 'json' | undefined, readMachines: ReadMachines) {
+export async function listClusters(context: Context, output: 'json' | undefined): Promise<void> {
   const { terminal } = context;
   const layouts = layoutsIn(context.home).filter((layout) => hasAnyRecord(layout) || hasClusterData(layout));
-  const clusters = await Promise.all(layouts.map((layout) => describeCluster(context, layout, readMachines)));
+  const clusters = await Promise.all(layouts.map((layout) => describeCluster(context, layout)));
   if (output === 'json') {
     terminal.out(JSON.stringify({ clusters }, undefined, 2));
     return;
@@ -58,11 +55,7 @@ export async function listClusters(context: Context, output: 'json' | undefined,
   }
 }
 
-async function describeCluster(
-  context: Context,
-  layout: ClusterLayout,
-  readMachines: ReadMachines,
-): Promise<ListedCluster> {
+async function describeCluster(context: Context, layout: ClusterLayout): Promise<ListedCluster> {
   const kind = (['container', 'machines', 'joined'] as const).find((each) => hasRecord(layout, each)) ?? 'host';
   const known = { name: layout.name, kind, folder: layout.folder } as const;
   const readers = { host: readHost, container: readContainer, machines: readMachines, joined: readJoinedNode };
@@ -79,14 +72,14 @@ async function describeCluster(
   }
 }
 
-export function stateOf(areRunning: readonly boolean[]): Facts['state'] {
+function stateOf(areRunning: readonly boolean[]): Facts['state'] {
   if (!areRunning.includes(true)) {
     return 'down';
   }
   return areRunning.includes(false) ? 'degraded' : 'running';
 }
 
-export const serverAt = (port: number): string => `https://${LOOPBACK}:${port}`;
+const serverAt = (port: number): string => `https://${LOOPBACK}:${port}`;
 
 const stateOfDaemons = (layout: ClusterLayout) =>
   stateOf(observeDaemons(layout).map(({ state }) => state === 'running'));
@@ -109,4 +102,12 @@ async function readContainer(context: Context, layout: ClusterLayout): Promise<F
   const { ClusterContainer } = await import('../container/cluster-container.ts');
   const isRunning = await new ClusterContainer(context, layout, record).isRunning();
   return { state: stateOf([isRunning]), server: serverAt(record.port) };
+}
+
+async function readMachines(context: Context, layout: ClusterLayout): Promise<Facts> {
+  const { MachineCluster } = await import('../machines/machine-cluster.ts');
+  const cluster = new MachineCluster(context, layout);
+  const running = await cluster.running();
+  const state = stateOf(cluster.machines.map((machine) => running.includes(machine)));
+  return { state, nodes: cluster.machines.length, server: serverAt(cluster.record.port) };
 }
