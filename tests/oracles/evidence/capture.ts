@@ -19,6 +19,8 @@ export interface DaemonCapture {
 export interface Capture {
   readonly daemons: readonly DaemonCapture[];
   readonly events: readonly object[];
+  /** What the lab saw in an experiment, such as `scheduler exited`. */
+  readonly observed?: readonly string[];
 }
 
 /** Some scenarios play both sides at once. */
@@ -29,6 +31,8 @@ export interface Evidence {
   readonly signs: ReadonlySet<string>;
   /** By daemon and name. */
   readonly families: ReadonlyMap<string, Family>;
+  /** What the lab observed. */
+  readonly facts: ReadonlySet<string>;
 }
 
 /** What any of the captures shows. */
@@ -40,7 +44,7 @@ export function evidenceOf(...captures: readonly Capture[]): Evidence {
     for (const sign of [...scrape.moved, ...messageSigns(log)]) signs.add(`${daemon} ${sign}`);
     for (const [name, family] of scrape.families) families.set(`${daemon} ${name}`, family);
   }
-  return { signs, families };
+  return { signs, families, facts: new Set(captures.flatMap(({ observed = [] }) => observed)) };
 }
 
 const folderOf = (scenario: string, side: SideName): string =>

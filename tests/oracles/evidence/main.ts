@@ -3,8 +3,10 @@ import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { sideBySide } from '../../../scripts/measure/play.ts';
 import { evidenceOf, forget, keepAll, kept, keptCount } from './capture.ts';
+import { isOfCluster } from './chance.ts';
 import { type Comparison, compare, comparisonOf, MISSING_METRICS_FILE, missingMetrics } from './compare.ts';
 import { readRecording, recordedScenarios, withScenario, writeRecording } from './recording.ts';
+import { unusedExceptions } from './required.ts';
 import { daemonScenarios, healthyOf, scenarios } from './scenarios/index.ts';
 
 /** A scenario mostly waits. */
@@ -43,6 +45,11 @@ async function record(): Promise<void> {
     recording = withScenario(recording, name, runsOf(name), healthyRuns);
   }
   writeRecording(recording);
+  if (!recorded.filter(isOfCluster).every((name) => chosen.includes(name))) return;
+  for (const { signs } of unusedExceptions(recording)) {
+    console.log(`No official run has a sign that needs this exception of chance.ts: ${signs}`);
+    process.exitCode = 1;
+  }
 }
 
 async function check(): Promise<void> {

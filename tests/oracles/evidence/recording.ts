@@ -1,27 +1,37 @@
-// What the official programs have shown, and which part of it Wherry must show too.
+// What the official programs have shown, apart from what they also show without a failure.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Evidence } from './capture.ts';
-import { isLeftToChance, isOfCluster } from './chance.ts';
+import { isOfCluster } from './chance.ts';
 import { daemonScenarios, isHealthy, scenarios } from './scenarios/index.ts';
 import { type Family, familyOf, ofAnyRequest } from './signs.ts';
 
+type ByScenario = Readonly<Record<string, readonly string[]>>;
+
 export interface Recording {
-  /** By scenario. */
-  readonly signs: Readonly<Record<string, readonly string[]>>;
+  /** The signs that all runs showed. */
+  readonly signs: ByScenario;
+  /** Those that only some runs showed. They are not compared, and tell what chance decides. */
+  readonly occasionalSigns: ByScenario;
   /** By daemon and name. */
   readonly families: Readonly<Record<string, Family>>;
 }
 
 const FILE = join(import.meta.dirname, 'recorded.jsonl');
 
+/** Each part of a recording that is kept by scenario, and the field of its lines in the file. */
+const fields = { signs: 'sign', occasionalSigns: 'occasionalSign' } as const;
+
 const failureLabel = /[{,](code=(5..|40[13]|429|<error>)|(result|status)=(error|fail[\w-]*)|rejected=true)[,}]/i;
 
 /** Scrapes and the official API server's requests to itself move these, whatever the scenario does. */
 const ofEveryRequest = /^(apiserver moves |\S+ moves rest_client_)/;
 
-/** Replaces the signs of one scenario by those that all its official runs show, and no healthy one does. */
+const inAll = (sets: readonly ReadonlySet<string>[]) => sets.reduce((a, b) => a.intersection(b));
+const inAny = (sets: readonly ReadonlySet<string>[]) => sets.reduce((a, b) => a.union(b));
+
+/** Replaces the signs of one scenario by those that its official runs show, and no healthy one does. */
 export function withScenario(
   recording: Recording,
   scenario: string,
@@ -30,8 +40,7 @@ export function withScenario(
 ): Recording {
   const families = { ...recording.families, ...Object.fromEntries(runs.flatMap((run) => [...run.families])) };
   const signsOf = (run: Evidence) => (isOfCluster(scenario) ? new Set([...run.signs].map(ofAnyRequest)) : run.signs);
-  const agreed = [...runs.map(signsOf).reduce((a, b) => a.intersection(b))];
-  const healthy = new Set(healthyRuns.flatMap((run) => [...signsOf(run)]));
+  const healthy = inAny(healthyRuns.map(signsOf));
   const healthyFamilies = new Set([...healthy].map(familyOf).filter((family) => family !== undefined));
   // A whole cluster's series also differ from the healthy ones by the kinds of objects that the scenario has.
   const isUsual = (sign: string) => ofEveryRequest.test(sign) || !(scenario in daemonScenarios || isHealthy(scenario));
@@ -39,28 +48,41 @@ export function withScenario(
   const isStable = (sign: string) => families[familyOf(sign)]?.isStable;
   const isWanted = (sign: string) =>
     isHealthy(scenario) ? isStable(sign) && !failureLabel.test(sign) : !healthy.has(sign);
-  const signs = agreed.filter((sign) => isWanted(sign) && !isRoutine(sign) && !isLeftToChance(scenario, sign)).sort();
-  return { signs: { ...recording.signs, [scenario]: signs }, families };
+  const wanted = (signs: ReadonlySet<string>) => [...signs].filter((sign) => isWanted(sign) && !isRoutine(sign)).sort();
+  const agreed = inAll(runs.map(signsOf));
+  const occasional = inAny(runs.map(signsOf)).difference(agreed);
+  return {
+    signs: { ...recording.signs, [scenario]: wanted(agreed) },
+    occasionalSigns: { ...recording.occasionalSigns, [scenario]: wanted(occasional) },
+    families,
+  };
 }
 
 /** Each sign has one line, with the scenarios that show it. */
-export function writeRecording({ signs, families }: Recording): void {
-  const pairs = Object.keys(scenarios).flatMap((scenario) => signs[scenario].map((sign) => ({ scenario, sign })));
-  const bySign = Map.groupBy(pairs, ({ sign }) => sign);
-  const rows = [
-    ...[...bySign].map(([sign, same]) => ({ sign, scenarios: same.map(({ scenario }) => scenario) })),
-    ...Object.entries(families).map(([family, shape]) => (shape.isStable ? { family, ...shape } : { family })),
-  ];
+export function writeRecording(recording: Recording): void {
+  const rows: object[] = [];
+  for (const [part, field] of Object.entries(fields)) {
+    const pairs = Object.keys(scenarios).flatMap((name) => recording[part][name].map((text) => ({ name, text })));
+    for (const [text, same] of Map.groupBy(pairs, ({ text }) => text)) {
+      rows.push({ [field]: text, scenarios: same.map(({ name }) => name) });
+    }
+  }
+  for (const [family, shape] of Object.entries(recording.families)) {
+    rows.push(shape.isStable ? { family, ...shape } : { family });
+  }
   const lines = rows.map((row) => `${JSON.stringify(row)}\n`);
   writeFileSync(FILE, lines.sort().join(''));
 }
 
 export function readRecording(): Recording {
-  const recording = { signs: Object.fromEntries(Object.keys(scenarios).map((name) => [name, []])), families: {} };
+  const empty = () => Object.fromEntries(Object.keys(scenarios).map((name) => [name, []]));
+  const recording = { signs: empty(), occasionalSigns: empty(), families: {} };
   for (const line of readFileSync(FILE, 'utf8').trim().split('\n')) {
-    const { sign, scenarios: showing = [], family, ...shape } = JSON.parse(line);
-    if (family !== undefined) recording.families[family] = shape;
-    for (const scenario of showing) recording.signs[scenario]?.push(sign);
+    const { scenarios: showing = [], family, ...row } = JSON.parse(line);
+    if (family !== undefined) recording.families[family] = row;
+    for (const [part, field] of Object.entries(fields).filter(([, name]) => name in row)) {
+      for (const scenario of showing) recording[part][scenario]?.push(row[field]);
+    }
   }
   return recording;
 }

@@ -3,6 +3,7 @@ import type { Accepted } from './accepted/entry.ts';
 import { acceptedIn } from './accepted/index.ts';
 import type { Evidence } from './capture.ts';
 import type { Recording } from './recording.ts';
+import { requiredSigns } from './required.ts';
 import { ofAnyRequest } from './signs.ts';
 
 export interface Verdict {
@@ -20,7 +21,7 @@ export function verdictOf(recording: Recording, scenario: string, shown: Evidenc
   const differences: string[] = [];
   const isShown = (words: string) => shown.signs.values().some((sign) => sign.includes(words));
   const coarse = new Set(shown.signs.values().map(ofAnyRequest));
-  for (const sign of recording.signs[scenario]) {
+  for (const sign of requiredSigns(recording, scenario, shown.facts)) {
     const entry = entries.find(({ signs, instead }) => signs.test(sign) && (instead === undefined || isShown(instead)));
     // A message may name a cause that the official one did not.
     if (shown.signs.has(sign) || coarse.has(sign) || isShown(`${sign} … `)) equal.push(sign);

@@ -16,7 +16,7 @@ const player =
     const { facts, capture } = await playAlone({ name }, ['--failures=upstream', '--seed=1', ...programs]);
     const failed = Object.keys(facts.steps).find((step) => !facts.steps[step]);
     if (failed !== undefined) throw new Error(`${name} stopped at the step "${failed}" on the ${side} side`);
-    return { [side]: capture };
+    return { [side]: { ...capture, observed: facts.observed } };
   };
 
 /** Load decides what an overload shows, so those experiments are left out. */
