@@ -1,3 +1,5 @@
+import { Countdowns } from './countdown.tsx';
+import { isForwarder } from './wiring.ts';
 import type { DaemonView, RaftView, Tone } from '../src/view/view.ts';
 import { usePage } from './api.ts';
 import { counted, Pick } from './parts.tsx';
@@ -36,7 +38,7 @@ export function ControlPlane() {
   const { daemons } = usePage().view;
   const ofKinds = (...kinds: readonly string[]) => daemons.filter(({ kind }) => kinds.includes(kind));
   const stores = ofKinds('store');
-  const servers = ofKinds('apiserver', 'balancer');
+  const servers = ofKinds('apiserver', 'balancer').filter((daemon) => !isForwarder(daemon));
   const clients = daemons.filter((each) => each.node === undefined && ![...stores, ...servers].includes(each));
   const commits = stores.flatMap(({ raft, rate }) => (raft?.role === 'leader' ? (rate ?? []) : []));
   const column = (title: string, members: readonly DaemonView[], name: string, note = '') => (
@@ -79,6 +81,7 @@ function Daemon({ daemon }: { daemon: DaemonView }) {
         <FaultTags target={name} />
         <span class={leads ? 'leader' : 'status'}>{status || (kind === 'apiserver' ? '' : load)}</span>
       </span>
+      <Countdowns targets={[name]} />
       {raft?.committed !== undefined && <RaftLog raft={raft} />}
       {kind === 'apiserver' && <span class="soft figures">{load}</span>}
     </Pick>

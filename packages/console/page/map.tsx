@@ -1,3 +1,4 @@
+import { Countdowns } from './countdown.tsx';
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { NodeView, ProbeView, ServiceView, Some } from '../src/view/view.ts';
@@ -106,12 +107,14 @@ function NodeCard({ node }: { node: NodeView }) {
         <FaultTags target={node.name} />
         <span class="status">{node.status}</span>
       </Pick>
+      <Countdowns targets={[node.key]} />
       <div class="agents">
         {daemons.map((daemon) => {
           const { status, tone } = daemonStatus(daemon);
           return (
             <Pick key={daemon.name} id={daemon.name} class={`chip dot ${tone}`} title={daemon.name}>
               {daemon.kind} {tone !== 'idle' && status} <FaultTags target={daemon.name} />
+              <Countdowns targets={[daemon.name]} />
             </Pick>
           );
         })}
@@ -144,9 +147,11 @@ function Pods({ pods }: { pods: Some }) {
             {!isCompact && (
               <span class="status">{pod.tone === 'good' || (note && pod.tone === 'idle') ? status : pod.status}</span>
             )}
+            {!isCompact && <Countdowns targets={[pod.key]} />}
           </Pick>
         );
       })}
+      {isCompact && <Countdowns targets={pods.items.map(({ key }) => key)} />}
       {pods.total > pods.items.length && <span class="soft">{counted(pods.total, 'pod')}</span>}
     </div>
   );

@@ -104,6 +104,15 @@ export {
 } from './logging/logger.ts';
 export { RepeatLimit } from './logging/repeat-limit.ts';
 export { textLine } from './logging/text-line.ts';
+export {
+  Countdowns,
+  logWait,
+  logWaitFromNow,
+  WAIT_MESSAGE,
+  type Wait,
+  type WaitKind,
+  type WaitName,
+} from './logging/wait.ts';
 export { findIptables, IptablesChains, type IptablesVariant, removeIptablesChains } from './netfilter/iptables.ts';
 export type { IptablesRules } from './netfilter/iptables-script.ts';
 export { KUBE_FIREWALL, kubeFirewall } from './netfilter/kube-firewall.ts';

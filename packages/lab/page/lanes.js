@@ -59,6 +59,63 @@ function paintBand(view, { label, side, isLimit, fromMs, toMs }, row, labelY) {
   fitText(view, label, from, next === undefined ? view.right : x(next.fromMs), labelY);
 }
 
+/** A timer from its last reset to its deadline. What remained of one that was reset in time is only outlined. */
+function paintTimer(view, timer, y, labelEndMs) {
+  const { pen, colour, x } = view;
+  const { fromMs, toMs, cancelledMs, hasDecided } = timer;
+  const from = x(fromMs);
+  const to = Math.max(x(toMs), from + 2);
+  const shade = colour(hasDecided ? '--timer' : '--soft');
+  tint(pen, shade, hasDecided ? 0.28 : 0.14, from, y, Math.max(2, x(cancelledMs ?? toMs) - from), BAR);
+  pen.strokeStyle = shade;
+  pen.lineWidth = 1;
+  pen.setLineDash(cancelledMs === undefined ? [] : [3, 3]);
+  pen.strokeRect(from + 0.5, y + 0.5, to - from - 1, BAR - 1);
+  pen.setLineDash([]);
+  tint(pen, shade, 1, x(cancelledMs ?? toMs) - 2, y, 2.5, BAR);
+  pen.fillStyle = colour('--ink');
+  // A label that does not fit in its bar stands after it, or before it where the plot ends.
+  const labels = [timer.label, timer.setting ?? timer.reason];
+  const places = [
+    [from, to],
+    [to, Math.min(view.right, x(labelEndMs))],
+    [Math.max(view.left, x(timer.freeFromMs)), from, true],
+  ];
+  for (const label of labels) {
+    const width = pen.measureText(label).width + 9;
+    const place = places.find(([start, end]) => Math.min(end, view.right) - Math.max(start, view.left) >= width);
+    if (place === undefined) continue;
+    fitText(view, label, place[2] ? from - width : place[0], place[1], y + BAR / 2 + 0.5);
+    return;
+  }
+  fitText(view, labels[1], from, to, y + BAR / 2 + 0.5);
+}
+
+/** Each vote is an arrow from the voter's lane to the candidate's, where a ring marks the candidate. */
+function paintVotes({ pen, colour, x }, votes, dotsY) {
+  pen.strokeStyle = pen.fillStyle = colour('--warn');
+  pen.lineWidth = 1.5;
+  for (const { atMs, voter, candidate } of votes) {
+    const [at, from, to] = [x(atMs), dotsY.get(voter), dotsY.get(candidate)];
+    if (from === undefined || to === undefined) continue;
+    pen.beginPath();
+    if (voter === candidate) {
+      pen.arc(at, to, 7, 0, 7);
+      pen.stroke();
+      continue;
+    }
+    const side = Math.sign(from - to);
+    pen.moveTo(at, from);
+    pen.quadraticCurveTo(at + 26, (from + to) / 2, at + 5, to + side * 7);
+    pen.stroke();
+    pen.beginPath();
+    pen.moveTo(at + 4, to + side * 6);
+    pen.lineTo(at + 13, to + side * 10);
+    pen.lineTo(at + 6, to + side * 15);
+    pen.fill();
+  }
+}
+
 /** Fades the set-up and the clean-up, whose restarts are not what the run is about. */
 function paintMargins(view, { main, startedMs, endedMs }, top, bottom) {
   const { pen, colour, x } = view;
@@ -195,6 +252,8 @@ function paintStatements(view, { statements, statementsY: y, dotsY }) {
 const paint = {
   span: paintSpan,
   band: paintBand,
+  timer: paintTimer,
+  votes: paintVotes,
   margins: paintMargins,
   curve: paintCurve,
   statements: paintStatements,

@@ -13,6 +13,8 @@ const timeline = new Timeline(run);
 const since = (atMs) => timeline.since(atMs);
 const verdict = (held, good, bad) => make('span', { class: held ? 'good' : 'bad' }, held ? good : bad);
 
+const PART_SHADES = 6;
+
 function invariantSummary({ what, problems, isViolationExpected }) {
   if (problems.length > 0) return `${isViolationExpected ? 'Violated, as expected' : 'Violated'}: ${what}.`;
   return isViolationExpected ? `Not violated, although that was expected: ${what}.` : [];
@@ -145,6 +147,40 @@ function expectations() {
   return [make('h2', {}, 'Expected and observed'), make('table', {}, make('tr', {}, ...header), ...rows), load()];
 }
 
+/** One bar for each measured time, and under it the parts in the same order. */
+function whereTimeWent() {
+  const times = run.expectations.filter(({ parts }) => parts?.some(({ reason }) => reason !== undefined));
+  const reasons = [...new Set(times.flatMap(({ parts }) => parts.flatMap(({ reason }) => reason ?? [])))];
+  const shade = ({ reason }) =>
+    reason === undefined ? { class: 'unexplained' } : { class: `shade-${reasons.indexOf(reason) % PART_SHADES}` };
+  const figures = times.map(({ what, observedMs, parts, shownParts }) => {
+    const longestMs = Math.max(...shownParts.map(({ ms }) => ms));
+    const segments = parts.map((part) => make('i', { ...shade(part), style: `flex-grow: ${part.ms}` }));
+    const rows = shownParts.map((part) =>
+      make(
+        'li',
+        part.ms === longestMs ? { class: 'longest' } : {},
+        make('i', shade(part)),
+        make('span', { class: 'figure' }, time(part.ms)),
+        make(
+          'span',
+          {},
+          `${part.reason ?? 'unexplained'}${part.times > 1 ? `, ${part.times} times` : ''} `,
+          (part.setting ?? 'none') === 'none' ? undefined : make('code', {}, part.setting),
+        ),
+      ),
+    );
+    return make(
+      'figure',
+      { class: 'parts' },
+      make('figcaption', {}, `${what}: `, make('strong', {}, time(observedMs))),
+      make('div', { class: 'bar', 'aria-hidden': 'true' }, ...segments),
+      make('ol', {}, ...rows),
+    );
+  });
+  return times.length === 0 ? [] : [make('h2', {}, 'Where the time went'), make('div', { class: 'times' }, ...figures)];
+}
+
 function load() {
   const count = (what, { acknowledgedMs, failedMs }) =>
     `${what}: ${acknowledgedMs.length} answered, ${failedMs.length} failed. `;
@@ -244,7 +280,11 @@ function rerunSection() {
 }
 
 const explanation = make('section', {}, ...lesson(), ...circumstances());
-root.append(...head(), make('div', { class: 'opening' }, make('section', {}, ...story()), explanation));
+root.append(
+  ...head(),
+  ...whereTimeWent(),
+  make('div', { class: 'opening' }, make('section', {}, ...story()), explanation),
+);
 root.append(...timeline.elements(), ...incident());
 root.append(...expectations(), ...observedFacts(), ...costs(), ...invariants(), ...steps(), ...rerunSection());
 timeline.showMain();

@@ -31,6 +31,9 @@ const kinds = {
 /** Heights in pixels: a row's line of events, and a line of text. */
 const DOTS = 21;
 const LINE = 15;
+const TIMER = 19;
+/** A lane has at most this many lines of timers. Those that decided something come first. */
+const TIMER_LINES_MAX = 4;
 /** Below this width, a lane's name stands above it. */
 const NARROW = 560;
 const AXIS = 24;
@@ -39,13 +42,42 @@ const NEAR = 12;
 /** The most causes shown for one event. */
 const CAUSES_MAX = 20;
 
+/** The timers in a period, in lines in which none covers another. Those that run side by side for several objects are one. */
+function timerLines(timers, fromMs, toMs) {
+  const inView = timers.filter((timer) => timer.toMs > fromMs && timer.fromMs < toMs);
+  const seconds = (ms) => Math.round(ms / 1000);
+  const groups = Map.groupBy(inView, (each) => [each.reason, seconds(each.fromMs), seconds(each.toMs)].join());
+  const lines = [];
+  for (const same of groups.values()) {
+    const timer = same.find(({ hasDecided }) => hasDecided) ?? same[0];
+    const { reason, setting, subject, cancelledMs } = timer;
+    const label = [time(timer.toMs - timer.fromMs), reason, setting].filter(Boolean).join(' · ');
+    const subjects = subject && ` (${same.map((each) => each.subject).join(', ')})`;
+    const text = `${label}${subjects ?? ''}${cancelledMs === undefined ? '' : '. It did not run out.'}`;
+    const covers = (other) => other.fromMs < timer.toMs - 50 && timer.fromMs < other.toMs - 50;
+    // Each reason keeps to its own line, so that its label has room.
+    const isFree = (line) => !line.some(covers);
+    let line = lines.find((each) => each[0].reason === reason && isFree(each));
+    if (line === undefined && lines.length < TIMER_LINES_MAX) {
+      line = [];
+      lines.push(line);
+    }
+    (line ?? lines.find(isFree))?.push({ ...timer, label, text });
+  }
+  for (const line of lines) {
+    line.sort((a, b) => a.fromMs - b.fromMs);
+    for (const [at, timer] of line.entries()) timer.freeFromMs = at === 0 ? fromMs : timer.fromMs;
+  }
+  return lines;
+}
+
 /** Drawn on a canvas: each pixel of a lane is painted at most once per kind, so 100,000 events stay responsive. */
 // biome-ignore lint/correctness/noUnusedVariables: live.js and report.js use it; the page joins the scripts.
 class Timeline {
   /** @param run the times, lanes, events, spans, bands and numbered statements to draw; `add` appends more events */
   constructor(run) {
-    this.run = { bands: [], statements: [], ...run };
-    const others = [...this.run.bands, ...run.events, ...run.spans].map(({ lane }) => lane);
+    this.run = { bands: [], statements: [], timers: [], votes: [], ...run };
+    const others = [...this.run.bands, ...run.events, ...run.spans, ...this.run.timers].map(({ lane }) => lane);
     this.lanes = [...new Set([...run.own, ...run.lanes, ...others])];
     this.quiet = new Set(run.story === undefined ? [] : this.quietLanes());
     this.folded = true;
@@ -73,12 +105,13 @@ class Timeline {
 
   /** The daemons and pods to which nothing happened. */
   quietLanes() {
-    const { events, spans, bands, statements, own, startedMs, endedMs } = this.run;
+    const { events, spans, bands, statements, timers, own, startedMs, endedMs } = this.run;
     const active = [
       ...events.filter(({ atMs, kind }) => atMs > startedMs && kind !== 'other'),
       ...spans.filter(({ lane, fromMs, toMs }) => lane.startsWith('node ') || fromMs > startedMs || toMs < endedMs),
       ...bands,
       ...statements,
+      ...timers,
     ];
     const busy = new Set([...own, ...active.map(({ lane }) => lane)]);
     return this.lanes.filter((lane) => !busy.has(lane));
@@ -108,7 +141,7 @@ class Timeline {
       make(
         'p',
         { class: 'soft small' },
-        'Select a dot to see its causes, or a bar to read it. Drag to pan; Ctrl+scroll zooms.',
+        'Select a dot to see its causes, or a bar to read it. A framed bar is a timer, from its last reset to its deadline; a ring is a candidate, and an arrow a vote. Drag to pan; Ctrl+scroll zooms.',
       ),
     ];
   }
@@ -167,10 +200,11 @@ class Timeline {
       const of = (all) => all.filter((each) => each.lane === lane);
       const row = { lane, name: lane, spans: of(run.spans), statements: of(run.statements) };
       row.bands = of(run.bands).sort((a, b) => a.fromMs - b.fromMs);
+      row.timerLines = timerLines(of(run.timers), run.startedMs + this.from, run.startedMs + this.to);
       if (!run.own.includes(lane) || lane === 'lab') return [row];
       const what = lane === 'writes' ? 'API writes' : 'App requests';
       const rates = { ...row, name: `${what}: ok, failed`, curve: 'rates' };
-      const latency = { ...row, name: `${what}: latency`, curve: 'latency', statements: [] };
+      const latency = { ...row, name: `${what}: latency`, curve: 'latency', statements: [], timerLines: [] };
       return run[lane].tookMs === undefined ? [rates] : [rates, latency];
     });
     const rows = [...paint.loadRows(run), ...ofLanes];
@@ -185,9 +219,12 @@ class Timeline {
         ends[line] = toMs;
         return line;
       });
-      const below = row.top + ends.length * LINE + (row.statements.length > 0 ? DOTS : 0);
+      row.timerLines ??= [];
+      row.timersY = row.top + ends.length * LINE + 3;
+      const above = row.top + ends.length * LINE + row.timerLines.length * TIMER;
+      const below = above + (row.statements.length > 0 ? DOTS : 0);
       const hasDots = !/^(pod|node) /.test(row.lane);
-      row.statementsY = row.top + ends.length * LINE + 12;
+      row.statementsY = above + 12;
       row.dotsY = below + (hasDots ? DOTS / 2 : 6);
       row.barY = below + (hasDots ? DOTS - 1 : 4);
       row.bottom = row.curve ? below + CURVE : row.barY + (row.spans.length > 0 ? BAR + 3 : 1);
@@ -232,6 +269,11 @@ class Timeline {
     for (const row of this.rows) {
       for (const [at, band] of row.bands.entries()) paint.band(view, band, row, row.top + row.bandLines[at] * LINE + 9);
       for (const span of row.spans) paint.span(view, span, row.barY);
+      for (const [line, timers] of row.timerLines.entries()) {
+        for (const [at, timer] of timers.entries()) {
+          paint.timer(view, timer, row.timersY + line * TIMER, timers[at + 1]?.fromMs ?? Infinity);
+        }
+      }
       if (row.curve === 'load') row.scale = paint.load(view, run, row);
       else if (row.curve) row.scale = paint.curve(view, run, row);
     }
@@ -243,6 +285,7 @@ class Timeline {
     const dotsY = new Map(this.rows.map((row) => [row.lane, row.dotsY]));
     this.chain(view, dotsY);
     this.dots(view, dotsY);
+    paint.votes(view, run.votes, dotsY);
     if (run.main !== undefined) paint.margins(view, run, AXIS, height);
     this.numbers = this.rows.flatMap((row) => paint.statements(view, row));
     pen.restore();
@@ -345,7 +388,11 @@ class Timeline {
     if (statement && lines.length === 0) lines.push(line(this.since(statement.atMs), statement.lane, statement.text));
     if (period)
       lines.push(
-        line(`${this.since(period.fromMs)} to ${this.since(period.toMs)}`, period.lane, period.label ?? period.what),
+        line(
+          `${this.since(period.fromMs)} to ${this.since(period.toMs)}`,
+          period.lane,
+          period.text ?? period.label ?? period.what,
+        ),
       );
     const title = lines.length > 1 ? 'Chain of causes' : lines.length === 1 ? 'Selected' : 'Nothing is selected';
     this.event.replaceChildren(make('h3', {}, title), make('ol', {}, ...lines));
@@ -410,7 +457,8 @@ class Timeline {
     const row = this.rows.find(({ top, bottom }) => y >= top && y < bottom);
     if (row === undefined || x < this.left) return {};
     const atMs = this.view.timeAt(x);
-    const periods = y >= row.barY ? [...row.spans, ...row.bands] : [...row.bands, ...row.spans];
+    const timers = row.timerLines[Math.floor((y - row.timersY) / TIMER)] ?? [];
+    const periods = y >= row.barY ? [...row.spans, ...row.bands] : [...timers, ...row.bands, ...row.spans];
     return { period: periods.find(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs) };
   }
 }

@@ -7,6 +7,7 @@ import {
   type HealthCheck,
   type Host,
   inGoWording,
+  logWaitFromNow,
   Scope,
   tlsPolicyOf,
 } from '@wherry/daemon';
@@ -114,6 +115,8 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
     return health;
   }
   scope.onClose(async () => {
+    const reason = 'the API server went on serving before it stopped';
+    logWaitFromNow(host.logger, { kind: 'delay', reason, setting: '--shutdown-delay-duration', ms: delayMs });
     if (delayMs > 0) await host.clock.sleep(delayMs);
     await http.close(shutdown);
   });

@@ -17,6 +17,8 @@ export type RecoveryStep = 'resume' | 'reinitialize' | 'reload';
 export interface Recovery {
   /** Whether a member without a leader fails the watch. A store that cannot be reached at all never does. */
   readonly requireLeader: boolean;
+  /** When the errors began that it has tried to outlast. */
+  readonly firstErrorMs?: number;
   /** @param nowMs monotonic */
   after(error: unknown, nowMs: number): RecoveryStep;
 }
@@ -24,12 +26,12 @@ export interface Recovery {
 /** Upstream's way: a cache that cannot follow the store stops serving. */
 export class RetryThenReinitialize implements Recovery {
   readonly requireLeader = true;
-  #firstErrorMs = 0;
+  firstErrorMs = 0;
   #lastErrorMs = Number.NEGATIVE_INFINITY;
 
   after(error: unknown, nowMs: number): RecoveryStep {
-    if (nowMs - this.#lastErrorMs >= RESET_AFTER_MS) this.#firstErrorMs = nowMs;
-    const mayRetry = !isStorageError(error, 'compacted') && nowMs - this.#firstErrorMs <= RETRY_MS_MAX;
+    if (nowMs - this.#lastErrorMs >= RESET_AFTER_MS) this.firstErrorMs = nowMs;
+    const mayRetry = !isStorageError(error, 'compacted') && nowMs - this.firstErrorMs <= RETRY_MS_MAX;
     this.#lastErrorMs = mayRetry ? nowMs : Number.NEGATIVE_INFINITY;
     return mayRetry ? 'resume' : 'reinitialize';
   }

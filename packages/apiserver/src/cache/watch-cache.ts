@@ -17,7 +17,15 @@
 //
 // Upstream: k8s.io/apiserver/pkg/storage/cacher/cacher.go, which has one cacher and one watch for each resource.
 
-import { type Clock, type FaultRegistry, type Logger, pause, type Scope } from '@wherry/daemon';
+import {
+  type Clock,
+  type FaultRegistry,
+  type Logger,
+  pause,
+  type Scope,
+  logWait,
+  logWaitFromNow,
+} from '@wherry/daemon';
 import { rethrowBrokenInvariant } from '@wherry/formats';
 import {
   isStorageError,
@@ -262,12 +270,17 @@ export class WatchCache {
         if (step === 'reinitialize' && this.#reinitializingSinceMs === undefined) {
           this.#reinitializingSinceMs = clock.monotonicMs();
           logger.warn({}, 'Terminating all watchers from cacher');
+          const retriedMs = clock.monotonicMs() - (rules.recovery.firstErrorMs ?? clock.monotonicMs());
+          logWait(logger, { kind: 'delay', reason: 'the watch cache tried in vain to watch the store', ms: retriedMs });
         }
         logger.warn(
           { err: error, revision: this.#revision, next: step },
           'watch chan error: the watch on the store ended',
         );
-        await pause(clock, step === 'reinitialize' ? REINITIALIZE_PAUSE_MS : RESTART_PAUSE_MS, signal);
+        const ms = step === 'reinitialize' ? REINITIALIZE_PAUSE_MS : RESTART_PAUSE_MS;
+        if (step === 'reinitialize')
+          logWaitFromNow(logger, { kind: 'retry', reason: 'the watch cache waited to list the store again', ms });
+        await pause(clock, ms, signal);
       }
     }
   }

@@ -1,7 +1,7 @@
 // Upstream: pkg/controlplane/reconcilers/lease.go.
 
 import type { ApiObject, EndpointSlice, Endpoints } from '@wherry/api';
-import { type Clock, pause, routineClock } from '@wherry/daemon';
+import { type Clock, logWait, pause, routineClock } from '@wherry/daemon';
 import { describeError, isIpv6 as isIpv6Address, jsonEqual } from '@wherry/formats';
 import { writeStored } from '../cache/stored-object.ts';
 import { MASTER_LEASES_PREFIX } from '../storage/storage.ts';
@@ -32,7 +32,8 @@ export class EndpointReconciler {
     const { logger } = this.#server.registry;
     do {
       try {
-        await this.publish();
+        const reason = 'until the next check of the endpoints of the API servers';
+        if (await this.publish()) logWait(logger, { kind: 'retry', reason, ms: RENEW_EVERY_MS });
       } catch (error) {
         logger.warn({ err: `unable to sync kubernetes service: ${describeError(error)}` }, 'Unhandled Error');
       }
@@ -61,9 +62,10 @@ export class EndpointReconciler {
     } while (await pause(this.#clock, WATCH_RETRY_MS, signal));
   }
 
-  async publish(): Promise<void> {
+  /** @returns whether the endpoints have changed */
+  async publish(): Promise<boolean> {
     await this.#server.registry.clientMetrics.ownWrite('PUT', this.#renew());
-    await this.#write(await this.#leasedAddresses());
+    return this.#write(await this.#leasedAddresses());
   }
 
   /** Deletes this server's lease and removes its address from the endpoints. */
@@ -108,15 +110,17 @@ export class EndpointReconciler {
     return leases.items.map(({ key }) => key.slice(MASTER_LEASES_PREFIX.length)).sort();
   }
 
-  async #write(addresses: readonly string[]): Promise<void> {
+  async #write(addresses: readonly string[]): Promise<boolean> {
     if (addresses.some((address) => address.startsWith('127.'))) await this.#createEmpty();
-    if (await this.#ensure('', 'endpoints', endpoints(addresses, this.#port))) {
+    const hasChanged = await this.#ensure('', 'endpoints', endpoints(addresses, this.#port));
+    if (hasChanged) {
       this.#server.registry.logger.info(
         { addresses },
         `Resetting endpoints for master service "kubernetes" to [${addresses.join(' ')}]`,
       );
     }
     await this.#ensure('discovery.k8s.io', 'endpointslices', slice(addresses, this.#port));
+    return hasChanged;
   }
 
   /**

@@ -1,8 +1,10 @@
 // Upstream: k8s.io/apiserver/pkg/server/filters/timeout.go.
 
+import { logWait } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import type { ApiResponse } from '../request/exchange.ts';
 import { isMutating } from '../request/request-info.ts';
+import { WRITE_MS_MAX } from '../request/timeouts.ts';
 import type { Call, HandlerOptions } from './call.ts';
 import { withDeadline } from './deadline.ts';
 import { forMetrics } from './request-labels.ts';
@@ -32,5 +34,12 @@ export function inTime(server: HandlerOptions, call: Call, work: Promise<ApiResp
     const timeElapsed = formatDuration(clock.monotonicMs() - timedOutAtMs);
     logger.info({ timeElapsed, method: request.method, path: info.path }, 'Post-timeout activity');
   };
-  return withDeadline(work, clock, call.timeoutMs, onTimeout, onEnd);
+  const onDeadline = (): void => {
+    const reason = 'a request waited in the API server until it timed out';
+    // A write has a shorter limit, which no flag sets.
+    const setting = call.timeoutMs === WRITE_MS_MAX ? undefined : '--request-timeout';
+    logWait(logger, { kind: 'timeout', reason, setting, ms: call.timeoutMs });
+    onTimeout();
+  };
+  return withDeadline(work, clock, call.timeoutMs, onDeadline, onEnd);
 }

@@ -1,6 +1,6 @@
 // What a starting server does when the store does not answer, or refuses its writes.
 // Upstream: k8s.io/apiserver/pkg/server/hooks.go, and the dial in pkg/storage/storagebackend/factory/etcd3.go.
-import { type Host, pause } from '@wherry/daemon';
+import { type Host, logWait, logWaitFromNow, pause } from '@wherry/daemon';
 import { HEAD_START_MS } from '../handler/while-loading.ts';
 import type { Storage } from '../storage/storage.ts';
 import type { BootstrapHook } from './post-start-hooks.ts';
@@ -107,6 +107,12 @@ async function runHook(hook: BootstrapHook, startedMs: number, work: StartupWork
     } catch (error) {
       if (deadline === undefined) failedOnce.resolve();
       else if (host.clock.monotonicMs() - startedMs >= deadline.ms) {
+        const ms = host.clock.monotonicMs() - startedMs;
+        logWait(host.logger, {
+          kind: 'delay',
+          reason: 'the API server repeated a post-start hook until it gave up',
+          ms,
+        });
         throw new StartupFailure(hookFailed(name, deadline.error), { cause: error });
       }
       throw error;
@@ -133,6 +139,11 @@ async function retry(
     } catch (error) {
       if (error instanceof StartupFailure) throw error;
       if (warning !== undefined && !signal.aborted) logger.warn({ err: error }, warning);
+      logWaitFromNow(logger, {
+        kind: 'retry',
+        reason: 'the API server waited to repeat a step of its start',
+        ms: pauseMs,
+      });
       await pause(clock, pauseMs, signal);
     }
   }
@@ -147,9 +158,12 @@ function waitAtMost(work: Promise<void>, ms: number, { clock }: StartupHost): Pr
   });
 }
 
-function within(work: Promise<void>, ms: number, message: string, { clock }: StartupHost): Promise<void> {
+function within(work: Promise<void>, ms: number, message: string, { clock, logger }: StartupHost): Promise<void> {
   return new Promise((resolve, reject) => {
-    const timer = clock.setTimer(ms, () => reject(new StartupFailure(message)));
+    const timer = clock.setTimer(ms, () => {
+      logWait(logger, { kind: 'delay', reason: 'the API server waited for the store until it gave up', ms });
+      reject(new StartupFailure(message));
+    });
     work.then(resolve, reject).finally(() => timer.cancel());
   });
 }

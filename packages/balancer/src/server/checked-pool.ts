@@ -1,4 +1,4 @@
-import type { FlagValues, Host, Scope } from '@wherry/daemon';
+import { type FlagValues, type Host, type Logger, logWait, type Scope } from '@wherry/daemon';
 import type { HostPort } from '@wherry/formats';
 import type { Config, flags } from '../config/config.ts';
 import { type BalancerMetrics, createBalancerMetrics } from '../pool/balancer-metrics.ts';
@@ -51,13 +51,20 @@ export function startCheckedPool(
         timeoutMs,
         livenessAfterMs: Math.min(intervalMs, Math.floor(timeoutMs / 2)),
       };
+      /** When a check last confirmed the backend's state. */
+      let agreedMs = clock.monotonicMs();
       const prober = new Prober({
         name: backend.address.text,
         clock,
         intervalMs,
         isHealthy: () => backend.health.state === 'ready' && backend.health.run === undefined,
         check: (signal) => check(options, signal),
-        onResult: (result) => pool.observe(backend, result),
+        onResult(result) {
+          const before = backend.health;
+          pool.observe(backend, result);
+          if (backend.health.state !== before.state) logChange(logger, backend, clock.monotonicMs() - agreedMs);
+          if (backend.health.run === undefined) agreedMs = clock.monotonicMs();
+        },
       });
       probers.set(backend, prober);
       prober.run(scope);
@@ -72,4 +79,14 @@ export function startCheckedPool(
     checks = startChecks();
   };
   return { pool, metrics, suspect, replace };
+}
+
+function logChange(logger: Logger, { health }: Backend, ms: number): void {
+  const isReady = health.state === 'ready';
+  logWait(logger, {
+    kind: isReady ? 'retry' : 'silence',
+    reason: `until the balancer's checks found an API server ${isReady ? 'ready' : 'failing'}`,
+    setting: isReady ? '--healthy-threshold' : '--health-check-timeout × --unhealthy-threshold',
+    ms,
+  });
 }

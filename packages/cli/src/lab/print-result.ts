@@ -1,6 +1,6 @@
 // What `wherry lab run` prints about each step and each check: into a pipe, or with --verbose.
 import { formatDuration } from '@wherry/formats';
-import { describeObserved, isAsExpected, isMeasurement, type RunResult, type StepResult } from '@wherry/lab';
+import { describeObserved, isAsExpected, isMeasurement, type RunResult, type StepResult, partLines } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { upstreamText } from './measured.ts';
 
@@ -40,7 +40,11 @@ export function expectationLine(expectation: RunResult['expectations'][number]):
 export function printResult({ terminal }: Context, result: RunResult): void {
   const { expectations, invariants, facts, host, verdict, simulated, seed, trace } = result;
   terminal.out('');
-  for (const line of [...expectations.map(expectationLine), ...invariants.flatMap(invariantLines)]) terminal.out(line);
+  for (const line of [
+    ...expectations.flatMap((each) => [expectationLine(each), ...partLines(each.parts ?? [])]),
+    ...invariants.flatMap(invariantLines),
+  ])
+    terminal.out(line);
   if (facts !== undefined) terminal.out(`\nObserved: ${facts.observed.join('; ') || 'none of the facts'}`);
   if (simulated) terminal.out(`\nSimulated: all times are virtual. Seed ${seed}, trace ${trace}`);
   if (verdict !== 'inconclusive') terminal.out(`\nThe run ${verdict}.`);

@@ -10,6 +10,8 @@ import {
   roughly,
   sentenceOf,
   tellStory,
+  describeObserved,
+  partLines,
 } from '@wherry/lab';
 import { bugs, mitigations } from '@wherry/presets';
 import { shellWord } from '../host/shell-quote.ts';
@@ -33,6 +35,7 @@ export function storyText(result: RunResult, options: StoryOptions): string {
   const parts = [
     [wrapAfter('', pointOf(result, story), width)],
     happenings(story, width),
+    whereTimeWent(result, width),
     teaching(result, width),
     measurements(result),
     checks(result, width),
@@ -60,6 +63,15 @@ function happenings({ setup, episodes, untold }: ReturnType<typeof tellStory>, w
     told.join('\n\n'),
     ...(untold === 0 ? [] : [line('later', `The report has ${counted(untold, 'more fault')}.`)]),
   ];
+}
+
+function whereTimeWent({ expectations }: RunResult, width: number): readonly string[] {
+  const times = expectations.flatMap((each) => {
+    const { what, parts = [] } = each;
+    if (parts.every(({ reason }) => reason === undefined)) return [];
+    return [wrapAfter('  ', `${what}: ${describeObserved(each)}`, width), ...partLines(parts, width)];
+  });
+  return times.length === 0 ? [] : ['Where the time went', ...times];
 }
 
 function teaching({ learn, held }: RunResult, width: number): readonly string[] {

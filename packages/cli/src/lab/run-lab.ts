@@ -390,7 +390,7 @@ async function report(
 
   if (flags.output === 'json') {
     // The timeline can have 200,000 events; it is in the run's record.
-    const summary = omit(result, 'events', 'writes', 'traffic', 'spans', 'lanes', 'curves');
+    const summary = omit(result, 'events', 'writes', 'traffic', 'spans', 'timers', 'lanes', 'curves');
     context.terminal.out(JSON.stringify({ run, report: page, bugs, ...summary }, undefined, 2));
   }
   if (!result.held) process.exitCode = CHECK_FAILED;

@@ -1,5 +1,5 @@
 // Upstream: tryThrottleWithInfo in k8s.io/client-go/rest/request.go.
-import { type Clock, type Logger, type Metrics, QuickHistogram, TokenBucket } from '@wherry/daemon';
+import { type Clock, type Logger, logWait, type Metrics, QuickHistogram, TokenBucket } from '@wherry/daemon';
 import { formatDuration, messageOf } from '@wherry/formats';
 import { DURATION_BUCKETS, isWatch } from '../transport/counted-transport.ts';
 import { timeLeftMs } from '../transport/timeout.ts';
@@ -42,23 +42,26 @@ export class ClientThrottle {
    * their arrival, and so does each retry after `Retry-After`. The first attempt of a watch needs none. A request fails
    * at once if its wait would exceed the deadline of `withTimeout`.
    * @param limit undefined for none
+   * @param controller whose client it is, if not the whole daemon's
    */
-  limited(client: ApiClient, limit: RequestLimit | undefined): ApiClient {
+  limited(client: ApiClient, limit: RequestLimit | undefined, controller?: string): ApiClient {
     if (limit === undefined) return client;
     const bucket = new TokenBucket({ burst: limit.burst, refillMs: 1000 / limit.qps });
+    const log = queueLog(this.#logger, controller);
     return client.intercepted(async (request, send) => {
-      const wait = () => this.#wait(bucket, request);
+      const wait = () => this.#wait(bucket, request, log);
       if (!isWatch(request)) await wait();
       return send({ ...request, beforeRetry: wait });
     });
   }
 
-  async #wait(bucket: TokenBucket, { method, path, signal }: ApiRequest): Promise<void> {
+  async #wait(bucket: TokenBucket, { method, path, signal }: ApiRequest, log: QueueLog): Promise<void> {
     const nowMs = this.#clock.monotonicMs();
     const waitMs = bucket.reserve(nowMs, timeLeftMs(signal));
     if (waitMs === undefined) throw waitError(new Error('rate: Wait(n=1) would exceed context deadline'));
     this.#waits?.labels({ verb: method }).observe(waitMs / 1000);
     if (waitMs === 0) return;
+    log(nowMs, waitMs);
     await this.#clock.sleep(waitMs, signal).catch((error: unknown) => {
       throw waitError(error);
     });
@@ -69,6 +72,35 @@ export class ClientThrottle {
     const delay = formatDuration(Math.round(waitMs));
     this.#logger.info({ delay, reason, verb: method, URL: path }, 'Waited before sending request');
   }
+}
+
+type QueueLog = (nowMs: number, waitMs: number) => void;
+
+/** A queue is logged again when its end has moved by this much, and requests this far apart belong to one queue. */
+const QUEUE_STEP_MS = 400;
+
+/** Logs the time in which a client's requests wait one after the other as one wait. */
+function queueLog(logger: Logger, controller: string | undefined): QueueLog {
+  let sinceMs = 0;
+  let untilMs = Number.NEGATIVE_INFINITY;
+  let loggedUntilMs = 0;
+  return (nowMs, waitMs) => {
+    if (nowMs > untilMs + QUEUE_STEP_MS) {
+      sinceMs = nowMs;
+      loggedUntilMs = nowMs;
+    }
+    untilMs = nowMs + waitMs;
+    if (untilMs - loggedUntilMs < QUEUE_STEP_MS) {
+      return;
+    }
+    loggedUntilMs = untilMs;
+    const name = {
+      kind: 'queue',
+      reason: "requests waited for the client's rate limit",
+      setting: '--kube-api-qps',
+    } as const;
+    logWait(logger, { ...name, ms: untilMs - sinceMs, leftMs: waitMs, controller });
+  };
 }
 
 function waitError(cause: unknown): Error {

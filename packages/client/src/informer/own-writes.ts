@@ -1,5 +1,5 @@
 import type { ApiObject } from '@wherry/api';
-import type { Clock, Logger } from '@wherry/daemon';
+import { type Clock, type Logger, logWait } from '@wherry/daemon';
 import type { Informer } from './informer.ts';
 
 type Expectation =
@@ -76,6 +76,8 @@ export class OwnWrites {
     }
     if (this.#clock.monotonicMs() >= owner.deadlineMs) {
       this.#logger.warn({ key: ownerKey, lagMs: LAG_MS_MAX }, 'cache has not shown our own writes, planning anyway');
+      const reason = 'a controller waited to see its own writes';
+      logWait(this.#logger, { kind: 'delay', reason, ms: LAG_MS_MAX, key: ownerKey });
       this.#owners.delete(ownerKey);
       return true;
     }

@@ -109,6 +109,17 @@ export class QuickReconnect implements Reconnect {
   }
 }
 
+/** client-go pings a connection after 30 s of silence, and allows 15 s for the answer. */
+const PING_MS_MAX = 45_000;
+
+/** For how long a failed attempt has waited for the server. */
+export function unansweredMs({ during, error, startedMs, endedMs }: Ending): number {
+  if (during === 'stream') {
+    return isTimeout(error) ? Math.min(endedMs - startedMs, PING_MS_MAX) : 0;
+  }
+  return error === undefined ? 0 : endedMs - startedMs;
+}
+
 /** The peer closed or reset the connection, in the words of Node.js, its HTTP/2 and undici. */
 const isBroken = (error: unknown): boolean =>
   hasCode(error, 'ECONNRESET', 'EPIPE', 'ERR_HTTP2_STREAM_CANCEL', 'ERR_HTTP2_GOAWAY_SESSION', 'UND_ERR_SOCKET');

@@ -17,11 +17,20 @@
 // Upstream: k8s.io/client-go/tools/cache/reflector.go, ListAndWatch.
 
 import { type ApiObject, isExpired, isNotFound, objectKey, type Resource, StatusError, type Stored } from '@wherry/api';
-import { type Clock, inGoWording, jitter, type Logger, pause, type Random } from '@wherry/daemon';
+import {
+  type Clock,
+  inGoWording,
+  jitter,
+  type Logger,
+  logWait,
+  logWaitFromNow,
+  pause,
+  type Random,
+} from '@wherry/daemon';
 import { describeError, rethrowBrokenInvariant, withoutUndefined } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 import type { InformerCache } from './informer.ts';
-import type { Ending, Reconnect } from './reconnect.ts';
+import { type Ending, type Reconnect, unansweredMs } from './reconnect.ts';
 
 interface Selection {
   readonly namespace?: string;
@@ -96,8 +105,20 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
       );
     }
 
+    logWaits(options, { ...attempt, endedMs }, waitMs);
     if (waitMs > 0) await pause(clock, waitMs, signal);
   }
+}
+
+function logWaits<T extends ApiObject>(
+  { logger, resource }: ReflectorOptions<T>,
+  ending: Ending,
+  waitMs: number,
+): void {
+  const watches = resource.resource;
+  const hungMs = unansweredMs(ending);
+  logWait(logger, { kind: 'timeout', reason: 'a watch had no answer until it timed out', ms: hungMs, watches });
+  logWaitFromNow(logger, { kind: 'retry', reason: 'a watch backed off before it tried again', ms: waitMs, watches });
 }
 
 /** How far an attempt has come. */

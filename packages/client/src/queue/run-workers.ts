@@ -1,5 +1,5 @@
 import { StatusError } from '@wherry/api';
-import type { Clock, Logger, Scope } from '@wherry/daemon';
+import { type Clock, type Logger, logWaitFromNow, type Scope, type WaitName } from '@wherry/daemon';
 import type { QueueMetrics } from './queue-metrics.ts';
 import type { WorkQueue } from './work-queue.ts';
 
@@ -7,6 +7,8 @@ import type { WorkQueue } from './work-queue.ts';
 export interface Outcome {
   /** Reconcile the key again after this long, even if nothing changes. */
   readonly requeueAfterMs?: number | undefined;
+  /** Names that wait for the log. `ms` is its whole length, if it began before this reconciliation. */
+  readonly waitsFor?: (WaitName & { readonly ms?: number }) | undefined;
 }
 
 export interface WorkersOptions {
@@ -82,6 +84,8 @@ async function processKey(options: WorkersOptions, key: string, signal: AbortSig
       return false;
     }
     const waitMs = queue.addRateLimited(key);
+    const reason = 'a controller backed off after a failure';
+    logWaitFromNow(logger, { kind: 'retry', reason, ms: waitMs, controller: name, key });
     // Conflict and NotFound are routine with optimistic concurrency and lagging caches.
     const isRoutine = error instanceof StatusError && (error.code === 409 || error.code === 404);
     const fields = { controller: name, key, err: error, waitMs };

@@ -12,8 +12,8 @@ export function faultView(fault: Fault, daemons: readonly Pick<Member, 'name' | 
   const links: [string, string][] = [];
   const targets = new Set<string>();
   for (const { step } of steps) {
-    if (step.act === 'inject' && step.fault.kind === 'link') {
-      const { peers } = step.fault;
+    const peers = peersOf(step);
+    if (peers !== undefined && 'member' in step) {
       const others = daemons.filter(({ addresses }) => addresses.some((address) => peers.includes(address)));
       links.push(...others.map(({ name }): [string, string] => [step.member, name]));
       // Both ends are injected, the first target's before the others.
@@ -22,6 +22,7 @@ export function faultView(fault: Fault, daemons: readonly Pick<Member, 'name' | 
       targets.add(step.pod);
     } else {
       targets.add('node' in step ? step.node : step.member);
+      links.push(...clientLinks(step, daemons));
     }
   }
   return {
@@ -36,4 +37,26 @@ export function faultView(fault: Fault, daemons: readonly Pick<Member, 'name' | 
     links,
     ...(request.oneWay === true && { oneWay: true }),
   };
+}
+
+type Step = DoneStep['step'];
+
+/** The far ends of a fault on a link. That of one of upstream's programs is a loss of packets. */
+function peersOf(step: Step): readonly string[] | undefined {
+  if (step.act === 'inject') return step.fault.kind === 'link' ? step.fault.peers : undefined;
+  return step.act === 'lose' ? step.loss.connections?.peers : undefined;
+}
+
+/** The links to an API server of the daemons whose requests a fault hits. */
+function clientLinks(step: Step, daemons: readonly Pick<Member, 'name'>[]): readonly [string, string][] {
+  if (step.act !== 'inject' || step.fault.kind !== 'client') return [];
+  const { user = '', agent = '' } = step.fault;
+  const client = `${user} ${agent}`;
+  const isHit = (name: string): boolean => {
+    if (name.startsWith('scheduler')) return client.includes('kube-scheduler');
+    if (name.startsWith('controller-manager'))
+      return /kube-controller-manager|:kube-system:\S+-(controller|collector)/.test(client);
+    return name === user.replace('system:node:', 'kubelet-');
+  };
+  return daemons.filter(({ name }) => isHit(name)).map(({ name }) => [name, step.member]);
 }

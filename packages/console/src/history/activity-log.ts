@@ -1,3 +1,4 @@
+import { WAIT_MESSAGE } from '@wherry/daemon';
 import { isNotable, type TimelineEvent } from '@wherry/lab';
 import type { Activity, ActivityRow } from '../view/view.ts';
 import { countUntil, insert } from './sorted.ts';
@@ -33,7 +34,7 @@ export class ActivityLog {
   /** @returns its row, unless it has none or the page folds it with the warning before */
   add(event: TimelineEvent): Activity | undefined {
     const { atMs, lane, kind, text, details } = event;
-    if (kind === 'watch' || text === 'fault injection is enabled') return undefined;
+    if (kind === 'watch' || text === WAIT_MESSAGE || text === 'fault injection is enabled') return undefined;
     const activity = activityOf(event);
     // Many daemons log the same warning, each for several resources.
     const key = kind === 'problem' ? text : `${lane} ${text}`;

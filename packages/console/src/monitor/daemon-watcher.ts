@@ -1,3 +1,4 @@
+import { CountdownLog } from '../history/countdown-log.ts';
 import { withTimeout } from '@wherry/client';
 import { type Clock, pause } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
@@ -18,6 +19,7 @@ export class DaemonWatcher {
   readonly samples: DaemonSamples;
   readonly outages: OutageLog;
   activity: ActivityLog;
+  countdowns = new CountdownLog();
   /** No event up to this time is missing from `activity`. */
   logsReadMs = 0;
   load: HostLoad | undefined;
@@ -72,6 +74,7 @@ export class DaemonWatcher {
 
   async #read(times: RevisionTimes, signal: AbortSignal): Promise<void> {
     this.activity = new ActivityLog(this.#watching.limits.events);
+    this.countdowns = new CountdownLog();
     this.logsReadMs = 0;
     const onRead = (untilMs: number) => {
       this.logsReadMs = untilMs;
@@ -79,6 +82,7 @@ export class DaemonWatcher {
     };
     for await (const event of this.#cluster.events(signal, onRead)) {
       for (const revision of event.wrote ?? []) times.note(Number(revision), event.atMs);
+      this.countdowns.add(event);
       const row = this.activity.add(event);
       if (row !== undefined) this.#watching.tell(`${row.lane}: ${row.text}`);
     }

@@ -114,6 +114,19 @@ export interface FaultView {
   readonly oneWay?: true;
 }
 
+/** A timer that is about to change something. */
+export interface CountdownView {
+  /** A daemon's name, or the key of a node or a pod. */
+  readonly target: string;
+  /** What happens at its end: `NotReady`, `evicted`. */
+  readonly outcome: string;
+  readonly reason: string;
+  readonly setting?: string;
+  /** Its last reset, and its deadline. */
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
 /** The arguments of `wherry fault add`. */
 export interface FaultOrder {
   readonly kind: string;
@@ -220,6 +233,7 @@ export interface View {
   readonly failures?: string;
   /** Whether Wherry's API servers send their requests to all members of the store, and not to its leader alone. */
   readonly asksAllMembers?: boolean;
+  readonly countdowns?: readonly CountdownView[];
   readonly nowMs: number;
   /** The newest and the oldest revision that can be shown. */
   readonly revision: number;

@@ -51,7 +51,7 @@ export class ControllerClients {
       anonymous === undefined || account === undefined
         ? this.#asManager(account ?? controller)
         : this.#asAccount(anonymous, account);
-    return throttle.limited(client, limit && limitOf(controller, limit));
+    return throttle.limited(client, limit && limitOf(controller, limit), controller);
   }
 
   /**

@@ -28,7 +28,8 @@ import {
   runWorkers,
   WorkQueue,
 } from '@wherry/client';
-import type { Logger } from '@wherry/daemon';
+import { type Logger, logWait } from '@wherry/daemon';
+import { RequeueWaits } from './requeue-waits.ts';
 import { type Action, Sync } from './sync.ts';
 import type { SyncContext } from './sync-context.ts';
 import { logDroppedKey, logFailedSync, queueNameOf } from './upstream-words.ts';
@@ -53,7 +54,7 @@ import { logDroppedKey, logFailedSync, queueNameOf } from './upstream-words.ts';
  *
  * Its result decides the next call:
  * - `undefined`: none until a watch queues the key. There is no periodic resync.
- * - `{ requeueAfterMs }`: after that delay at the latest.
+ * - `{ requeueAfterMs }`: after that delay at the latest. `waitsFor` names the delay for the lab.
  * - A thrown error: a line in the log, and a retry with exponential back-off for the key, until a call succeeds or
  *   `retriesMax` is reached.
  * - A thrown `TerminalError`: it is logged and not retried.
@@ -97,12 +98,14 @@ export class Controller {
   readonly #queuedCauses = new Map<string, string[]>();
   /** Those causes, moved here while the key is being reconciled. */
   readonly #activeCauses = new Map<string, readonly string[]>();
+  readonly #waits: RequeueWaits;
 
   constructor(context: RuntimeContext, name: string, settings: ControllerSettings = {}) {
     this.#settings = settings;
     this.#context = context;
     this.#name = name;
     this.logger = context.logger.child({ controller: name });
+    this.#waits = new RequeueWaits(context.clock);
     this.queue = new WorkQueue(context.clock, { retryRate: context.retryRate, ...settings });
     this.ownWrites = new (context.parts?.OwnWrites ?? OwnWrites)(context.clock, this.logger, (key) =>
       this.queue.add(key),
@@ -163,10 +166,10 @@ export class Controller {
           this.#activeCauses.set(key, this.#queuedCauses.get(key) ?? []);
           this.#queuedCauses.delete(key);
           try {
-            return await reconcile(
-              key,
-              new (this.#context.parts?.Sync ?? Sync)(this.#context, this, key, workerSignal),
-            );
+            const sync = new (this.#context.parts?.Sync ?? Sync)(this.#context, this, key, workerSignal);
+            const outcome = await reconcile(key, sync);
+            this.#waits.note(key, outcome, this.#activeCauses.get(key));
+            return outcome;
           } finally {
             this.#activeCauses.delete(key);
           }
@@ -186,6 +189,8 @@ export class Controller {
    */
   logPlan(key: string, inputs: readonly ApiObject[], why: string, actions: readonly Action[], queueKey = key): void {
     if (actions.length === 0) return;
+    const wait = this.#waits.takeExpired(queueKey);
+    if (wait !== undefined) logWait(this.logger, { ...wait, controller: this.#name, key });
     const versions = inputs.slice(0, LOGGED_INPUTS_MAX).map((input) => ({
       key: objectKey(input),
       resourceVersion: input.metadata?.resourceVersion,

@@ -6,6 +6,7 @@ import { type LogFields, type Logger, type LogLevel, levelOfFailure } from '../l
 import { printableJson } from '../logging/printable.ts';
 import { RepeatLimit } from '../logging/repeat-limit.ts';
 import { textLine } from '../logging/text-line.ts';
+import { WAIT_MESSAGE } from '../logging/wait.ts';
 import { LogOutput } from './log-output.ts';
 import { systemClock } from './system-clock.ts';
 
@@ -17,7 +18,7 @@ const STANDARD_ERROR = 2;
 export interface LogStyle {
   /** Writes the form of upstream's program to standard error, as that does. */
   readonly isText?: boolean;
-  /** Leaves out the record of each executed plan. */
+  /** Leaves out the record of each executed plan and of each wait. */
   readonly omitsPlans?: boolean;
 }
 
@@ -64,9 +65,8 @@ function filters(clock: Clock, omitsPlans: boolean): NonNullable<LoggerOptions['
   return {
     logMethod(args, write, level) {
       const [fields, message] = args as [LogFields, string];
-      if (omitsPlans && message === 'plan') return;
-      if (level < WARNING) return write.apply(this, args);
-      const admitted = limit.admit(fields, message, clock.monotonicMs());
+      if (omitsPlans && (message === 'plan' || message === WAIT_MESSAGE)) return;
+      const admitted = limit.admitLine(level >= WARNING, fields, message, clock.monotonicMs());
       if (admitted !== undefined) write.call(this, admitted, message);
     },
   };

@@ -1,6 +1,7 @@
 import { setNewest } from '@wherry/formats';
 import { TokenBucket, type TokenRate } from '../clock/token-bucket.ts';
 import type { LogFields } from './logger.ts';
+import { WAIT_MESSAGE, type Wait } from './wait.ts';
 
 /** Without a limit, the API server of 1,000 nodes logs 1 MB a second while the store is full. */
 const RATE = { burst: 2_000, refillMs: 1_000 };
@@ -13,6 +14,14 @@ export class RepeatLimit {
 
   constructor(rate: TokenRate = RATE) {
     this.#rate = rate;
+  }
+
+  /** Like `admit`, for a line of any level. Below a warning only waits are limited, each reason by itself. */
+  admitLine(isWarning: boolean, fields: LogFields, message: string, monotonicMs: number): LogFields | undefined {
+    if (message === WAIT_MESSAGE) {
+      return this.admit(fields, (fields['wait'] as Wait).reason, monotonicMs);
+    }
+    return isWarning ? this.admit(fields, message, monotonicMs) : fields;
   }
 
   /** The fields to log, with the number of records skipped since the last; undefined to skip this one. */

@@ -15,7 +15,7 @@ import {
   resources,
 } from '@wherry/api';
 import { type ApiClient, type Informer, withTimeout } from '@wherry/client';
-import { type Clock, type Logger, pause, routineClock } from '@wherry/daemon';
+import { type Clock, type Logger, logWait, pause, routineClock, type Wait } from '@wherry/daemon';
 import { jsonEqual } from '@wherry/formats';
 import { type EventSink, nodeReference } from '../apiclient/pod-events.ts';
 import { waitAtMost } from '../concurrency/deadline.ts';
@@ -88,6 +88,19 @@ const IMAGES_MAX = 50;
 const IMAGES_WAIT_MS_MAX = 5_000;
 const IMAGES_READ_MS = 60_000;
 
+const NEXT_CHECK = {
+  kind: 'retry',
+  reason: "until the kubelet's next check of the node's status",
+  setting: 'nodeStatusUpdateFrequency',
+} as const;
+const UNANSWERED = { ...NEXT_CHECK, kind: 'timeout', reason: "a write of the node's status had no answer" } as const;
+const RUNTIME_CALL = {
+  kind: 'timeout',
+  reason: "the node's status waited for the runtime",
+  setting: 'runtimeRequestTimeout',
+} as const;
+const NEXT_REGISTRATION = { kind: 'retry', reason: 'the kubelet backed off before it registered again' } as const;
+
 export class NodeStatusManager {
   readonly #options: NodeStatusManagerOptions;
   #reportedAtMs = Number.NEGATIVE_INFINITY;
@@ -144,17 +157,26 @@ export class NodeStatusManager {
     this.#registration.resolve();
     signal.addEventListener('abort', () => this.#wake.resolve(), { once: true });
     let failures = 0;
+    let endedMs = clock.monotonicMs();
     while (!signal.aborted) {
       // Reset before the report, so that a change during the report triggers another one.
       this.#wake = Promise.withResolvers<void>();
       const report = this.#nextReport;
       this.#nextReport = Promise.withResolvers<void>();
       let waitMs = checkMs;
+      const startedMs = clock.monotonicMs();
+      const readyBefore = getCondition(this.node?.status?.conditions, 'Ready');
       try {
         await this.#report();
+        const ready = getCondition(this.#conditions, 'Ready');
+        if (ready?.status !== readyBefore?.status || ready?.message !== readyBefore?.message) {
+          this.#logWait({ ...NEXT_CHECK, ms: startedMs - endedMs, leftMs: startedMs - clock.monotonicMs() });
+        }
         failures = 0;
       } catch (error) {
         logger.warn({ err: error, node: this.#options.description.name }, 'Error updating node status, will retry');
+        this.#logWait({ ...NEXT_CHECK, ms: startedMs - endedMs, leftMs: startedMs - clock.monotonicMs() });
+        this.#logWait({ ...UNANSWERED, ms: clock.monotonicMs() - startedMs });
         failures++;
         if (failures > 1) this.#options.onRepeatedFailure?.();
         const isLast = failures % REPORT_ATTEMPTS === 0;
@@ -162,11 +184,16 @@ export class NodeStatusManager {
         waitMs = isLast ? Math.min(checkMs, REPORT_RETRY_MS) : 0;
       }
       report.resolve();
+      endedMs = clock.monotonicMs();
       const tick = routineClock(clock).setTimer(waitMs, this.#wake.resolve);
       await this.#wake.promise;
       tick.cancel();
     }
     this.#nextReport.resolve();
+  }
+
+  #logWait(wait: Wait): void {
+    logWait(this.#options.logger, { ...wait, controller: 'kubelet', key: this.#options.description.name });
   }
 
   async #register(signal: AbortSignal): Promise<void> {
@@ -180,6 +207,7 @@ export class NodeStatusManager {
         return;
       } catch (error) {
         logger.warn({ err: error, node: this.#options.description.name }, 'Unable to register node with API server');
+        this.#logWait({ ...NEXT_REGISTRATION, ms: waitMs, leftMs: waitMs });
         await pause(retryClock, waitMs, signal);
       }
     }
@@ -214,7 +242,11 @@ export class NodeStatusManager {
   async #status(): Promise<NodeStatus> {
     const { description, clock, runtime, runtimeWaitMs, health } = this.#options;
     // A failure is reported by the conditions.
-    if (runtimeWaitMs !== undefined) await waitAtMost(clock, runtimeWaitMs, Promise.allSettled([runtime.version()]));
+    if (runtimeWaitMs !== undefined) {
+      const askedMs = clock.monotonicMs();
+      await waitAtMost(clock, runtimeWaitMs, Promise.allSettled([runtime.version()]));
+      this.#logWait({ ...RUNTIME_CALL, ms: clock.monotonicMs() - askedMs });
+    }
     const nowMs = clock.now();
     this.#base ??= nodeStatusBase(description, await this.#options.systemInfo());
     const { statusImagesMax = IMAGES_MAX } = description;

@@ -23,6 +23,7 @@ import { runHook } from './lifecycle-hooks.ts';
 import { podGraceSeconds } from './plan/termination.ts';
 import { orAborted, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { killContainer } from './pod-termination.ts';
+import { logPodWait, STARTING, startPodWait } from './pod-waits.ts';
 import { logSyncError } from './sync-error.ts';
 
 export interface StartInputs {
@@ -46,6 +47,19 @@ const RETRY_MS = 10_000;
 const START_RETRY_MS = 1_000;
 /** Upstream gives a postStart hook no limit of its own. */
 const POST_START_MS_MAX = 3_600_000;
+
+const CRASH_BACKOFF = {
+  kind: 'delay',
+  reason: 'the kubelet backed off before it restarted the container',
+  setting: 'crashLoopBackOff.maxContainerRestartPeriod',
+  countdown: { beside: 'pod', outcome: 'restarts' },
+} as const;
+const PULL_BACKOFF = {
+  kind: 'retry',
+  reason: 'the kubelet backed off before it pulled the image again',
+  countdown: { beside: 'pod', outcome: 'pulls again' },
+} as const;
+const NEXT_CREATION = { kind: 'retry', reason: 'until the next attempt to create the container' } as const;
 
 /** The back-off of the last run, from its label. A changed spec resets it. */
 function crashEntry(previous: RuntimeContainer, container: Container): BackoffEntry | undefined {
@@ -103,12 +117,14 @@ export async function startContainer(
     const podName = podDescription(pod);
     events.container(pod, name, 'Warning', 'BackOff', `Back-off restarting failed container ${name} in pod ${podName}`);
     const message = `back-off ${formatDuration(entry.backoffMs)} restarting failed container=${name} pod=${podName}`;
+    logPodWait(state, environment, { ...CRASH_BACKOFF, ms: entry.backoffMs, leftMs });
     return fail(state, name, { reason: 'CrashLoopBackOff', message }, leftMs);
   }
   const imageFailed = ({ failure, retryAfterMs }: Extract<ImageOutcome, { kind: 'failed' }>): StartOutcome => {
     if (state.startFailures.get(name)?.reason !== failure.reason) {
       events.container(pod, name, 'Warning', 'Failed', `Error: ${failure.reason}`);
     }
+    logPodWait(state, environment, { ...PULL_BACKOFF, ms: retryAfterMs, leftMs: retryAfterMs });
     return fail(state, name, failure, retryAfterMs);
   };
   let volumes: ImageVolumesOutcome;
@@ -120,12 +136,15 @@ export async function startContainer(
   if (volumes.kind === 'failed') return imageFailed(volumes);
   const hasRun = isHashOf(previous?.specHash, container);
   const request = { image: container.image ?? '', pullPolicy: container.imagePullPolicy, container: name, hasRun };
+  const pulled = startPodWait(state, environment);
   const image = await puller.ensure(pod, request, signal);
+  pulled({ kind: 'delay', reason: 'the image was pulled, or waited for the pulls before it', setting: 'image' });
   if (image.kind === 'failed') return imageFailed(image);
   const backoffMs =
     exited === undefined ? 0 : nextBackoff(entry, failedAtMs, nowMs, environment.restartBackoffMsMax).backoffMs;
   const attempt = nextAttempt(pod, name, previous);
   const resolved = { volumes: volumes.volumes, image: image.image, imageReference: image.reference };
+  const started = startPodWait(state, environment);
   let created: string;
   try {
     const notOlderThanMs = state.changedAtMs;
@@ -149,6 +168,7 @@ export async function startContainer(
     events.container(pod, name, 'Warning', 'Failed', `Error: ${error.message.replaceAll(created, name)}`);
     return fail(state, name, { reason: 'RunContainerError', message: error.message }, START_RETRY_MS);
   }
+  started(STARTING);
   events.container(pod, name, 'Normal', 'Started', 'Container started');
   state.startFailures.delete(name);
   return postStart(state, inputs, created, environment, signal);
@@ -169,15 +189,16 @@ function creationFailed(
   state: PodState,
   { pod, container }: Pick<StartInputs, 'pod' | 'container'>,
   error: unknown,
-  { events }: PodEnvironment,
+  environment: PodEnvironment,
   signal: AbortSignal,
 ): StartOutcome {
   if (signal.aborted) throw error;
   const message = messageOf(error);
-  events.container(pod, container.name, 'Warning', 'Failed', `Error: ${message}`);
+  environment.events.container(pod, container.name, 'Warning', 'Failed', `Error: ${message}`);
   const refused = error instanceof RuntimeError;
   if (!refused && !(error instanceof ContainerConfigError)) throw error;
   const reason = refused ? 'CreateContainerError' : 'CreateContainerConfigError';
+  logPodWait(state, environment, { ...NEXT_CREATION, ms: RETRY_MS, leftMs: RETRY_MS });
   return fail(state, container.name, { reason, message }, RETRY_MS);
 }
 
@@ -193,7 +214,9 @@ async function postStart(
   if (hook === undefined) return { kind: 'started' };
   try {
     const target = { pod, container, containerId: id, podIp: podIps[0] ?? '' };
+    const hookEnded = startPodWait(state, environment);
     await orAborted(runHook(hook, target, { timeoutMs: POST_START_MS_MAX, signal }, environment), signal);
+    hookEnded({ kind: 'delay', reason: 'the postStart hook ran', setting: 'lifecycle.postStart' });
     return { kind: 'started' };
   } catch (error) {
     if (signal.aborted) throw error;

@@ -78,6 +78,8 @@ export type WorkerPhase = 'running' | 'terminating' | 'terminated';
 
 export interface PodState {
   readonly identity: PodIdentity;
+  /** By container name, the last run whose end the log has, or that the kubelet has ended itself. */
+  knownExits?: Map<string, string>;
   /** What the pod occupies on the node; undefined until it is admitted. */
   reservation: Reservation | undefined;
   /** The resources allocated to its containers. */

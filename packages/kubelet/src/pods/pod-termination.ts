@@ -1,6 +1,7 @@
 // Terminates a pod: stops its containers in order within the grace period, then removes its sandbox, addresses and
 // files.
 // Upstream: pkg/kubelet/kubelet.go, SyncTerminatingPod and SyncTerminatedPod.
+
 import { type BoundPod, isConditionTrue, isPodTerminal, labelSelectorMatches } from '@wherry/api';
 import { pause } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
@@ -17,7 +18,15 @@ import {
   terminationWaves,
 } from './plan/termination.ts';
 import { computeStatus, orAborted, type PodEnvironment, type PodState } from './pod-environment.ts';
+import { logExits, logPodWait, noteExit, startPodWait } from './pod-waits.ts';
 import { withTerminationMessages } from './termination-messages.ts';
+
+const GRACE_PERIOD = {
+  kind: 'delay',
+  reason: 'the container did not exit within its grace period',
+  setting: 'terminationGracePeriodSeconds',
+} as const;
+const EXITING = { kind: 'delay', reason: 'the container went on after SIGTERM until it exited' } as const;
 
 export interface ContainerKillRequest {
   readonly id: string;
@@ -45,6 +54,7 @@ export async function killContainer(
 ): Promise<void> {
   const { cache, clock, events, logger, hostIps, runtime } = environment;
   if (pod !== undefined) events.container(pod, kill.name, 'Normal', 'Killing', kill.message);
+  noteExit(state, kill.name, kill.id);
   const startedAtMs = clock.monotonicMs();
   const interrupted = AbortSignal.any([signal, state.graceOver.signal]);
   const container = containerNamed(pod, kill.name);
@@ -54,6 +64,7 @@ export async function killContainer(
   if (pod !== undefined && container !== undefined && hook !== undefined) {
     const [podIp = ''] = cache.get(state.identity.uid)?.sandboxes[0]?.ips ?? hostIps;
     const target = { pod, container, containerId: kill.id, podIp };
+    const hookEnded = startPodWait(state, environment);
     try {
       await orAborted(
         runHook(hook, target, { timeoutMs: kill.graceMs, signal: interrupted }, environment),
@@ -65,15 +76,19 @@ export async function killContainer(
         logger.warn({ err: error, pod: state.identity, container: kill.name }, 'PreStop hook failed');
       }
     }
+    hookEnded({ kind: 'delay', reason: 'the preStop hook ran', setting: 'lifecycle.preStop' });
   }
+  const drainEnded = startPodWait(state, environment);
   await drained;
+  drainEnded({ kind: 'delay', reason: 'SIGTERM was delayed for the proxies', setting: '--service-drain-period' });
   if (kill.predecessors !== undefined) {
     const leftMs = Math.max(0, startedAtMs + kill.graceMs - clock.monotonicMs());
     await waitAtMost(clock, leftMs, kill.predecessors, interrupted);
   }
   signal.throwIfAborted();
   const signalledAtMs = clock.monotonicMs();
-  const stopping = runtime.stopContainer(kill.id, graceAfterHookMs(kill.graceMs, signalledAtMs - startedAtMs));
+  const graceMs = graceAfterHookMs(kill.graceMs, signalledAtMs - startedAtMs);
+  const stopping = runtime.stopContainer(kill.id, graceMs);
   try {
     await orAborted(stopping, interrupted);
   } catch (error) {
@@ -84,6 +99,10 @@ export async function killContainer(
     signal.throwIfAborted();
     await orAborted(runtime.stopContainer(kill.id, 0), signal);
   }
+  const ms = clock.monotonicMs() - signalledAtMs;
+  // The runtime takes whole seconds.
+  const wasKilled = interrupted.aborted || ms >= Math.max(1, Math.floor(graceMs / 1000)) * 1000;
+  logPodWait(state, environment, { ...(wasKilled ? GRACE_PERIOD : EXITING), ms });
 }
 
 function isSelected(pod: BoundPod, environment: PodEnvironment): boolean {
@@ -97,11 +116,11 @@ function isSelected(pod: BoundPod, environment: PodEnvironment): boolean {
 }
 
 /** Reads the pod's state from the runtime, with the termination messages of its exited containers. */
-export async function readRuntimeState(
-  state: PodState,
-  { cache, runtime, files }: PodEnvironment,
-): Promise<RuntimePod> {
-  return withTerminationMessages(state, await cache.refresh(state.identity), runtime, files);
+export async function readRuntimeState(state: PodState, environment: PodEnvironment): Promise<RuntimePod> {
+  const { cache, runtime, files } = environment;
+  const found = await cache.refresh(state.identity);
+  logExits(state, environment, found);
+  return withTerminationMessages(state, found, runtime, files);
 }
 
 /** The pod's current grace period. */

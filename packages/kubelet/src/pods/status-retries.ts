@@ -2,7 +2,7 @@
 // Upstream: pkg/kubelet/status/status_manager.go, syncBatch.
 import { StatusError } from '@wherry/api';
 import type { WorkQueue } from '@wherry/client';
-import type { Clock, Logger } from '@wherry/daemon';
+import { type Clock, type Logger, logWait } from '@wherry/daemon';
 import { getOrInsert, rethrowBrokenInvariant } from '@wherry/formats';
 
 export interface StatusRetries {
@@ -24,6 +24,8 @@ export class PeriodicRetries implements StatusRetries {
   readonly #clock: Clock;
   readonly #logger: Logger;
   readonly #startedAtMs: number;
+  /** The latest sync that the log has announced. */
+  #nextSyncMs = Number.NEGATIVE_INFINITY;
   /** By node, since hollow nodes share one status manager. */
   readonly #failed = new Map<string, Set<string>>();
 
@@ -57,8 +59,15 @@ export class PeriodicRetries implements StatusRetries {
   }
 
   #addAtNextSync(uid: string): void {
-    const sinceSyncMs = (this.#clock.monotonicMs() - this.#startedAtMs) % SYNC_PERIOD_MS;
-    this.#queue.addAfter(uid, SYNC_PERIOD_MS - sinceSyncMs);
+    const nowMs = this.#clock.monotonicMs();
+    const sinceSyncMs = (nowMs - this.#startedAtMs) % SYNC_PERIOD_MS;
+    const leftMs = SYNC_PERIOD_MS - sinceSyncMs;
+    this.#queue.addAfter(uid, leftMs);
+    if (nowMs > this.#nextSyncMs) {
+      this.#nextSyncMs = nowMs + leftMs;
+      const reason = "until the kubelet's next sync of its pods' statuses";
+      logWait(this.#logger, { kind: 'retry', reason, ms: SYNC_PERIOD_MS, leftMs });
+    }
   }
 }
 

@@ -33,6 +33,7 @@ import { allocatedPod, memoryLimitError, resizeMessage } from './plan/resize.ts'
 import { podGraceSeconds, probeGraceSeconds } from './plan/termination.ts';
 import { computeStatus, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { killContainer, readRuntimeState, stopAllContainers } from './pod-termination.ts';
+import { logPodWait, NEXT_RELIST, STARTING, startPodWait } from './pod-waits.ts';
 import { beginSandbox, type SandboxInUse } from './sandbox.ts';
 import { logUnmountedVolumes, logVolumeFailure } from './sync-error.ts';
 
@@ -54,6 +55,13 @@ const KEPT_PER_NAME = 2;
 /** Pods that refresh their volumes together may share API responses up to this age. */
 const SHARE_MS = 5_000;
 
+const ACTIVE_DEADLINE = {
+  kind: 'delay',
+  reason: 'the pod was active until its deadline',
+  setting: 'activeDeadlineSeconds',
+} as const;
+const VOLUME_BACKOFF = { kind: 'retry', reason: 'the kubelet backed off before it mounted the volumes again' } as const;
+
 export async function syncPod(
   state: PodState,
   pod: BoundPod,
@@ -73,6 +81,8 @@ export async function syncPod(
       reason: 'DeadlineExceeded',
       message: 'Pod was active on the node longer than the specified deadline',
     };
+    const ms = (pod.spec?.activeDeadlineSeconds ?? 0) * 1000;
+    logPodWait(state, environment, { ...ACTIVE_DEADLINE, ms, leftMs: deadlineMs });
     environment.events.pod(pod, 'Normal', 'DeadlineExceeded', state.termination.message);
     return { kind: 'terminated' };
   }
@@ -206,7 +216,11 @@ async function executeActions(
   const isLater = runtime.containers.length > 0 || state.startFailures.size > 0;
   if (isLater && containersToStart(actions).length > 0) state.changedAtMs = environment.clock.monotonicMs();
   const volumes = await setUpVolumes(state, pod, environment);
-  if (volumes === undefined) return volumeRetryMs(state);
+  if (volumes === undefined) {
+    const ms = volumeRetryMs(state);
+    logPodWait(state, environment, { ...VOLUME_BACKOFF, ms, leftMs: ms });
+    return ms;
+  }
 
   // Step 6: Resize the pod and its running containers.
   const isResizing = state.resizeInProgress !== undefined || actions.update.length > 0;
@@ -228,9 +242,11 @@ async function executeActions(
   const { attempt } = actions;
   const onSandboxRunning = (id: string, ips: readonly string[]) =>
     reportAddress(state, pod, now, { id, ips, attempt }, environment);
+  const begun = startPodWait(state, environment);
   const sandbox = actions.createSandbox
     ? await beginSandbox(pod, attempt, environment, onSandboxRunning, signal)
     : { id: actions.sandboxId ?? '', podIps: podIpsOf(pod, runtime, environment), runs: Promise.resolve(true) };
+  begun(STARTING);
   if (sandbox === undefined) return SANDBOX_RETRY_MS;
 
   try {
@@ -240,7 +256,9 @@ async function executeActions(
     if (!(await sandbox.runs)) return SANDBOX_RETRY_MS;
 
     // Step 9: Once the PLEG has seen the new state, report it and remove old containers.
+    const noticed = startPodWait(state, environment);
     await environment.cache.noticed(signal);
+    noticed({ ...NEXT_RELIST, kind: 'delay' });
     const after = await readRuntimeState(state, environment);
     environment.probes.sync(pod, after, sandbox.podIps[0] ?? '');
     const phase = reportStatus(state, pod, after, environment);

@@ -1,6 +1,6 @@
 // The work queue of the pod workers. `wake` marks a pod as needing a sync. A pod is never synced twice at once: a wake
 // during a sync causes one more. Idle pods take no memory here, since a process may have many thousands.
-import type { Clock, Logger, Scope, Timer } from '@wherry/daemon';
+import { type Clock, type Logger, logWaitFromNow, type Scope, type Timer } from '@wherry/daemon';
 import { assert, exponentialBackoffMs, Fifo, rethrowBrokenInvariant } from '@wherry/formats';
 
 export interface SyncQueueOptions {
@@ -83,8 +83,11 @@ export class SyncQueue {
       rethrowBrokenInvariant(error);
       afterMs = exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, entry.failures);
       entry.failures++;
-      if (!signal.aborted)
-        this.#options.logger.warn({ podUid: uid, err: error, waitMs: afterMs }, 'Error syncing pod, skipping');
+      if (!signal.aborted) {
+        const { logger } = this.#options;
+        logger.warn({ podUid: uid, err: error, waitMs: afterMs }, 'Error syncing pod, skipping');
+        logWaitFromNow(logger, { kind: 'retry', reason: 'the kubelet backed off after a failed sync', ms: afterMs });
+      }
     } finally {
       this.#running--;
       entry.state = 'idle';

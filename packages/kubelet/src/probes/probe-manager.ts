@@ -1,7 +1,8 @@
 // Runs one worker for each probe of each running container, and keeps their statuses.
 // Upstream: pkg/kubelet/prober/prober_manager.go.
-import { allContainers, type BoundPod, type Container, isConditionTrue, type Probe } from '@wherry/api';
-import { type Clock, type Logger, pause, type Random, type Scope } from '@wherry/daemon';
+
+import { allContainers, type BoundPod, type Container, isConditionTrue, objectKey, type Probe } from '@wherry/api';
+import { type Clock, type Logger, logWait, pause, type Random, type Scope } from '@wherry/daemon';
 import type { PodEvents } from '../apiclient/pod-events.ts';
 import { everyStatus } from '../podspec/pod-containers.ts';
 import type { Family } from '../prometheus/exposition.ts';
@@ -18,6 +19,7 @@ import {
   probeTiming,
 } from './plan/probe-state.ts';
 import type { ProbeKind, ProbeStatus, ProbeStatuses } from './plan/probe-status.ts';
+import { type ProbeTimes, probeWaits, withRun } from './plan/probe-waits.ts';
 import type { RunProbe } from './prober.ts';
 
 export interface ProbeManagerOptions {
@@ -42,6 +44,7 @@ interface Worker {
   pod: BoundPod;
   podIp: string;
   state: ProbeState;
+  times: ProbeTimes;
   /** Whether the pod was synced since a sync last caused a probe. */
   wasSynced?: boolean;
   /** Number of results, by upstream's `result` label. */
@@ -150,19 +153,20 @@ export class ProbeManager implements ProbeStatuses {
     latest: RuntimeContainer,
   ): void {
     const { kind, probe, pod } = target;
+    const { clock, random } = this.#options;
+    const runningForMs = clock.now() - (latest.startedAtMs ?? latest.createdAtMs);
     const worker: Worker = {
       ...target,
       podUid: latest.podUid,
       containerId: latest.id,
       state: initialProbeState(kind, reportedStatus(pod, kind, latest.id)),
+      times: { containerStartedMs: clock.monotonicMs() - runningForMs },
       resultCounts: new Map(),
       controller: undefined,
     };
     this.#workers.set(key, worker);
     const keys = this.#byPod.get(latest.podUid) ?? new Set<string>();
     this.#byPod.set(latest.podUid, keys.add(key));
-    const { clock, random } = this.#options;
-    const runningForMs = clock.now() - (latest.startedAtMs ?? latest.createdAtMs);
     const timing = probeTiming(probe);
     const isAdopted = clock.now() - this.#bornAtMs < FRESH_KUBELET_MS && runningForMs > FRESH_KUBELET_MS;
     this.#run(worker, firstProbeDelayMs(timing, runningForMs, isAdopted, random.next()));
@@ -238,9 +242,12 @@ export class ProbeManager implements ProbeStatuses {
     worker.resultCounts.set(label, (worker.resultCounts.get(label) ?? 0) + 1);
     this.#report(worker, result);
     const before = worker.state.status;
+    if (result.kind !== 'error')
+      worker.times = withRun(worker.times, startedAtMs, result.kind === worker.state.lastKind);
     worker.state = nextProbeState(worker.kind, timing, worker.state, result);
     if (worker.state.status !== before || worker.state.stopped) {
       const { podUid, kind, containerId } = worker;
+      this.#logWaits(worker, timing);
       this.#options.logger.info(
         { podUid, container: worker.container.name, containerId, kind, verdict: worker.state.status },
         'probe status changed',
@@ -249,6 +256,16 @@ export class ProbeManager implements ProbeStatuses {
     }
     const tookMs = this.#options.clock.monotonicMs() - startedAtMs;
     return Math.max(0, nextProbeDelayMs(timing, worker.state, result) - tookMs);
+  }
+
+  #logWaits(worker: Worker, timing: ProbeTiming): void {
+    const { clock, logger } = this.#options;
+    const { kind, state, times, pod } = worker;
+    const nowMs = clock.monotonicMs();
+    for (const wait of probeWaits(kind, timing, state.lastKind ?? 'success', times, nowMs)) {
+      logWait(logger, { ...wait, controller: 'kubelet', key: objectKey(pod) });
+    }
+    worker.times = { sinceMs: nowMs, latestMs: nowMs };
   }
 
   #report({ pod, container, kind }: Worker, result: ProbeResult): void {

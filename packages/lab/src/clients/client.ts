@@ -7,9 +7,10 @@ import {
   withRetryAfter,
   withTimeout,
 } from '@wherry/client';
-import type { Clock, Random } from '@wherry/daemon';
+import { type Clock, pause, type Random, type WaitName } from '@wherry/daemon';
 import { CLIENT_TIMED_OUT } from '../facts/names.ts';
 import type { Observations } from '../facts/observations.ts';
+import type { RecordedWait } from '../record/waits.ts';
 import type { ApiLoadRequest } from './request.ts';
 import type { Tally } from './tally.ts';
 
@@ -36,6 +37,16 @@ export interface Identity {
   readonly groups: readonly string[];
 }
 
+const WAITS_MAX = 200;
+const ANSWERED: WaitName = { kind: 'delay', reason: 'the last client waited for its answer' };
+const FAILED: WaitName = { kind: 'delay', reason: 'the last client waited for an answer that was an error' };
+const TIMED_OUT: WaitName = {
+  kind: 'timeout',
+  reason: 'the last client waited until it timed out',
+  setting: 'timeout',
+};
+const BACKED_OFF: WaitName = { kind: 'delay', reason: 'the last client backed off', setting: 'retry' };
+
 type Read<T> = (response: ApiResponse) => Promise<T>;
 
 /** One client that behaves as client-go's do: it has an HTTP/2 connection of its own, and obeys `Retry-After`. */
@@ -45,6 +56,8 @@ export class CrowdClient {
   readonly index: number;
   readonly #transport: Transport;
   readonly #headers: Readonly<Record<string, string | string[]>>;
+  /** Since its last attempt that succeeded. */
+  #waits: RecordedWait[] = [];
 
   /** @param transport closed by `close` */
   constructor(crowd: Crowd, index: number, transport: Transport, { user, groups }: Identity) {
@@ -81,9 +94,11 @@ export class CrowdClient {
     try {
       const result = await withTimeout(clock, timeoutMs, exchange, stopped);
       tally.noteRequest({ atMs, tookMs: clock.now() - atMs });
+      this.noteWait(ANSWERED, atMs);
       return result;
     } catch (error) {
       const status = error instanceof StatusError ? error.code : undefined;
+      this.noteWait(clock.now() - atMs >= timeoutMs - 1 ? TIMED_OUT : FAILED, atMs);
       if (!stopped.aborted) tally.noteRequest({ atMs, failedAfterMs: clock.now() - atMs }, status);
       throw error;
     } finally {
@@ -100,7 +115,23 @@ export class CrowdClient {
   }
 
   noteAttempt(succeeded: boolean): void {
-    if (!this.crowd.signal.aborted) this.crowd.tally.noteClient(this.index, succeeded);
+    if (!this.crowd.signal.aborted) this.crowd.tally.noteClient(this.index, succeeded, this.#waits);
+    if (succeeded) this.#waits = [];
+  }
+
+  /** Waits before the attempt that follows a failure. */
+  async backOff(ms: number): Promise<void> {
+    const { clock, signal } = this.crowd;
+    const fromMs = clock.now();
+    await pause(clock, ms, signal);
+    this.noteWait(BACKED_OFF, fromMs);
+  }
+
+  /** Notes a wait that ends now. */
+  noteWait(name: WaitName, fromMs: number): void {
+    const { clock, name: key } = this.crowd;
+    this.#waits.push({ ...name, lane: 'clients', key, fromMs, toMs: clock.now() });
+    if (this.#waits.length > WAITS_MAX) this.#waits.shift();
   }
 
   close(): Promise<void> {

@@ -42,7 +42,8 @@ export async function runHeartbeat(client: CrowdClient): Promise<void> {
     }
     client.noteAttempt(failures === 0);
     const retryMs = request.retryMs ?? exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, failures - 1);
-    await pause(clock, failures === 0 ? jitter(random, RENEW_EVERY_MS, RENEW_JITTER) : retryMs, signal);
+    if (failures === 0) await pause(clock, jitter(random, RENEW_EVERY_MS, RENEW_JITTER), signal);
+    else await client.backOff(retryMs);
   }
 }
 

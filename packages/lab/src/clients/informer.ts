@@ -1,6 +1,6 @@
 import { StatusError } from '@wherry/api';
 import { BackedOffReconnect, type Ending, lines } from '@wherry/client';
-import { jitter, pause } from '@wherry/daemon';
+import { jitter } from '@wherry/daemon';
 import { CLIENT_LISTED_AGAIN } from '../facts/names.ts';
 import type { CrowdClient } from './client.ts';
 import { list, withQuery } from './list.ts';
@@ -35,7 +35,7 @@ export async function runInformer(client: CrowdClient): Promise<void> {
     }
     const { lists, waitMs } = reconnect.after({ ...attempt, endedMs: clock.monotonicMs() });
     needsList = lists;
-    if (waitMs > 0) await pause(clock, request.retryMs ?? waitMs, signal);
+    if (waitMs > 0) await client.backOff(request.retryMs ?? waitMs);
   }
 }
 
@@ -48,7 +48,11 @@ async function watch(client: CrowdClient, seen: { version: string }, attempt: At
   attempt.startedMs = clock.monotonicMs();
   const { body } = await client.open({ method: 'GET', path: withQuery(request.path, query), signal });
   attempt.during = 'stream';
-  const working = clock.setTimer(WORKING_MS, () => client.noteAttempt(true));
+  const openedMs = clock.now();
+  const working = clock.setTimer(WORKING_MS, () => {
+    client.noteWait({ kind: 'delay', reason: 'the last client watched until it counted as working' }, openedMs);
+    client.noteAttempt(true);
+  });
   try {
     for await (const line of lines(body)) {
       if (line.toString('utf8', 0, HEAD_BYTES).startsWith('{"type":"ERROR"'))

@@ -9,16 +9,15 @@ export async function runPoller(client: CrowdClient): Promise<void> {
   const reconnect = new BackedOffReconnect(random);
   while (!signal.aborted) {
     const startedMs = clock.monotonicMs();
-    let waitMs = request.everyMs ?? 0;
     try {
       await list(client, request.path);
       client.noteAttempt(true);
+      await pause(clock, request.everyMs ?? 0, signal);
     } catch (error) {
       client.noteAttempt(false);
       const endedMs = clock.monotonicMs();
       const ending = { during: 'list', error, hasListed: false, hadEvents: false, startedMs, endedMs } as const;
-      waitMs = request.retryMs ?? reconnect.after(ending).waitMs;
+      await client.backOff(request.retryMs ?? reconnect.after(ending).waitMs);
     }
-    await pause(clock, waitMs, signal);
   }
 }

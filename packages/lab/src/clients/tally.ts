@@ -1,6 +1,8 @@
 import type { Clock } from '@wherry/daemon';
+import type { RecordedWait } from '../record/waits.ts';
 
 const OUTCOMES_MAX = 1_000_000;
+const WAITS_MAX = 10_000;
 
 export interface RequestOutcome {
   readonly atMs: number;
@@ -32,6 +34,8 @@ const TOO_MANY_REQUESTS = 429;
 export class Tally {
   /** Of the first million requests, by when they were sent. One that `stop` interrupts has none. */
   readonly outcomes: RequestOutcome[] = [];
+  /** Each time that `state` has changed, what the client that changed it had waited for. */
+  readonly decidingWaits: RecordedWait[] = [];
   /** The requests that wait for their answer. */
   waiting = 0;
   /** Number of responses, by status code. */
@@ -89,12 +93,14 @@ export class Tally {
     }
   }
 
-  noteClient(index: number, succeeded: boolean): void {
+  /** @param waits the client's, since it last succeeded */
+  noteClient(index: number, succeeded: boolean, waits: readonly RecordedWait[] = []): void {
     this.#succeeding += Number(succeeded) - Number(this.#latest.get(index) ?? false);
     this.#latest.set(index, succeeded);
     const are = this.#clientsAre();
     if (are !== this.#state.are) {
       this.#state = { are, sinceMs: this.#clock.now() };
+      if (are !== 'mixed' && this.decidingWaits.length < WAITS_MAX) this.decidingWaits.push(...waits);
     }
   }
 

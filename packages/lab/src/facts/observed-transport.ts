@@ -4,7 +4,7 @@ import { gotStatus, WRITE_HUNG } from './names.ts';
 import type { Observations } from './observations.ts';
 
 /** A write hangs if it has no answer after this long. */
-const HANG_MS = 5_000;
+export const HANG_MS = 5_000;
 /** The background load provokes these itself, and the watchers report their 410. */
 const ownStatuses = [404, 409, 410];
 

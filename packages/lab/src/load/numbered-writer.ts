@@ -116,14 +116,19 @@ export class NumberedWriter {
 
   /** The longest gap between acknowledged writes that overlaps this time range. */
   longestGapMs(fromMs: number, toMs: number): number {
+    const gap = this.longestGap(fromMs, toMs);
+    return gap.toMs - gap.fromMs;
+  }
+
+  longestGap(fromMs: number, toMs: number): { readonly fromMs: number; readonly toMs: number } {
     const times = this.#ackTimesMs;
     const first = times.findLastIndex((time) => time <= fromMs);
-    let longest = 0;
+    let longest = { fromMs, toMs: fromMs };
     for (let i = Math.max(0, first); i < times.length; i++) {
       const at = times[i] ?? 0;
       const next = times[i + 1] ?? this.#options.clock.now();
       if (at >= toMs) break;
-      longest = Math.max(longest, next - at);
+      if (next - at > longest.toMs - longest.fromMs) longest = { fromMs: at, toMs: next };
     }
     return longest;
   }

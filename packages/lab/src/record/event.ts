@@ -1,3 +1,5 @@
+import type { Wait } from '@wherry/daemon';
+
 export type EventKind =
   | 'step'
   | 'fault'
@@ -36,6 +38,8 @@ export interface TimelineEvent {
   readonly wokenBy?: readonly string[];
   /** Writes whose responses carry no revision: `delete pods/default/a`, `bind pods/default/a`. */
   readonly acts?: readonly string[];
+  /** Set on the record of a wait. */
+  readonly wait?: Wait;
   /** Index of the event that caused this one. */
   readonly cause?: number;
 }

@@ -1,4 +1,5 @@
 import type { PlanRecord } from '@wherry/client';
+import { WAIT_MESSAGE, type Wait } from '@wherry/daemon';
 import { type AuditEvent, parseAuditEvent } from './audit-event.ts';
 import type { EventKind, TimelineEvent } from './event.ts';
 import { parseOfficialEvent } from './official-log.ts';
@@ -11,8 +12,12 @@ interface LogLine {
   readonly level?: number;
   readonly msg?: string;
   readonly plan?: PlanRecord;
+  readonly wait?: Wait;
   readonly [field: string]: unknown;
 }
+
+/** Logged for a daemon that will be restarted after a back-off, whether it has crashed or has stopped in order. */
+export const EXITED = 'exited by itself';
 
 const WARNING = 40;
 const ERROR = 50;
@@ -55,6 +60,7 @@ export function parseLogEvent(lane: string, line: string): TimelineEvent | undef
   if (Number.isNaN(atMs)) return undefined;
   const when = { atMs, ...(entry.monotonicUs === undefined ? {} : { monotonicUs: entry.monotonicUs }) };
   if (entry.plan !== undefined) return { ...when, lane, ...planEvent(entry.plan) };
+  if (entry.wait !== undefined) return { ...when, lane, ...waitEvent(entry.wait) };
   const { msg = '', level = 0 } = entry;
   const details = extraFields(entry);
   const kind = kinds[msg] ?? (level >= WARNING ? 'problem' : 'other');
@@ -66,6 +72,7 @@ export function parseLogEvent(lane: string, line: string): TimelineEvent | undef
     text,
     ...(details.length > 0 && { details }),
     ...(level >= ERROR && { isError: true }),
+    ...restartWait(entry),
   };
 }
 
@@ -77,6 +84,17 @@ function parseLine(line: string): LogLine | undefined {
     // A partial line, from a process that was killed while writing it.
     return undefined;
   }
+}
+
+function waitEvent(wait: Wait): Pick<TimelineEvent, 'kind' | 'text' | 'details' | 'wait'> {
+  return { kind: 'other', text: WAIT_MESSAGE, details: [`${wait.reason}: ${wait.ms} ms`], wait };
+}
+
+/** The line that a daemon's restarter adds to its log has the back-off. */
+function restartWait({ msg, delayMs: ms }: LogLine): Pick<TimelineEvent, 'wait'> {
+  if (msg !== EXITED || typeof ms !== 'number') return {};
+  const countdown = { beside: 'daemon', outcome: 'restarts' } as const;
+  return { wait: { kind: 'delay', reason: 'the daemon was restarted after a back-off', ms, leftMs: ms, countdown } };
 }
 
 function planEvent({ controller, key, inputs, wokenBy, why, actions }: PlanRecord) {

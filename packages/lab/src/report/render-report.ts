@@ -1,3 +1,5 @@
+import { votesOf } from '../story/elections.ts';
+import { shownParts } from '../explain/part-lines.ts';
 import { describeObserved } from '../run/evaluate.ts';
 import type { RunResult } from '../run/result.ts';
 import { bandsOf } from '../story/bands.ts';
@@ -35,7 +37,12 @@ function shown(result: RunResult): object {
   const outages = result.outages.filter(({ fromMs, toMs }) => toMs > main.fromMs && fromMs < main.toMs - 1);
   return {
     ...result,
-    expectations: result.expectations.map((each) => ({ ...each, observedText: describeObserved(each) })),
+    expectations: result.expectations.map((each) => ({
+      ...each,
+      observedText: describeObserved(each),
+      shownParts: shownParts(each.parts ?? []),
+    })),
+    votes: votesOf(result.events),
     point: pointOf(result, story),
     caveat: overloadCaveat(result),
     story: { ...story, episodes },

@@ -87,20 +87,28 @@ function checkExpectation(
   const holdsWithoutValue = isMeasurement(description);
   if (fromMs === undefined || toMs === undefined) return { ...description, held: holdsWithoutValue };
   try {
-    const afterFromMs = observed.afterMs?.get(from) ?? fromMs;
-    const afterToMs = observed.afterMs?.get(to) ?? toMs;
-    if (Math.max(toMs, afterToMs) < fromMs) throw new Error(`"${to}" came before "${from}"`);
-    // A condition may have been true before its step. It has then taken no time, but a period still lies between the steps.
+    if (Math.max(toMs, observed.afterMs?.get(to) ?? toMs) < fromMs) throw new Error(`"${to}" came before "${from}"`);
     const exact =
       measure === 'time'
         ? Math.max(0, toMs - fromMs)
-        : measureBetween(expectation, afterFromMs, toMs > afterFromMs ? toMs : afterToMs, observed);
+        : measureBetween(expectation, ...periodOf(expectation, moments, observed.afterMs), observed);
     const value = isTime(measure) ? Math.round(exact) : exact;
     const held = isWithinBounds(expectation, profile, value);
     return { ...description, ...(isTime(measure) ? { observedMs: value } : { observed: value }), held };
   } catch (error) {
     return { ...description, problem: messageOf(error), held: holdsWithoutValue };
   }
+}
+
+/** A condition may have been true before its step. It has then taken no time, but a period still lies between the steps. */
+export function periodOf(
+  { to, from = to }: Expectation,
+  moments: ReadonlyMap<string, number>,
+  afterMs: Observations['afterMs'],
+): [fromMs: number, toMs: number] {
+  const fromMs = afterMs?.get(from) ?? moments.get(from) ?? 0;
+  const toMs = moments.get(to) ?? 0;
+  return [fromMs, toMs > fromMs ? toMs : (afterMs?.get(to) ?? toMs)];
 }
 
 /** Whether the expectation has no bound. */

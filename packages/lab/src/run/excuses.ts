@@ -2,7 +2,8 @@
 import type { Member } from '../cluster/lab-cluster.ts';
 import type { Exit } from '../facts/facts.ts';
 import type { TimelineEvent } from '../record/event.ts';
-import { EXITED, LAST_LINES_MS } from './exits.ts';
+import { EXITED } from '../record/log-event.ts';
+import { LAST_LINES_MS } from './exits.ts';
 import type { Outage } from './result.ts';
 
 /** Longer than any request of a daemon can be in flight. */

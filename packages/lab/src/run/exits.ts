@@ -1,10 +1,10 @@
+import { WAIT_MESSAGE } from '@wherry/daemon';
 import type { Absence } from '../facts/absences.ts';
 import type { Exit } from '../facts/facts.ts';
 import type { TimelineEvent } from '../record/event.ts';
+import { EXITED } from '../record/log-event.ts';
 import type { Outage, StepResult } from './result.ts';
 
-/** Logged for a daemon that will be restarted after a back-off, whether it has crashed or has stopped in order. */
-export const EXITED = 'exited by itself';
 const RESTARTING = 'restarting after a back-off';
 /** A process ends within this time of saying so, or of logging a fatal error. */
 export const LAST_LINES_MS = 1_000;
@@ -72,8 +72,12 @@ export function loggedEndMs(
   goneMs: number,
 ): number | undefined {
   const lines = events.filter(
-    ({ lane, kind, atMs }) =>
-      lane === daemon && kind !== 'request' && atMs >= aliveMs - LAST_LINES_MS && atMs <= goneMs,
+    ({ lane, kind, text, atMs }) =>
+      lane === daemon &&
+      kind !== 'request' &&
+      text !== WAIT_MESSAGE &&
+      atMs >= aliveMs - LAST_LINES_MS &&
+      atMs <= goneMs,
   );
   const exit = lines.at(-1)?.text === EXITED ? lines.pop() : undefined;
   const last = lines.at(-1);

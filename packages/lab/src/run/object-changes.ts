@@ -30,10 +30,10 @@ export class ObjectChanges {
     this.#watches = new Map(Object.entries({ pods, nodes, replicasets }));
   }
 
-  /** Watches the built-in resources of the steps whose time is measured or told. */
-  async start(steps: readonly Step[]): Promise<void> {
+  /** Watches the built-in resources of the steps whose time is measured or told, and `more`. */
+  async start(steps: readonly Step[], more: readonly string[] = []): Promise<void> {
     const plurals = this.#sources.models === undefined ? allSteps(steps).flatMap(datedResources) : [];
-    for (const plural of plurals) {
+    for (const plural of [...plurals, ...more]) {
       const resource = ownValue<Resource>(resources, plural);
       if (resource === undefined || this.#watches.has(plural)) {
         continue;

@@ -18,8 +18,15 @@ export function faultOutage(
     if ('pod' in step) return [];
     return 'member' in step ? [step.member] : names(select(members, step.node));
   });
-  const { kind, forMs, oneWay, targets } = request;
-  const outage = { what: describeFault(request), kind, members: hit, fromMs, toMs: fromMs + forMs };
+  const { kind, forMs, oneWay, targets, delayMs } = request;
+  const outage = {
+    what: describeFault(request),
+    kind,
+    members: hit,
+    fromMs,
+    toMs: fromMs + forMs,
+    ...(delayMs && { delayMs }),
+  };
   if (kind === 'limit-memory') {
     const limits = steps.filter(isLimitStep).map(({ member, amount }) => [member, amount]);
     return { ...outage, memoryBytes: Object.fromEntries(limits) };

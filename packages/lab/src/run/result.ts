@@ -1,5 +1,6 @@
 import type { ClusterFailures, Expectation, Incident, StepPhase } from '../experiments/experiment.ts';
 import type { ParameterValues } from '../experiments/parameters.ts';
+import type { TimePart } from '../explain/chain.ts';
 import type { Exit, Facts } from '../facts/facts.ts';
 import type { Observation } from '../facts/observations.ts';
 import type { TimelineEvent } from '../record/event.ts';
@@ -43,6 +44,8 @@ export interface RunResult extends ClusterFailures {
   readonly outages: readonly Outage[];
   /** Periods of leadership, and states of nodes and pods. */
   readonly spans: readonly Span[];
+  /** The waits that decided a time or a step of the story, and those that counted down. Absent in old records. */
+  readonly timers?: readonly Timer[];
   /** Every daemon of the cluster. */
   readonly lanes: readonly string[];
   readonly events: readonly TimelineEvent[];
@@ -124,6 +127,8 @@ export interface Outage {
   /** For a network fault, the daemons at each end. With `oneWay`, only traffic from the first to the second suffers. */
   readonly sides?: readonly [readonly string[], readonly string[]];
   readonly oneWay?: true;
+  /** For a fault that delays. */
+  readonly delayMs?: number;
   /** For `limit-memory`: the limit of each member, in bytes. */
   readonly memoryBytes?: Readonly<Record<string, number>>;
   readonly fromMs: number;
@@ -139,12 +144,30 @@ export interface Span {
   readonly toMs: number;
 }
 
+/** A wait of one daemon, from its last reset to its deadline. */
+export interface Timer {
+  /** A daemon, `writes` for the background load, or `clients`. */
+  readonly lane: string;
+  readonly reason: string;
+  readonly setting?: string;
+  /** The object, node, resource or `clients` step that it is about. */
+  readonly subject?: string;
+  readonly fromMs: number;
+  readonly toMs: number;
+  /** When it was reset or given up, if it did not run out. */
+  readonly cancelledMs?: number;
+  /** Something that the run measures or tells had to wait for it. */
+  readonly hasDecided?: true;
+}
+
 export interface ExpectationResult {
   readonly what: string;
   /** Absent in old records. */
   readonly measure?: Expectation['measure'];
   /** A time or a latency. Absent if one of the two steps never completed. */
   readonly observedMs?: number;
+  /** Where a time or a gap between writes went, in order. Absent in old records. */
+  readonly parts?: readonly TimePart[];
   /** An error rate in percent, or what a metric showed. */
   readonly observed?: number;
   /** Why nothing was measured although both steps completed. */

@@ -16,8 +16,9 @@ import type { TimelineEvent } from '../record/event.ts';
 import { type Cpus, measureLoad } from '../record/host-load.ts';
 import { pollUntil } from '../steps/polling.ts';
 import { CurveSampler } from './curves.ts';
-import { DEFAULT_DAEMON, evaluateRun, runVerdict } from './evaluate.ts';
+import { DEFAULT_DAEMON, evaluateRun, periodOf, runVerdict } from './evaluate.ts';
 import { ownExits } from './exits.ts';
+import { explainRun } from './explain-run.ts';
 import { InvariantChecker, NAMESPACE } from './invariant-checker.ts';
 import type { Scrape } from './metrics.ts';
 import { ObjectChanges } from './object-changes.ts';
@@ -26,6 +27,7 @@ import { Recorder } from './recorder.ts';
 import { reportWaits } from './report-waits.ts';
 import type { Outage, RunResult, StepResult } from './result.ts';
 import { leaderSpans, nodeSpans, podSpans } from './spans.ts';
+import type { PlayedStep } from './step-causes.ts';
 import { type StepOptions, StepRunner } from './step-runner.ts';
 
 const REQUEST_MS_MAX = 10_000;
@@ -39,6 +41,8 @@ const AFTERWARDS_MS = 5_000;
 /** The options of the steps that a run provides itself. */
 type OwnOptions =
   'client' | 'acknowledgedMs' | 'record' | 'events' | 'observed' | 'observations' | 'onStep' | 'onMoment' | 'pace';
+
+type ExplainedFields = 'startedMs' | 'events' | 'outages' | 'lanes' | 'writes' | 'expectations';
 
 /** A program that acts on the cluster itself, after the experiment's steps. */
 export interface OutsideScript {
@@ -87,6 +91,8 @@ class Run {
   /** By `daemon@step`. */
   readonly #scrapes = new Map<string, Scrape>();
   readonly #steps: StepResult[] = [];
+  /** Without the steps of an outside script. */
+  readonly #played: PlayedStep[] = [];
 
   constructor(experiment: Experiment, options: RunOptions, transport: Transport) {
     this.#experiment = experiment;
@@ -197,7 +203,8 @@ class Run {
 
   async #warmUp(): Promise<void> {
     await this.#checker.start();
-    await this.#changes.start(this.#experiment.steps);
+    // Upstream's programs log no waits, but their Leases show some.
+    await this.#changes.start(this.#experiment.steps, this.#options.isOfficial ? ['leases'] : []);
     this.#members = await this.#options.cluster.members();
     await this.#until(async () => this.#checker.writer.acknowledged >= WARM_WRITES || 'no writes yet', READY_MS_MAX);
   }
@@ -303,6 +310,7 @@ class Run {
       ...(incident && { incident }),
       steps: this.#steps,
       ...outcome,
+      ...this.#explain({ ...outcome, ...load, startedMs, events, outages, exits, lanes }),
       ...load,
       outages,
       spans,
@@ -312,6 +320,20 @@ class Run {
       exits,
       held,
     };
+  }
+
+  #explain(run: Pick<RunResult, ExplainedFields> & { readonly exits: readonly Exit[] }): ReturnType<typeof explainRun> {
+    const { moments, afterMs, clients } = this.#runner;
+    return explainRun({
+      ...run,
+      played: this.#played,
+      expect: this.#experiment.expect,
+      changes: this.#changes,
+      moments,
+      gapOf: (expectation) => this.#checker.writer.longestGap(...periodOf(expectation, moments, afterMs)),
+      clientWaits: [...clients.values()].flatMap(({ tally }) => tally.decidingWaits),
+      isOfficial: this.#options.isOfficial ?? false,
+    });
   }
 
   /** Reads the metrics that expectations need at this step. A failure fails those expectations, not the step. */
@@ -359,6 +381,7 @@ class Run {
     const isOrigin = step?.as !== undefined && step.as === this.#experiment.expect[0]?.from;
     const recorded = { ...result, ...(step?.as !== undefined && { name: step.as }), ...(isOrigin && { isOrigin }) };
     this.#steps.push(recorded);
+    if (step !== undefined) this.#played.push({ step, result });
     this.#options.onStep(recorded);
   }
 

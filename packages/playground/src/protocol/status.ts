@@ -43,6 +43,8 @@ export interface ExperimentStatus {
     readonly expectations: readonly {
       readonly what: string;
       readonly observed: string;
+      /** Where a time went, as the lines of a table. */
+      readonly parts?: readonly string[];
       readonly upstream: string;
       readonly held: boolean;
     }[];

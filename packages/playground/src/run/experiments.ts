@@ -114,7 +114,10 @@ const outcomeLines = ({ point, episodes, expectations, violations }: Outcome): r
     ),
   ]),
   '',
-  ...expectations.map(({ what, observed, held }) => `${held ? 'ok    ' : 'FAILED'}  ${what}: ${observed}`),
+  ...expectations.flatMap(({ what, observed, held, parts = [] }) => [
+    `${held ? 'ok    ' : 'FAILED'}  ${what}: ${observed}`,
+    ...parts,
+  ]),
   ...violations.map((what) => `VIOLATED  ${what}`),
   ...(point ? ['', point] : []),
 ];

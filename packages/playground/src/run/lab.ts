@@ -8,6 +8,7 @@ import {
   renderReport,
   sentenceOf,
   tellStory,
+  partLines,
 } from '@wherry/lab';
 import { playOn, whyNotSimulated } from '@wherry/simulation/lab';
 import { builtInExperiment } from '../course/experiments.ts';
@@ -43,7 +44,7 @@ export function outcomeOf(result: RunResult): NonNullable<ExperimentStatus['outc
     ),
     expectations: result.expectations.map((each) => {
       const { what, upstream, held } = each;
-      return { what, observed: describeObserved(each), upstream, held };
+      return { what, observed: describeObserved(each), parts: partLines(each.parts ?? []), upstream, held };
     }),
     violations: result.invariants.filter(({ verdict }) => verdict === 'violated').map(({ what }) => what),
   };

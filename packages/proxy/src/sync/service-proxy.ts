@@ -1,7 +1,7 @@
 // Upstream: pkg/proxy/servicechangetracker.go and endpointschangetracker.go; pkg/proxy/runner.
 import { type EndpointSlice, type Node, objectKey, type Service, type Stored, serviceKeyOf } from '@wherry/api';
 import { type Informer, logPlan } from '@wherry/client';
-import { type Clock, type Logger, pause, routineClock, type Scope } from '@wherry/daemon';
+import { type Clock, type Logger, logWait, logWaitFromNow, pause, routineClock, type Scope } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { Dataplane } from '../dataplane/dataplane.ts';
 import { type RuleChange, ruleChanges, ruleOf } from '../plan/difference.ts';
@@ -31,6 +31,7 @@ const TRIGGER_TIME_ANNOTATION = 'endpoints.kubernetes.io/last-change-trigger-tim
 
 const ZONE_LABEL = 'topology.kubernetes.io/zone';
 
+const NEXT_SYNC = { kind: 'period', reason: "until the proxy's next sync", setting: 'minSyncPeriod' } as const;
 const RETRY_MS_MIN = 100;
 const RETRY_MS_MAX = 5_000;
 
@@ -142,7 +143,10 @@ export class ServiceProxy {
         if (isDue) await this.#sync();
         retryMs = RETRY_MS_MIN;
         this.#problem = undefined;
-        if (isDue && minSyncMs > 0) await pause(clock, minSyncMs, signal);
+        if (isDue && minSyncMs > 0) {
+          await pause(clock, minSyncMs, signal);
+          if (this.#dirty.size > 0) logWait(logger, { ...NEXT_SYNC, ms: minSyncMs });
+        }
       } catch (error) {
         // A failed incremental change is not reported: the rules may have been flushed, and the next resync restores
         // them.
@@ -151,6 +155,7 @@ export class ServiceProxy {
         metrics.failed();
         const message = failureMessages[this.#options.dataplane.mode] ?? 'cannot program service rules';
         logger[this.#problem === undefined ? 'warn' : 'error']({ err: error, retryMs }, message);
+        logWaitFromNow(logger, { kind: 'retry', reason: 'the proxy backed off after a failure', ms: retryMs });
         await pause(clock, retryMs, signal);
         retryMs = Math.min(retryMs * 2, RETRY_MS_MAX);
         continue;

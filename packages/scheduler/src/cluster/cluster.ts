@@ -1,6 +1,14 @@
 // Upstream: pkg/scheduler/backend/cache/cache.go and pkg/scheduler/eventhandlers.go.
-import type { Stored } from '@wherry/api';
-import { isPodTerminal, type LabelFilter, type Labels, type Node, objectKey, type Pod } from '@wherry/api';
+import {
+  type ApiObject,
+  isPodTerminal,
+  type LabelFilter,
+  type Labels,
+  type Node,
+  objectKey,
+  type Pod,
+  type Stored,
+} from '@wherry/api';
 import type { Change } from '@wherry/client';
 import type { Clock, Logger } from '@wherry/daemon';
 import { assert, jsonEqual, omit } from '@wherry/formats';
@@ -119,7 +127,7 @@ export class Cluster implements ClusterView {
       this.#options.queue.remove(key);
       this.#clearNomination(key);
       this.#options.onResolved(key);
-      if (placed !== undefined) this.#leave(placed);
+      if (placed !== undefined) this.#leave(placed, object);
       return;
     }
     const nodeName = object.spec?.nodeName ?? '';
@@ -220,9 +228,9 @@ export class Cluster implements ClusterView {
   }
 
   /** Takes the pod off its node, and retries the pods for which that may make room. */
-  #leave(placed: Placed): void {
+  #leave(placed: Placed, changed?: ApiObject): void {
     this.#unplace(placed);
-    this.onEvent({ kind: 'pod-left', pod: placed.info });
+    this.onEvent({ kind: 'pod-left', pod: placed.info }, changed);
   }
 
   #unplace({ info, nodeName }: Placed): void {
@@ -232,9 +240,9 @@ export class Cluster implements ClusterView {
   }
 
   /** Requeues the unschedulable pods that the event may make schedulable. */
-  onEvent(event: ClusterEvent): void {
+  onEvent(event: ClusterEvent, changed = changedObject(event)): void {
     const { queue, clock, wake } = this.#options;
-    if (queue.onEvent(event, clock.monotonicMs()) > 0) wake();
+    if (queue.onEvent(event, clock.monotonicMs(), changed?.metadata?.resourceVersion) > 0) wake();
   }
 }
 
@@ -259,4 +267,10 @@ function isSamePod(left: Stored<Pod>, right: Stored<Pod>): boolean {
     status?.resourceClaimStatuses,
   ];
   return jsonEqual(fields(left), fields(right));
+}
+
+function changedObject(event: ClusterEvent): ApiObject | undefined {
+  if ('node' in event) return event.node;
+  if ('claim' in event) return event.claim;
+  return 'pod' in event ? event.pod.pod : undefined;
 }

@@ -37,6 +37,8 @@ export interface QueuedPod {
   sinceMs: number;
   backoffUntilMs: number;
   refusedBy: ReadonlySet<string>;
+  /** The resourceVersion of the change after which it was last requeued. */
+  wokenBy?: string | undefined;
 }
 
 /** Called when a pod enters a queue, with upstream's name for the cause. */
@@ -198,11 +200,12 @@ export class SchedulingQueue {
    * Requeues the unschedulable pods that the event may help.
    * @returns their number
    */
-  onEvent(event: ClusterEvent, nowMs: number): number {
+  onEvent(event: ClusterEvent, nowMs: number, resourceVersion?: string): number {
     this.#eventCount++;
     let moved = 0;
     for (const queued of this.#unschedulable) {
       if (!this.#mayHelp(event, queued)) continue;
+      queued.wokenBy = resourceVersion;
       this.#requeue(queued, nowMs, labelOf(event));
       moved++;
     }

@@ -12,7 +12,7 @@ import {
   type Stored,
 } from '@wherry/api';
 import { type ApiClient, logPlan, type PlanRecord, type SeriesRecorder } from '@wherry/client';
-import type { Clock, Logger } from '@wherry/daemon';
+import { type Clock, type Logger, logWait, logWaitFromNow } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Extender } from '../extenders/extender.ts';
@@ -39,6 +39,13 @@ export interface Reservation {
 
 /** Retry delay while the API server does not respond. */
 const LOOK_UP_RETRY_MS = 1_000;
+
+const BACKOFF = {
+  kind: 'retry',
+  reason: 'the scheduler backed off after a failed binding',
+  setting: 'podInitialBackoffSeconds',
+} as const;
+const PRE_BIND = { kind: 'delay', reason: "the scheduler waited for the pod's volumes or devices" } as const;
 
 export interface BinderOptions {
   readonly client: ApiClient;
@@ -73,14 +80,16 @@ export class Binder {
     const { cluster, queue, events, failures, metrics, clock, logger } = this.#options;
     const { info } = queued;
     const { nodeName } = attempt;
-    const plan = this.#planOf(info, attempt);
+    const plan = this.#planOf(queued, attempt);
     let point: 'PreBind' | 'Bind' = 'PreBind';
     const onPoint = metrics.timePoints(info.schedulerName);
     try {
       const reporting = failures.withdraw(info.key);
       if (reporting !== undefined) await reporting;
       if (reservations.length > 0) await this.#nominate(info, nodeName, signal);
+      const reservedMs = clock.monotonicMs();
       for (const reservation of reservations) await runPreBind(reservation, metrics, signal);
+      logWait(logger, { ...PRE_BIND, ms: clock.monotonicMs() - reservedMs, controller: 'scheduler', key: info.key });
       onPoint(point, 'Success');
       point = 'Bind';
       const resourceVersion = (await this.#create(queued, nodeName, signal)).metadata?.resourceVersion;
@@ -95,6 +104,8 @@ export class Binder {
       const level = isNotFound(error) || isConflict(error) ? 'debug' : 'warn';
       logger[level]({ err: error, pod: info.key, node: nodeName }, 'Error scheduling pod; retrying');
       queue.failed(queued, clock.monotonicMs());
+      const backoff = { ...BACKOFF, ms: queued.backoffUntilMs - clock.monotonicMs() };
+      logWaitFromNow(logger, { ...backoff, controller: 'scheduler', key: info.key });
       metrics.attempted(info.schedulerName, 'error', clock.monotonicMs() - attempt.startMs);
       // A nomination that stayed would send the pod to the same node again.
       failures.report(info, 'SchedulerError', messageOf(error), [], '');
@@ -193,7 +204,10 @@ export class Binder {
     }
   }
 
-  #planOf({ key, pod }: PodInfo, { nodeName, row, score, feasible, evaluated }: Choice): Omit<PlanRecord, 'actions'> {
+  #planOf(
+    { info: { key, pod }, wokenBy }: QueuedPod,
+    { nodeName, row, score, feasible, evaluated }: Choice,
+  ): Omit<PlanRecord, 'actions'> {
     const node = this.#options.cluster.table.nodes[row];
     return {
       controller: 'scheduler',
@@ -202,6 +216,7 @@ export class Binder {
         { key: `pods/${key}`, resourceVersion: pod.metadata.resourceVersion },
         { key: `nodes/${nodeName}`, resourceVersion: node?.metadata.resourceVersion },
       ],
+      wokenBy: wokenBy === undefined ? undefined : [wokenBy],
       why: `${nodeName} scores ${score}, best of ${feasible} feasible nodes, ${evaluated} evaluated`,
     };
   }

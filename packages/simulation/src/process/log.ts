@@ -37,7 +37,7 @@ export function jsonLogger(component: string, clock: Clock, write: (line: string
   const limit = new RepeatLimit();
   const withFields = (bound: LogFields): Logger => {
     const at = (level: number) => (given: LogFields, msg: string) => {
-      const fields = level < levels.warn ? given : limit.admit(given, msg, clock.monotonicMs());
+      const fields = limit.admitLine(level >= levels.warn, given, msg, clock.monotonicMs());
       if (fields === undefined) return;
       const time = new Date(clock.now()).toISOString();
       const monotonicUs = Math.floor(clock.monotonicMs() * 1000);

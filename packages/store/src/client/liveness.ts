@@ -1,6 +1,6 @@
 // Upstream: the keepalive of gRPC's HTTP/2 client, with the values of
 // k8s.io/apiserver/pkg/storage/storagebackend/factory/etcd3.go.
-import { routineClock, type Timer } from '@wherry/daemon';
+import { logWait, routineClock, type Timer } from '@wherry/daemon';
 import type { StoreConnection } from '../transport/connection.ts';
 import type { EndpointsParts } from './endpoints.ts';
 
@@ -93,6 +93,12 @@ export class Liveness {
   }
 
   #giveUp(reason: string): void {
+    const ms = this.#silentTicks * TICK_MS;
+    logWait(this.#parts.logger, {
+      kind: 'silence',
+      reason: 'a connection to the store was silent until it timed out',
+      ms,
+    });
     this.#parts.logger.warn({ endpoint: this.#connection.endpoint, reason }, 'store endpoint went silent');
     this.#connection.close(new MemberSilent(reason));
   }

@@ -1,6 +1,6 @@
 // Upstream: gRPC, clientconn.go (addrConn) and its default backoff.
 
-import { pause } from '@wherry/daemon';
+import { logWait, pause } from '@wherry/daemon';
 import { StoreError } from '../schema/errors.ts';
 import type { StoreConnection } from '../transport/connection.ts';
 import { methods } from '../transport/methods.ts';
@@ -46,6 +46,7 @@ export class Subchannel {
     const endpoint = this.#endpoint;
     signal.addEventListener('abort', () => this.#ready?.close(signal.reason), { once: true });
     let failures = 0;
+    let paused = { ms: 0, untilMs: 0 };
     while (!signal.aborted) {
       const backoffMs = this.#backoffMs(failures);
       const closed = Promise.withResolvers<void>();
@@ -56,9 +57,14 @@ export class Subchannel {
         logger.warn({ ...connectFailure(endpoint, error), backoffMs: Math.round(backoffMs) }, CONNECT_FAILED);
         failures++;
         await pause(clock, backoffMs, signal);
+        paused = { ms: backoffMs, untilMs: clock.monotonicMs() };
         continue;
       }
-      if (failures > 0) logger.info({ endpoint }, 'store endpoint is usable again');
+      if (failures > 0) {
+        logger.info({ endpoint }, 'store endpoint is usable again');
+        const reason = 'the API server backed off before it reconnected to the store';
+        logWait(logger, { kind: 'retry', reason, ms: paused.ms, leftMs: paused.untilMs - clock.monotonicMs() });
+      }
       failures = 0;
       if (signal.aborted) this.#ready.close(signal.reason);
       this.#liveness = new Liveness(this.#parts, this.#ready);

@@ -77,7 +77,8 @@ export class ConsistentReads {
     for (const answer of this.#queued.splice(0)) answer({ refused: kind });
   }
 
-  refuseOverdue(): void {
-    this.#inFlight.refuseOverdue();
+  /** @returns how many */
+  refuseOverdue(): number {
+    return this.#inFlight.refuseOverdue();
   }
 }

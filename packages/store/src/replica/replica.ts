@@ -1,4 +1,4 @@
-import { routineClock } from '@wherry/daemon';
+import { logWait, routineClock } from '@wherry/daemon';
 import { limitedWarnings } from '../diagnostics/warnings.ts';
 import type { Mvcc } from '../mvcc/mvcc.ts';
 import { Raft } from '../raft/raft.ts';
@@ -20,6 +20,7 @@ import type { ClusterState } from './cluster-state.ts';
 import { type Command, type CommandResponse, encodeCommand } from './command.ts';
 import { ConsistentReads } from './consistent-reads.ts';
 import { type DatabaseSize, type DatabaseSizeParts, LiveDataSize } from './database-size.ts';
+import { ElectionLog } from './election-log.ts';
 import { firstEntryToKeep } from './kept-entries.ts';
 import { type LeaderLoss, RefuseAtOnce } from './leader-loss.ts';
 import { LeaderWaiters } from './leader-waiters.ts';
@@ -36,6 +37,14 @@ import { exitAfterRemoval } from './removal.ts';
 import { SnapshotTransfers } from './snapshot-transfers.ts';
 import { Snapshots } from './snapshots.ts';
 import { type Answer, Waiters } from './waiters.ts';
+
+const REQUEST_TIMEOUT = {
+  kind: 'timeout',
+  reason: 'a request waited in the store until it timed out',
+  setting: '5 s + 2 × --election-timeout',
+} as const;
+/** The leases of Events are longer, and run out all day. */
+const LOGGED_TTL_MS_MAX = 60_000;
 
 /**
  * One member: connects the Raft core to the WAL, the state and the peers. `RaftLoop` decides when the core runs, and
@@ -64,6 +73,7 @@ export class Replica {
   readonly #admission: Admission;
   readonly #maintenance: Maintenance;
   readonly #loop: RaftLoop;
+  readonly #electionLog: ElectionLog;
   readonly #ticker: Ticker;
   #known: { leader: NodeId; term: Term; leading: boolean };
   readonly #leaderWaiters: LeaderWaiters;
@@ -96,6 +106,7 @@ export class Replica {
     this.#wal = recovered.wal;
     this.leases = new LeaseTimer(clock);
     this.tasks = new TaskQueue(clock);
+    this.#electionLog = new ElectionLog(parts.logger, routineClock(clock), options);
     this.#leaderWaiters = new LeaderWaiters(clock);
     this.#ticker = new Ticker(routineClock(clock), heartbeatMs, () => this.#guard(() => this.#tick()));
     const timeoutMs = requestTimeoutMs(electionMs);
@@ -338,6 +349,7 @@ export class Replica {
 
   #afterOutputs(): void {
     this.#parts.events?.stepped(this.#raft);
+    this.#electionLog.afterStep(this.#raft.inspect);
     this.#checkLeaderChange();
     this.#reads.applied(this.applied);
   }
@@ -363,12 +375,20 @@ export class Replica {
   }
 
   #tick(): void {
+    const { logger, events } = this.#parts;
+    this.#electionLog.beforeTick(this.#raft.inspect);
     this.#loop.step({ kind: 'tick' });
-    this.#proposals.refuseOverdue((sequence, startedMs) => this.#leaderLoss.timedOut(sequence, startedMs));
-    this.#parts.events?.tick(this.#reads.longestWaitMs);
-    this.#reads.refuseOverdue();
+    let refused = this.#proposals.refuseOverdue((sequence, startedMs) =>
+      this.#leaderLoss.timedOut(sequence, startedMs),
+    );
+    events?.tick(this.#reads.longestWaitMs);
+    refused += this.#reads.refuseOverdue();
+    if (refused > 0) logWait(logger, { ...REQUEST_TIMEOUT, ms: requestTimeoutMs(this.options.electionMs) });
     if (this.isLeader) {
       for (const id of this.leases.takeExpired(this.options.electionMs)) {
+        const ms = (this.mvcc.leases.get(id)?.ttlSeconds ?? 0) * 1000;
+        if (ms <= LOGGED_TTL_MS_MAX)
+          logWait(logger, { kind: 'silence', reason: 'a lease in the store was not renewed', ms });
         this.propose({ kind: 'leaseRevoke', request: { id } }, undefined, () => undefined);
       }
       // Flush while still the leader. Later, the revocations would be forwarded to a new leader that may have renewed

@@ -56,13 +56,19 @@ export class Waiters<T, C> {
     for (const { answer } of this.#byNumber.takeAll()) answer({ refused: kind });
   }
 
-  /** Deadlines are in insertion order, so the scan stops at the first one in the future. */
-  refuseOverdue(refusalFor: (number: number, startedMs: number) => Refusal = () => ({ refused: 'timeout' })): void {
+  /**
+   * Deadlines are in insertion order, so the scan stops at the first one in the future.
+   * @returns how many were refused
+   */
+  refuseOverdue(refusalFor: (number: number, startedMs: number) => Refusal = () => ({ refused: 'timeout' })): number {
     const now = this.#clock.monotonicMs();
+    let refused = 0;
     for (const number of this.#byNumber.numbers()) {
       const deadlineMs = this.#byNumber.get(number)?.deadlineMs ?? 0;
-      if (deadlineMs > now) return;
+      if (deadlineMs > now) break;
+      refused++;
       this.answer(number, refusalFor(number, deadlineMs - this.#timeoutMs));
     }
+    return refused;
   }
 }

@@ -2,7 +2,9 @@ import {
   type Clock,
   type FaultInjector,
   type Health,
+  type Host,
   type Logger,
+  logWait,
   type Metrics,
   type Random,
   routineClock,
@@ -252,7 +254,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       serveFrames: (stream) => gate.admit(stream, () => openSession(stream)),
     };
     const clients: Listener[] = [];
-    opened.push(endWatchesWithoutLeader(replica, sessions, grpc, clock));
+    opened.push(endWatchesWithoutLeader(replica, sessions, grpc, { clock, logger }));
     for (const url of options.listenClientUrls) {
       const listener = await platform.listenForClients(addressOf(url), member);
       opened.push(() => listener.close());
@@ -323,13 +325,15 @@ function endWatchesWithoutLeader(
   replica: Replica,
   sessions: ReadonlySet<FramedSession>,
   grpc: EtcdApi,
-  clock: Clock,
+  { clock, logger }: Pick<Host, 'clock' | 'logger'>,
 ): () => Promise<void> {
   const everyMs = replica.options.electionMs;
   let leaderless = 0;
   const ticker = new Ticker(routineClock(clock), everyMs, () => {
     leaderless = replica.raft.leader === NO_MEMBER ? leaderless + 1 : 0;
     if (leaderless !== ELECTIONS_WITHOUT_LEADER_MAX) return;
+    const reason = 'a member had no leader until it ended its watches';
+    logWait(logger, { kind: 'period', reason, setting: '3 × --election-timeout', ms: leaderless * everyMs });
     for (const session of sessions) session.endWatches('noLeader');
     grpc.leaderLost();
   });

@@ -62,7 +62,8 @@ async function reconcile(workload: Workload<CronJob>, onCreated: OnCreated): Pro
   const plan = planCronJob({ cronJob, owner, jobs, listed, nowMs: clock.now(), rfc3339 });
   workload.events(plan.events);
   await act(workload, plan, onCreated).finally(() => sync.logPlan([cronJob, ...jobs], plan.why));
-  return { requeueAfterMs: plan.requeueAfterMs };
+  const waitsFor = { kind: 'delay', reason: "until the CronJob's next time", setting: 'schedule' } as const;
+  return { requeueAfterMs: plan.requeueAfterMs, waitsFor };
 }
 
 const isRefusal = (error: unknown): boolean => statusErrorOf(error) !== undefined;

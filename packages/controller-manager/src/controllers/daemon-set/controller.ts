@@ -70,7 +70,7 @@ async function reconcile(workload: Workload<DaemonSet>, backoffs: Backoffs): Pro
     nowMs: clock.now(),
   });
   await act(workload, plan, backoffs).finally(() => sync.logPlan([set, ...owned.pods], plan.why));
-  return { requeueAfterMs: plan.requeueAfterMs };
+  return { requeueAfterMs: plan.requeueAfterMs, waitsFor: plan.waitsFor };
 }
 
 async function act(workload: Workload<DaemonSet>, plan: DaemonSetPlan, backoffs: Backoffs): Promise<void> {

@@ -1,4 +1,5 @@
 // Upstream: pkg/controller/daemon/daemon_controller.go, manage; update.go, rollingUpdate.
+
 import {
   type ControllerRevision,
   type DaemonSet,
@@ -11,9 +12,10 @@ import {
   type Stored,
   scaledValue,
 } from '@wherry/api';
+import type { WaitName } from '@wherry/daemon';
 import { byBytes, parseApiTime } from '@wherry/formats';
 import type { Owner } from '../../pods/ownership.ts';
-import { nextAvailabilityMs } from '../../pods/readiness.ts';
+import { availabilityWait, nextAvailabilityMs } from '../../pods/readiness.ts';
 import {
   type CurrentRevision,
   findCurrentRevision,
@@ -56,6 +58,7 @@ export interface DaemonSetPlan {
   readonly delete: readonly DaemonDeletion[];
   readonly status: DaemonSetStatus | undefined;
   readonly requeueAfterMs: number | undefined;
+  readonly waitsFor: WaitName | undefined;
   readonly why: string;
 }
 
@@ -96,7 +99,7 @@ export function planDaemonSet(input: DaemonSetInput): DaemonSetPlan {
     create: create.map((node) => daemonPod(set, owner, hash, node)),
     delete: [...managed.delete, ...updated.delete].slice(0, BURST_PODS_MAX),
     status: owner.deleting || sameStatus(status, set.status) ? undefined : omitZeros(status, OPTIONAL_COUNTS),
-    requeueAfterMs: requeueAfterMs(view),
+    ...requeue(view),
     why: `${view.nodePods.filter(({ shouldRun }) => shouldRun).length} nodes are eligible, ${input.pods.length} pods exist`,
   };
 }
@@ -114,13 +117,16 @@ function revisionsToDelete(
 }
 
 /** The time until a pod becomes available, or the back-off of a failed one ends. */
-function requeueAfterMs(view: View): number | undefined {
+function requeue(view: View): Pick<DaemonSetPlan, 'requeueAfterMs' | 'waitsFor'> {
   const backoffs = view.nodePods
     .filter(({ pods }) => pods.some((pod) => pod.status?.phase === 'Failed'))
     .map(({ node }) => view.backoffLeftMs(node));
   const available = nextAvailabilityMs(view.pods, view.minReadySeconds, view.nowMs) ?? 0;
   const waits = [...backoffs, available].filter((ms) => ms > 0);
-  return waits.length === 0 ? undefined : Math.min(...waits);
+  if (waits.length === 0) return { requeueAfterMs: undefined, waitsFor: undefined };
+  const requeueAfterMs = Math.min(...waits);
+  const backoff = { kind: 'delay', reason: 'the DaemonSet backed off after a failed pod' } as const;
+  return { requeueAfterMs, waitsFor: requeueAfterMs === available ? availabilityWait(view.minReadySeconds) : backoff };
 }
 
 interface Changes {

@@ -80,7 +80,12 @@ async function reconcile(workload: Workload<Deployment>, patched: PatchedReplica
   }
   workload.events(plan.events);
   await act(workload, plan, patched).finally(() => sync.logPlan([deployment, ...claimed.owned], plan.why));
-  return { requeueAfterMs: plan.requeueAfterMs };
+  const waitsFor = {
+    kind: 'delay',
+    reason: 'the rollout made no progress',
+    setting: 'progressDeadlineSeconds',
+  } as const;
+  return { requeueAfterMs: plan.requeueAfterMs, waitsFor };
 }
 
 async function adoptAndRelease(workload: Workload, { adopt, release }: Claim<Stored<ReplicaSet>>): Promise<void> {

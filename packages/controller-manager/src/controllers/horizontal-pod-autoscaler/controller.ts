@@ -36,6 +36,12 @@ import { MetricFailure, type PodMetric, type Reading } from './readings.ts';
 
 class UnknownKind extends Error {}
 
+const NEXT_SYNC = {
+  kind: 'period',
+  reason: "until the autoscaler's next check",
+  setting: '--horizontal-pod-autoscaler-sync-period',
+} as const;
+
 export function startHorizontalPodAutoscalers(context: ControllerContext): void {
   new HorizontalPodAutoscalerReconciler(context).start();
 }
@@ -96,7 +102,7 @@ class HorizontalPodAutoscalerReconciler {
       // No back-off: the next sync period retries.
       this.#controller.logFailure(key, error);
     }
-    return { requeueAfterMs: this.#context.options.autoscaling.syncPeriodMs };
+    return { requeueAfterMs: this.#context.options.autoscaling.syncPeriodMs, waitsFor: NEXT_SYNC };
   }
 
   /** @returns what it did, for the metrics */

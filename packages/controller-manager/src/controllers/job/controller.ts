@@ -113,7 +113,7 @@ async function reconcile(
     sync.logPlan([job, ...claimed.owned], plan.why);
     endSync({ action: plan.action, completion_mode: completionModeOf(job), result });
   }
-  return { requeueAfterMs: plan.requeueAfterMs };
+  return { requeueAfterMs: plan.requeueAfterMs, waitsFor: plan.waitsFor };
 }
 
 async function act(

@@ -7,6 +7,7 @@ import {
   type Pod,
   type Stored,
 } from '@wherry/api';
+import type { WaitName } from '@wherry/daemon';
 import { parseApiTime } from '@wherry/formats';
 import { isPodTerminating } from '../../pods/readiness.ts';
 import type { PlannedEvent } from '../../status/events.ts';
@@ -33,6 +34,7 @@ export interface JobPlan {
   readonly release: readonly Stored<Pod>[];
   readonly events: readonly PlannedEvent[];
   readonly requeueAfterMs: number | undefined;
+  readonly waitsFor?: WaitName & { readonly ms?: number };
   readonly why: string;
   /** What the metrics call this sync. */
   readonly action: 'reconciling' | 'tracking' | 'pods_created' | 'pods_deleted';
@@ -76,7 +78,7 @@ export function planJob(input: JobInput): JobPlan {
     action: managed === undefined ? 'reconciling' : actionOf(managed),
     release: tracking.release,
     events: [...(suspension?.events ?? []), ...events],
-    requeueAfterMs: earliest(managed?.requeueAfterMs, deadlineLeftMs(input, counts.startTime)),
+    ...requeue(input.job, managed?.requeueAfterMs, deadlineLeftMs(input, counts.startTime)),
     why: `${view.succeeded} succeeded, ${view.failed} failed, ${view.active.length} active${finished ? `; ${finished.reason}` : ''}`,
   };
 }
@@ -248,9 +250,18 @@ function deadlineLeftMs({ job, nowMs }: JobInput, startTime: string | undefined)
   return left > 0 ? left : undefined;
 }
 
-function earliest(left: number | undefined, right: number | undefined): number | undefined {
-  if (left === undefined) return right;
-  return right === undefined ? left : Math.min(left, right);
+function requeue(
+  { spec }: JobInput['job'],
+  backoffMs: number | undefined,
+  deadlineMs: number | undefined,
+): Pick<JobPlan, 'requeueAfterMs' | 'waitsFor'> {
+  if (deadlineMs !== undefined && deadlineMs <= (backoffMs ?? deadlineMs)) {
+    const ms = Number(spec?.activeDeadlineSeconds) * 1000;
+    const reason = 'the Job was active until its deadline';
+    return { requeueAfterMs: deadlineMs, waitsFor: { kind: 'delay', reason, setting: 'activeDeadlineSeconds', ms } };
+  }
+  if (backoffMs === undefined) return { requeueAfterMs: undefined };
+  return { requeueAfterMs: backoffMs, waitsFor: { kind: 'delay', reason: 'the Job backed off after a failed pod' } };
 }
 
 function actionOf({ create, remove }: ReturnType<typeof manage>): JobPlan['action'] {

@@ -10,7 +10,7 @@ import {
   type Stored,
   statusErrorOf,
 } from '@wherry/api';
-import { failsAsUpstream } from '@wherry/daemon';
+import { failsAsUpstream, logWait, type WaitName } from '@wherry/daemon';
 import { messageOf, rfc3339 } from '@wherry/formats';
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
@@ -26,6 +26,13 @@ const CHANGED_MS = 250;
 const BATCH_MS = 50;
 const BACKOFF = { maxMs: 60_000 };
 
+const DELETION_DELAY: WaitName = {
+  kind: 'delay',
+  reason: 'the namespace controller waited before it deleted the content',
+  setting: '--namespace-deletion-delay',
+};
+const NEXT_ATTEMPT: WaitName = { kind: 'retry', reason: 'until the next attempt to empty the namespace' };
+
 /** A `DeletionResult` while it is being collected. */
 interface Progress extends DeletionResult {
   readonly deletionFailures: string[];
@@ -40,13 +47,17 @@ export function startNamespaces(context: ControllerContext): void {
   const controller = new Controller(context, 'namespace-controller', BACKOFF);
   /** When the content of each terminating namespace may first be deleted, on the monotonic clock. */
   const dueMs = new Map<string, number>();
+  /** The namespaces whose delay is over. */
+  const begun = new Set<string>();
   const enqueue = (name: string, afterMs: number): void => {
     const due = dueMs.get(name);
     if (due !== undefined) controller.queue.addAfter(name, Math.max(afterMs, due - clock.monotonicMs()));
   };
   const stop = namespaces.onChange(({ key, object, kind }) => {
-    if (kind === 'deleted') dueMs.delete(key);
-    else if (isBeingDeleted(object)) {
+    if (kind === 'deleted') {
+      dueMs.delete(key);
+      begun.delete(key);
+    } else if (isBeingDeleted(object)) {
       if (!dueMs.has(key)) dueMs.set(key, clock.monotonicMs() + options.namespaceDeletionDelayMs);
       enqueue(key, CHANGED_MS);
     }
@@ -63,6 +74,11 @@ export function startNamespaces(context: ControllerContext): void {
     // The key may have been queued for an earlier namespace of the same name.
     const earlyMs = (dueMs.get(name) ?? 0) - clock.monotonicMs();
     if (earlyMs > 0) return { requeueAfterMs: earlyMs };
+    if (dueMs.has(name) && !begun.has(name)) {
+      begun.add(name);
+      const wait = { ...DELETION_DELAY, ms: options.namespaceDeletionDelayMs, leftMs: earlyMs };
+      logWait(controller.logger, { ...wait, key: name, causes: [namespace.metadata.resourceVersion] });
+    }
     const result = await deleteContent(sync, failsAsUpstream(context));
     const { discoveryFailures, deletionFailures } = result;
     const failures =
@@ -71,7 +87,7 @@ export function startNamespaces(context: ControllerContext): void {
     const step = planNamespace(namespace, result, rfc3339(clock.now()));
     await act(sync, namespace, step).catch(ignoreErrors(isNotFound));
     sync.logPlan([namespace], step.why);
-    return step.kind === 'wait' ? { requeueAfterMs: step.afterMs } : undefined;
+    return step.kind === 'wait' ? { requeueAfterMs: step.afterMs, waitsFor: NEXT_ATTEMPT } : undefined;
   });
 }
 

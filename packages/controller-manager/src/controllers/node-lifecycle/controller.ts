@@ -26,6 +26,7 @@ import { Controller } from '../../runtime/controller.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { type Health, observe } from './health.ts';
 import { betaLabels, isBeingEvicted, type NodePlan, planNode, withEviction } from './plan.ts';
+import { NAME, NodeWaits } from './waits.ts';
 import { assessZones, type TokenBucket, takeToken, type Zones } from './zones.ts';
 
 const WORKERS = 8;
@@ -47,6 +48,7 @@ class NodeLifecycle {
   readonly #controller: Controller;
   readonly #recorder: EventRecorder;
   readonly #metrics: ZoneMetrics;
+  readonly #waits: NodeWaits;
   readonly #pods = new PodControl();
   readonly #health = new Map<string, Health>();
   readonly #buckets = new Map<string, TokenBucket>();
@@ -66,7 +68,8 @@ class NodeLifecycle {
     this.#monitoredMs = context.clock.monotonicMs();
     this.#nodes = context.caches.of(resources.nodes);
     this.#leases = context.caches.of(resources.leases);
-    this.#controller = new Controller(context, 'node-lifecycle-controller');
+    this.#controller = new Controller(context, NAME);
+    this.#waits = new NodeWaits(this.#controller.logger, context);
     this.#recorder = context.recorder('node-controller');
     this.#metrics = zoneMetrics(context.metrics, () => this.#zones.counts);
   }
@@ -77,6 +80,7 @@ class NodeLifecycle {
       if (kind === 'added') this.#recordEvent(object, 'RegisteredNode', `Registered Node ${key} in Controller`);
       if (kind === 'deleted') {
         this.#health.delete(key);
+        this.#waits.removed(key);
         this.#recordEvent(object, 'RemovingNode', `Removing Node ${key} from Controller`);
       }
       return kind === 'deleted' ? [] : [key];
@@ -128,8 +132,12 @@ class NodeLifecycle {
     this.#monitoredMs = monotonicMs;
     const unready = new Set<string>();
     for (const node of nodes) {
-      const isSilent = monotonicMs - this.#observe(node, monotonicMs).probedMs > options.nodeMonitorGracePeriodMs;
-      if (isSilent || !isConditionTrue(node.status?.conditions, 'Ready')) unready.add(node.metadata.name);
+      const { name } = node.metadata;
+      const { probedMs } = this.#observe(node, monotonicMs);
+      const isSilent = monotonicMs - probedMs > options.nodeMonitorGracePeriodMs;
+      const isReady = isConditionTrue(node.status?.conditions, 'Ready');
+      if (isSilent || !isReady) unready.add(name);
+      if (isReady) this.#waits.monitored(name, this.#cachedLease(name), probedMs);
     }
     const wasDown = this.#zones.allDown;
     const formerZones = [...this.#zones.counts.keys()];
@@ -169,21 +177,25 @@ class NodeLifecycle {
     if (node === undefined) return undefined;
     const { clock, options } = this.#context;
     const monotonicMs = clock.monotonicMs();
+    const health = this.#observe(node, monotonicMs);
+    const monitoredMs = this.#monitoredMs;
     const plan = planNode({
       node,
-      health: this.#observe(node, monotonicMs),
-      monotonicMs: this.#monitoredMs,
+      health,
+      monotonicMs: monitoredMs,
       now: rfc3339(clock.now()),
       gracePeriodMs: options.nodeMonitorGracePeriodMs,
       startupGracePeriodMs: options.nodeStartupGracePeriodMs,
       allDown: this.#zones.allDown,
     });
+    if (plan.eviction === undefined) this.#waits.notEvicting(name);
     const isReady = plan.conditions.length === 0 && isConditionTrue(node.status?.conditions, 'Ready');
     if (isReady && hasTaintsAndLabels(node, plan.taints)) {
       this.#settled.add(node);
       return undefined;
     }
     const version = await this.#writeConditions(sync, node, plan);
+    if (plan.conditions.length > 0) this.#waits.markedUnknown(name, health.probedMs, monitoredMs);
     if (plan.podsNotReady) await this.#markPods(sync);
     await this.#writeTaintsAndLabels(sync, node, version, this.#rateLimitedTaints(node, plan, monotonicMs));
     sync.logPlan([node], plan.why);
@@ -214,6 +226,7 @@ class NodeLifecycle {
     const rate = this.#zones.rates.get(zone) ?? this.#context.options.nodeEvictionRate;
     const { taken, next } = takeToken(this.#buckets.get(zone), rate, monotonicMs);
     this.#buckets.set(zone, next);
+    this.#waits.evicting(node.metadata.name, taken);
     return taken ? withEviction(taints, eviction) : taints;
   }
 

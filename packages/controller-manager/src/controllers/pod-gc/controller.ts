@@ -7,11 +7,12 @@ import {
   isPodTerminal,
   type Node,
   objectKey,
+  type Pod,
   resources,
   type Stored,
 } from '@wherry/api';
 import { logPlan } from '@wherry/client';
-import { pause } from '@wherry/daemon';
+import { logWait, pause } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
@@ -39,6 +40,7 @@ export function startPodGc(context: ControllerContext): void {
         const known = new Map<string, Stored<Node>>(nodes.list().map((node) => [node.metadata.name, node]));
         const terminatedMax = context.options.terminatedPodGcThreshold;
         const actions = planPodGc({ pods: caches.pods.list(), nodes: known, goneNodes, terminatedMax });
+        for (const { pod } of actions) logWaits(context, pod, known, missing);
         await forEachConcurrently(actions, (action) => collect(action, signal));
       } catch (error) {
         if (signal.aborted) return;
@@ -46,6 +48,21 @@ export function startPodGc(context: ControllerContext): void {
       }
     }
   });
+}
+
+function logWaits(
+  { logger, clock }: ControllerContext,
+  pod: Stored<Pod>,
+  nodes: ReadonlyMap<string, Stored<Node>>,
+  missing: ReadonlyMap<string, number>,
+): void {
+  const nodeName = pod.spec?.nodeName ?? '';
+  const subject = { controller: NAME, key: objectKey(pod) };
+  const missingMs = clock.monotonicMs() - (missing.get(nodeName) ?? clock.monotonicMs());
+  const causes = [pod, nodes.get(nodeName)].flatMap((object) => object?.metadata.resourceVersion ?? []);
+  const reason = 'until the next check of the pod garbage collector';
+  logWait(logger, { ...subject, kind: 'period', reason, ms: PERIOD_MS, leftMs: -missingMs, causes });
+  logWait(logger, { ...subject, kind: 'delay', reason: "the pod's node might have registered again", ms: missingMs });
 }
 
 /** @returns a function that removes a pod and counts that. After a failure, the next period tries again. */

@@ -123,7 +123,8 @@ class PvBinder {
     });
     await this.#actOnClaim(sync, claim, plan);
     sync.logPlan([claim], `claim: ${plan.kind}`);
-    return plan.kind === 'wait' || plan.kind === 'provision' ? { requeueAfterMs: SYNC_PERIOD_MS } : undefined;
+    const waitsFor = { kind: 'period', reason: 'until the next check of the claim' } as const;
+    return plan.kind === 'wait' || plan.kind === 'provision' ? { requeueAfterMs: SYNC_PERIOD_MS, waitsFor } : undefined;
   }
 
   async #actOnClaim(sync: Sync, claim: Stored<PersistentVolumeClaim>, plan: ClaimPlan): Promise<void> {

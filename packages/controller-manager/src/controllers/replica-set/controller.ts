@@ -33,6 +33,7 @@ import type { Change, Outcome } from '@wherry/client';
 import { messageOf, rfc3339 } from '@wherry/formats';
 import { PodControl } from '../../clients/pod-control.ts';
 import { type Workload, type WorkloadObject, workloadReconciler } from '../../clients/workload.ts';
+import { availabilityWait } from '../../pods/readiness.ts';
 import { podFromTemplate } from '../../pods/template.ts';
 import { batchMs, forEachConcurrently, slowStart } from '../../runtime/batches.ts';
 import { BY_CONTROLLER } from '../../runtime/caches.ts';
@@ -130,7 +131,7 @@ async function reconcile<T extends Replicated>(workload: Workload<T>, kind: Repl
   } finally {
     sync.logPlan([set, ...plan.adopt, ...plan.release, ...plan.delete], plan.why);
   }
-  return { requeueAfterMs: plan.requeueAfterMs };
+  return { requeueAfterMs: plan.requeueAfterMs, waitsFor: availabilityWait(set.spec.minReadySeconds) };
 }
 
 /** The step of a plan that failed. It is thrown only after the status is written. */

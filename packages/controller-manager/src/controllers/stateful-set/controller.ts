@@ -16,6 +16,7 @@ import { messageOf } from '@wherry/formats';
 import { PodControl, type PodEventMessages } from '../../clients/pod-control.ts';
 import { claimPodsAndRevisions, ensureRevision, pruneRevisions } from '../../clients/revision-control.ts';
 import { type Workload, workloadReconciler } from '../../clients/workload.ts';
+import { availabilityWait } from '../../pods/readiness.ts';
 import { type BatchResult, forEachConcurrently, slowStart, throwIfFailed } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
@@ -63,7 +64,7 @@ async function reconcile(workload: Workload<StatefulSet>): Promise<Outcome | und
   const hasMaxUnavailable = options.hasMaxUnavailableStatefulSet;
   const plan = planStatefulSet({ set, owner, ...owned, claimOf, hasMaxUnavailable, nowMs: clock.now() });
   await act(workload, plan).finally(() => sync.logPlan([set, ...owned.pods], plan.why));
-  return { requeueAfterMs: plan.requeueAfterMs };
+  return { requeueAfterMs: plan.requeueAfterMs, waitsFor: availabilityWait(set.spec.minReadySeconds) };
 }
 
 async function act(workload: Workload<StatefulSet>, plan: StatefulSetPlan): Promise<void> {

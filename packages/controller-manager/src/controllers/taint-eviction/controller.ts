@@ -1,5 +1,7 @@
 // Upstream: pkg/controller/tainteviction/taint_eviction.go.
-import { isNotFound, objectKey, type Pod, resources, type Stored } from '@wherry/api';
+
+import { isNotFound, type Node, objectKey, type Pod, resources, type Stored } from '@wherry/api';
+import { Countdowns, type Wait } from '@wherry/daemon';
 import { jsonEqual, rfc3339 } from '@wherry/formats';
 import { PodControl } from '../../clients/pod-control.ts';
 import { BY_NODE } from '../../runtime/caches.ts';
@@ -9,23 +11,28 @@ import { noExecuteTaints, planEviction } from './plan.ts';
 
 /** As upstream. */
 const WORKERS = 8;
+const NAME = 'taint-eviction-controller';
 
 export function startTaintEviction(context: ControllerContext): void {
   const { caches, clock } = context;
   const nodes = caches.of(resources.nodes);
   const { pods } = caches;
-  const controller = new Controller(context, 'taint-eviction-controller');
-  const recorder = context.recorder('taint-eviction-controller');
+  const controller = new Controller(context, NAME);
+  const recorder = context.recorder(NAME);
   const deletions = context.metrics.counter('taint_eviction_controller_pod_deletions_total', 'Pods evicted by taints');
   const podControl = new PodControl();
   /** When each pod's toleration ends, on the monotonic clock. Kept until the pod is deleted, so a retry does not wait. */
   const scheduled = new Map<string, number>();
+  const countdowns = new Countdowns(controller.logger, clock);
   controller.watch(nodes, ({ object, previous }) => {
     if (jsonEqual(noExecuteTaints(object), noExecuteTaints(previous))) return [];
     return pods.byIndex(BY_NODE, object.metadata.name).map(objectKey);
   });
   controller.watch(pods, ({ key, object, kind }) => {
-    if (kind === 'deleted') scheduled.delete(key);
+    if (kind === 'deleted') {
+      scheduled.delete(key);
+      countdowns.stop(key);
+    }
     return kind !== 'deleted' && noExecuteTaints(nodes.get(object.spec?.nodeName ?? '')).length > 0 ? [key] : [];
   });
   controller.run(WORKERS, [nodes, pods], async (key, sync) => {
@@ -37,12 +44,14 @@ export function startTaintEviction(context: ControllerContext): void {
     const regarding = referenceTo(resources.pods, pod);
     switch (plan.kind) {
       case 'stay':
+        countdowns.stop(key);
         if (scheduled.delete(key) && pod.metadata.deletionTimestamp === undefined) {
           recorder.event(regarding, 'Normal', 'TaintManagerEviction', `Cancelling deletion of Pod ${key}`);
         }
         return undefined;
       case 'later':
         scheduled.set(key, plan.atMs);
+        countdowns.start(tolerationWait(pod, node, plan.atMs - nowMs));
         return { requeueAfterMs: plan.atMs - nowMs };
       case 'evict':
         controller.logger.info({ pod: key }, 'Deleting pod');
@@ -57,6 +66,20 @@ export function startTaintEviction(context: ControllerContext): void {
         return undefined;
     }
   });
+}
+
+function tolerationWait(pod: Stored<Pod>, node: Stored<Node>, ms: number): Wait {
+  return {
+    kind: 'delay',
+    reason: 'the pod tolerated the taint',
+    setting: 'tolerationSeconds',
+    ms,
+    leftMs: ms,
+    controller: NAME,
+    key: objectKey(pod),
+    causes: [pod.metadata.resourceVersion, node.metadata.resourceVersion],
+    countdown: { beside: 'pod', outcome: 'evicted' },
+  };
 }
 
 function disruptionPatch(pod: Stored<Pod>, now: string): object {

@@ -16,7 +16,14 @@ export function startTtlAfterFinished(context: ControllerContext): void {
     const job = jobs.get(key);
     const leftMs = job === undefined ? undefined : timeToLiveMs(job, clock.now());
     if (job === undefined || leftMs === undefined) return undefined;
-    if (leftMs > 0) return { requeueAfterMs: leftMs };
+    if (leftMs > 0) {
+      const waitsFor = {
+        kind: 'delay',
+        reason: 'the finished Job was kept',
+        setting: 'ttlSecondsAfterFinished',
+      } as const;
+      return { requeueAfterMs: leftMs, waitsFor };
+    }
     try {
       // The resourceVersion precondition guards against a TTL that was just extended.
       const preconditions = pick(job.metadata, 'uid', 'resourceVersion');

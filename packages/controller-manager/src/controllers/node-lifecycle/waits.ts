@@ -1,0 +1,86 @@
+// The log's record of the timers of a node whose heartbeats have stopped.
+import type { Lease } from '@wherry/api';
+import { type Clock, Countdowns, type Logger, logWait, type Wait } from '@wherry/daemon';
+import type { ControllerContext } from '../../runtime/context.ts';
+
+export const NAME = 'node-lifecycle-controller';
+/** A kubelet renews its Lease after a quarter of its duration. */
+const OVERDUE_SHARE = 0.375;
+
+export class NodeWaits {
+  readonly #logger: Logger;
+  readonly #clock: Clock;
+  readonly #options: ControllerContext['options'];
+  readonly #countdowns: Countdowns;
+  /** Since when each node has waited for its NoExecute taint. */
+  readonly #queuedMs = new Map<string, number>();
+
+  constructor(logger: Logger, { clock, options }: ControllerContext) {
+    this.#logger = logger;
+    this.#clock = clock;
+    this.#options = options;
+    this.#countdowns = new Countdowns(logger, clock);
+  }
+
+  /** Counts a node's grace period down once a heartbeat is overdue. */
+  monitored(name: string, lease: Lease | undefined, probedMs: number): void {
+    const graceMs = this.#options.nodeMonitorGracePeriodMs;
+    const leaseMs = (lease?.spec?.leaseDurationSeconds ?? 0) * 1000 || graceMs;
+    const grace = this.#grace(name, probedMs);
+    if (graceMs - grace.leftMs <= leaseMs * OVERDUE_SHARE) {
+      this.#countdowns.stop(name);
+    } else if (grace.leftMs > 0) {
+      this.#countdowns.start({ ...grace, countdown: { beside: 'node', outcome: 'NotReady' } });
+    }
+  }
+
+  /** @param monitoredMs when the monitor found the grace period over */
+  markedUnknown(name: string, probedMs: number, monitoredMs: number): void {
+    logWait(this.#logger, this.#grace(name, probedMs));
+    logWait(this.#logger, {
+      kind: 'period',
+      reason: 'until the next check of the nodes',
+      setting: '--node-monitor-period',
+      ms: this.#options.nodeMonitorPeriodMs,
+      leftMs: monitoredMs - this.#clock.monotonicMs(),
+      controller: NAME,
+      key: name,
+    });
+  }
+
+  /** @param isAllowed whether the zone's rate lets the node have its NoExecute taint now */
+  evicting(name: string, isAllowed: boolean): void {
+    const nowMs = this.#clock.monotonicMs();
+    const sinceMs = this.#queuedMs.get(name) ?? nowMs;
+    if (!isAllowed) {
+      this.#queuedMs.set(name, sinceMs);
+      return;
+    }
+    this.#queuedMs.delete(name);
+    const reason = 'the node waited for its turn to be tainted';
+    const wait = { kind: 'delay', reason, setting: '--node-eviction-rate', ms: nowMs - sinceMs } as const;
+    logWait(this.#logger, { ...wait, controller: NAME, key: name });
+  }
+
+  notEvicting(name: string): void {
+    this.#queuedMs.delete(name);
+  }
+
+  removed(name: string): void {
+    this.notEvicting(name);
+    this.#countdowns.stop(name);
+  }
+
+  #grace(name: string, probedMs: number): Wait & { readonly leftMs: number } {
+    const ms = this.#options.nodeMonitorGracePeriodMs;
+    return {
+      kind: 'silence',
+      reason: "the node's Lease was not renewed",
+      setting: '--node-monitor-grace-period',
+      ms,
+      leftMs: probedMs + ms - this.#clock.monotonicMs(),
+      controller: NAME,
+      key: name,
+    };
+  }
+}

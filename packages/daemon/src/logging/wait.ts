@@ -1,0 +1,96 @@
+// The log's record of a wait, from which the lab explains a measured time and the console counts down.
+//
+// Log a wait where it is started, with the flag or field that sets it. A timer that a healthy cluster renews all day is
+// logged only once it is overdue, or when it has led to a write.
+import type { Logger } from './logger.ts';
+
+/**
+ * How a wait relates to what came before it.
+ * - `delay` starts with its cause: a toleration, a grace period.
+ * - `silence` starts with the last heartbeat, and a fault within it has stopped the next one.
+ * - `period` lies between two checks, and what the second check finds has happened within it.
+ * - `retry` follows a failure, and the next attempt succeeds if the obstacle has gone within it.
+ * - `timeout` is that of a request, which does not end earlier when the obstacle goes.
+ * - `queue` holds up all work for as long as it lasts.
+ */
+export type WaitKind = 'delay' | 'silence' | 'period' | 'retry' | 'timeout' | 'queue';
+
+export interface WaitName {
+  readonly kind: WaitKind;
+  /** What went on meanwhile, in the past tense: `the pod tolerated the taint`. */
+  readonly reason: string;
+  /** The flag or field that sets its length, if there is one. */
+  readonly setting?: string | undefined;
+}
+
+export interface Wait extends WaitName {
+  /** Its whole length. */
+  readonly ms: number;
+  /**
+   * How much of that is still to come; negative if it ended that long ago.
+   * @default 0
+   */
+  readonly leftMs?: number;
+  /** Whose work it holds up, as in a plan's record. Without either, that of the whole daemon. */
+  readonly controller?: string | undefined;
+  readonly key?: string | undefined;
+  /** For the waits of a watch, its resource. */
+  readonly watches?: string;
+  /** The resourceVersions of the changes that started it. */
+  readonly causes?: readonly string[] | undefined;
+  /** For a map: beside what it counts down, and what happens at its end, as in `NotReady` or `evicted`. */
+  readonly countdown?: { readonly beside: 'pod' | 'node' | 'daemon'; readonly outcome: string };
+  /** It has been reset or given up, with `leftMs` to go. */
+  readonly isCancelled?: true;
+}
+
+export const WAIT_MESSAGE = 'wait';
+
+/** A shorter wait explains nothing. */
+const LOGGED_MS_MIN = 200;
+
+export function logWait(logger: Logger, wait: Wait): void {
+  if (wait.ms < LOGGED_MS_MIN || !Number.isFinite(wait.ms)) {
+    return;
+  }
+  logger.info({ wait: { ...wait, ms: Math.round(wait.ms), leftMs: Math.round(wait.leftMs ?? 0) } }, WAIT_MESSAGE);
+}
+
+/** Logs a wait that begins now. */
+export function logWaitFromNow(logger: Logger, wait: Omit<Wait, 'leftMs'>): void {
+  logWait(logger, { ...wait, leftMs: wait.ms });
+}
+
+/** Timers that are running out, by key. Each is logged once, and again if it is cancelled. */
+export class Countdowns {
+  readonly #logger: Logger;
+  readonly #nowMs: () => number;
+  readonly #running = new Map<string | undefined, { readonly wait: Wait; readonly dueMs: number }>();
+
+  constructor(logger: Logger, clock: { monotonicMs(): number }) {
+    this.#logger = logger;
+    this.#nowMs = () => clock.monotonicMs();
+  }
+
+  /** Does nothing if the key has a countdown already. */
+  start(wait: Wait): void {
+    if (this.#running.has(wait.key)) {
+      return;
+    }
+    this.#running.set(wait.key, { wait, dueMs: this.#nowMs() + (wait.leftMs ?? 0) });
+    logWait(this.#logger, wait);
+  }
+
+  /** Forgets the key's countdown, and cancels it unless it has run out. */
+  stop(key?: string): void {
+    const running = this.#running.get(key);
+    if (running === undefined) {
+      return;
+    }
+    this.#running.delete(key);
+    const leftMs = running.dueMs - this.#nowMs();
+    if (leftMs > 0) {
+      logWait(this.#logger, { ...running.wait, leftMs, isCancelled: true });
+    }
+  }
+}

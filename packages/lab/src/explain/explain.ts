@@ -1,0 +1,89 @@
+// Follows the chain that has ended a period, from its last event back, and divides the period among its links.
+import type { RecordedWait } from '../record/waits.ts';
+import { Causes } from './causes.ts';
+import { AT_ONCE_MS, type Cause, type ExplainedRun, type Point, type TimePart } from './chain.ts';
+import type { Writes } from './writes.ts';
+
+export const NO_SETTING = 'none';
+const WORK = { reason: 'the daemons answered each other without waiting', setting: NO_SETTING };
+/** What is left beyond so many links counts as unexplained. */
+const LINKS_MAX = 5_000;
+/** A shorter part is counted with its neighbour. */
+const PART_MS_MIN = 100;
+
+export interface Explanation {
+  /** In the order of time. They add up to the period. */
+  readonly parts: readonly TimePart[];
+  /** The waits on the chain, each in its whole length. */
+  readonly waits: readonly RecordedWait[];
+}
+
+/** @param last the event that has ended the period */
+export function explain(run: ExplainedRun, writes: Writes, last: Point, fromMs: number, toMs: number): Explanation {
+  const causes = new Causes(run, writes);
+  const backwards: TimePart[] = [];
+  const waits: RecordedWait[] = [];
+  let leftUntilMs = toMs;
+  const addPart = (sinceMs: number, name: Omit<TimePart, 'ms'>): boolean => {
+    const startMs = Math.max(fromMs, Math.min(leftUntilMs, sinceMs));
+    const ms = leftUntilMs - startMs;
+    backwards.push({ ms, ...name });
+    leftUntilMs = startMs;
+    return ms > 0;
+  };
+  const addGap = (sinceMs: number, untilMs: number) => addPart(sinceMs, untilMs - sinceMs <= AT_ONCE_MS ? WORK : {});
+
+  let point = last;
+  let cause: Cause | undefined = causes.of(point);
+  addGap(point.atMs, toMs);
+  for (let links = 0; cause !== undefined && leftUntilMs > fromMs && links < LINKS_MAX; links++) {
+    const { wait, point: next }: Cause = cause;
+    addGap(cause.atMs, Math.min(point.atMs, leftUntilMs));
+    if (next !== undefined) {
+      if (wait !== undefined) {
+        addPart(wait.fromMs, nameOf(wait));
+      }
+      addGap(next.atMs, leftUntilMs);
+      point = next;
+      cause = causes.of(point);
+    } else if (wait !== undefined) {
+      ({ point, cause } = causes.before(wait, point));
+      if (addPart(point.atMs, nameOf(wait))) {
+        waits.push(wait);
+      }
+    }
+  }
+  addPart(fromMs, {});
+  return { parts: tidied(backwards.reverse(), Math.round(toMs - fromMs)), waits: waits.reverse() };
+}
+
+const nameOf = ({ reason, setting = NO_SETTING }: RecordedWait): Omit<TimePart, 'ms'> => ({ reason, setting });
+
+/** Joins neighbours that have one reason, and those that are too short to name. */
+function tidied(parts: readonly TimePart[], totalMs: number): readonly TimePart[] {
+  const long = joined(parts, () => false);
+  const result = joined(long, ({ ms }) => ms < PART_MS_MIN && totalMs >= 10 * PART_MS_MIN);
+  let sumMs = 0;
+  return result.map((part, index) => {
+    const ms = index === result.length - 1 ? totalMs - sumMs : Math.round(part.ms);
+    sumMs += ms;
+    return { ...part, ms };
+  });
+}
+
+function joined(parts: readonly TimePart[], isShort: (part: TimePart) => boolean): readonly TimePart[] {
+  const result: TimePart[] = [];
+  for (const part of parts.filter(({ ms }) => ms > 0)) {
+    const before = result.at(-1);
+    if (before === undefined) {
+      result.push(part);
+    } else if (isShort(part) || (before.reason === part.reason && before.setting === part.setting)) {
+      result[result.length - 1] = { ...before, ms: before.ms + part.ms };
+    } else if (result.length === 1 && isShort(before)) {
+      result[0] = { ...part, ms: before.ms + part.ms };
+    } else {
+      result.push(part);
+    }
+  }
+  return result;
+}

@@ -1,0 +1,34 @@
+import { formatDuration } from '@wherry/formats';
+import type { TimePart } from './chain.ts';
+import { NO_SETTING } from './explain.ts';
+
+/** With more parts than this, those with the same reason are added up. */
+const PARTS_MAX = 10;
+export const UNEXPLAINED = 'unexplained';
+
+/** The parts as a reader gets them: in order, or if they are many, each reason once, where it first comes. */
+export function shownParts(parts: readonly TimePart[]): readonly (TimePart & { readonly times: number })[] {
+  if (parts.length <= PARTS_MAX) {
+    return parts.map((part) => ({ ...part, times: 1 }));
+  }
+  return [...Map.groupBy(parts, ({ reason, setting }) => `${reason} ${setting}`).values()].map((same) => ({
+    ...same[0],
+    ms: same.reduce((sum, { ms }) => sum + ms, 0),
+    times: same.length,
+  }));
+}
+
+/** A table of the parts. A setting for which a line of `width` has no room gets a line of its own. */
+export function partLines(parts: readonly TimePart[], width = Number.POSITIVE_INFINITY): readonly string[] {
+  const rows = shownParts(parts).map(({ ms, reason = UNEXPLAINED, setting = NO_SETTING, times }) => ({
+    start: `${formatDuration(ms < 1000 ? ms : Math.round(ms / 100) * 100).padStart(9)}  ${reason}${times > 1 ? `, ${times} times` : ''}`,
+    setting: setting === NO_SETTING ? '' : setting,
+  }));
+  const column = Math.max(0, ...rows.map(({ start, setting }) => (setting === '' ? 0 : start.length))) + 2;
+  return rows.flatMap(({ start, setting }) => {
+    if (setting === '') {
+      return start;
+    }
+    return column + setting.length <= width ? start.padEnd(column) + setting : [start, `${' '.repeat(13)}${setting}`];
+  });
+}

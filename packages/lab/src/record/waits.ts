@@ -1,0 +1,63 @@
+import type { Wait } from '@wherry/daemon';
+import type { TimelineEvent } from './event.ts';
+
+/** A wait on the timeline. */
+export interface RecordedWait extends Omit<Wait, 'ms' | 'leftMs' | 'isCancelled'> {
+  readonly lane: string;
+  readonly fromMs: number;
+  /** Its deadline, also if it was cancelled before. */
+  readonly toMs: number;
+  readonly cancelledMs?: number;
+  /** The objects whose last write started it, where no revision tells. */
+  readonly objects?: readonly string[];
+  /** When what it held up happened, if that is known and was later than its end. */
+  readonly followedMs?: number;
+}
+
+/** Two records of one wait agree on its start or its end within this time. */
+const SAME_MS = 100;
+
+/** @returns undefined if the event is no record of a wait */
+export function waitOf({ wait, lane, atMs }: TimelineEvent): RecordedWait | undefined {
+  if (wait === undefined) {
+    return undefined;
+  }
+  const { ms, leftMs = 0, isCancelled, ...name } = wait;
+  const toMs = atMs + leftMs;
+  return { ...name, lane, fromMs: toMs - ms, toMs, ...(isCancelled && { cancelledMs: atMs }) };
+}
+
+/** What a daemon's records of one wait have in common. */
+export function subjectOf({ lane, controller, key, watches, reason }: RecordedWait): string {
+  return JSON.stringify([lane, controller, key, watches, reason]);
+}
+
+/**
+ * Each wait once, as its latest record has it.
+ * @param events in the order of time
+ */
+export function waitsOf(events: readonly TimelineEvent[]): readonly RecordedWait[] {
+  const waits: RecordedWait[] = [];
+  const latestIndex = new Map<string, number>();
+  for (const event of events) {
+    const wait = waitOf(event);
+    if (wait === undefined) {
+      continue;
+    }
+    const subject = subjectOf(wait);
+    const index = latestIndex.get(subject) ?? -1;
+    const known = waits[index];
+    if (known !== undefined && isSame(known, wait)) {
+      waits[index] = { ...known, ...wait, fromMs: Math.min(known.fromMs, wait.fromMs) };
+    } else {
+      latestIndex.set(subject, waits.length);
+      waits.push(wait);
+    }
+  }
+  return waits;
+}
+
+function isSame(known: RecordedWait, next: RecordedWait): boolean {
+  const isNear = (aMs: number, bMs: number) => Math.abs(aMs - bMs) <= SAME_MS;
+  return known.cancelledMs === undefined && (isNear(known.fromMs, next.fromMs) || isNear(known.toMs, next.toMs));
+}

@@ -1,0 +1,123 @@
+// Gives each measured time of a run its parts, and chooses the timers that its report draws.
+import type { Expectation } from '../experiments/experiment.ts';
+import { AT_ONCE_MS, type ExplainedRun, type Point } from '../explain/chain.ts';
+import { type Explanation, explain } from '../explain/explain.ts';
+import { officialWaits } from '../explain/official-waits.ts';
+import { Writes } from '../explain/writes.ts';
+import type { Exit } from '../facts/facts.ts';
+import { type RecordedWait, waitsOf } from '../record/waits.ts';
+import type { ObjectChanges } from './object-changes.ts';
+import { endsProcess } from './outages.ts';
+import type { RunResult, Timer } from './result.ts';
+import { hangWait, type PlayedStep, RunStep, requestPoint } from './step-causes.ts';
+
+const TIMERS_MAX = 300;
+
+export interface RunToExplain extends Pick<RunResult, 'events' | 'outages' | 'lanes' | 'writes' | 'expectations'> {
+  readonly startedMs: number;
+  readonly played: readonly PlayedStep[];
+  readonly expect: readonly Expectation[];
+  readonly exits: readonly Exit[];
+  readonly changes: Pick<ObjectChanges, 'of'>;
+  /** When each named step counts. */
+  readonly moments: ReadonlyMap<string, number>;
+  /** The period that a `writeGap` has measured. */
+  readonly gapOf: (expectation: Expectation) => { readonly fromMs: number; readonly toMs: number } | undefined;
+  /** Those of the clients of `clients` steps. */
+  readonly clientWaits: readonly RecordedWait[];
+  readonly isOfficial: boolean;
+}
+
+export function explainRun(run: RunToExplain): Pick<RunResult, 'expectations' | 'timers'> {
+  const { events, lanes, outages, isOfficial, moments } = run;
+  const writes = new Writes(events, lanes);
+  const steps = run.played.map((played) => new RunStep(played, { ...run, writes }));
+  const waits = allWaits(run);
+  const explained: ExplainedRun = { events, waits, outages, steps, lanes, isOfficial };
+  const onChains = new Set<RecordedWait>();
+  const follow = (last: Point, fromMs: number, toMs: number): Explanation => {
+    const explanation = explain(explained, writes, last, fromMs, toMs);
+    for (const wait of explanation.waits) {
+      onChains.add(wait);
+    }
+    return explanation;
+  };
+
+  const expectations = run.expectations.map((result, index) => {
+    const expectation = run.expect[index];
+    if (expectation === undefined || result.observedMs === undefined) {
+      return result;
+    }
+    if (expectation.measure === 'writeGap') {
+      const gap = run.gapOf(expectation);
+      return gap ? { ...result, parts: follow(requestPoint(gap.toMs), gap.fromMs, gap.toMs).parts } : result;
+    }
+    const toMs = moments.get(expectation.to);
+    const step = steps.findLast(({ played }) => played.step.as === expectation.to);
+    if (expectation.measure !== 'time' || toMs === undefined || step === undefined) {
+      return result;
+    }
+    return { ...result, parts: follow(step.moment, toMs - result.observedMs, toMs).parts };
+  });
+
+  // The story also tells of conditions to which no time is measured.
+  for (const step of steps) {
+    const { step: given, result } = step.played;
+    const isTold = given.kind === 'until' && (given.as ?? given.phase) !== undefined && given.phase !== 'setup';
+    if (isTold && (result.problem ?? result.ignoredProblem) === undefined) {
+      const last = step.moment;
+      const action = steps.findLast(({ acts, startedMs }) => acts && startedMs < last.atMs);
+      follow(last, action?.startedMs ?? run.startedMs, last.atMs);
+    }
+  }
+  return { expectations, timers: timersOf(waits, onChains, run) };
+}
+
+function allWaits(run: RunToExplain): readonly RecordedWait[] {
+  const { events, outages, changes } = run;
+  const logged = waitsOf(events);
+  const official = run.isOfficial
+    ? officialWaits({ events, outages, changesOf: (resource) => changes.of([resource]) ?? [] })
+    : [];
+  return [...logged, ...official, ...run.clientWaits, ...run.played.flatMap(hangWait), ...failedWrites(run, logged)];
+}
+
+/** The background writes that failed late, unless a daemon has logged its own timeout for them. */
+function failedWrites({ writes }: RunToExplain, logged: readonly RecordedWait[]): readonly RecordedWait[] {
+  const timeouts = logged.filter(({ kind, watches }) => kind === 'timeout' && watches === undefined);
+  return writes.failedMs.flatMap((toMs, index) => {
+    const ms = writes.failedAfterMs?.[index] ?? 0;
+    if (ms <= AT_ONCE_MS || timeouts.some((wait) => Math.abs(wait.toMs - toMs) <= AT_ONCE_MS)) {
+      return [];
+    }
+    return {
+      kind: 'timeout',
+      reason: 'a write had no answer until it failed',
+      lane: 'writes',
+      fromMs: toMs - ms,
+      toMs,
+    };
+  });
+}
+
+/** The waits that have decided something, and then those that counted down, whether they ran out or not. */
+function timersOf(waits: readonly RecordedWait[], onChains: ReadonlySet<RecordedWait>, run: RunToExplain): Timer[] {
+  const countdowns = waits.filter((wait) => wait.countdown !== undefined && !onChains.has(wait));
+  const elections = waits.filter((wait) => wait.kind === 'silence' && wait.setting === '--election-timeout');
+  const chosen = [...new Set([...onChains, ...elections, ...countdowns])].slice(0, TIMERS_MAX);
+  return chosen.map((wait) => {
+    const { lane, reason, setting, key, watches, fromMs, toMs } = wait;
+    const subject = key ?? watches;
+    const cancelledMs = wait.cancelledMs ?? endOfProcessMs(wait, run);
+    const more = { ...(setting && { setting }), ...(subject && { subject }), ...(cancelledMs && { cancelledMs }) };
+    return { lane, reason, fromMs, toMs, ...more, ...(onChains.has(wait) && { hasDecided: true as const }) };
+  });
+}
+
+/** A timer ends with its process. */
+function endOfProcessMs({ lane, fromMs, toMs }: RecordedWait, { outages, exits }: RunToExplain): number | undefined {
+  const killsMs = outages.filter((each) => endsProcess(each) && each.members.includes(lane)).map((each) => each.fromMs);
+  const exitsMs = exits.filter(({ daemon }) => daemon === lane).map(({ atMs }) => atMs);
+  const withinMs = [...killsMs, ...exitsMs].filter((atMs) => atMs > fromMs + AT_ONCE_MS && atMs < toMs - AT_ONCE_MS);
+  return withinMs.sort((a, b) => a - b)[0];
+}
