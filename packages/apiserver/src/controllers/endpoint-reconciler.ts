@@ -33,7 +33,8 @@ export class EndpointReconciler {
     do {
       try {
         const reason = 'until the next check of the endpoints of the API servers';
-        if (await this.publish()) logWait(logger, { kind: 'retry', reason, ms: RENEW_EVERY_MS });
+        if (await this.publish())
+          logWait(logger, { kind: 'retry', reason, ms: RENEW_EVERY_MS, key: 'default/kubernetes' });
       } catch (error) {
         logger.warn({ err: `unable to sync kubernetes service: ${describeError(error)}` }, 'Unhandled Error');
       }

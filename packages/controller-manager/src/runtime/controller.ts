@@ -85,6 +85,9 @@ export interface ControllerParts {
 /** Limits the length of a log line for a very large workload. Callers list the owner first, so it is always kept. */
 const LOGGED_INPUTS_MAX = 100;
 const LOGGED_CAUSES_MAX = 8;
+/** A reconcile that takes longer is logged as a wait. */
+const SLOW_MS = 500;
+const SLOW_REQUESTS = { kind: 'timeout', reason: 'a controller waited for the answers to its requests' } as const;
 
 /** Maps watch events to keys in a work queue, and runs a `Reconciler` on them. */
 export class Controller {
@@ -96,8 +99,8 @@ export class Controller {
   readonly #settings: ControllerSettings;
   /** The resourceVersions of the changes that queued each waiting key. */
   readonly #queuedCauses = new Map<string, string[]>();
-  /** Those causes, moved here while the key is being reconciled. */
-  readonly #activeCauses = new Map<string, readonly string[]>();
+  /** Those causes, moved here while the key is being reconciled, and when that began. */
+  readonly #active = new Map<string, { readonly causes: readonly string[]; readonly startedMs: number }>();
   readonly #waits: RequeueWaits;
 
   constructor(context: RuntimeContext, name: string, settings: ControllerSettings = {}) {
@@ -163,15 +166,16 @@ export class Controller {
           // OwnWrites queues the key again when the caches have caught up.
           if (!this.ownWrites.settled(key)) return undefined;
 
-          this.#activeCauses.set(key, this.#queuedCauses.get(key) ?? []);
+          const causes = this.#queuedCauses.get(key) ?? [];
+          this.#active.set(key, { causes, startedMs: clock.monotonicMs() });
           this.#queuedCauses.delete(key);
           try {
             const sync = new (this.#context.parts?.Sync ?? Sync)(this.#context, this, key, workerSignal);
             const outcome = await reconcile(key, sync);
-            this.#waits.note(key, outcome, this.#activeCauses.get(key));
+            this.#waits.note(key, outcome, causes);
             return outcome;
           } finally {
-            this.#activeCauses.delete(key);
+            this.#active.delete(key);
           }
         },
       });
@@ -191,6 +195,9 @@ export class Controller {
     if (actions.length === 0) return;
     const wait = this.#waits.takeExpired(queueKey);
     if (wait !== undefined) logWait(this.logger, { ...wait, controller: this.#name, key });
+    const active = this.#active.get(queueKey);
+    const tookMs = this.#context.clock.monotonicMs() - (active?.startedMs ?? Number.POSITIVE_INFINITY);
+    if (tookMs > SLOW_MS) logWait(this.logger, { ...SLOW_REQUESTS, ms: tookMs, controller: this.#name, key });
     const versions = inputs.slice(0, LOGGED_INPUTS_MAX).map((input) => ({
       key: objectKey(input),
       resourceVersion: input.metadata?.resourceVersion,
@@ -199,7 +206,7 @@ export class Controller {
       controller: this.#name,
       key,
       inputs: versions,
-      wokenBy: this.#activeCauses.get(queueKey),
+      wokenBy: active?.causes,
       why,
       actions,
     });

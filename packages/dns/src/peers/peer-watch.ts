@@ -1,6 +1,6 @@
 import { type EndpointSlice, isConflict, isNotFound, objectKey, resources, type Stored } from '@wherry/api';
 import { type ApiClient, type Informer, logPlan } from '@wherry/client';
-import { type Clock, type Logger, pause, type Random, routineClock, type Scope } from '@wherry/daemon';
+import { type Clock, type Logger, pause, type Random, routineClock, type Scope, logWait } from '@wherry/daemon';
 import { encode } from 'dns-packet';
 import type { Exchange } from '../forward/exchange.ts';
 import type { Upstream } from '../forward/upstreams.ts';
@@ -80,7 +80,10 @@ export class PeerWatch {
     // A closed port fails the query long before its timeout.
     const isRefused = nowMs - askedAtMs < ANSWER_MS_MAX / 2;
     const isGone = count >= FAILURES_MAX && (isRefused || nowMs - sinceMs >= silentMsMax);
-    if (isGone && !signal.aborted) await this.#remove(slice, signal);
+    if (!isGone || signal.aborted) return;
+    const reason = 'another name server did not answer';
+    logWait(this.#options.logger, { kind: 'silence', reason, ms: nowMs - sinceMs + PERIOD_MS, key });
+    await this.#remove(slice, signal);
   }
 
   async #responds(upstream: Upstream): Promise<boolean> {

@@ -99,6 +99,7 @@ const RUNTIME_CALL = {
   reason: "the node's status waited for the runtime",
   setting: 'runtimeRequestTimeout',
 } as const;
+const IMAGE_LIST = { kind: 'timeout', reason: "the node's status waited for the list of images" } as const;
 const NEXT_REGISTRATION = { kind: 'retry', reason: 'the kubelet backed off before it registered again' } as const;
 
 export class NodeStatusManager {
@@ -271,10 +272,12 @@ export class NodeStatusManager {
     if (this.#images !== undefined && clock.monotonicMs() - this.#images.atMs <= IMAGES_READ_MS) {
       return this.#images.list;
     }
+    const askedMs = clock.monotonicMs();
     const asked = runtime.images().catch((error: unknown) => {
       logger.warn({ err: error }, 'cannot list the images of this node');
     });
     const list = (await waitAtMost(clock, IMAGES_WAIT_MS_MAX, asked)) ?? this.#images?.list ?? [];
+    this.#logWait({ ...IMAGE_LIST, ms: clock.monotonicMs() - askedMs });
     this.#images = { list, atMs: clock.monotonicMs() };
     return list;
   }

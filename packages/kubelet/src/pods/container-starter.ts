@@ -59,6 +59,7 @@ const PULL_BACKOFF = {
   reason: 'the kubelet backed off before it pulled the image again',
   countdown: { beside: 'pod', outcome: 'pulls again' },
 } as const;
+const NEXT_SYNC = { kind: 'period', reason: "until the kubelet's next sync of the pod" } as const;
 const NEXT_CREATION = { kind: 'retry', reason: 'until the next attempt to create the container' } as const;
 
 /** The back-off of the last run, from its label. A changed spec resets it. */
@@ -119,6 +120,9 @@ export async function startContainer(
     const message = `back-off ${formatDuration(entry.backoffMs)} restarting failed container=${name} pod=${podName}`;
     logPodWait(state, environment, { ...CRASH_BACKOFF, ms: entry.backoffMs, leftMs });
     return fail(state, name, { reason: 'CrashLoopBackOff', message }, leftMs);
+  }
+  if (entry !== undefined && state.startFailures.get(name)?.reason === 'CrashLoopBackOff') {
+    logPodWait(state, environment, { ...NEXT_SYNC, ms: nowMs - failedAtMs - entry.backoffMs });
   }
   const imageFailed = ({ failure, retryAfterMs }: Extract<ImageOutcome, { kind: 'failed' }>): StartOutcome => {
     if (state.startFailures.get(name)?.reason !== failure.reason) {

@@ -101,7 +101,7 @@ export async function killContainer(
   }
   const ms = clock.monotonicMs() - signalledAtMs;
   // The runtime takes whole seconds.
-  const wasKilled = interrupted.aborted || ms >= Math.max(1, Math.floor(graceMs / 1000)) * 1000;
+  const wasKilled = interrupted.aborted || Math.round(ms) >= Math.max(1, Math.floor(graceMs / 1000)) * 1000;
   logPodWait(state, environment, { ...(wasKilled ? GRACE_PERIOD : EXITING), ms });
 }
 

@@ -4,6 +4,7 @@
 // rounds. First come those that the record ties to the step itself: the writes that it read, and the waits of its key.
 // Only if it did not follow one of these at once does something else count that ended just before it: a wait or a fault
 // of its daemon, or of the daemons that serve the API. So a timer that only runs out nearby explains nothing.
+import { SERVES } from './restart-waits.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import type { RecordedWait } from '../record/waits.ts';
 import {
@@ -26,8 +27,9 @@ const TIMESTAMP_MS = 1_000;
 export const servesApi = (lane: string): boolean => /^(store|apiserver|balancer)/.test(lane);
 
 /** A daemon has begun or ceased to serve, or to lead. */
-const isChangeOfRole = ({ kind }: TimelineEvent): boolean => kind === 'life' || kind === 'leader';
-const isReturn = ({ text }: TimelineEvent): boolean => /^(leader in term|listening|serving|ready)/.test(text);
+const isChangeOfRole = ({ kind, text }: TimelineEvent): boolean =>
+  kind === 'life' || kind === 'leader' || SERVES.test(text);
+const isReturn = ({ text }: TimelineEvent): boolean => SERVES.test(text) || /^(leader in term|ready)/.test(text);
 const isRepeated = ({ kind }: RecordedWait): boolean => kind === 'period' || kind === 'retry';
 
 export class Causes {
@@ -93,6 +95,7 @@ export class Causes {
       key: wait.key ?? heldUp?.key,
       revisions: [...(wait.causes ?? []), ...(heldUp?.revisions ?? [])],
       objects: wait.objects ?? heldUp?.objects ?? [],
+      user: wait.objects === undefined ? heldUp?.user : undefined,
     };
     const within = this.#within(wait, atEnd);
     if (within !== undefined) {
@@ -107,8 +110,11 @@ export class Causes {
     const { fromMs, lane } = wait;
     const toMs = atEnd.atMs;
     const ofKey = () => {
-      const events = this.#eventsBefore(atEnd).filter(({ atMs }) => atMs > fromMs && atMs <= toMs);
-      const waits = [...this.#waitsOfKey(atEnd, fromMs), ...this.#waitsOfDaemons(atEnd, fromMs, latest(events))];
+      const events = this.#writesWithin(atEnd, fromMs);
+      const waits = [
+        ...this.#waitsOfKey(atEnd, fromMs),
+        ...this.#waitsOfDaemons(atEnd, fromMs, latest(this.#eventsBefore(atEnd))),
+      ];
       const isOther = (other?: RecordedWait) => other?.watches !== undefined || (other && !isRepeated(other));
       return [...waits.filter((each) => wait.watches === undefined && isOther(each.wait)), ...events];
     };
@@ -134,32 +140,42 @@ export class Causes {
 
   /** The writes that the point has answered, the earlier work on its key, and for a command its step. */
   #eventsBefore(point: Point): readonly Cause[] {
-    const { atMs, event, key, controller, lanes, revisions = [], objects = [] } = point;
+    const { atMs, event, key = '', controller = 'kubelet', lanes } = point;
     if (event !== undefined && isOfExperiment(event)) {
       const step = this.#stepAt(atMs);
-      const asked = step && { atMs: step.startedMs, point: startOf(step) };
-      return asked === undefined ? [] : [asked];
+      return step === undefined ? [] : [{ atMs: step.startedMs, point: startOf(step) }];
     }
-    const isNew = (other: TimelineEvent | undefined): other is TimelineEvent =>
-      other !== undefined && !this.#passed.has(other);
-    const isBefore = (other: TimelineEvent) => isNew(other) && other.atMs <= atMs;
+    const plan = this.#writes.plansOf(key).findLast((other) => {
+      const isOwn = lanes.includes(other.lane) && subjectOfPlan(other).controller === controller;
+      return isOwn && other.atMs <= atMs && other.atMs > atMs - NEAR_MS && !this.#passed.has(other);
+    });
+    const writes = [this.#newestRead(point), ...this.#writesOfOthers(point).map((all) => all.at(-1))];
+    return [...writes, plan].flatMap((each) => (each === undefined ? [] : this.#ofEvent(each)));
+  }
 
+  /** The writes within a period that the point has answered. Of several to one object, the first would have been enough. */
+  #writesWithin(point: Point, fromMs: number): readonly Cause[] {
+    const isWithin = (write?: TimelineEvent): write is TimelineEvent =>
+      write !== undefined && write.atMs > fromMs && write.atMs <= point.atMs;
+    const writes = [this.#newestRead(point), ...this.#writesOfOthers(point).map((all) => all.find(isWithin))];
+    return writes.filter(isWithin).map((each) => this.#ofEvent(each));
+  }
+
+  #newestRead({ atMs, event, revisions = [] }: Point): TimelineEvent | undefined {
     // A plan is logged after its writes, and so sometimes after their effects.
-    const newest = revisions
+    const untilMs = event === undefined ? atMs + TIMESTAMP_MS : Number.POSITIVE_INFINITY;
+    return revisions
       .toSorted((a, b) => Number(b) - Number(a))
       .map((revision) => this.#writes.ofRevision(revision))
-      .find((writer) => isNew(writer) && (event !== undefined || writer.atMs <= atMs + TIMESTAMP_MS));
-    const user = event && userOf(event);
-    const ofObjects = objects.map((object) =>
-      this.#writes
-        .ofObject(object)
-        .findLast((other) => isBefore(other) && (lanes.length === 0 || userOf(other) !== user)),
+      .find((writer) => writer !== undefined && writer.atMs <= untilMs && !this.#passed.has(writer));
+  }
+
+  /** For each of the point's objects, the writes before it. */
+  #writesOfOthers({ atMs, objects = [], user }: Point): readonly (readonly TimelineEvent[])[] {
+    const isOther = (write: TimelineEvent) => write.kind !== 'request' || userOf(write) !== user;
+    return objects.map((object) =>
+      this.#writes.ofObject(object).filter((write) => write.atMs <= atMs && isOther(write) && !this.#passed.has(write)),
     );
-    const plan = this.#writes.plansOf(key ?? '').findLast((other) => {
-      const isOwn = lanes.includes(other.lane) && (controller ?? 'kubelet') === subjectOfPlan(other).controller;
-      return isOwn && isBefore(other) && other.atMs > atMs - NEAR_MS;
-    });
-    return [newest, ...ofObjects, plan].filter(isNew).map((each) => this.#ofEvent(each));
   }
 
   /** A fault that delays explains a gap as long as its delay, or for a request and its answer twice as long. */
@@ -221,9 +237,13 @@ export class Causes {
     );
   }
 
-  #waitsOfApi({ lanes, atMs }: Point, sinceMs: number): readonly Cause[] {
+  /** The store has waits with a key for its leases, which only the API server's own writes answer. */
+  #waitsOfApi({ lanes, atMs, key }: Point, sinceMs: number): readonly Cause[] {
     const others = this.#apiLanes.filter((lane) => !lanes.includes(lane));
-    return this.#waits(others, sinceMs, atMs).filter(({ wait }) => wait?.watches === undefined);
+    const isOwnWrite = key !== undefined && lanes.some(servesApi);
+    return this.#waits(others, sinceMs, atMs).filter(
+      ({ wait }) => wait?.watches === undefined && (wait?.key === undefined || isOwnWrite),
+    );
   }
 
   #queueAt(point: Point): Cause | undefined {
@@ -305,5 +325,7 @@ function isOfController(wait: RecordedWait | undefined, { controller }: Point): 
   if (wait?.controller === undefined) {
     return true;
   }
-  return controller === undefined ? wait.key !== undefined : wait.controller === controller;
+  return controller === undefined ? wait.key !== undefined : shortName(wait.controller) === shortName(controller);
 }
+
+const shortName = (controller: string): string => controller.replace(/-controller$/, '');

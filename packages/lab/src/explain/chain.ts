@@ -14,6 +14,8 @@ export interface Point {
   readonly revisions?: readonly string[];
   /** The objects whose last write it answers, where no revision tells. */
   readonly objects?: readonly string[];
+  /** Who has sent its request. */
+  readonly user?: string | undefined;
   /** Set while the point is that event itself, and no wait before it. */
   readonly event?: TimelineEvent | undefined;
   /** It is the start or the end of this step of the experiment. */

@@ -54,7 +54,8 @@ export class Writes {
       return { atMs, lanes: [lane], ...subjectOfPlan(event), revisions: [...wokenBy, ...read], event };
     }
     const key = objects[0]?.split('/').slice(1).join('/');
-    return { atMs, lanes: this.#lanesOfUser(userOf(event)), key, objects, event };
+    const user = userOf(event);
+    return { atMs, lanes: this.#lanesOfUser(user), user, key, objects, event };
   }
 
   #lanesOfUser(user: string): readonly string[] {

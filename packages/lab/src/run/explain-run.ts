@@ -1,4 +1,5 @@
 // Gives each measured time of a run its parts, and chooses the timers that its report draws.
+import { restartWaits } from '../explain/restart-waits.ts';
 import type { Expectation } from '../experiments/experiment.ts';
 import { AT_ONCE_MS, type ExplainedRun, type Point } from '../explain/chain.ts';
 import { type Explanation, explain } from '../explain/explain.ts';
@@ -79,7 +80,14 @@ function allWaits(run: RunToExplain): readonly RecordedWait[] {
   const official = run.isOfficial
     ? officialWaits({ events, outages, changesOf: (resource) => changes.of([resource]) ?? [] })
     : [];
-  return [...logged, ...official, ...run.clientWaits, ...run.played.flatMap(hangWait), ...failedWrites(run, logged)];
+  return [
+    ...logged,
+    ...official,
+    ...restartWaits(events),
+    ...run.clientWaits,
+    ...run.played.flatMap(hangWait),
+    ...failedWrites(run, logged),
+  ];
 }
 
 /** The background writes that failed late, unless a daemon has logged its own timeout for them. */

@@ -29,6 +29,8 @@ export interface StepRecord {
 
 /** The commands whose time is their own, unlike those that wait for the cluster to do something. */
 const OWN_WORK = /^(up|down|daemon|node|store|pki|certs|image|exec)\b/;
+/** A write may be logged this long after a watch has shown it. */
+const LOGGED_LATE_MS = 20;
 /** The resources for which a command waits without naming them. */
 const IMPLIED: Readonly<Record<string, string>> = { drain: 'pods', run: 'pods', logs: 'pods' };
 
@@ -70,11 +72,11 @@ export class RunStep implements ExplainedStep {
       return this.#ownWait({ reason: 'the experiment waited in vain for a condition', setting: 'within' });
     }
     const isAtOnce = endedMs - startedMs <= AT_ONCE_MS && step.kind !== 'until';
-    if (isAtOnce || (result.momentMs ?? endedMs) < startedMs) {
+    if (isAtOnce) {
       return { atMs: startedMs, point: startOf(this) };
     }
     if (step.kind === 'until') {
-      return polled(this.moment, endedMs);
+      return polled((result.momentMs ?? endedMs) < startedMs ? startOf(this) : this.moment, endedMs);
     }
     if (step.kind === 'fault' || (step.kind === 'run' && OWN_WORK.test(step.command))) {
       return this.#ownWait({ reason: `the ${step.kind === 'run' ? 'command ran' : 'fault was set up'}` });
@@ -128,11 +130,11 @@ function conditionPoint(condition: Condition, atMs: number, record: StepRecord):
   if ('converged' in condition) {
     return ofEvent(writes.all.findLast((event) => event.atMs <= atMs && event.atMs > atMs - NEAR_MS));
   }
-  return ofEvent(lastWrite(condition, atMs, record));
+  return lastWrite(condition, atMs, record) ?? requestPoint(atMs);
 }
 
 /** The write that has made a condition on objects true. */
-function lastWrite(condition: Condition, atMs: number, { changes, writes }: StepRecord): TimelineEvent | undefined {
+function lastWrite(condition: Condition, atMs: number, { changes, writes, lanes }: StepRecord): Point | undefined {
   const query = objectQuery(condition);
   for (const resource of query?.resources ?? []) {
     for (const { atMs: changedMs, before, after } of changes.of([resource]) ?? []) {
@@ -140,8 +142,11 @@ function lastWrite(condition: Condition, atMs: number, { changes, writes }: Step
       if (changedMs !== atMs || object === undefined || ![before, after].some((each) => each && query?.selects(each))) {
         continue;
       }
-      const writer = after && writes.ofRevision(after.metadata?.resourceVersion ?? '');
-      return writer ?? nearest(writes.ofObject(`${resource.split('.')[0]}/${objectKey(object)}`), atMs);
+      const ofRevision = after && writes.ofRevision(after.metadata?.resourceVersion ?? '');
+      const writer = ofRevision ?? nearest(writes.ofObject(`${resource.split('.')[0]}/${objectKey(object)}`), atMs);
+      // The API server logs no write of its own.
+      const unlogged = { atMs, lanes: lanes.filter((lane) => lane.startsWith('apiserver')), key: objectKey(object) };
+      return writer === undefined ? unlogged : writes.pointOf(writer);
     }
   }
   return undefined;
@@ -155,8 +160,10 @@ function commandPoint(command: string, atMs: number, { writes }: StepRecord): Po
     ...words.map((word) => IMPLIED[word] ?? word),
   ];
   const isNamed = (event: TimelineEvent) => event.objects?.some((object) => named.includes(object.split('/')[0] ?? ''));
-  const recent = writes.all.filter((event) => event.atMs <= atMs && event.atMs > atMs - 2 * NEAR_MS);
-  const writesOfKind = recent.filter((event) => isNamed(event) && !isOfExperiment(event));
+  // The log has no Events, but the plans of which they tell.
+  const isTold = (event: TimelineEvent) => named.includes('events') && event.kind === 'plan';
+  const recent = writes.all.filter((event) => event.atMs <= atMs + LOGGED_LATE_MS && event.atMs > atMs - 2 * NEAR_MS);
+  const writesOfKind = recent.filter((event) => (isNamed(event) || isTold(event)) && !isOfExperiment(event));
   const hasName = (event: TimelineEvent) =>
     event.objects?.some((object) => words.includes(object.split('/').at(-1) ?? ''));
   const write = writesOfKind.findLast(hasName) ?? writesOfKind.at(-1);

@@ -405,5 +405,9 @@ test('a healthy cluster logs no wait, however long it runs', { timeout: 600_000 
     steps: [{ apply: [probed] }, { until: ready(1) }, from({ wait: '15s' }), { wait: '6m', name: 'to' }],
   });
   const { endedMs } = run.steps.find(({ name }) => name === 'from');
-  expect(run.events.filter(({ wait, atMs }) => wait !== undefined && atMs > endedMs)).toEqual([]);
+  const waits = run.events.flatMap(({ wait, atMs }) => (atMs > endedMs ? (wait ?? []) : []));
+  // The background load binds a pod to a node that does not exist, and the garbage collector removes it.
+  expect(new Set(waits.map(({ controller, key }) => `${controller} ${key}`))).toEqual(
+    new Set(['pod-garbage-collector wherry-lab/changing']),
+  );
 });

@@ -1,3 +1,4 @@
+import { type LeaseId } from '../schema/messages.ts';
 import { logWait, routineClock } from '@wherry/daemon';
 import { limitedWarnings } from '../diagnostics/warnings.ts';
 import type { Mvcc } from '../mvcc/mvcc.ts';
@@ -386,9 +387,7 @@ export class Replica {
     if (refused > 0) logWait(logger, { ...REQUEST_TIMEOUT, ms: requestTimeoutMs(this.options.electionMs) });
     if (this.isLeader) {
       for (const id of this.leases.takeExpired(this.options.electionMs)) {
-        const ms = (this.mvcc.leases.get(id)?.ttlSeconds ?? 0) * 1000;
-        if (ms <= LOGGED_TTL_MS_MAX)
-          logWait(logger, { kind: 'silence', reason: 'a lease in the store was not renewed', ms });
+        this.#logExpiry(id);
         this.propose({ kind: 'leaseRevoke', request: { id } }, undefined, () => undefined);
       }
       // Flush while still the leader. Later, the revocations would be forwarded to a new leader that may have renewed
@@ -396,6 +395,15 @@ export class Replica {
       this.#loop.flush();
     }
     this.#maintenance.tick();
+  }
+
+  #logExpiry(id: LeaseId): void {
+    const { leases } = this.mvcc;
+    const ms = (leases.get(id)?.ttlSeconds ?? 0) * 1000;
+    // An API server renews its key by giving it a new lease, and leaves the old one empty.
+    const [key] = ms <= LOGGED_TTL_MS_MAX ? leases.keysOf(id) : [];
+    if (key === undefined) return;
+    logWait(this.#parts.logger, { kind: 'silence', reason: 'a lease in the store was not renewed', ms, key });
   }
 
   #takeSnapshot(): void {

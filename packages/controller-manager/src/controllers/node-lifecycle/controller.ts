@@ -221,7 +221,10 @@ class NodeLifecycle {
     const { eviction, taints } = plan;
     if (eviction === undefined) return taints;
     if (isBeingEvicted(taints)) return withEviction(taints, eviction);
-    if (!this.#unready.has(node.metadata.name)) return taints;
+    if (!this.#unready.has(node.metadata.name)) {
+      this.#waits.notCounted(node.metadata.name);
+      return taints;
+    }
     const zone = zoneKeyOf(node);
     const rate = this.#zones.rates.get(zone) ?? this.#context.options.nodeEvictionRate;
     const { taken, next } = takeToken(this.#buckets.get(zone), rate, monotonicMs);

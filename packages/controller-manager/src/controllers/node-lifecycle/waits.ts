@@ -14,6 +14,7 @@ export class NodeWaits {
   readonly #countdowns: Countdowns;
   /** Since when each node has waited for its NoExecute taint. */
   readonly #queuedMs = new Map<string, number>();
+  readonly #uncounted = new Set<string>();
 
   constructor(logger: Logger, { clock, options }: ControllerContext) {
     this.#logger = logger;
@@ -37,6 +38,10 @@ export class NodeWaits {
   /** @param monitoredMs when the monitor found the grace period over */
   markedUnknown(name: string, probedMs: number, monitoredMs: number): void {
     logWait(this.#logger, this.#grace(name, probedMs));
+    this.#logPeriod(name, monitoredMs);
+  }
+
+  #logPeriod(name: string, monitoredMs: number): void {
     logWait(this.#logger, {
       kind: 'period',
       reason: 'until the next check of the nodes',
@@ -51,6 +56,9 @@ export class NodeWaits {
   /** @param isAllowed whether the zone's rate lets the node have its NoExecute taint now */
   evicting(name: string, isAllowed: boolean): void {
     const nowMs = this.#clock.monotonicMs();
+    if (this.#uncounted.delete(name)) {
+      this.#logPeriod(name, nowMs);
+    }
     const sinceMs = this.#queuedMs.get(name) ?? nowMs;
     if (!isAllowed) {
       this.#queuedMs.set(name, sinceMs);
@@ -62,7 +70,13 @@ export class NodeWaits {
     logWait(this.#logger, { ...wait, controller: NAME, key: name });
   }
 
+  /** A node that has reported itself not ready gets its NoExecute taint only once the monitor has counted it. */
+  notCounted(name: string): void {
+    this.#uncounted.add(name);
+  }
+
   notEvicting(name: string): void {
+    this.#uncounted.delete(name);
     this.#queuedMs.delete(name);
   }
 
