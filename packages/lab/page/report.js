@@ -14,6 +14,7 @@ const since = (atMs) => timeline.since(atMs);
 const verdict = (held, good, bad) => make('span', { class: held ? 'good' : 'bad' }, held ? good : bad);
 
 const PART_SHADES = 6;
+const OTHER_TIMERS_MAX = 4;
 
 function invariantSummary({ what, problems, isViolationExpected }) {
   if (problems.length > 0) return `${isViolationExpected ? 'Violated, as expected' : 'Violated'}: ${what}.`;
@@ -157,18 +158,7 @@ function whereTimeWent() {
     const longestMs = Math.max(...shownParts.map(({ ms }) => ms));
     const segments = parts.map((part) => make('i', { ...shade(part), style: `flex-grow: ${part.ms}` }));
     const rows = shownParts.map((part) =>
-      make(
-        'li',
-        part.ms === longestMs ? { class: 'longest' } : {},
-        make('i', shade(part)),
-        make('span', { class: 'figure' }, time(part.ms)),
-        make(
-          'span',
-          {},
-          `${part.reason ?? 'unexplained'}${part.times > 1 ? `, ${part.times} times` : ''} `,
-          (part.setting ?? 'none') === 'none' ? undefined : make('code', {}, part.setting),
-        ),
-      ),
+      partRow(part, part.ms === longestMs ? { class: 'longest' } : {}, make('i', shade(part))),
     );
     return make(
       'figure',
@@ -178,7 +168,29 @@ function whereTimeWent() {
       make('ol', {}, ...rows),
     );
   });
-  return times.length === 0 ? [] : [make('h2', {}, 'Where the time went'), make('div', { class: 'times' }, ...figures)];
+  const all = [...figures, ...otherTimers(reasons)];
+  return all.length === 0 ? [] : [make('h2', {}, 'Where the time went'), make('div', { class: 'times' }, ...all)];
+}
+
+/** The longest timers that have decided a step of the story, and are no part of a measured time. */
+function otherTimers(measured) {
+  const lengthMs = ({ fromMs, toMs }) => toMs - fromMs;
+  const others = (run.timers ?? [])
+    .filter((timer) => timer.hasDecided && !measured.includes(timer.reason) && lengthMs(timer) >= 1000)
+    .filter(({ toMs }) => toMs > run.originMs && toMs <= run.main.toMs)
+    .sort((a, b) => lengthMs(b) - lengthMs(a));
+  const longest = [...Map.groupBy(others, ({ reason }) => reason).values()].slice(0, OTHER_TIMERS_MAX);
+  const rows = longest.map(([timer]) => partRow({ ...timer, ms: lengthMs(timer) }, {}, make('b')));
+  const title = measured.length === 0 ? 'The timers that decided the steps' : 'Timers that decided other steps';
+  return rows.length === 0
+    ? []
+    : [make('figure', { class: 'parts' }, make('figcaption', {}, title), make('ol', {}, ...rows))];
+}
+
+function partRow({ ms, reason = 'unexplained', setting = 'none', times }, attributes, swatch) {
+  const text = `${reason}${times > 1 ? `, ${times} times` : ''} `;
+  const name = make('span', {}, text, setting === 'none' ? undefined : make('code', {}, setting));
+  return make('li', attributes, swatch, make('span', { class: 'figure' }, time(ms)), name);
 }
 
 function load() {

@@ -169,6 +169,7 @@ export class LeaderElector {
     while (!signal.aborted) {
       const startedMs = clock.monotonicMs();
       const before = this.#observed;
+      const hadFailed = this.#hasFailed;
       const ofHolder = this.#expiryWait();
       if (await this.#tryAcquireOrRenew(signal)) {
         expiry.stop();
@@ -181,7 +182,7 @@ export class LeaderElector {
         return true;
       }
       logWait(logger, { ...UNANSWERED, ms: clock.monotonicMs() - startedMs });
-      if (this.#observed !== before) observedAfterMs = before === undefined ? 0 : pausedMs;
+      if (this.#observed !== before) observedAfterMs = hadFailed ? 0 : pausedMs;
       // A holder that is well renews its lease between any two attempts.
       const overdue = this.#observed === before ? this.#expiryWait() : undefined;
       if (overdue === undefined) expiry.stop();

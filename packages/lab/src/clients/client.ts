@@ -38,14 +38,14 @@ export interface Identity {
 }
 
 const WAITS_MAX = 200;
-const ANSWERED: WaitName = { kind: 'delay', reason: 'the last client waited for its answer' };
-const FAILED: WaitName = { kind: 'delay', reason: 'the last client waited for an answer that was an error' };
+const ANSWERED: WaitName = { kind: 'delay', reason: 'a client waited for its answer' };
+const FAILED: WaitName = { kind: 'delay', reason: 'a client waited for an answer that was an error' };
 const TIMED_OUT: WaitName = {
   kind: 'timeout',
-  reason: 'the last client waited until it timed out',
+  reason: 'a client waited until it timed out',
   setting: 'timeout',
 };
-const BACKED_OFF: WaitName = { kind: 'delay', reason: 'the last client backed off', setting: 'retry' };
+const BACKED_OFF: WaitName = { kind: 'delay', reason: 'a client backed off', setting: 'retry' };
 
 type Read<T> = (response: ApiResponse) => Promise<T>;
 
@@ -56,8 +56,8 @@ export class CrowdClient {
   readonly index: number;
   readonly #transport: Transport;
   readonly #headers: Readonly<Record<string, string | string[]>>;
-  /** Since its last attempt that succeeded. */
-  #waits: RecordedWait[] = [];
+  /** The latest. */
+  readonly #waits: RecordedWait[] = [];
 
   /** @param transport closed by `close` */
   constructor(crowd: Crowd, index: number, transport: Transport, { user, groups }: Identity) {
@@ -98,7 +98,9 @@ export class CrowdClient {
       return result;
     } catch (error) {
       const status = error instanceof StatusError ? error.code : undefined;
-      this.noteWait(clock.now() - atMs >= timeoutMs - 1 ? TIMED_OUT : FAILED, atMs);
+      const hasTimedOut = clock.now() - atMs >= timeoutMs - 1;
+      this.noteWait(hasTimedOut ? TIMED_OUT : FAILED, atMs);
+      if (hasTimedOut) tally.noteTimeout(this.#waits);
       if (!stopped.aborted) tally.noteRequest({ atMs, failedAfterMs: clock.now() - atMs }, status);
       throw error;
     } finally {
@@ -116,7 +118,6 @@ export class CrowdClient {
 
   noteAttempt(succeeded: boolean): void {
     if (!this.crowd.signal.aborted) this.crowd.tally.noteClient(this.index, succeeded, this.#waits);
-    if (succeeded) this.#waits = [];
   }
 
   /** Waits before the attempt that follows a failure. */
@@ -129,7 +130,8 @@ export class CrowdClient {
 
   /** Notes a wait that ends now. */
   noteWait(name: WaitName, fromMs: number): void {
-    const { clock, name: key } = this.crowd;
+    const { clock } = this.crowd;
+    const key = `${this.crowd.name} ${this.index + 1}`;
     this.#waits.push({ ...name, lane: 'clients', key, fromMs, toMs: clock.now() });
     if (this.#waits.length > WAITS_MAX) this.#waits.shift();
   }

@@ -12,6 +12,8 @@ const HEAD_BYTES = 2_048;
 /** A watch that has lasted this long without an error counts as working. A 410 comes sooner. */
 const WORKING_MS = 1_000;
 
+const WATCHED = { kind: 'delay', reason: 'a client watched until its watch ended' } as const;
+
 type Attempt = { -readonly [K in keyof Omit<Ending, 'endedMs'>]: Ending[K] };
 
 /** Lists, watches, backs off and lists again by the rules of client-go's reflector, and keeps nothing. */
@@ -28,7 +30,8 @@ export async function runInformer(client: CrowdClient): Promise<void> {
         seen.version = await list(client, withQuery(request.path, `resourceVersion=${seen.version}`));
         attempt.hasListed = true;
       }
-      await watch(client, seen, attempt);
+      const watchedMs = clock.now();
+      await watch(client, seen, attempt).finally(() => client.noteWait(WATCHED, watchedMs));
     } catch (error) {
       attempt.error = error;
       client.noteAttempt(false);
@@ -50,7 +53,7 @@ async function watch(client: CrowdClient, seen: { version: string }, attempt: At
   attempt.during = 'stream';
   const openedMs = clock.now();
   const working = clock.setTimer(WORKING_MS, () => {
-    client.noteWait({ kind: 'delay', reason: 'the last client watched until it counted as working' }, openedMs);
+    client.noteWait({ kind: 'delay', reason: 'a client watched until it counted as working' }, openedMs);
     client.noteAttempt(true);
   });
   try {

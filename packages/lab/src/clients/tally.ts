@@ -3,6 +3,7 @@ import type { RecordedWait } from '../record/waits.ts';
 
 const OUTCOMES_MAX = 1_000_000;
 const WAITS_MAX = 10_000;
+const QUIET_MS = 1_000;
 
 export interface RequestOutcome {
   readonly atMs: number;
@@ -34,8 +35,8 @@ const TOO_MANY_REQUESTS = 429;
 export class Tally {
   /** Of the first million requests, by when they were sent. One that `stop` interrupts has none. */
   readonly outcomes: RequestOutcome[] = [];
-  /** Each time that `state` has changed, what the client that changed it had waited for. */
-  readonly decidingWaits: RecordedWait[] = [];
+  /** The latest waits of each client that has changed `state`, or was the first in a while to time out. */
+  readonly decidingWaits = new Set<RecordedWait>();
   /** The requests that wait for their answer. */
   waiting = 0;
   /** Number of responses, by status code. */
@@ -51,6 +52,7 @@ export class Tally {
   #served = 0;
   #waitedMs = 0;
   #failed = 0;
+  #timedOutMs = Number.NEGATIVE_INFINITY;
 
   constructor(clients: number, clock: Pick<Clock, 'now'>) {
     this.#clients = clients;
@@ -93,14 +95,26 @@ export class Tally {
     }
   }
 
-  /** @param waits the client's, since it last succeeded */
+  /** @param waits the client's latest */
   noteClient(index: number, succeeded: boolean, waits: readonly RecordedWait[] = []): void {
     this.#succeeding += Number(succeeded) - Number(this.#latest.get(index) ?? false);
     this.#latest.set(index, succeeded);
     const are = this.#clientsAre();
     if (are !== this.#state.are) {
       this.#state = { are, sinceMs: this.#clock.now() };
-      if (are !== 'mixed' && this.decidingWaits.length < WAITS_MAX) this.decidingWaits.push(...waits);
+      if (are !== 'mixed') this.#keep(waits);
+    }
+  }
+
+  noteTimeout(waits: readonly RecordedWait[]): void {
+    const nowMs = this.#clock.now();
+    if (nowMs - this.#timedOutMs > QUIET_MS) this.#keep(waits);
+    this.#timedOutMs = nowMs;
+  }
+
+  #keep(waits: readonly RecordedWait[]): void {
+    for (const wait of waits.slice(0, WAITS_MAX - this.decidingWaits.size)) {
+      this.decidingWaits.add(wait);
     }
   }
 

@@ -132,7 +132,12 @@ export class Causes {
         return latest([
           ...ofKey(),
           ...this.#outageEnds([lane, ...this.#apiLanes], fromMs, toMs),
-          ...this.#roles(this.#apiLanes, fromMs, toMs, isReturn),
+          ...this.#roles(
+            this.#apiLanes.filter((other) => other !== lane),
+            fromMs,
+            toMs,
+            isReturn,
+          ),
           ...this.#waitsOfApi(atEnd, fromMs).filter((each) => each.wait?.kind !== 'timeout'),
         ]);
     }

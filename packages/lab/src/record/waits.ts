@@ -59,5 +59,7 @@ export function waitsOf(events: readonly TimelineEvent[]): readonly RecordedWait
 
 function isSame(known: RecordedWait, next: RecordedWait): boolean {
   const isNear = (aMs: number, bMs: number) => Math.abs(aMs - bMs) <= SAME_MS;
-  return known.cancelledMs === undefined && (isNear(known.fromMs, next.fromMs) || isNear(known.toMs, next.toMs));
+  // Each request has a timeout of its own.
+  const isOpen = known.cancelledMs === undefined && next.kind !== 'timeout';
+  return isOpen && (isNear(known.fromMs, next.fromMs) || isNear(known.toMs, next.toMs));
 }

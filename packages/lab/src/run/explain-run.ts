@@ -1,4 +1,5 @@
 // Gives each measured time of a run its parts, and chooses the timers that its report draws.
+import { servesApi } from '../explain/causes.ts';
 import { restartWaits } from '../explain/restart-waits.ts';
 import type { Expectation } from '../experiments/experiment.ts';
 import { AT_ONCE_MS, type ExplainedRun, type Point } from '../explain/chain.ts';
@@ -61,11 +62,13 @@ export function explainRun(run: RunToExplain): Pick<RunResult, 'expectations' | 
     return { ...result, parts: follow(step.moment, toMs - result.observedMs, toMs).parts };
   });
 
-  // The story also tells of conditions to which no time is measured.
-  for (const step of steps) {
+  // The story also tells of conditions to which no time is measured. A generated experiment has no story to tell.
+  const hasStory = run.expect.length > 0 || run.played.some(({ step }) => step.phase !== undefined);
+  for (const step of hasStory ? steps : []) {
     const { step: given, result } = step.played;
-    const isTold = given.kind === 'until' && (given.as ?? given.phase) !== undefined && given.phase !== 'setup';
-    if (isTold && (result.problem ?? result.ignoredProblem) === undefined) {
+    const waited =
+      ['until', 'run', 'delete'].includes(given.kind) && (result.problem ?? result.ignoredProblem) === undefined;
+    if (waited && given.phase !== 'setup' && given.phase !== 'cleanup') {
       const last = step.moment;
       const action = steps.findLast(({ acts, startedMs }) => acts && startedMs < last.atMs);
       follow(last, action?.startedMs ?? run.startedMs, last.atMs);
@@ -92,7 +95,7 @@ function allWaits(run: RunToExplain): readonly RecordedWait[] {
 
 /** The background writes that failed late, unless a daemon has logged its own timeout for them. */
 function failedWrites({ writes }: RunToExplain, logged: readonly RecordedWait[]): readonly RecordedWait[] {
-  const timeouts = logged.filter(({ kind, watches }) => kind === 'timeout' && watches === undefined);
+  const timeouts = logged.filter(({ lane, kind }) => servesApi(lane) && (kind === 'timeout' || kind === 'silence'));
   return writes.failedMs.flatMap((toMs, index) => {
     const ms = writes.failedAfterMs?.[index] ?? 0;
     if (ms <= AT_ONCE_MS || timeouts.some((wait) => Math.abs(wait.toMs - toMs) <= AT_ONCE_MS)) {

@@ -331,7 +331,7 @@ class Run {
       changes: this.#changes,
       moments,
       gapOf: (expectation) => this.#checker.writer.longestGap(...periodOf(expectation, moments, afterMs)),
-      clientWaits: [...clients.values()].flatMap(({ tally }) => tally.decidingWaits),
+      clientWaits: [...clients.values()].flatMap(({ tally }) => [...tally.decidingWaits]),
       isOfficial: this.#options.isOfficial ?? false,
     });
   }

@@ -1,4 +1,5 @@
 // What the end of each kind of step had to wait for.
+import { type RecordedWait } from '../record/waits.ts';
 import { objectKey, resources } from '@wherry/api';
 import type { WaitName } from '@wherry/daemon';
 import type { Condition, Step } from '../experiments/experiment.ts';
@@ -24,6 +25,7 @@ export interface StepRecord {
   readonly writes: Writes;
   readonly exits: readonly Exit[];
   readonly lanes: readonly string[];
+  readonly clientWaits: readonly RecordedWait[];
   readonly changes: Pick<ObjectChanges, 'of'>;
 }
 
@@ -116,7 +118,7 @@ function conditionPoint(condition: Condition, atMs: number, record: StepRecord):
     return factPoint(condition.fact, atMs, record);
   }
   if ('clients' in condition) {
-    return { atMs, lanes: ['clients'], key: condition.clients };
+    return clientPoint(atMs, record);
   }
   if ('traffic' in condition) {
     // The last failure may come some requests before the rules change.
@@ -166,16 +168,26 @@ function commandPoint(command: string, atMs: number, { writes }: StepRecord): Po
   const writesOfKind = recent.filter((event) => (isNamed(event) || isTold(event)) && !isOfExperiment(event));
   const hasName = (event: TimelineEvent) =>
     event.objects?.some((object) => words.includes(object.split('/').at(-1) ?? ''));
-  const write = writesOfKind.findLast(hasName) ?? writesOfKind.at(-1);
+  const ofObject = writesOfKind.filter(hasName);
+  const write = nearest(ofObject.length > 0 ? ofObject : writesOfKind, atMs, 2 * NEAR_MS);
   return write === undefined ? requestPoint(atMs) : writes.pointOf(write);
 }
 
-function factPoint(fact: string, atMs: number, { events, exits, writes }: StepRecord): Point {
+/** The client of a `clients` step whose wait has ended at that time. */
+function clientPoint(atMs: number, { clientWaits }: StepRecord): Point {
+  return { atMs, lanes: ['clients'], key: clientWaits.find(({ toMs }) => toMs === atMs)?.key };
+}
+
+function factPoint(fact: string, atMs: number, record: StepRecord): Point {
+  const { events, exits, writes } = record;
   const exit = exits.find(
     ({ kind, ...times }) => fact.startsWith(`${kind} `) && [times.atMs, times.restartedMs].includes(atMs),
   );
   if (exit !== undefined) {
     return { atMs, lanes: [exit.daemon] };
+  }
+  if (fact.startsWith('a client ')) {
+    return clientPoint(atMs, record);
   }
   if (fact === WRITE_HUNG) {
     return { atMs, lanes: ['writes'], key: WRITE_HUNG };
@@ -185,16 +197,16 @@ function factPoint(fact: string, atMs: number, { events, exits, writes }: StepRe
 }
 
 /** The lab calls a write hung after a time of its own. */
-export function hangWait({ step, result }: PlayedStep) {
+export function hangWait({ step, result }: PlayedStep): readonly RecordedWait[] {
   if (step.kind !== 'until' || !('fact' in step.condition) || step.condition.fact !== WRITE_HUNG) {
     return [];
   }
   const toMs = result.momentMs ?? result.endedMs;
   const reason = 'a write had no answer';
-  return [{ kind: 'delay', reason, lane: 'writes', key: WRITE_HUNG, fromMs: toMs - HANG_MS, toMs } as const];
+  return [{ kind: 'delay', reason, lane: 'writes', key: WRITE_HUNG, fromMs: toMs - HANG_MS, toMs }];
 }
 
-function nearest(events: readonly TimelineEvent[], atMs: number): TimelineEvent | undefined {
+function nearest(events: readonly TimelineEvent[], atMs: number, withinMs = NEAR_MS): TimelineEvent | undefined {
   const distanceMs = (event: TimelineEvent) => Math.abs(event.atMs - atMs);
-  return events.filter((event) => distanceMs(event) <= NEAR_MS).sort((a, b) => distanceMs(a) - distanceMs(b))[0];
+  return events.filter((event) => distanceMs(event) <= withinMs).sort((a, b) => distanceMs(a) - distanceMs(b))[0];
 }

@@ -51,6 +51,7 @@ class NodeLifecycle {
   readonly #waits: NodeWaits;
   readonly #pods = new PodControl();
   readonly #health = new Map<string, Health>();
+  readonly #queuedByMonitor = new Set<string>();
   readonly #buckets = new Map<string, TokenBucket>();
   /** Versions of nodes that are Ready and need no write. Only missed heartbeats can change their plan. */
   readonly #settled = new WeakSet<Stored<Node>>();
@@ -160,7 +161,9 @@ class NodeLifecycle {
     }
     for (const node of nodes) {
       const { name } = node.metadata;
-      if (unready.has(name) || !this.#settled.has(node)) this.#controller.queue.add(name);
+      if (!unready.has(name) && this.#settled.has(node)) continue;
+      this.#queuedByMonitor.add(name);
+      this.#controller.queue.add(name);
     }
   }
 
@@ -173,6 +176,7 @@ class NodeLifecycle {
   }
 
   async #reconcile(name: string, sync: Sync): Promise<Outcome | undefined> {
+    const isByMonitor = this.#queuedByMonitor.delete(name);
     const node = this.#nodes.get(name);
     if (node === undefined) return undefined;
     const { clock, options } = this.#context;
@@ -195,9 +199,10 @@ class NodeLifecycle {
       return undefined;
     }
     const version = await this.#writeConditions(sync, node, plan);
-    if (plan.conditions.length > 0) this.#waits.markedUnknown(name, health.probedMs, monitoredMs);
-    if (plan.podsNotReady) await this.#markPods(sync);
+    if (plan.conditions.length > 0) this.#waits.markedUnknown(name, health.probedMs);
+    const marked = plan.podsNotReady ? await this.#markPods(sync) : [];
     await this.#writeTaintsAndLabels(sync, node, version, this.#rateLimitedTaints(node, plan, monotonicMs));
+    if (isByMonitor && sync.done.length > 0) this.#waits.monitorWrote(name, monitoredMs, [node, ...marked]);
     sync.logPlan([node], plan.why);
     return undefined;
   }
@@ -221,10 +226,7 @@ class NodeLifecycle {
     const { eviction, taints } = plan;
     if (eviction === undefined) return taints;
     if (isBeingEvicted(taints)) return withEviction(taints, eviction);
-    if (!this.#unready.has(node.metadata.name)) {
-      this.#waits.notCounted(node.metadata.name);
-      return taints;
-    }
+    if (!this.#unready.has(node.metadata.name)) return taints;
     const zone = zoneKeyOf(node);
     const rate = this.#zones.rates.get(zone) ?? this.#context.options.nodeEvictionRate;
     const { taken, next } = takeToken(this.#buckets.get(zone), rate, monotonicMs);
@@ -255,7 +257,7 @@ class NodeLifecycle {
   }
 
   /** Marks the pods of an unreachable node as not ready, which removes them from their Services' endpoints. */
-  async #markPods(sync: Sync): Promise<void> {
+  async #markPods(sync: Sync): Promise<readonly Stored[]> {
     const ready = this.#context.caches.pods.byIndex(BY_NODE, sync.key).filter(isPodReady);
     await forEachConcurrently(ready, async (pod) => {
       this.#recorder.event(referenceTo(resources.pods, pod), 'Warning', 'NodeNotReady', 'Node is not ready');
@@ -263,5 +265,6 @@ class NodeLifecycle {
       const status = { conditions: [{ type: 'Ready', status: 'False', lastTransitionTime }] };
       await this.#pods.patch(sync, pod, 'mark-not-ready', { metadata: { uid: pod.metadata.uid }, status }, 'status');
     });
+    return ready;
   }
 }

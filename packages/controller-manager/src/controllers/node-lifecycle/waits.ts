@@ -1,11 +1,12 @@
 // The log's record of the timers of a node whose heartbeats have stopped.
-import type { Lease } from '@wherry/api';
+import { type Lease, type Stored } from '@wherry/api';
 import { type Clock, Countdowns, type Logger, logWait, type Wait } from '@wherry/daemon';
 import type { ControllerContext } from '../../runtime/context.ts';
 
 export const NAME = 'node-lifecycle-controller';
 /** A kubelet renews its Lease after a quarter of its duration. */
 const OVERDUE_SHARE = 0.375;
+const CAUSES_MAX = 8;
 
 export class NodeWaits {
   readonly #logger: Logger;
@@ -14,7 +15,6 @@ export class NodeWaits {
   readonly #countdowns: Countdowns;
   /** Since when each node has waited for its NoExecute taint. */
   readonly #queuedMs = new Map<string, number>();
-  readonly #uncounted = new Set<string>();
 
   constructor(logger: Logger, { clock, options }: ControllerContext) {
     this.#logger = logger;
@@ -35,13 +35,15 @@ export class NodeWaits {
     }
   }
 
-  /** @param monitoredMs when the monitor found the grace period over */
-  markedUnknown(name: string, probedMs: number, monitoredMs: number): void {
+  markedUnknown(name: string, probedMs: number): void {
     logWait(this.#logger, this.#grace(name, probedMs));
-    this.#logPeriod(name, monitoredMs);
   }
 
-  #logPeriod(name: string, monitoredMs: number): void {
+  /**
+   * Logs the monitor's period for a node that it has queued, and for which something was then written.
+   * @param read the objects that have decided that
+   */
+  monitorWrote(name: string, monitoredMs: number, read: readonly Stored[]): void {
     logWait(this.#logger, {
       kind: 'period',
       reason: 'until the next check of the nodes',
@@ -50,15 +52,13 @@ export class NodeWaits {
       leftMs: monitoredMs - this.#clock.monotonicMs(),
       controller: NAME,
       key: name,
+      causes: read.slice(0, CAUSES_MAX).map(({ metadata }) => metadata.resourceVersion),
     });
   }
 
   /** @param isAllowed whether the zone's rate lets the node have its NoExecute taint now */
   evicting(name: string, isAllowed: boolean): void {
     const nowMs = this.#clock.monotonicMs();
-    if (this.#uncounted.delete(name)) {
-      this.#logPeriod(name, nowMs);
-    }
     const sinceMs = this.#queuedMs.get(name) ?? nowMs;
     if (!isAllowed) {
       this.#queuedMs.set(name, sinceMs);
@@ -70,13 +70,7 @@ export class NodeWaits {
     logWait(this.#logger, { ...wait, controller: NAME, key: name });
   }
 
-  /** A node that has reported itself not ready gets its NoExecute taint only once the monitor has counted it. */
-  notCounted(name: string): void {
-    this.#uncounted.add(name);
-  }
-
   notEvicting(name: string): void {
-    this.#uncounted.delete(name);
     this.#queuedMs.delete(name);
   }
 
