@@ -1,5 +1,5 @@
 import { Countdowns } from './countdown.tsx';
-import { isForwarder } from './wiring.ts';
+import { isForwarder } from '../src/view/wiring.ts';
 import type { DaemonView, RaftView, Tone } from '../src/view/view.ts';
 import { usePage } from './api.ts';
 import { counted, Pick } from './parts.tsx';

@@ -1,4 +1,4 @@
-import { type Wire, wiresOf } from './wiring.ts';
+import { type Wire, wiresOf } from '../src/view/wiring.ts';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { View } from '../src/view/view.ts';
 

@@ -11,6 +11,12 @@ import { createIfMissing, createOrChange } from './loopback-writes.ts';
 /** The TTL of an API server's lease: a dead server can leave the endpoints after this time. */
 const LEASE_SECONDS = 15;
 const RENEW_EVERY_MS = 10_000;
+const NEXT_CHECK = {
+  kind: 'retry',
+  reason: 'until the next check of the endpoints of the API servers',
+  ms: RENEW_EVERY_MS,
+  key: 'default/kubernetes',
+} as const;
 const WITHDRAW_MS_MAX = 1_000;
 const WATCH_RETRY_MS = 1_000;
 
@@ -30,14 +36,15 @@ export class EndpointReconciler {
 
   async run(signal: AbortSignal): Promise<void> {
     const { logger } = this.#server.registry;
+    let isFirst = true;
     do {
       try {
-        const reason = 'until the next check of the endpoints of the API servers';
-        if (await this.publish())
-          logWait(logger, { kind: 'retry', reason, ms: RENEW_EVERY_MS, key: 'default/kubernetes' });
+        const hasChanged = await this.publish();
+        if (hasChanged && !isFirst) logWait(logger, NEXT_CHECK);
       } catch (error) {
         logger.warn({ err: `unable to sync kubernetes service: ${describeError(error)}` }, 'Unhandled Error');
       }
+      isFirst = false;
     } while (await pause(this.#clock, RENEW_EVERY_MS, signal));
     // An unreachable store must not delay shutdown; the lease then expires by itself.
     await Promise.race([this.withdraw(), this.#clock.sleep(WITHDRAW_MS_MAX)]);

@@ -4,7 +4,7 @@ import { logWait } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import type { ApiResponse } from '../request/exchange.ts';
 import { isMutating } from '../request/request-info.ts';
-import { WRITE_MS_MAX } from '../request/timeouts.ts';
+import { WRITE_MS_MAX, REQUEST_MS_MAX } from '../request/timeouts.ts';
 import type { Call, HandlerOptions } from './call.ts';
 import { withDeadline } from './deadline.ts';
 import { forMetrics } from './request-labels.ts';
@@ -35,11 +35,15 @@ export function inTime(server: HandlerOptions, call: Call, work: Promise<ApiResp
     logger.info({ timeElapsed, method: request.method, path: info.path }, 'Post-timeout activity');
   };
   const onDeadline = (): void => {
-    const reason = 'a request waited in the API server until it timed out';
-    // A write has a shorter limit, which no flag sets.
-    const setting = call.timeoutMs === WRITE_MS_MAX ? undefined : '--request-timeout';
-    logWait(logger, { kind: 'timeout', reason, setting, ms: call.timeoutMs });
+    logTimeout(server, call.timeoutMs);
     onTimeout();
   };
   return withDeadline(work, clock, call.timeoutMs, onDeadline, onEnd);
+}
+
+/** A shorter timeout is the client's, which names its own wait. */
+function logTimeout({ logger, requestMsMax = REQUEST_MS_MAX }: HandlerOptions, ms: number): void {
+  if (ms !== requestMsMax && ms !== WRITE_MS_MAX) return;
+  const setting = ms === requestMsMax ? '--request-timeout' : undefined;
+  logWait(logger, { kind: 'timeout', reason: 'a request waited in the API server until it timed out', setting, ms });
 }

@@ -62,7 +62,9 @@ export function startCheckedPool(
         onResult(result) {
           const before = backend.health;
           pool.observe(backend, result);
-          if (backend.health.state !== before.state) logChange(logger, backend, clock.monotonicMs() - agreedMs);
+          // A refused connection counts at once.
+          if (backend.health.state !== before.state && result.kind !== 'refused')
+            logChange(logger, backend, clock.monotonicMs() - agreedMs);
           if (backend.health.run === undefined) agreedMs = clock.monotonicMs();
         },
       });

@@ -45,6 +45,7 @@ const TIMED_OUT: WaitName = {
   reason: 'a client waited until it timed out',
   setting: 'timeout',
 };
+const NEXT_TURN: WaitName = { kind: 'period', reason: "until a client's next request" };
 const BACKED_OFF: WaitName = { kind: 'delay', reason: 'a client backed off', setting: 'retry' };
 
 type Read<T> = (response: ApiResponse) => Promise<T>;
@@ -121,11 +122,20 @@ export class CrowdClient {
   }
 
   /** Waits before the attempt that follows a failure. */
-  async backOff(ms: number): Promise<void> {
+  backOff(ms: number): Promise<void> {
+    return this.#pause(ms, BACKED_OFF);
+  }
+
+  /** Waits before the attempt that follows a success. */
+  rest(ms: number): Promise<void> {
+    return this.#pause(ms, NEXT_TURN);
+  }
+
+  async #pause(ms: number, name: WaitName): Promise<void> {
     const { clock, signal } = this.crowd;
     const fromMs = clock.now();
     await pause(clock, ms, signal);
-    this.noteWait(BACKED_OFF, fromMs);
+    this.noteWait(name, fromMs);
   }
 
   /** Notes a wait that ends now. */

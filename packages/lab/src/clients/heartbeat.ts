@@ -1,7 +1,7 @@
 // What a kubelet sends to show that its node is alive, with upstream's intervals.
 import { ignoreErrors, isConditionTrue, type Node, StatusError } from '@wherry/api';
 import { type ApiRequest, readBody } from '@wherry/client';
-import { jitter, pause } from '@wherry/daemon';
+import { jitter } from '@wherry/daemon';
 import { exponentialBackoffMs, rfc3339 } from '@wherry/formats';
 import type { CrowdClient, Identity } from './client.ts';
 
@@ -27,7 +27,7 @@ export const nodeIdentity = (step: string, index: number): Identity => ({
 
 /** Registers a node without capacity, renews its Lease, and reports it Ready whenever it is not. */
 export async function runHeartbeat(client: CrowdClient): Promise<void> {
-  const { clock, random, signal, request } = client.crowd;
+  const { random, signal, request } = client.crowd;
   let failures = 0;
   let isRegistered = false;
   while (!signal.aborted) {
@@ -42,7 +42,7 @@ export async function runHeartbeat(client: CrowdClient): Promise<void> {
     }
     client.noteAttempt(failures === 0);
     const retryMs = request.retryMs ?? exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, failures - 1);
-    if (failures === 0) await pause(clock, jitter(random, RENEW_EVERY_MS, RENEW_JITTER), signal);
+    if (failures === 0) await client.rest(jitter(random, RENEW_EVERY_MS, RENEW_JITTER));
     else await client.backOff(retryMs);
   }
 }

@@ -1,5 +1,4 @@
 import { BackedOffReconnect } from '@wherry/client';
-import { pause } from '@wherry/daemon';
 import type { CrowdClient } from './client.ts';
 import { list } from './list.ts';
 
@@ -12,7 +11,7 @@ export async function runPoller(client: CrowdClient): Promise<void> {
     try {
       await list(client, request.path);
       client.noteAttempt(true);
-      await pause(clock, request.everyMs ?? 0, signal);
+      await client.rest(request.everyMs ?? 0);
     } catch (error) {
       client.noteAttempt(false);
       const endedMs = clock.monotonicMs();

@@ -1,4 +1,4 @@
-import { EXITED } from '../record/log-event.ts';
+import { EXITED, RESTARTING } from '../record/log-event.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import type { RecordedWait } from '../record/waits.ts';
 
@@ -13,6 +13,7 @@ export function restartWaits(events: readonly TimelineEvent[]): readonly Recorde
   const waits: RecordedWait[] = [];
   const stoppingMs = new Map<string, number>();
   const servingMs = new Map<string, number>();
+  const startingMs = new Map<string, number>();
   const runningMs = new Map<string, number>();
   const end = (
     begun: Map<string, number>,
@@ -29,7 +30,11 @@ export function restartWaits(events: readonly TimelineEvent[]): readonly Recorde
     const { lane, atMs, text, details } = event;
     if (text === 'stopping' && details?.includes('reason: SIGTERM')) {
       stoppingMs.set(lane, atMs);
+    } else if (text === RESTARTING) {
+      startingMs.set(lane, atMs);
+      runningMs.set(lane, atMs);
     } else if (SERVES.test(text)) {
+      end(startingMs, event, { kind: 'retry', reason: 'the daemon started' });
       end(stoppingMs, event, { kind: 'timeout', reason: 'the daemon shut down and started again' });
       servingMs.set(lane, atMs);
       runningMs.set(lane, atMs);

@@ -18,6 +18,7 @@ interface LogLine {
 
 /** Logged for a daemon that will be restarted after a back-off, whether it has crashed or has stopped in order. */
 export const EXITED = 'exited by itself';
+export const RESTARTING = 'restarting after a back-off';
 
 const WARNING = 40;
 const ERROR = 50;

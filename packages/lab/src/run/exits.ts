@@ -2,10 +2,9 @@ import { WAIT_MESSAGE } from '@wherry/daemon';
 import type { Absence } from '../facts/absences.ts';
 import type { Exit } from '../facts/facts.ts';
 import type { TimelineEvent } from '../record/event.ts';
-import { EXITED } from '../record/log-event.ts';
+import { EXITED, RESTARTING } from '../record/log-event.ts';
 import type { Outage, StepResult } from './result.ts';
 
-const RESTARTING = 'restarting after a back-off';
 /** A process ends within this time of saying so, or of logging a fatal error. */
 export const LAST_LINES_MS = 1_000;
 

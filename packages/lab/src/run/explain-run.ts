@@ -3,7 +3,7 @@ import { servesApi } from '../explain/causes.ts';
 import { restartWaits } from '../explain/restart-waits.ts';
 import type { Expectation } from '../experiments/experiment.ts';
 import { AT_ONCE_MS, type ExplainedRun, type Point } from '../explain/chain.ts';
-import { type Explanation, explain } from '../explain/explain.ts';
+import { type Explanation, explain, NO_SETTING } from '../explain/explain.ts';
 import { officialWaits } from '../explain/official-waits.ts';
 import { Writes } from '../explain/writes.ts';
 import type { Exit } from '../facts/facts.ts';
@@ -51,6 +51,13 @@ export function explainRun(run: RunToExplain): Pick<RunResult, 'expectations' | 
       return result;
     }
     if (expectation.measure === 'writeGap') {
+      // The writers pause between two writes, so a short gap has no other cause.
+      if (result.observedMs <= AT_ONCE_MS) {
+        return {
+          ...result,
+          parts: [{ ms: result.observedMs, reason: 'until the next write of the lab', setting: NO_SETTING }],
+        };
+      }
       const gap = run.gapOf(expectation);
       return gap ? { ...result, parts: follow(requestPoint(gap.toMs), gap.fromMs, gap.toMs).parts } : result;
     }

@@ -25,7 +25,10 @@ export class RoundRobin implements Endpoints {
   constructor(parts: EndpointsParts) {
     this.#parts = parts;
     this.#turn = parts.random.integer(parts.endpoints.length);
-    this.#subchannels = parts.endpoints.map((endpoint) => new Subchannel(parts, endpoint, () => this.#wake()));
+    const isAnyReady = (): boolean => this.#subchannels.some(({ isReady }) => isReady);
+    this.#subchannels = parts.endpoints.map(
+      (endpoint) => new Subchannel(parts, endpoint, () => this.#wake(), isAnyReady),
+    );
     for (const subchannel of this.#subchannels) void subchannel.run(this.#stop.signal);
   }
 

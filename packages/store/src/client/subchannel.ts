@@ -20,13 +20,15 @@ export class Subchannel {
   readonly #parts: EndpointsParts;
   readonly #endpoint: string;
   readonly #onReady: () => void;
+  readonly #isAnyReady: () => boolean;
   #ready: StoreConnection | undefined;
   #liveness: Liveness | undefined;
 
-  constructor(parts: EndpointsParts, endpoint: string, onReady: () => void) {
+  constructor(parts: EndpointsParts, endpoint: string, onReady: () => void, isAnyReady: () => boolean) {
     this.#parts = parts;
     this.#endpoint = endpoint;
     this.#onReady = onReady;
+    this.#isAnyReady = isAnyReady;
   }
 
   /** Whether the member has answered on a connection that is still open. */
@@ -57,7 +59,8 @@ export class Subchannel {
         logger.warn({ ...connectFailure(endpoint, error), backoffMs: Math.round(backoffMs) }, CONNECT_FAILED);
         failures++;
         await pause(clock, backoffMs, signal);
-        paused = { ms: backoffMs, untilMs: clock.monotonicMs() };
+        // While another member is connected, the back-off holds up no request.
+        paused = { ms: this.#isAnyReady() ? 0 : backoffMs, untilMs: clock.monotonicMs() };
         continue;
       }
       if (failures > 0) {

@@ -1,4 +1,4 @@
-import type { DaemonView, View } from '../src/view/view.ts';
+import type { DaemonView, View } from './view.ts';
 
 /** A daemon's line is active for this long after it has carried out a plan. */
 const ACTIVE_MS = 2_500;
@@ -69,9 +69,10 @@ export function wiresOf(view: View): readonly Wire[] {
   }
   for (const { kind, links, targets } of faults) {
     if (kind === 'unplug') {
-      const ends = targets.map((node) => `nodes//${node}`);
+      const onMachines = daemons.filter(({ machine = '' }) => targets.includes(machine));
+      const ends = [...targets.map((node) => `nodes//${node}`), ...onMachines.map(place)];
       for (const { from, to } of wires.values()) {
-        if (ends.includes(from) || ends.includes(to)) add(from, to, 'cut');
+        if (ends.includes(from) !== ends.includes(to)) add(from, to, 'cut');
       }
     }
     for (const link of links) {
