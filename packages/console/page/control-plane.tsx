@@ -1,7 +1,7 @@
-import { Countdowns } from './countdown.tsx';
-import { isForwarder } from '../src/view/wiring.ts';
 import type { DaemonView, RaftView, Tone } from '../src/view/view.ts';
+import { isForwarder } from '../src/view/wiring.ts';
 import { usePage } from './api.ts';
+import { Countdowns } from './countdown.tsx';
 import { counted, Pick } from './parts.tsx';
 
 const TERM_COLOURS = 4;

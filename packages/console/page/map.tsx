@@ -1,10 +1,10 @@
-import { Countdowns } from './countdown.tsx';
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { NodeView, ProbeView, ServiceView, Some } from '../src/view/view.ts';
 import { usePage } from './api.ts';
 import { Clients } from './clients.tsx';
 import { ControlPlane, daemonStatus, FaultTags } from './control-plane.tsx';
+import { Countdowns } from './countdown.tsx';
 import { LoadSection } from './load.tsx';
 import { count, counted, fullName, More, Pick } from './parts.tsx';
 import { Wires } from './wires.tsx';

@@ -1,6 +1,6 @@
-import { type Wire, wiresOf } from '../src/view/wiring.ts';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { View } from '../src/view/view.ts';
+import { type Wire, wiresOf } from '../src/view/wiring.ts';
 
 /** How far a curve swings out beside a column, and how far above a card it turns. */
 const BEND_PX = 44;

@@ -33,7 +33,7 @@ export const plantedBugs = [
   {
     name: 'the scheduler retries no pod when room becomes free',
     file: 'scheduler/src/cluster/cluster.ts',
-    from: 'queue.onEvent(event, clock.monotonicMs()) > 0',
+    from: 'queue.onEvent(event, clock.monotonicMs(), changed?.metadata?.resourceVersion) > 0',
     to: 'false',
   },
   {

@@ -21,10 +21,10 @@ import {
   type Clock,
   type FaultRegistry,
   type Logger,
-  pause,
-  type Scope,
   logWait,
   logWaitFromNow,
+  pause,
+  type Scope,
 } from '@wherry/daemon';
 import { rethrowBrokenInvariant } from '@wherry/formats';
 import {

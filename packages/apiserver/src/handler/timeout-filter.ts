@@ -4,7 +4,7 @@ import { logWait } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import type { ApiResponse } from '../request/exchange.ts';
 import { isMutating } from '../request/request-info.ts';
-import { WRITE_MS_MAX, REQUEST_MS_MAX } from '../request/timeouts.ts';
+import { REQUEST_MS_MAX, WRITE_MS_MAX } from '../request/timeouts.ts';
 import type { Call, HandlerOptions } from './call.ts';
 import { withDeadline } from './deadline.ts';
 import { forMetrics } from './request-labels.ts';

@@ -1,6 +1,6 @@
 // What `wherry lab run` prints about each step and each check: into a pipe, or with --verbose.
 import { formatDuration } from '@wherry/formats';
-import { describeObserved, isAsExpected, isMeasurement, type RunResult, type StepResult, partLines } from '@wherry/lab';
+import { describeObserved, isAsExpected, isMeasurement, partLines, type RunResult, type StepResult } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { upstreamText } from './measured.ts';
 

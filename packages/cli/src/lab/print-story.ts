@@ -2,16 +2,16 @@
 import { wrapAfter } from '@wherry/kubectl';
 import {
   counted,
+  describeObserved,
   type Experiment,
   isAsExpected,
   isMeasurement,
+  partLines,
   pointOf,
   type RunResult,
   roughly,
   sentenceOf,
   tellStory,
-  describeObserved,
-  partLines,
 } from '@wherry/lab';
 import { bugs, mitigations } from '@wherry/presets';
 import { shellWord } from '../host/shell-quote.ts';

@@ -64,8 +64,10 @@ describe('ClientThrottle', () => {
     const get = limited(1, 1);
     for (let index = 0; index < 14; index++) void get(`/${index}`);
     await clock.advance(20_000);
-    expect(logged.map(({ URL, delay }) => `${URL} ${delay}`)).toEqual(['/2 2s', '/12 12s']);
-    expect(logged[0].reason).toBe('client-side throttling, not priority and fairness');
+    const { true: queue, false: lines } = Object.groupBy(logged, (fields) => 'wait' in fields);
+    expect(lines.map(({ URL, delay }) => `${URL} ${delay}`)).toEqual(['/2 2s', '/12 12s']);
+    expect(lines[0].reason).toBe('client-side throttling, not priority and fairness');
+    expect(queue.at(-1).wait).toMatchObject({ kind: 'queue', setting: '--kube-api-qps', ms: 13_000 });
   });
 
   it('fails at once if the wait would exceed the deadline, and leaves the token to the next request', async () => {

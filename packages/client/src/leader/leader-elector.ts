@@ -1,22 +1,18 @@
 // Upstream: k8s.io/client-go/tools/leaderelection/leaderelection.go.
 
+import { StandbyWaits } from './standby-waits.ts';
 import { isAlreadyExists, isConflict, isNotFound, type Lease, resources } from '@wherry/api';
 import {
   type Clock,
-  Countdowns,
   isMitigated,
   jitter,
   type Logger,
-  logWait,
-  logWaitFromNow,
   type Metrics,
   type Mitigated,
   pause,
   type Random,
   routineClock,
   type Scope,
-  type Wait,
-  type WaitName,
 } from '@wherry/daemon';
 import { rfc3339Micro } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
@@ -63,29 +59,6 @@ export interface LeaderElectionOptions extends Mitigated {
 const UNHEALTHY_AFTER_MS = 20_000;
 const JITTER_FACTOR = 1.2;
 const REQUEST_TIMEOUT_MS_MIN = 1_000;
-const OVERDUE_AFTER_PERIODS = 2;
-
-const LEASE_RUNS_OUT = {
-  kind: 'silence',
-  reason: "the leader's Lease was not renewed",
-  setting: '--leader-elect-lease-duration',
-  countdown: { beside: 'daemon', outcome: 'may take the Lease' },
-} as const;
-const NEXT_ATTEMPT: WaitName = {
-  kind: 'period',
-  reason: 'until the next attempt to take the Lease',
-  setting: '--leader-elect-retry-period',
-};
-const LAST_RENEWAL: WaitName = {
-  ...NEXT_ATTEMPT,
-  kind: 'silence',
-  reason: "until the standby read the leader's last renewal",
-};
-const UNANSWERED: WaitName = {
-  kind: 'timeout',
-  reason: 'a request for the Lease had no answer',
-  setting: '--leader-elect-renew-deadline',
-};
 
 /**
  * Leader election on a Lease. A lease counts as expired when its record has not changed for the duration in that record,
@@ -161,54 +134,23 @@ export class LeaderElector {
 
   async #acquire(signal: AbortSignal): Promise<boolean> {
     const { clock, random, retryPeriodMs, logger, namespace, name } = this.#options;
-    const expiry = new Countdowns(logger, clock);
+    const waits = new StandbyWaits(logger, clock, retryPeriodMs);
     let loggedHolder: string | undefined;
-    let pausedMs = 0;
-    /** The pause before the attempt that read the latest renewal. */
-    let observedAfterMs = 0;
     while (!signal.aborted) {
-      const startedMs = clock.monotonicMs();
-      const before = this.#observed;
-      const hadFailed = this.#hasFailed;
-      const ofHolder = this.#expiryWait();
       if (await this.#tryAcquireOrRenew(signal)) {
-        expiry.stop();
-        if (ofHolder !== undefined && (ofHolder.leftMs ?? 0) <= 0) {
-          const beganMs = (ofHolder.leftMs ?? 0) - ofHolder.ms;
-          logWait(logger, this.#agedBy({ ...LAST_RENEWAL, ms: observedAfterMs, leftMs: beganMs }, startedMs));
-          logWait(logger, this.#agedBy(ofHolder, startedMs));
-        }
-        logWait(logger, this.#agedBy({ ...NEXT_ATTEMPT, ms: pausedMs }, startedMs));
+        waits.acquired();
         return true;
       }
-      logWait(logger, { ...UNANSWERED, ms: clock.monotonicMs() - startedMs });
-      if (this.#observed !== before) observedAfterMs = hadFailed ? 0 : pausedMs;
-      // A holder that is well renews its lease between any two attempts.
-      const overdue = this.#observed === before ? this.#expiryWait() : undefined;
-      if (overdue === undefined) expiry.stop();
-      else if (overdue.ms - (overdue.leftMs ?? 0) > OVERDUE_AFTER_PERIODS * retryPeriodMs) expiry.start(overdue);
-
       const holder = this.#lease?.spec?.holderIdentity;
       if (holder && holder !== loggedHolder)
         logger.info({ namespace, lease: name, holder }, 'standing by: another process holds the lease');
       loggedHolder = holder;
-      pausedMs = jitter(random, retryPeriodMs, JITTER_FACTOR);
-      if (this.#hasFailed) logWaitFromNow(logger, { ...NEXT_ATTEMPT, kind: 'retry', ms: pausedMs });
-      if (!(await pause(clock, pausedMs, signal))) return false;
+      const pauseMs = jitter(random, retryPeriodMs, JITTER_FACTOR);
+      const hold = holder && this.#observed ? { fromMs: this.#observed.atMs, durationMs: this.#durationMs() } : undefined;
+      waits.missed(hold, this.#hasFailed, pauseMs);
+      if (!(await pause(clock, pauseMs, signal))) return false;
     }
     return false;
-  }
-
-  /** A wait as it is now, given as it was at an earlier time. */
-  #agedBy(wait: Wait, thenMs: number): Wait {
-    return { ...wait, leftMs: (wait.leftMs ?? 0) - (this.#options.clock.monotonicMs() - thenMs) };
-  }
-
-  /** The wait for the end of the holder's lease; undefined if no holder is known. */
-  #expiryWait(): Wait | undefined {
-    if (this.#observed === undefined || !this.#lease?.spec?.holderIdentity) return undefined;
-    const ms = this.#durationMs();
-    return { ...LEASE_RUNS_OUT, ms, leftMs: this.#observed.atMs + ms - this.#options.clock.monotonicMs() };
   }
 
   #held(closed: AbortSignal): HeldLease {

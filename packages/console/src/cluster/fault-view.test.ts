@@ -39,6 +39,7 @@ function changed(kind, targets, all = members) {
     kind,
     targets,
     forMs: 1_000,
+    ...(kind === 'clock' && { skewMs: 5_000 }),
     ...Object.fromEntries((faultNames[kind].needs ?? []).map((name) => [name, options[name]])),
   };
   const steps = planFault(request, all, '/engine').map((step) => ({ step }));

@@ -1,10 +1,10 @@
-import { CountdownLog } from '../history/countdown-log.ts';
 import { withTimeout } from '@wherry/client';
 import { type Clock, pause } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { type HostLoad, measureLoad } from '@wherry/lab';
 import type { ConsoleCluster } from '../cluster/console-cluster.ts';
 import { ActivityLog } from '../history/activity-log.ts';
+import { CountdownLog } from '../history/countdown-log.ts';
 import { DaemonSamples } from '../history/daemon-samples.ts';
 import { OutageLog } from '../history/outage-log.ts';
 import type { RevisionTimes } from '../history/revision-times.ts';

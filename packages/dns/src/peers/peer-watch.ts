@@ -1,6 +1,6 @@
 import { type EndpointSlice, isConflict, isNotFound, objectKey, resources, type Stored } from '@wherry/api';
 import { type ApiClient, type Informer, logPlan } from '@wherry/client';
-import { type Clock, type Logger, pause, type Random, routineClock, type Scope, logWait } from '@wherry/daemon';
+import { type Clock, type Logger, logWait, pause, type Random, routineClock, type Scope } from '@wherry/daemon';
 import { encode } from 'dns-packet';
 import type { Exchange } from '../forward/exchange.ts';
 import type { Upstream } from '../forward/upstreams.ts';

@@ -30,12 +30,12 @@ export async function runInformer(client: CrowdClient): Promise<void> {
         seen.version = await list(client, withQuery(request.path, `resourceVersion=${seen.version}`));
         attempt.hasListed = true;
       }
-      const watchedMs = clock.now();
-      await watch(client, seen, attempt).finally(() => client.noteWait(WATCHED, watchedMs));
+      await watch(client, seen, attempt);
     } catch (error) {
       attempt.error = error;
       client.noteAttempt(false);
     }
+    if (attempt.during !== 'list') client.noteWait(WATCHED, clock.now() - (clock.monotonicMs() - attempt.startedMs));
     const { lists, waitMs } = reconnect.after({ ...attempt, endedMs: clock.monotonicMs() });
     needsList = lists;
     if (waitMs > 0) await client.backOff(request.retryMs ?? waitMs);

@@ -4,7 +4,7 @@
 // rounds. First come those that the record ties to the step itself: the writes that it read, and the waits of its key.
 // Only if it did not follow one of these at once does something else count that ended just before it: a wait or a fault
 // of its daemon, or of the daemons that serve the API. So a timer that only runs out nearby explains nothing.
-import { SERVES } from './restart-waits.ts';
+
 import type { TimelineEvent } from '../record/event.ts';
 import type { RecordedWait } from '../record/waits.ts';
 import {
@@ -17,6 +17,7 @@ import {
   NEAR_MS,
   type Point,
 } from './chain.ts';
+import { SERVES } from './restart-waits.ts';
 import { isOfExperiment, subjectOfPlan, userOf, type Writes } from './writes.ts';
 
 /** Two logs date one moment this far apart at most. */

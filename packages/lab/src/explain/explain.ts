@@ -1,4 +1,7 @@
 // Follows the chain that has ended a period, from its last event back, and divides the period among its links.
+//
+// It reads the logs, which are the same in a simulation and on processes. The simulation could follow each event to the one
+// that scheduled it, but that chain leads from a periodic check only to the check before.
 import type { RecordedWait } from '../record/waits.ts';
 import { Causes } from './causes.ts';
 import { AT_ONCE_MS, type Cause, type ExplainedRun, type Point, type TimePart } from './chain.ts';

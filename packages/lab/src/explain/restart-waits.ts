@@ -1,5 +1,5 @@
-import { EXITED, RESTARTING } from '../record/log-event.ts';
 import type { TimelineEvent } from '../record/event.ts';
+import { EXITED, RESTARTING } from '../record/log-event.ts';
 import type { RecordedWait } from '../record/waits.ts';
 
 /** A daemon's first line after its start that tells of its work. */

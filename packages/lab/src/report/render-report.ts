@@ -1,8 +1,8 @@
-import { votesOf } from '../story/elections.ts';
 import { shownParts } from '../explain/part-lines.ts';
 import { describeObserved } from '../run/evaluate.ts';
 import type { RunResult } from '../run/result.ts';
 import { bandsOf } from '../story/bands.ts';
+import { votesOf } from '../story/elections.ts';
 import { mainPeriod } from '../story/marked-steps.ts';
 import { overloadCaveat, pointOf, sentenceOf } from '../story/point.ts';
 import { tellStory } from '../story/story.ts';

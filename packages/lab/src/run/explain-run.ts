@@ -1,10 +1,11 @@
 // Gives each measured time of a run its parts, and chooses the timers that its report draws.
-import { servesApi } from '../explain/causes.ts';
-import { restartWaits } from '../explain/restart-waits.ts';
+
 import type { Expectation } from '../experiments/experiment.ts';
+import { servesApi } from '../explain/causes.ts';
 import { AT_ONCE_MS, type ExplainedRun, type Point } from '../explain/chain.ts';
 import { type Explanation, explain, NO_SETTING } from '../explain/explain.ts';
 import { officialWaits } from '../explain/official-waits.ts';
+import { restartWaits } from '../explain/restart-waits.ts';
 import { Writes } from '../explain/writes.ts';
 import type { Exit } from '../facts/facts.ts';
 import { type RecordedWait, waitsOf } from '../record/waits.ts';

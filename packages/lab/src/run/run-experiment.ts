@@ -24,7 +24,7 @@ import type { Scrape } from './metrics.ts';
 import { ObjectChanges } from './object-changes.ts';
 import { commandOutages } from './outages.ts';
 import { Recorder } from './recorder.ts';
-import { reportWaits } from './report-waits.ts';
+import { reportWaits } from '../steps/report-waits.ts';
 import type { Outage, RunResult, StepResult } from './result.ts';
 import { leaderSpans, nodeSpans, podSpans } from './spans.ts';
 import type { PlayedStep } from './step-causes.ts';

@@ -1,5 +1,5 @@
 // What the end of each kind of step had to wait for.
-import { type RecordedWait } from '../record/waits.ts';
+
 import { objectKey, resources } from '@wherry/api';
 import type { WaitName } from '@wherry/daemon';
 import type { Condition, Step } from '../experiments/experiment.ts';
@@ -10,6 +10,7 @@ import type { Exit } from '../facts/facts.ts';
 import { WRITE_HUNG } from '../facts/names.ts';
 import { HANG_MS } from '../facts/observed-transport.ts';
 import type { TimelineEvent } from '../record/event.ts';
+import type { RecordedWait } from '../record/waits.ts';
 import { firstMatching } from '../steps/conditions.ts';
 import { objectQuery } from '../steps/object-query.ts';
 import type { ObjectChanges } from './object-changes.ts';

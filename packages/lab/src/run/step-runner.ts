@@ -19,8 +19,8 @@ import { dateCondition, type RunRecord } from './date-condition.ts';
 import { describeStep } from './describe.ts';
 import { faultOutage } from './outages.ts';
 import type { DoneStep } from './perform-fault.ts';
-import { planSteps } from './plan-steps.ts';
-import { reportWaits, type WaitOptions } from './report-waits.ts';
+import { planSteps } from '../steps/plan-steps.ts';
+import { reportWaits, type WaitOptions } from '../steps/report-waits.ts';
 import { needsApi, RestartedDaemons } from './restarted-daemons.ts';
 import type { Outage, StepResult } from './result.ts';
 

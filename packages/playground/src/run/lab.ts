@@ -2,13 +2,13 @@
 import {
   describeObserved,
   type Experiment,
+  partLines,
   pointOf,
   type RunResult,
   readExperiment,
   renderReport,
   sentenceOf,
   tellStory,
-  partLines,
 } from '@wherry/lab';
 import { playOn, whyNotSimulated } from '@wherry/simulation/lab';
 import { builtInExperiment } from '../course/experiments.ts';

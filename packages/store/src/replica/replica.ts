@@ -1,4 +1,3 @@
-import { type LeaseId } from '../schema/messages.ts';
 import { logWait, routineClock } from '@wherry/daemon';
 import { limitedWarnings } from '../diagnostics/warnings.ts';
 import type { Mvcc } from '../mvcc/mvcc.ts';
@@ -13,6 +12,7 @@ import {
   type Term,
 } from '../raft/types.ts';
 import type { StoreErrorKind } from '../schema/errors.ts';
+import type { LeaseId } from '../schema/messages.ts';
 import type { Wal } from '../wal/wal.ts';
 import { Admission } from './admission.ts';
 import { Applier } from './applier.ts';

@@ -23,10 +23,10 @@ import { forEachConcurrently } from '../../runtime/batches.ts';
 import { BY_NODE } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
+import { NAME, NodeWaits } from '../../runtime/node-waits.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { type Health, observe } from './health.ts';
 import { betaLabels, isBeingEvicted, type NodePlan, planNode, withEviction } from './plan.ts';
-import { NAME, NodeWaits } from './waits.ts';
 import { assessZones, type TokenBucket, takeToken, type Zones } from './zones.ts';
 
 const WORKERS = 8;

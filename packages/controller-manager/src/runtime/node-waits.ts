@@ -1,7 +1,7 @@
 // The log's record of the timers of a node whose heartbeats have stopped.
-import { type Lease, type Stored } from '@wherry/api';
+import type { Lease, Stored } from '@wherry/api';
 import { type Clock, Countdowns, type Logger, logWait, type Wait } from '@wherry/daemon';
-import type { ControllerContext } from '../../runtime/context.ts';
+import type { ControllerContext } from './context.ts';
 
 export const NAME = 'node-lifecycle-controller';
 /** A kubelet renews its Lease after a quarter of its duration. */
