@@ -1,6 +1,5 @@
 // Upstream: k8s.io/client-go/tools/leaderelection/leaderelection.go.
 
-import { StandbyWaits } from './standby-waits.ts';
 import { isAlreadyExists, isConflict, isNotFound, type Lease, resources } from '@wherry/api';
 import {
   type Clock,
@@ -19,6 +18,7 @@ import type { ApiClient } from '../api/api-client.ts';
 import type { EventRecorder } from '../events/event-recorder.ts';
 import { withTimeout } from '../transport/timeout.ts';
 import { type HeldLease, type RenewUntilLost, renewUntilDeadline, renewUntilInDoubt } from './renewal.ts';
+import { StandbyWaits } from './standby-waits.ts';
 
 export interface LeaderElectionOptions extends Mitigated {
   readonly client: ApiClient;
@@ -146,7 +146,8 @@ export class LeaderElector {
         logger.info({ namespace, lease: name, holder }, 'standing by: another process holds the lease');
       loggedHolder = holder;
       const pauseMs = jitter(random, retryPeriodMs, JITTER_FACTOR);
-      const hold = holder && this.#observed ? { fromMs: this.#observed.atMs, durationMs: this.#durationMs() } : undefined;
+      const hold =
+        holder && this.#observed ? { fromMs: this.#observed.atMs, durationMs: this.#durationMs() } : undefined;
       waits.missed(hold, this.#hasFailed, pauseMs);
       if (!(await pause(clock, pauseMs, signal))) return false;
     }

@@ -12,7 +12,11 @@ const NEXT_ATTEMPT = {
   reason: 'until the next attempt to take the Lease',
   setting: '--leader-elect-retry-period',
 } as const;
-const LAST_RENEWAL = { ...NEXT_ATTEMPT, kind: 'silence', reason: "until the standby read the leader's last renewal" } as const;
+const LAST_RENEWAL = {
+  ...NEXT_ATTEMPT,
+  kind: 'silence',
+  reason: "until the standby read the leader's last renewal",
+} as const;
 const UNANSWERED = {
   kind: 'timeout',
   reason: 'a request for the Lease had no answer',

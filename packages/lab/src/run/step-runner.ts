@@ -14,13 +14,13 @@ import { Traffic } from '../load/traffic.ts';
 import { splitArguments, substituteInObject, substituteVariables } from '../steps/command-line.ts';
 import { type ConditionContext, checkCondition } from '../steps/conditions.ts';
 import { applyAll, findObject } from '../steps/objects.ts';
+import { planSteps } from '../steps/plan-steps.ts';
 import { pollMs, pollMsMin, pollUntil } from '../steps/polling.ts';
+import { reportWaits, type WaitOptions } from '../steps/report-waits.ts';
 import { dateCondition, type RunRecord } from './date-condition.ts';
 import { describeStep } from './describe.ts';
 import { faultOutage } from './outages.ts';
 import type { DoneStep } from './perform-fault.ts';
-import { planSteps } from '../steps/plan-steps.ts';
-import { reportWaits, type WaitOptions } from '../steps/report-waits.ts';
 import { needsApi, RestartedDaemons } from './restarted-daemons.ts';
 import type { Outage, StepResult } from './result.ts';
 
