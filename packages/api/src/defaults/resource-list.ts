@@ -1,16 +1,23 @@
 // Upstream: pkg/apis/core/v1/defaults.go, SetDefaults_ResourceList.
 import { ownValue, setOwn } from '@wherry/formats';
-import { milliValue, quantityOfMilli } from '../quantity/quantity.ts';
+import { formatQuantity, parseQuantity } from '../quantity/quantity.ts';
 
 type ResourceList = Record<string, string>;
+
+const NANOS_PER_MILLI = 1_000_000n;
+const mayBeFiner = /[nu.]|[eE]-/;
 
 /** Rounds every quantity up to a multiple of 1m. */
 export function roundResources(list: ResourceList | undefined): void {
   for (const name in list) {
     const quantity = list[name];
-    if (quantity !== undefined && (quantity.endsWith('n') || quantity.endsWith('u'))) {
-      list[name] = quantityOfMilli(milliValue(quantity));
-    }
+    if (quantity === undefined || !mayBeFiner.test(quantity)) continue;
+    const { nano, format } = parseQuantity(quantity);
+    const rest = nano % NANOS_PER_MILLI;
+    // A quantity that needs no rounding keeps its spelling.
+    if (rest === 0n) continue;
+    const step = nano < 0n ? -NANOS_PER_MILLI : NANOS_PER_MILLI;
+    list[name] = formatQuantity({ nano: nano - rest + step, format });
   }
 }
 

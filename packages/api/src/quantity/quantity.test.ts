@@ -28,15 +28,13 @@ describe('canonicalQuantity', () => {
     ['1000e3', '1e6'],
     ['100e-3', '100e-3'],
     ['.5', '500m'],
-    ['5.', '5'],
     ['-1.5', '-1500m'],
-    ['+2', '2'],
     ['0.1n', '1n'],
     ['0.5Ki', '512'],
     ['1.0015Ki', '1025536m'],
     ['1.2Gi', '1288490188800m'],
     ['0.0001Ki', '102400u'],
-    ['10E', '9223372036854775807'],
+    ['10E', '10E'],
     ['1.5E', '1500P'],
   ])('%s is %s', (text, canonical) => {
     expect(canonicalQuantity(text)).toBe(canonical);
@@ -79,4 +77,35 @@ describe('amounts', () => {
     expect(compareQuantities('1', '1000m')).toBe(0);
     expect(quantityOf(2048, 'binarySI')).toBe('2Ki');
   });
+});
+
+// The answers of kube-apiserver 1.34.3. The case "spellings of quantities" of the API oracle compares more.
+it.each([
+  '1.125',
+  '1.500',
+  '+2',
+  '007',
+  '5.',
+  '1E6',
+  '1e+3',
+  '1.234k',
+  '+1Gi',
+  '09Gi',
+  '100E',
+  '1e30',
+  '12345678901234567890',
+])('the spelling %s is kept', (text) => {
+  expect(canonicalQuantity(text)).toBe(text);
+});
+
+it.each([
+  ['0.125', '125m'],
+  ['1.12', '1120m'],
+  ['08Gi', '8Gi'],
+  ['1.125Gi', '1152Mi'],
+  ['1e20', '100e18'],
+  ['1.5e41', '150e39'],
+  ['9Ei', '9223372036854775807'],
+])('%s becomes %s', (text, stored) => {
+  expect(canonicalQuantity(text)).toBe(stored);
 });

@@ -15,8 +15,8 @@ export class QuantityFormatError extends Error {
 }
 
 const NANOS_PER_UNIT = 1_000_000_000n;
-/** Larger amounts are capped at this value. */
-const UNITS_MAX = 2n ** 63n - 1n;
+/** Larger amounts count as this one. */
+const NANOS_MAX = (2n ** 63n - 1n) * NANOS_PER_UNIT;
 
 const decimalExponents: Readonly<Record<string, number>> = {
   n: -9,
@@ -60,30 +60,44 @@ const CACHED_LENGTH_MAX = 12;
 /** Limits the input, because converting digits to a bigint takes superlinear time. */
 const LENGTH_MAX = 1_024;
 
-function parse(text: string): Quantity {
+interface Suffix {
+  readonly format: QuantityFormat;
+  /** Of ten. */
+  readonly exponent: number;
+  /** Of two. */
+  readonly shift: bigint;
+}
+
+interface Parts extends Suffix {
+  readonly sign: string;
+  readonly whole: string;
+  readonly fraction: string;
+}
+
+function partsOf(text: string): Parts {
   if (text.length > LENGTH_MAX) throw new QuantityFormatError(`quantities must have at most ${LENGTH_MAX} characters`);
   const parts = shape.exec(text);
   const [, sign = '', whole = '', fraction = '', letters = '', power = ''] = parts ?? [];
   if (parts === null || (whole === '' && fraction === '')) throw new QuantityFormatError(WRONG_FORMAT);
-  const { format, exponent, shift } = parseSuffix(letters, power, whole.length + fraction.length);
+  return { sign, whole, fraction, ...parseSuffix(letters, power) };
+}
+
+function parse(text: string): Quantity {
+  const { sign, whole, fraction, format, exponent, shift } = partsOf(text);
   const digits = BigInt(whole + fraction);
-  const scale = exponent - fraction.length + 9;
+  // Beyond this bound every amount is rounded up to 1n or capped anyway. It keeps `10n ** exponent` cheap.
+  const bound = whole.length + fraction.length + 20;
+  const scale = Math.max(-bound, Math.min(bound, exponent)) - fraction.length + 9;
   let nano = scale >= 0 ? (digits << shift) * 10n ** BigInt(scale) : divideUp(digits << shift, 10n ** BigInt(-scale));
-  if (nano > UNITS_MAX * NANOS_PER_UNIT) nano = UNITS_MAX * NANOS_PER_UNIT;
+  if (nano > NANOS_MAX) nano = NANOS_MAX;
   return { nano: sign === '-' ? -nano : nano, format };
 }
 
-function parseSuffix(
-  letters: string,
-  power: string,
-  digitCount: number,
-): { format: QuantityFormat; exponent: number; shift: bigint } {
+function parseSuffix(letters: string, power: string): Suffix {
   if ((letters === 'e' || letters === 'E') && power !== '' && power !== '+' && power !== '-') {
     const exponent = Number(power);
     if (Math.abs(exponent) >= 2 ** 31) throw new QuantityFormatError("unable to parse quantity's suffix");
-    // Beyond this bound every amount is rounded up to 1n or capped anyway. It keeps `10n ** exponent` cheap.
-    const bound = digitCount + 20;
-    return { format: 'decimalExponent', exponent: Math.max(-bound, Math.min(bound, exponent)), shift: 0n };
+    return { format: 'decimalExponent', exponent, shift: 0n };
   }
   const exponent = decimalExponents[letters];
   const shift = binaryPowers[letters];
@@ -123,10 +137,44 @@ function formatBinary(nano: bigint): string {
 /** The fast path: strings with at most three digits are already canonical. */
 const plainlyCanonical = /^(?:0|[1-9]\d{0,2}(?:[numkMGTP]|[KMGTP]i)?)$/;
 
-/** @throws QuantityFormatError */
+/**
+ * The text with which upstream stores and returns a quantity. That is the canonical string, except for some spellings
+ * that it takes for canonical and keeps, such as `1.125`, `+2` and `1E6`. They must be kept here too: controllers compare
+ * the bytes of a template with those in its ControllerRevision, which no API server rewrites.
+ * @throws QuantityFormatError
+ */
 export function canonicalQuantity(value: string | number): string {
   if (typeof value === 'string' && plainlyCanonical.test(value)) return value;
-  return formatQuantity(parseQuantity(value));
+  const quantity = parseQuantity(value);
+  const text = String(value);
+  const parts = partsOf(text);
+  if (isKeptSpelling(parts)) return text;
+  const isCapped = quantity.nano === NANOS_MAX || quantity.nano === -NANOS_MAX;
+  return isCapped && parts.format !== 'binarySI' ? formatUncapped(parts) : formatQuantity(quantity);
+}
+
+/** Upstream: the fast path of ParseQuantity, which has room for 18 digits. */
+function isKeptSpelling({ whole, fraction, format, exponent, shift }: Parts): boolean {
+  const number = whole.replace(/^0+/, '') || '0';
+  if (format === 'binarySI') {
+    const digitsMax = 14 - (Number(shift) * 3) / 10;
+    return fraction === '' && number.length <= digitsMax && BigInt(number) % 8n !== 0n;
+  }
+  const digits = number + fraction;
+  const scale = exponent - fraction.length;
+  return digits.length <= 18 && scale >= -9 && scale % 3 === 0 && !digits.startsWith('0') && !digits.endsWith('000');
+}
+
+/** Upstream caps only binary amounts. The exponent may be too large to compute with, so this works on the text. */
+function formatUncapped({ sign, whole, fraction, format, exponent }: Parts): string {
+  const digits = (whole + fraction).replace(/^0+/, '');
+  const significant = digits.replace(/0+$/, '');
+  const scale = exponent - fraction.length + digits.length - significant.length;
+  if (scale < -9) return formatQuantity({ nano: sign === '-' ? -NANOS_MAX : NANOS_MAX, format });
+  const shown = Math.min(Math.floor(scale / 3) * 3, format === 'decimalSI' ? 18 : Number.POSITIVE_INFINITY);
+  const mantissa = `${sign === '-' ? '-' : ''}${significant}${'0'.repeat(scale - shown)}`;
+  if (format === 'decimalSI') return `${mantissa}${decimalSuffixes.get(shown)}`;
+  return shown === 0 ? mantissa : `${mantissa}e${shown}`;
 }
 
 /**

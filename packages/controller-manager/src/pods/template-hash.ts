@@ -1,5 +1,5 @@
-import type { PodTemplateSpec } from '@wherry/api';
-import { fnv1a32 } from '@wherry/formats';
+import { facts, type PodTemplateSpec, type SchemaNode } from '@wherry/api';
+import { assert, fnv1a32 } from '@wherry/formats';
 
 /** Upstream's alphabet for hashes in names: no vowels and no easily confused characters. */
 const SAFE_ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
@@ -11,6 +11,13 @@ const SAFE_ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
  */
 export function templateHash(template: PodTemplateSpec, collisionCount: number | undefined): string {
   return safeHash(canonicalJson(template) + (collisionCount === undefined ? '' : `#${collisionCount}`));
+}
+
+/** It tells which values of a template are quantities. */
+export function templateSchema(): SchemaNode {
+  const node = facts.definition('io.k8s.api.core.v1.PodTemplateSpec')?.node;
+  assert(node !== undefined, () => 'There is no schema of PodTemplateSpec');
+  return node;
 }
 
 /** A short hash of any text that is safe in an object name. */

@@ -1,9 +1,17 @@
 // Upstream: pkg/controller/history/controller_history.go.
 
-import type { ControllerRevision, PodTemplateSpec } from '@wherry/api';
+import {
+  applyDefaults,
+  type ControllerRevision,
+  decodeObject,
+  facts,
+  type PodTemplateSpec,
+  type StatefulSet,
+  withoutKeptSpellings,
+} from '@wherry/api';
 import { byBytes, byNumericValue, nextInt64, parseApiTime, withSortedKeys } from '@wherry/formats';
 import { controllerReference, type Owner } from '../pods/ownership.ts';
-import { canonicalJson, hashedName, safeHash } from '../pods/template-hash.ts';
+import { canonicalJson, hashedName, safeHash, templateSchema } from '../pods/template-hash.ts';
 
 /** The default of revisionHistoryLimit. */
 export const HISTORY_LIMIT_DEFAULT = 10;
@@ -22,6 +30,11 @@ export interface RevisionInput {
   readonly collisionCount: number | undefined;
   /** The revisions that the owner has. */
   readonly existing: readonly ControllerRevision[];
+  /**
+   * Whether the latest revision also counts if it lacks only defaults, as after an upgrade that has added one.
+   * Upstream: pkg/controller/statefulset/stateful_set_control.go, setMatchesLatestExistingRevision.
+   */
+  readonly ignoresDefaults?: boolean;
 }
 
 /** The revision of the current template, and the write that it needs. */
@@ -45,16 +58,32 @@ export function byRevisionNumber(left: ControllerRevision, right: ControllerRevi
  */
 export function findCurrentRevision(input: RevisionInput): CurrentRevision {
   const sorted = [...input.existing].sort(byRevisionNumber);
-  const wanted = canonicalJson(templateData(input.template));
-  const equal = sorted.filter((revision) => canonicalJson(revision.data) === wanted);
+  const wanted = comparable(input.template);
+  const equal = sorted.filter((revision) => comparable(templateOf(revision)) === wanted);
   const last = sorted.at(-1);
   const number = nextInt64(last?.revision ?? 0);
-  const same = equal.at(-1);
+  const lacksOnlyDefaults = (revision: ControllerRevision | undefined) =>
+    input.ignoresDefaults === true && revision !== undefined && comparable(withDefaults(revision)) === wanted;
+  const same = equal.at(-1) ?? (lacksOnlyDefaults(last) ? last : undefined);
   // An owner that is being deleted writes no revisions: its own may just have been orphaned.
   if (input.owner.deleting) return { revision: same ?? buildRevision(input, number), step: { kind: 'none' } };
   if (same === undefined) return { revision: buildRevision(input, number), step: { kind: 'create' } };
   if (same === last) return { revision: same, step: { kind: 'none' } };
   return { revision: { ...same, revision: number }, step: { kind: 'renumber', number } };
+}
+
+/** The API server of release 0.5.0 rewrote `1.125` in a template, but not in its revision. That is no change. */
+function comparable(template: PodTemplateSpec | undefined): string {
+  return canonicalJson(withoutKeptSpellings(templateSchema(), template));
+}
+
+/** The revision's template as the API server would store it today; undefined if it is none. */
+function withDefaults(revision: ControllerRevision): PodTemplateSpec | undefined {
+  const node = facts.ofKind('apps', 'v1', 'StatefulSet');
+  const set = { spec: { template: structuredClone(templateOf(revision)) } };
+  const decoded = node && decodeObject(node, set, { fieldValidation: 'Ignore' });
+  if (decoded === undefined || decoded.error !== undefined) return undefined;
+  return applyDefaults('apps', 'v1', 'StatefulSet', decoded.object as StatefulSet).spec?.template;
 }
 
 /** Keys are in upstream's order, because kubectl compares the bytes to find the current revision. */

@@ -420,6 +420,45 @@ function resizes(): Case {
   };
 }
 
+const quantities =
+  `1.125 1.500 0.125 1.12 +2 007 5. 1E6 1e+3 1e03 1.125e3 1.125Gi +1Gi 08Gi 09Gi 1025Ki 1.234k 12.000001 1.0005
+  1e-6 1500e-6 1000u 1.125m 100E 1e20 1e30 1.5e40 1.5e41 10E 12345678901234567890 123456789012345678.125 9Ei 100000000001Ki`.split(
+    /\s+/,
+  );
+
+/** Upstream keeps some spellings, and rounds those in a list of resources. Another spelling is no new generation. */
+function spellings(): Case {
+  const collection = `/apis/apps/v1/namespaces/${namespace}/deployments`;
+  const labels = { app: 'spelt' };
+  const deployment = (amounts: readonly string[]) => ({
+    metadata: { name: 'spelt' },
+    spec: {
+      selector: { matchLabels: labels },
+      template: {
+        metadata: { labels },
+        spec: {
+          containers: amounts.map((cpu, index) => ({ name: `c${index}`, image: 'i', resources: { limits: { cpu } } })),
+          volumes: amounts.map((sizeLimit, index) => ({ name: `v${index}`, emptyDir: { sizeLimit } })),
+        },
+      },
+    },
+  });
+  const put = (amounts: readonly string[]): ApiRequest => ({
+    method: 'PUT',
+    path: `${collection}/spelt`,
+    body: deployment(amounts),
+  });
+  return {
+    name: 'spellings of quantities',
+    before: [{ method: 'DELETE', path: `${collection}/spelt` }],
+    steps: [
+      { method: 'POST', path: collection, body: deployment(quantities) },
+      put(['1.125', '1Ki']),
+      put(['1125m', '1024']),
+    ],
+  };
+}
+
 export const extremes: Suite = {
   prepare: () => [begin, served],
   *cases() {
@@ -430,5 +469,6 @@ export const extremes: Suite = {
       '{"__proto__":{"constructor":1},"toString":[{"__proto__":null}],"10":1,"9":9223372036854775807}',
     );
     yield resizes();
+    yield spellings();
   },
 };

@@ -9,6 +9,7 @@ import {
   invalid,
   type ObjectMeta,
   sentEmptyFields,
+  withPlainAmounts,
 } from '@wherry/api';
 import { jsonEqual } from '@wherry/formats';
 import { withErrorLimit } from '@wherry/kinds';
@@ -243,7 +244,7 @@ function keepUnwritable(next: ApiObject, old: ApiObject, context: StoredContext)
 function withGeneration(next: ApiObject, old: ApiObject, context: StoredContext): ApiObject {
   const { generation = false, countsEmptyIn } = context.kind.strategy;
   const isCounted = generation !== false && context.info.subresource !== 'status';
-  if (!isCounted || (sameSpecification(next, old, context.kind.hasStatus) && !sendsEmpty(next, old, countsEmptyIn))) {
+  if (!isCounted || (sameSpecification(next, old, context.kind) && !sendsEmpty(next, old, countsEmptyIn))) {
     return next;
   }
   return { ...next, metadata: { ...next.metadata, generation: (old.metadata?.generation ?? 0) + 1 } };
@@ -257,11 +258,13 @@ function sendsEmpty(next: ApiObject, old: ApiObject, field: string | undefined):
   return sentEmptyFields(next).includes(field) || (!isShared && holdsSentEmpty(value));
 }
 
-/** Without a status subresource, the status counts like any other field. */
-function sameSpecification(next: ApiObject, old: ApiObject, hasStatus: boolean): boolean {
+/** Without a status subresource, the status counts like any other field. Quantities compare by their amounts. */
+function sameSpecification(next: ApiObject, old: ApiObject, { hasStatus, node }: StoredContext['kind']): boolean {
   const withoutMetadata = (object: ApiObject): object => {
     const { metadata: _metadata, status, ...rest } = object as ApiObject & { status?: unknown };
     return hasStatus ? rest : { ...rest, status };
   };
-  return jsonEqual(withoutMetadata(next), withoutMetadata(old));
+  const wanted = withoutMetadata(next);
+  const stored = withoutMetadata(old);
+  return jsonEqual(wanted, stored) || jsonEqual(withPlainAmounts(node, wanted), withPlainAmounts(node, stored));
 }

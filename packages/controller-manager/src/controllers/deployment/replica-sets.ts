@@ -1,7 +1,8 @@
 import type { Deployment, PodTemplateSpec, ReplicaSet } from '@wherry/api';
+import { withPlainAmounts } from '@wherry/api';
 import { parseApiTime } from '@wherry/formats';
 import { controllerReference, type Owner } from '../../pods/ownership.ts';
-import { canonicalJson, hashedName, templateHash } from '../../pods/template-hash.ts';
+import { canonicalJson, hashedName, templateHash, templateSchema } from '../../pods/template-hash.ts';
 import { newestAnnotations, REVISION_HISTORY, revisionOf, sizeAnnotations } from './annotations.ts';
 import { desiredReplicas, maxSurge, newReplicaSetSize, specReplicas } from './arithmetic.ts';
 
@@ -22,9 +23,11 @@ export function byRevision(left: ReplicaSet, right: ReplicaSet): number {
   return byAge(left, right);
 }
 
-/** Whether two templates are equal, ignoring the hash label. */
+/** Whether two templates are equal, ignoring the hash label and how quantities are spelt. */
 export function sameTemplate(left: PodTemplateSpec | undefined, right: PodTemplateSpec | undefined): boolean {
-  return canonicalJson(withoutHash(left)) === canonicalJson(withoutHash(right));
+  const textOf = (template: PodTemplateSpec | undefined) =>
+    canonicalJson(withPlainAmounts(templateSchema(), withoutHash(template)));
+  return textOf(left) === textOf(right);
 }
 
 export function withoutHash(template: PodTemplateSpec | undefined): PodTemplateSpec | undefined {

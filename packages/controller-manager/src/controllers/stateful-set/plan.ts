@@ -78,6 +78,7 @@ export function planStatefulSet(input: StatefulSetInput): StatefulSetPlan {
     annotations: set.metadata?.annotations,
     collisionCount: set.status?.collisionCount,
     existing: revisions,
+    ignoresDefaults: true,
   });
   const update = found.revision;
   const stored = revisions.find((revision) => revision.metadata?.name === set.status?.currentRevision);
