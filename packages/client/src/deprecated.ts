@@ -1,4 +1,10 @@
 // Names that an earlier release exported. They stay so that programs which import them keep working.
+export {
+  /** @deprecated Import it from `@wherry/daemon`. */
+  nodeProfiles,
+  /** @deprecated Import it from `@wherry/daemon`. */
+  type Profiles,
+} from '@wherry/daemon';
 export type {
   /** @deprecated Use `AccessAttributes`. */
   AccessAttributes as Wanted,

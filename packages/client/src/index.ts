@@ -54,7 +54,6 @@ export { connectDaemon } from './platform/connect-daemon.ts';
 export { leaderConnections } from './platform/leader-connections.ts';
 export { nodePlatform } from './platform/node-platform.ts';
 export { certificatesOf, type Platform } from './platform/platform.ts';
-export { nodeProfiles, type Profiles } from './platform/profiles.ts';
 export { serveSecurePort } from './platform/secure-port.ts';
 export {
   checkHttp2Suites,

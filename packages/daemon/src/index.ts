@@ -131,6 +131,7 @@ export { closerOf, listenHost, listenOn, parseBindAddress } from './ops/listen.t
 export { metricAtScrape, seriesOfCounts } from './ops/metric-at-scrape.ts';
 export { createMetrics, type Metrics } from './ops/metrics.ts';
 export { type OpsServer, type OpsServerOptions, startHealthSocket, startOpsServer } from './ops/ops-server.ts';
+export { nodeProfiles, type Profiles } from './ops/profiles.ts';
 export { type Count, QuickCounter } from './ops/quick-counter.ts';
 export { DEFAULT_BUCKETS, exponentialBuckets, type Observer, QuickHistogram } from './ops/quick-histogram.ts';
 export { type IsGone, onSeriesRemoval, removeSeries } from './ops/remove-series.ts';

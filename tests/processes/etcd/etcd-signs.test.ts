@@ -1,5 +1,6 @@
 // The phrases and exit codes are those of etcd 3.5.16, and of kube-apiserver's client, in the same situations.
 import { rename, writeFile } from 'node:fs/promises';
+import { get } from 'node:https';
 import { join } from 'node:path';
 import { silentLogger, systemClock, systemRandom } from '@wherry/daemon';
 import { createStoreClient, networkConnector } from '@wherry/store/client';
@@ -89,3 +90,24 @@ test('a member that has moved fails its probes, and one without a CA refuses eve
   store.start(0, `--peer-trusted-ca-file=${junk}`);
   await logs('on peer endpoint","error":"tls: failed to verify certificate: x509: certificate signed by unknown');
 });
+
+test.each([
+  [[], 404],
+  [['--enable-pprof'], 200],
+  [['--log-level=debug'], 200],
+])(
+  'with %j the client port answers %d for /debug/pprof/, and the metrics port never serves it',
+  async (flags, status) => {
+    const store = await StoreProcesses.make(1, ['--stand-in', ...flags]);
+    onTestFinished(() => store.close());
+    store.startAll();
+    const [member] = store.members;
+    const tls = await store.tls();
+    const statusOf = (url) =>
+      new Promise((resolve, reject) => {
+        get(`${url}/debug/pprof/`, tls, (response) => resolve(response.resume().statusCode)).on('error', reject);
+      });
+    expect(await eventually('the member answers', () => statusOf(member.clientUrl))).toBe(status);
+    expect((await fetch(`${member.metricsUrl}/debug/pprof/`)).status).toBe(404);
+  },
+);

@@ -1,5 +1,5 @@
-import type { FrontProxy, Profiles } from '@wherry/client';
-import type { ZPages } from '@wherry/daemon';
+import type { FrontProxy } from '@wherry/client';
+import type { Profiles, ZPages } from '@wherry/daemon';
 import {
   type Clock,
   type FaultRegistry,

@@ -1,10 +1,11 @@
-import { followCredentials, nodeProfiles } from '@wherry/client';
+import { followCredentials } from '@wherry/client';
 import {
   certificateFiles,
   checkSignature,
   failsAsUpstream,
   type Host,
   loadKeyPair,
+  nodeProfiles,
   platformName,
   readBytes,
   readEtcdBundle,

@@ -1,5 +1,5 @@
-import type { ClientCredentials, CredentialFields, CredentialsHost, Profiles } from '@wherry/client';
-import type { CertificateFiles, Clock, Loaded } from '@wherry/daemon';
+import type { ClientCredentials, CredentialFields, CredentialsHost } from '@wherry/client';
+import type { CertificateFiles, Clock, Loaded, Profiles } from '@wherry/daemon';
 import type { CheckSignature } from '@wherry/formats';
 import type { StoreConnector, StoreTls } from '@wherry/store/client';
 import type { AuditLog, AuditLogOptions } from '../audit/audit-log.ts';

@@ -1,6 +1,5 @@
 import { groupVersion } from '@wherry/api';
-import type { Profiles } from '@wherry/client';
-import type { Health, Loaded, Metrics, VersionInfo, ZPages } from '@wherry/daemon';
+import type { Health, Loaded, Metrics, Profiles, VersionInfo, ZPages } from '@wherry/daemon';
 import { formatHostPort, isInCidr } from '@wherry/formats';
 import type { MergedDiscovery } from '../aggregation/merged-discovery.ts';
 import type { ServiceAccountTokens } from '../auth/service-account-tokens.ts';

@@ -1,12 +1,19 @@
 import { hostname } from 'node:os';
-import { certificateFiles, followFiles, type Host, readBytes, selfSignedPair, startOpsServer } from '@wherry/daemon';
+import {
+  certificateFiles,
+  followFiles,
+  type Host,
+  nodeProfiles,
+  readBytes,
+  selfSignedPair,
+  startOpsServer,
+} from '@wherry/daemon';
 import { formatHostPort, getOrInsert, omit } from '@wherry/formats';
 import { callerOf } from '../access/caller-of.ts';
 import { createClient } from '../api/create-client.ts';
 import { type ConnectionSource, daemonConnection } from '../kubeconfig/daemon-connection.ts';
 import { type ServerConnection, withoutCredentials } from '../transport/undici-transport.ts';
 import type { Platform } from './platform.ts';
-import { nodeProfiles } from './profiles.ts';
 
 export function nodePlatform(host: Host, source: ConnectionSource = {}): Platform {
   const { scope, faults, logger, clock, random } = host;

@@ -1,7 +1,6 @@
-import type { CertificateFiles, followFiles, Metrics, OpsServerOptions } from '@wherry/daemon';
+import type { CertificateFiles, followFiles, Metrics, OpsServerOptions, Profiles } from '@wherry/daemon';
 import type { callerOf } from '../access/caller-of.ts';
 import type { ApiClient } from '../api/api-client.ts';
-import type { Profiles } from './profiles.ts';
 
 export interface ConnectOptions {
   readonly userAgent: string;

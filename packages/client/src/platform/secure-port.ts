@@ -1,9 +1,10 @@
 // The port of the scheduler and of the controller-manager for health checks and metrics.
 // Upstream: k8s.io/apiserver/pkg/server/options: serving.go, authentication.go and authorization.go.
+
+import type { Profiles } from '@wherry/daemon';
 import { type Host, type OpsServerOptions, tlsPolicyOf } from '@wherry/daemon';
 import { messageOf, withoutUndefined } from '@wherry/formats';
 import { certificatesOf, type Platform } from './platform.ts';
-import type { Profiles } from './profiles.ts';
 import { checkLookup, delegatedAuthorization, readAuthorities } from './secure-port-access.ts';
 import { checkHttp2Suites, type SecurePortFlags } from './secure-port-flags.ts';
 

@@ -101,9 +101,9 @@ function pagesServer(pages: Pages): HttpServer {
     const isGet = request.method === 'GET' || request.method === 'HEAD';
     const page = isGet ? pages(request.url ?? '/') : Promise.resolve(NEEDS_HTTP2);
     page.then(
-      ({ status, type, body }) => {
+      ({ status, type, headers, body }) => {
         // Close the connection instead of reading an unwanted request body.
-        response.writeHead(status, { 'content-type': type, ...(isGet ? {} : { connection: 'close' }) });
+        response.writeHead(status, { ...headers, 'content-type': type, ...(isGet ? {} : { connection: 'close' }) });
         response.end(body);
       },
       (error: Error) => response.destroy(error),

@@ -179,6 +179,11 @@ export const flags = {
     help: 'newest version of TLS',
   },
   'cipher-suites': { kind: 'list', default: [], help: "cipher suites to allow with TLS 1.2, by IANA's names" },
+  'enable-pprof': {
+    kind: 'boolean',
+    default: false,
+    help: 'serve profiles below /debug/pprof/ on the client port, as --log-level=debug does too',
+  },
   'log-level': {
     kind: 'string',
     default: 'info',

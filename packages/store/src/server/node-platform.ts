@@ -1,5 +1,5 @@
 import { connect, createServer, Socket } from 'node:net';
-import { type FaultInjector, TlsClient } from '@wherry/daemon';
+import { type FaultInjector, nodeProfiles, TlsClient } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import type { PeerNetwork } from '../peer/peer-hub.ts';
 import { PEER_PROTOCOL } from '../schema/limits.ts';
@@ -28,6 +28,7 @@ export function nodePlatform(parts: NodePlatformParts): StorePlatform {
   return {
     onFatal,
     openData: (dataDir, flags = soleMember) => openData({ ...flags, dataDir }, parts),
+    profiles: nodeProfiles,
     peers: peerNetwork(parts),
     listenForClients: (address, member) =>
       allowsPlain && address.isPlain
@@ -41,6 +42,7 @@ export function platformWithoutTls(parts: DataParts): StorePlatform {
   return {
     onFatal: parts.onFatal,
     openData: (dataDir, flags = soleMember) => openData({ ...flags, dataDir }, parts),
+    profiles: nodeProfiles,
     peers: {
       connect: () => new Socket().destroy(new Error('a member with --unsafe-no-tls has no peers')),
       listen: async (address) => ({ ...address, close: () => Promise.resolve() }),

@@ -1,4 +1,4 @@
-import type { Health } from '@wherry/daemon';
+import type { Clock, Health, Profiles } from '@wherry/daemon';
 import type { EtcdApi } from '../etcd/server/etcd-api.ts';
 import type { PeerNetwork } from '../peer/peer-hub.ts';
 import type { Address, ClusterFlags } from '../replica/identity.ts';
@@ -18,6 +18,8 @@ export interface StorePlatform extends Pick<ReplicaParts, 'onFatal'> {
    */
   openData(dataDir: string, flags?: Omit<ClusterFlags, 'dataDir'>): Promise<MemberData>;
   readonly peers: PeerNetwork;
+  /** Absent in the simulation. */
+  readonly profiles?: (clock: Clock) => Profiles;
   /** Lets the simulation observe and lose single Raft messages. */
   wrapPeers?(peers: Peers): Peers;
   listenForClients(address: Address, member: RunningMember): Promise<Listener>;

@@ -57,6 +57,7 @@ export async function runMember(values: StoreFlags, host: Host, platform: StoreP
       startsAsEtcd: host.standsIn,
       hasExtensiveMetrics: values.metrics === 'extensive',
       hasEtcdProbes: host.standsIn,
+      servesProfiles: values['enable-pprof'] || values['log-level'] === 'debug',
       snapshotCount: values['snapshot-count'],
     },
     {

@@ -63,7 +63,6 @@ export const fixedFlags: FixedFlags = {
     'backend-bbolt-freelist-type': 'map',
     'enable-grpc-gateway': false,
     'enable-log-rotation': false,
-    'enable-pprof': false,
     'enable-v2': false,
     'experimental-enable-lease-checkpoint': false,
     'experimental-enable-lease-checkpoint-persist': false,

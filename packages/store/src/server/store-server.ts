@@ -29,7 +29,7 @@ import { handleLeaseRequest } from '../service/forwarded-leases.ts';
 import { type CallPeer, LeaseForwarding } from '../service/lease-forwarding.ts';
 import { MemberOperations } from '../service/member-operations.ts';
 import type { Pages } from '../service/page.ts';
-import { clientPages, withEtcdReadiness } from '../service/pages.ts';
+import { clientPages, withEtcdReadiness, withProfiles } from '../service/pages.ts';
 import { type RequestLimits, Requests } from '../service/requests.ts';
 import type { ByteStream } from '../transport/byte-stream.ts';
 import type { Listener } from '../transport/listen.ts';
@@ -75,6 +75,8 @@ export interface StoreServerOptions
   readonly hashesCompactions?: boolean;
   /** Whether /livez and /readyz have etcd's checks. */
   readonly hasEtcdProbes?: boolean | undefined;
+  /** Whether the client port serves /debug/pprof. */
+  readonly servesProfiles?: boolean | undefined;
   /** If empty, the replicated peer URLs are kept. */
   readonly advertisePeerUrls: readonly string[];
 }
@@ -232,7 +234,8 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     const onRequest = countRequests(metrics);
     const reports = healthReports(parts);
     const metricsPages = clientPages(replica, options.hasEtcdProbes ? undefined : health, metrics, reports);
-    const pages = withEtcdReadiness(metricsPages, replica, reports);
+    const profiles = options.servesProfiles === true ? platform.profiles?.(clock) : undefined;
+    const pages = withProfiles(withEtcdReadiness(metricsPages, replica, reports), profiles);
     const calls = new CallMetrics(parts, options.hasExtensiveMetrics === true);
     const grpc = createEtcdApi({ replica, requests, cluster, clock, logger, onRequest, calls, pages });
     const gate = new ClientGate(logger);

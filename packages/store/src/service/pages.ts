@@ -1,4 +1,4 @@
-import type { Health, Metrics } from '@wherry/daemon';
+import type { Health, Metrics, Profiles } from '@wherry/daemon';
 import type { HealthReports } from '../diagnostics/health-reports.ts';
 import type { Replica } from '../replica/replica.ts';
 import { ETCD_VERSION } from '../schema/limits.ts';
@@ -40,5 +40,17 @@ export function withEtcdReadiness(pages: Pages, replica: Replica, reports?: Heal
   return (target) => {
     const [path = '', search] = target.split('?');
     return path === '/readyz' ? probePage(replica, path, new URLSearchParams(search), reports) : pages(target);
+  };
+}
+
+/** As in etcd, only the client port has them. Upstream: server/embed/etcd.go, configureClientListeners. */
+export function withProfiles(pages: Pages, profiles: Profiles | undefined): Pages {
+  if (profiles === undefined) return pages;
+  return async (target) => {
+    const [path = '', search] = target.split('?');
+    const answer = await profiles(path, new URLSearchParams(search));
+    if (answer === undefined) return pages(target);
+    const { 'content-type': type = 'text/html; charset=utf-8', ...headers } = answer.headers;
+    return { status: answer.status, type, headers, body: answer.body };
   };
 }

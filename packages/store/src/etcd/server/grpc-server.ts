@@ -89,9 +89,9 @@ function serveStream(
 }
 
 async function sendPage(stream: ServerHttp2Stream, page: Promise<Page>): Promise<void> {
-  const { status, type, body } = await page;
+  const { status, type, headers, body } = await page;
   if (stream.closed || stream.destroyed) return;
-  stream.respond({ ':status': status, 'content-type': type });
+  stream.respond({ ...headers, ':status': status, 'content-type': type });
   stream.end(body);
 }
 

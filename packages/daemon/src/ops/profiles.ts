@@ -1,6 +1,7 @@
-// The paths below /debug/pprof, which --profiling opens. The profiles are V8's, so `go tool pprof` cannot read them.
+// The paths below /debug/pprof, which --profiling and the store's --enable-pprof open. The profiles are V8's, so
+// `go tool pprof` cannot read them.
 // Upstream: k8s.io/apiserver/pkg/server/routes/profiling.go.
-import type { Clock } from '@wherry/daemon';
+import type { Clock } from '../clock/clock.ts';
 
 const ROOT = '/debug/pprof';
 const SECONDS_DEFAULT = 30;
