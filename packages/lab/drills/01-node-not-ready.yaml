@@ -22,7 +22,7 @@ signs:
 hints:
   - Read the conditions in "kubectl describe node {{machine}}". Which program writes them?
   - That program is no pod. Ask systemd about it, on {{machine}}.
-  - The unit kubelet is stopped and {{state}}.
+  - The unit kubelet is stopped and {{state}}. Run "systemctl {{undo}} kubelet", and start it.
 cause: |
   The unit kubelet on {{machine}} was stopped and {{state}}. Its containers ran on, but nothing renewed the node's Lease,
   so after 50 seconds the controller-manager set the node's conditions to Unknown.

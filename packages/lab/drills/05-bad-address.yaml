@@ -34,7 +34,7 @@ signs:
 hints:
   - Run nslookup in one of the shop's pods. Which server does its /etc/resolv.conf name, and which domains?
   - Look at the pods behind the Service kube-dns, at their logs, and at their configuration.
-  - Look for "{{wrong}}" in the ConfigMap coredns of kube-system.
+  - Look for "{{wrong}}" in the ConfigMap coredns of kube-system. Correct it, and delete the pods of CoreDNS.
 cause: |
   The Corefile, in the ConfigMap coredns, had "{{wrong}}" in the place of "{{right}}".
   So no server answered for cluster.local, the domain that the kubelets give to pods.

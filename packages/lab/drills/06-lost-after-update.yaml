@@ -32,7 +32,9 @@ signs:
 hints:
   - What do "systemctl status kubelet" and "journalctl -u kubelet" say on {{machine}}?
   - '"systemctl cat kubelet" shows all the files from which its command line is made.'
-  - Look for "{{wrong}}" in {{file}}.
+  - >-
+    Look for "{{wrong}}" in {{file}}.
+    Correct it, run "systemctl daemon-reload", and restart the kubelet.
 cause: |
   {{file}} on {{machine}} had "{{wrong}}"
   in the place of "{{right}}". "systemctl restart" succeeded all the same, since it does not wait for the kubelet.

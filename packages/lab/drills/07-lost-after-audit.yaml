@@ -24,7 +24,9 @@ signs:
 hints:
   - Does the kubelet run on {{machine}}? Read its last lines in "journalctl -u kubelet".
   - Where does it get that path? "systemctl cat kubelet" leads to its configuration file.
-  - clientCAFile in /var/lib/kubelet/config.yaml must name the cluster's CA, which is in /etc/kubernetes/pki.
+  - >-
+    clientCAFile in /var/lib/kubelet/config.yaml must name the cluster's CA, which is in /etc/kubernetes/pki.
+    Then restart the kubelet.
 cause: |
   clientCAFile in /var/lib/kubelet/config.yaml on {{machine}} was {{wrong}}, which does not exist.
   The kubelet verifies its clients with that CA, the API server among them, and does not start without it.

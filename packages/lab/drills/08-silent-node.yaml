@@ -23,7 +23,7 @@ signs:
 hints:
   - A kubelet that runs may still fail at what it does. Read "journalctl -u kubelet" on {{machine}}.
   - Compare the address in its errors with that of "kubectl cluster-info".
-  - The server's port in /etc/kubernetes/kubelet.conf is wrong. The kubelet reads that file only at its start.
+  - The server's port in /etc/kubernetes/kubelet.conf is wrong. Correct it and restart the kubelet, which reads that file only once.
 cause: |
   /etc/kubernetes/kubelet.conf on {{machine}} had port {{port}} for the API server, which listens on 6443.
   A kubelet never exits for lack of an API server, since it may be the one that has to start it.

@@ -23,7 +23,7 @@ signs:
 hints:
   - Read the condition Ready in "kubectl describe node {{machine}}". Is it False or Unknown?
   - The kubelet starts no container itself. Ask systemd and the journal about the program that does.
-  - The last line of /etc/containerd/config.toml is not valid TOML.
+  - The last line of /etc/containerd/config.toml is not valid TOML. Remove it, and restart containerd.
 cause: |
   The last line of /etc/containerd/config.toml on {{machine}} was not valid TOML, so containerd did not come back from a restart.
   The containers ran on under their shims, but the kubelet could neither see them nor start new ones.

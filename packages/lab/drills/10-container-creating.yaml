@@ -21,7 +21,7 @@ signs:
 hints:
   - Describe the pod, and read its events.
   - Compare the plugins that /etc/cni/net.d names on {{machine}} with those in /opt/cni/bin.
-  - '/opt/cni/bin/{{plugin}} is gone. "dpkg -L containernetworking-plugins" shows where the package has its copy.'
+  - /opt/cni/bin/{{plugin}} is gone. Copy it from where "dpkg -L containernetworking-plugins" shows it.
 cause: |
   /opt/cni/bin/{{plugin}} was deleted on {{machine}}. containerd runs the CNI plugins only when a sandbox is made or removed,
   so the old pods kept their network, and the node stayed Ready.

@@ -49,7 +49,9 @@ signs:
 hints:
   - Read kubectl's error closely, and the API server's log in /var/log/pods.
   - What ends by itself after a year? "kubeadm certs --help" has a command that lists it.
-  - kubeadm can renew all certificates at once. Read the last line that it prints, since not every program reads its files again.
+  - >-
+    Run "kubeadm certs renew all". Then restart all four static pods, since not every program reads its files again:
+    move their manifests away until they have stopped, and back.
 cause: |
   The eleven certificates that "kubeadm init" had signed expired together. They last a year, and only an upgrade or
   "kubeadm certs renew" replaces them. The control plane must then be restarted, and each copy of admin.conf replaced.

@@ -25,7 +25,7 @@ signs:
 hints:
   - Does it fail for the pods of every node? Where does the API server get a pod's log?
   - The API server shows /etc/kubernetes/pki/apiserver-kubelet-client.crt to the kubelet. Who signed that, and whom does the kubelet trust?
-  - clientCAFile in /var/lib/kubelet/config.yaml on {{second}} lacks the cluster's CA.
+  - clientCAFile in /var/lib/kubelet/config.yaml on {{second}} lacks the cluster's CA. Correct it, and restart that kubelet.
 cause: |
   clientCAFile of the kubelet on {{second}} named another CA, so that kubelet answered the API server with 401.
   The node stayed Ready, because for everything else the kubelet is the client.

@@ -12,6 +12,7 @@ variants:
     look: sysctl net.ipv4.ip_forward
     message: ip_forward = 0
     what: net.ipv4.ip_forward was set to 0, by /etc/sysctl.d/99-standard.conf (the CNI plugin sets it to 1 for the next new pod)
+    advice: Set it to 1 with sysctl, and remove the file in /etc/sysctl.d that sets it to 0.
     undo: |
       rm /etc/sysctl.d/99-standard.conf
       sysctl net.ipv4.ip_forward=1
@@ -19,6 +20,7 @@ variants:
     look: nft list chains
     message: hook forward .*policy drop
     what: the nftables table "standard" dropped all forwarded packets
+    advice: Delete the table whose chain drops the packets.
     undo: nft delete table inet standard
 fault:
   - run: '{{apply}}'
@@ -33,7 +35,7 @@ signs:
 hints:
   - Leave out one layer at a time. Try the Service's address, a pod's address and the node's address, from both machines.
   - A node is the router of its pods. What does Linux need to pass a packet from one interface to another?
-  - Run "{{look}}" on {{machine}}.
+  - Run "{{look}}" on {{machine}}. {{advice}}
 cause: |
   On {{machine}}, {{what}}.
   A node forwards every packet of its pods but those from and to itself. The kubelet's probes are of that kind, so they notice nothing.

@@ -19,7 +19,10 @@ signs:
 hints:
   - The file is a snapshot of etcd. "etcdutl snapshot --help" shows what can be done with it.
   - A restore writes a new data directory. etcd.yaml says which one etcd uses. Move a manifest away to stop its pod.
-  - Stop the whole control plane, restore, and start it. Then restart the kubelets, which remember the deleted pods.
+  - >-
+    Stop the whole control plane. Restore to an empty --data-dir, with the --name, --initial-advertise-peer-urls and
+    --initial-cluster of etcd.yaml. Add --bump-revision 1000000 and --mark-compacted, or CoreDNS and kube-proxy keep their
+    newer state. Start the control plane, and restart the kubelets, which remember the deleted pods.
 cause: |
   The namespace was deleted, and only the snapshot still had its objects. A restore takes the whole cluster back in time,
   and every cache is then newer than etcd. --bump-revision and --mark-compacted make all watchers list again.

@@ -27,7 +27,7 @@ signs:
 hints:
   - Ask that API server itself why it is not ready, at https://127.0.0.1:6443/readyz?verbose on {{machine}}.
   - Read the log of etcd there. Which ports does etcd use, and can you connect to each on the other machines?
-  - Run "nft list table inet firewall" on {{machine}}.
+  - Run "nft list table inet firewall" on {{machine}}. Delete the table, or its rules for the port of etcd's peers.
 cause: |
   The nftables table "firewall" on {{machine}} blocked port 2380, on which etcd's members talk to each other.
   The other two were a quorum and went on. The third had no leader, so it served neither writes nor ordinary reads.

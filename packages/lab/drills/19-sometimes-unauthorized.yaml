@@ -20,7 +20,9 @@ signs:
 hints:
   - There are three API servers behind the balancer. Send the same token to each, with curl.
   - Which flags of the API server sign and verify tokens? Compare the checksums of those files on the three machines.
-  - /etc/kubernetes/pki/sa.pub on {{machine}} does not belong to sa.key. The API server reads it only at its start.
+  - >-
+    /etc/kubernetes/pki/sa.pub on {{machine}} does not belong to sa.key. Copy it from another control plane,
+    and restart that API server, which reads it only at its start.
 cause: |
   /etc/kubernetes/pki/sa.pub on {{machine}} was not the public half of sa.key, with which all API servers sign tokens.
   That server refused every ServiceAccount. It still passed the balancer's health check, and accepted client certificates.

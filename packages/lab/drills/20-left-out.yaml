@@ -28,7 +28,9 @@ signs:
 hints:
   - An API server is only as ready as the etcd on its machine. What does "etcdctl endpoint status --cluster" say on {{second}}?
   - Read etcd's log on a healthy machine too. The side that refuses a connection knows why.
-  - Compare the issuer of /etc/kubernetes/pki/etcd/peer.crt on two machines. "kubeadm certs renew" uses the right CA.
+  - >-
+    Compare the issuer of /etc/kubernetes/pki/etcd/peer.crt on two machines.
+    On {{machine}}, "kubeadm certs renew etcd-peer" uses the right CA.
 cause: |
   /etc/kubernetes/pki/etcd/peer.crt on {{machine}} was signed with pki/{{authority}}.crt. etcd has a CA of its own,
   pki/etcd/ca.crt, so the other members refused this one. etcd reads the file for each new connection, and needs no restart.

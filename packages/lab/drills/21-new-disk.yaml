@@ -26,7 +26,9 @@ signs:
 hints:
   - Which program keeps data on a control plane? Read its log in /var/log/pods on {{machine}}.
   - A member that has forgotten its log and its votes must not return under its old ID. See "etcdctl member --help".
-  - Remove the member and add it again. Then start it on an empty directory, with the settings that "member add" prints.
+  - >-
+    Stop etcd on {{machine}}. On another machine, run "etcdctl member remove" and "etcdctl member add" for it.
+    Then start it on an empty directory, with --initial-cluster-state=existing and the --initial-cluster that was printed.
 cause: |
   /var/lib/etcd on {{machine}} was empty. Raft relies on every member to remember its votes and what it has acknowledged,
   so one that has lost its data can return only as a new member.

@@ -5,7 +5,7 @@ machine: control-plane
 complaint: |
   A clean-up job has deleted the shop's ConfigMaps and Secrets, and we have no other copy of them than the nightly backup.
   That is in /var/backups on {{machine}}. Afterwards we need all three control planes again.
-  To copy a file: wherry node shell FROM -- cat FILE | wherry node shell TO -- dd of=FILE
+  scp copies files between the machines.
 fault:
   - at: control-planes
     run: mkdir -p /var/backups
@@ -22,17 +22,18 @@ signs:
 hints:
   - A restored member belongs to a new cluster, and cannot talk to the old ones. So all must be restored, from the same file.
   - Without further flags, "etcdutl snapshot restore" makes a cluster of one. Three of those would drift apart.
-  - Stop all control planes. Restore on each with its own --name and --initial-advertise-peer-urls, and the same --initial-cluster.
+  - >-
+    Copy the file to the others, and stop all control planes. Restore on each to an empty --data-dir, with its own --name and
+    --initial-advertise-peer-urls, and the same --initial-cluster. Add --bump-revision 1000000 and --mark-compacted, or CoreDNS
+    and kube-proxy keep their newer state. Start the control planes, and restart the kubelets.
 cause: |
   The objects were deleted, and only the snapshot still had them. A restore writes a new membership into each data directory,
   so each must be told of all three members. --bump-revision and --mark-compacted make all watchers list again.
 chapter: 1-store.md
 solution:
-  # The machines have no sshd.
-  - run: systemd-run --unit backup-server --collect busybox httpd -f -p {{machineAddress}}:8099 -h /var/backups
-  - at: others
-    until: curl -fsS -o /var/backups/nightly.db http://{{machineAddress}}:8099/nightly.db
-  - run: systemctl stop backup-server
+  - run: |
+      scp /var/backups/nightly.db {{second}}:/var/backups/
+      scp /var/backups/nightly.db {{third}}:/var/backups/
   - at: control-planes
     run: mv /etc/kubernetes/manifests/*.yaml /root/
   - at: control-planes

@@ -25,7 +25,9 @@ signs:
 hints:
   - Ask etcd on {{machine}} for its status. How many members does it know, and how many does a leader need?
   - Removing a member is a write, and needs a quorum too. Copy /var/lib/etcd, and look for a flag of etcd that drops the others.
-  - Start that member once with --force-new-cluster, and remove the flag. Then add and start the others, one at a time.
+  - >-
+    Start that member once with --force-new-cluster, and remove the flag. Then take the others one at a time: run
+    "etcdctl member add", and start the member with --initial-cluster-state=existing and the --initial-cluster that was printed.
 cause: |
   Two of etcd's three members had lost their data, so the third could never be elected. --force-new-cluster keeps its data
   and removes the others from its membership. If the flag stayed, it would do that again at the next restart.

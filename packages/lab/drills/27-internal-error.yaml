@@ -79,7 +79,10 @@ signs:
 hints:
   - Read the events in the namespace shop. Whom does the API server ask, and why is there no answer?
   - Try to bring the pod in the namespace policy back. Which object tells the API server to ask, and for which namespaces?
-  - No webhook is asked about a ValidatingWebhookConfiguration. Give it a namespaceSelector that leaves out its own namespace.
+  - >-
+    No webhook is asked about a ValidatingWebhookConfiguration. Give it a namespaceSelector that leaves out its own namespace.
+    Then scale the Deployment policy to 1. A ReplicaSet that has failed waits for minutes, so use "kubectl rollout restart"
+    on that Deployment, and then on the shop's.
 cause: |
   The ValidatingWebhookConfiguration "policy" had failurePolicy Fail, and matched every namespace.
   {{what}}

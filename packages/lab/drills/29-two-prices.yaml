@@ -53,7 +53,10 @@ signs:
 hints:
   - Try a write, and read who refuses it. Then run "etcdctl alarm list".
   - An alarm that is only disarmed comes back. "etcdctl endpoint hashkv --cluster" shows which member differs from the other two.
-  - Replace the member on {{machine}} with an empty one, and disarm the alarm. The API server there has the wrong data in its cache.
+  - >-
+    On {{machine}}, stop etcd and the API server, which has the wrong data in its cache. On another machine, run
+    "etcdctl member remove" and "etcdctl member add" for it. Start both again, etcd on an empty directory, with
+    --initial-cluster-state=existing and the --initial-cluster that was printed. Then disarm the alarm.
 cause: |
   The copy of the backup on {{machine}} was damaged, and was restored with --skip-hash-check. That member's check at its start
   noticed it, and was switched off. Raft keeps the logs equal, and never compares the data that they are applied to.

@@ -48,7 +48,9 @@ signs:
 hints:
   - Run the step on {{machine}}. Which program refuses it, and which of its settings decides that?
   - An upgrade writes new manifests, and keeps the former ones in /etc/kubernetes/tmp. Compare them.
-  - The API server needs --{{flag}} again. kubeadm takes such flags from apiServer.extraArgs in the ConfigMap kubeadm-config.
+  - >-
+    The API server needs --{{flag}}={{value}} again. Add it to the manifest,
+    and for the next upgrade to apiServer.extraArgs in the ConfigMap kubeadm-config.
 cause: |
   An administrator had added --{{flag}} to /etc/kubernetes/manifests/kube-apiserver.yaml by hand.
   An upgrade writes the manifests anew from the ConfigMap kubeadm-config, and so drops every such edit without a warning.

@@ -40,8 +40,10 @@ signs:
     means: The budget allows no disruption, although all pods are Ready. So waiting does not help.
 hints:
   - Run "kubectl drain {{second}} --ignore-daemonsets" yourself, and read what it repeats.
-  - Compare the PodDisruptionBudget in the namespace shop with the number of pods. One of the two has to change.
-  - After the drain, go on as for any node. Change the repository in /etc/apt/sources.list.d, upgrade, restart the kubelet, and uncordon.
+  - Compare the PodDisruptionBudget in the namespace shop with the number of pods. Change it to allow one disruption.
+  - >-
+    Drain {{second}}, and go on there as for any node. Change the repository in /etc/apt/sources.list.d, install kubeadm,
+    and run "kubeadm upgrade node". Install the kubelet, run "systemctl daemon-reload", restart the kubelet, and uncordon.
 cause: |
   The PodDisruptionBudget "web" had {{what}}.
   A drain evicts pods, and the API server refuses each eviction that a budget does not allow. This one could never allow any.

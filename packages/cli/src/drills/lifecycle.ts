@@ -27,7 +27,7 @@ import {
   requireDrill,
   writeDrillProgress,
 } from './progress.ts';
-import { countStart, readStartedCount, seedForRandom } from './random.ts';
+import { countStart, readStarts, seedForRandom } from './random.ts';
 import { machineTimeMs, observeSigns, runStep } from './scripts.ts';
 import { readFingerprints } from './shop.ts';
 
@@ -60,7 +60,7 @@ export async function start(context: Context, name: string, flags: StartFlags): 
       () => 'the cluster is broken',
     );
     await writeDrillProgress(layout, { ...progress, ...found, state: 'started' });
-    await countStart(context);
+    await countStart(context, source);
     if (found.observations.some(({ isSeen }) => !isSeen))
       context.terminal.err(`Warning: a sign did not appear. "${challengeCommand(context, 'solution')}" tells which`);
   });
@@ -70,7 +70,7 @@ export async function start(context: Context, name: string, flags: StartFlags): 
 
 function chooseRandomSeed(context: Context, given: string | undefined, difficulty: StartFlags['difficulty']): number {
   const seed = given === undefined ? undefined : chooseSeed(context, given);
-  const choice = { difficulty, seed, startedCount: readStartedCount(context) };
+  const choice = { difficulty, seed, ...readStarts(context) };
   return seedForRandom(allDrills(context), choice, context.random);
 }
 

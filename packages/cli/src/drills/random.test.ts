@@ -41,3 +41,13 @@ test('a given seed is kept, also for a beginner and a large cluster', () => {
   const seeds = Array.from({ length: 100 }, (_, seed) => seed);
   expect(seeds.map((seed) => seedForRandom(drills, { ...beginner, seed }, seededRandom(1)))).toEqual(seeds);
 });
+
+test('the last drill does not come again, unless its seed is given or no other fits', () => {
+  const easy = drills.filter(({ difficulty }) => difficulty === 'easy').map(({ name }) => name);
+  const [last, ...others] = easy;
+  expect(chosenNames({ difficulty: 'easy', last })).toEqual(new Set(others));
+  expect(chosenNames({ seed: 999_999, last })).toEqual(new Set([last]));
+  const onlyOneEasy = drills.map((drill) => (drill.name === last ? drill : { ...drill, difficulty: 'hard' }));
+  const seed = seedForRandom(onlyOneEasy, { ...beginner, difficulty: 'easy', last }, seededRandom(1));
+  expect(sourceOf(context, 'random', seed)).toBe(last);
+});

@@ -19,6 +19,8 @@ export interface RandomChoice {
   /** That of `--seed`. */
   readonly seed: number | undefined;
   readonly startedCount: number;
+  /** The name of the drill that was started last. */
+  readonly last?: string | undefined;
 }
 
 /** @param names those of all built-in drills, in the order of their files */
@@ -26,15 +28,18 @@ export const randomDrill = (names: readonly string[], seed: number): string | un
   drillOfSeed(seed < FIRST_NEW_SEED ? names.slice(0, RELEASED_DRILLS) : names, seed);
 
 /**
- * A seed whose drill fits the choice. A given seed is kept if its drill has the difficulty.
+ * A seed whose drill fits the choice. A given seed is kept if its drill has the difficulty. Without one, the last drill
+ * does not come again, unless no other fits.
  * @throws Failure if no drill fits
  */
 export function seedForRandom(drills: readonly Drill[], choice: RandomChoice, random: Random): number {
   const needsSmall = choice.seed === undefined && choice.startedCount < SMALL_DRILLS_FIRST;
-  const fitting = drills
+  const suitable = drills
     .filter(({ difficulty }) => choice.difficulty === undefined || difficulty === choice.difficulty)
     .filter(({ size }) => !needsSmall || (size.controlPlanes === 1 && !size.upgradable));
-  if (fitting.length === 0) throw new Failure(`No drill has the difficulty "${choice.difficulty}"`);
+  if (suitable.length === 0) throw new Failure(`No drill has the difficulty "${choice.difficulty}"`);
+  const others = suitable.filter(({ name }) => name !== choice.last);
+  const fitting = choice.seed === undefined && others.length > 0 ? others : suitable;
 
   const names = drills.map(({ name }) => name);
   const source = choice.seed === undefined ? random : seededRandom(choice.seed);
@@ -47,11 +52,13 @@ export function seedForRandom(drills: readonly Drill[], choice: RandomChoice, ra
 /** It is outside the cluster's folder, since `stop` removes that. */
 const countFile = ({ home }: Context): string => join(home, '.drills.json');
 
-export function readStartedCount(context: Context): number {
-  const found = readJsonFile<{ readonly started: number }>(countFile(context), { started: 'number' });
-  return typeof found === 'string' ? 0 : found.started;
+export function readStarts(context: Context): Pick<RandomChoice, 'startedCount' | 'last'> {
+  const found = readJsonFile<{ started: number; last?: string }>(countFile(context), { started: 'number' });
+  return typeof found === 'string' ? { startedCount: 0 } : { startedCount: found.started, last: found.last };
 }
 
-export function countStart(context: Context): Promise<void> {
-  return writeAtomically(countFile(context), `${JSON.stringify({ started: readStartedCount(context) + 1 })}\n`);
+/** @param drill its name, also if `random` has chosen it */
+export function countStart(context: Context, drill: string): Promise<void> {
+  const starts = { started: readStarts(context).startedCount + 1, last: drill };
+  return writeAtomically(countFile(context), `${JSON.stringify(starts)}\n`);
 }
