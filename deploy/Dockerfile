@@ -9,7 +9,7 @@ ARG BUILD_IMAGE=node:24-trixie-slim
 
 FROM ${BASE_IMAGE} AS base
 RUN missing= && \
-    for program in dockerd docker nft iptables ip conntrack nsenter busybox; do \
+    for program in dockerd docker nft iptables ip conntrack nsenter mount busybox; do \
       command -v "$program" >/dev/null || missing=yes; \
     done && \
     if [ -n "$missing" ] && command -v apt-get >/dev/null; then \
@@ -17,7 +17,7 @@ RUN missing= && \
       # Newer releases have the engine's command line in a package of its own.
       cli=$(apt-cache --names-only search '^docker-cli$' | cut -d' ' -f1) && \
       DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --no-install-recommends \
-        docker.io $cli nftables iptables ipvsadm iproute2 conntrack util-linux busybox ca-certificates && \
+        docker.io $cli nftables iptables ipvsadm iproute2 conntrack util-linux mount busybox ca-certificates && \
       rm -rf /var/lib/apt/lists/*; \
     fi && \
     # A new volume takes over the owner of the folder it is mounted on.

@@ -13,6 +13,8 @@ LABEL io.wherry.image=machine
 
 COPY programs /usr/local/lib/wherry-programs
 COPY release /usr/local/lib/wherry
+# So kubectl works at once on a control plane, and the copy that "kubeadm init" recommends can still be made.
+ENV KUBECONFIG=/root/.kube/config:/etc/kubernetes/admin.conf
 ARG OFFICIAL=none
 ARG UPGRADABLE=
 RUN PATH=/usr/local/lib/wherry-programs:$PATH /usr/local/lib/wherry/wherry node install --for-image --official "$OFFICIAL" ${UPGRADABLE:+--upgradable}

@@ -23,7 +23,10 @@ printf '[Manager]\nDefaultTimeoutStopSec=5s\n' >/etc/systemd/system.conf.d/wherr
 printf '[Journal]\nReadKMsg=no\nAudit=\nSystemMaxUse=200M\n' >/etc/systemd/journald.conf.d/wherry.conf
 # A manifest that was moved to /tmp is still there after a restart.
 echo 'd /tmp 1777 root root -' >/etc/tmpfiles.d/tmp.conf
-ln -sf /etc/kubernetes/admin.conf /root/.kube/config
+# The Dockerfile sets the variable. These pass it on to ssh's sessions, to sudo and to "su -".
+echo 'Defaults:root env_keep += KUBECONFIG' >/etc/sudoers.d/wherry
+chmod 440 /etc/sudoers.d/wherry
+echo "export KUBECONFIG=\"\${KUBECONFIG-$KUBECONFIG}\"" >>/root/.profile
 # "wherry up" polls with it, and BIND's takes longer to start.
 ln -sf "$(command -v busybox)" /usr/local/bin/nslookup
 # A host's AppArmor profiles attach by path, also in a privileged container, where the programs then fail. AppArmor 5 or
@@ -46,6 +49,8 @@ cat >/etc/ssh/sshd_config.d/wherry.conf <<END
 HostKey /etc/ssh/ssh_host_ed25519_key
 HostCertificate /etc/ssh/ssh_host_ed25519_key-cert.pub
 AuthorizedKeysFile .ssh/authorized_keys /etc/ssh/authorized_keys/%u
+Match User root
+  SetEnv KUBECONFIG=$KUBECONFIG
 END
 cat >/etc/ssh/ssh_config.d/wherry.conf <<END
 Match localuser root

@@ -1,14 +1,15 @@
-// Runs kubeadm on the machines, with the commands that a user would type.
+// Runs kubeadm on the machines.
 
 import { Readable } from 'node:stream';
 import { loadKubeconfig } from '@wherry/client';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { renderMergeableKubeconfig } from '@wherry/pki';
+import { waitLimitMs } from '../context/wait-limit.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import { replaceKubeconfig } from '../state/kubeconfig-file.ts';
-import { CHECKS_OF_THE_HOST } from './installer/kubeadm-config.ts';
 import { ADMIN_KUBECONFIG, KUBEADM_CONFIG } from './installer/paths.ts';
+import { initFile, joinFile } from './kubeadm-files.ts';
 import type { Machine } from './machine.ts';
 import type { MachineCluster } from './machine-cluster.ts';
 import { HAS_KUBEADM_FILES } from './observe.ts';
@@ -30,18 +31,17 @@ export async function installCluster(cluster: MachineCluster, progress: Progress
   if (bare.size === 0) return true;
 
   const printed = await first.run(['kubeadm', 'token', 'create', '--ttl=1h', '--print-join-command']);
-  const join = [...printed.trim().split(/\s+/), `--ignore-preflight-errors=${CHECKS_OF_THE_HOST}`];
+  const limitMs = waitLimitMs(cluster.context, 0);
   const controlPlanes = cluster.controlPlanes.filter((machine) => bare.has(machine));
   if (controlPlanes.length > 0) {
     const upload = ['kubeadm', 'init', 'phase', 'upload-certs', '--upload-certs', '--config', KUBEADM_CONFIG];
     const key = (await first.run(upload)).trim().split('\n').at(-1) ?? '';
     // One at a time, since etcd allows one learner.
-    for (const machine of controlPlanes)
-      await kubeadm(machine, [...join, '--control-plane', '--certificate-key', key], progress);
+    for (const machine of controlPlanes) await kubeadm(machine, 'join', joinFile(printed, limitMs, key), progress);
   }
 
   const joinWorker = async (machine: Machine): Promise<void> => {
-    await kubeadm(machine, join, progress);
+    await kubeadm(machine, 'join', joinFile(printed, limitMs), progress);
     await giveKubeconfig(first, machine);
   };
   await Promise.all(cluster.workers.filter((machine) => bare.has(machine)).map(joinWorker));
@@ -56,25 +56,31 @@ export async function giveKubeconfig(controlPlane: Machine, worker: Machine): Pr
 }
 
 async function initialize(cluster: MachineCluster, machine: Machine, progress: Progress): Promise<void> {
-  await kubeadm(machine, ['kubeadm', 'init', '--config', KUBEADM_CONFIG], progress);
+  const configuration = initFile(await machine.run(['cat', KUBEADM_CONFIG]), waitLimitMs(cluster.context, 0));
+  await kubeadm(machine, 'init', configuration, progress);
   if (cluster.workers.length === 0) await allowPods(machine);
 }
 
 const allowPods = (machine: Machine): Promise<string> =>
   machine.run(['kubectl', 'taint', 'node', machine.name, 'node-role.kubernetes.io/control-plane-']);
 
-function kubeadm(machine: Machine, command: readonly string[], progress: Progress): Promise<string> {
-  const title = `kubeadm ${command[1]} on ${machine.name}`;
+/** In memory, since it may hold a token. */
+const RUN_CONFIG = '/run/kubeadm-by-wherry.yaml';
+
+async function kubeadm(machine: Machine, verb: 'init' | 'join', configuration: string, progress: Progress) {
+  await machine.shell('umask 077; cat >"$1"', [RUN_CONFIG], { input: Readable.from([Buffer.from(configuration)]) });
+  const title = `kubeadm ${verb} on ${machine.name}`;
   // Only the name of the phase is shown, since its text may have a token.
   const onOutput = (text: string): void => {
     const phase = text.match(/^\[[a-z-]+\]/gm)?.at(-1);
     if (phase !== undefined) progress.detail(`${title}: ${phase}`);
   };
-  return progress.step(
+  await progress.step(
     title,
-    () => machine.run(command, { onOutput }),
+    () => machine.run(['kubeadm', verb, '--config', RUN_CONFIG], { onOutput }),
     () => title,
   );
+  await machine.run(['rm', RUN_CONFIG]);
 }
 
 async function isBare(machine: Machine): Promise<boolean> {

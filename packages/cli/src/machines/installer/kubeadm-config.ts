@@ -12,7 +12,7 @@ export interface ImageTags {
 /** These checks would judge the host of a container: its kernel's configuration file, its cores and its memory. */
 export const CHECKS_OF_THE_HOST: readonly string[] = ['SystemVerification', 'NumCPU', 'Mem'];
 
-const KUBEADM_API = 'kubeadm.k8s.io/v1beta4';
+export const KUBEADM_API = 'kubeadm.k8s.io/v1beta4';
 
 /**
  * The file for `kubeadm init --config`. It names the version, because kubeadm 1.34 would otherwise choose 1.34, and then
