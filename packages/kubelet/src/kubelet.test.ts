@@ -212,6 +212,26 @@ describe('kubelet', () => {
     await expect.poll(() => runtime.list()).toEqual([]);
   });
 
+  it("runs an orphan's preStop hook, if the runtime has kept it", async () => {
+    const runtime = newRuntime();
+    const first = await start({ runtime });
+    const { api } = first;
+    putPod(api, { name: 'a' });
+    await until('the pod is ready', () => isReady(api, 'a'));
+    await first.stop();
+    api.delete('pods', 'default', 'a', 0);
+    const read = runtime.pod.bind(runtime);
+    const preStop = { exec: { command: ['quit'] } };
+    vi.spyOn(runtime, 'pod').mockImplementation(async (identity) => {
+      const pod = await read(identity);
+      return { ...pod, containers: pod.containers.map((container) => ({ ...container, preStop })) };
+    });
+    const exec = vi.spyOn(runtime, 'exec');
+    await start({ runtime, api });
+    await expect.poll(() => runtime.list()).toEqual([]);
+    expect(exec.mock.calls.map(([, command]) => command)).toEqual([['quit']]);
+  });
+
   it('restarts by policy while the API server is down, and catches up', async () => {
     const runtime = newRuntime();
     const { api } = await start({ runtime });

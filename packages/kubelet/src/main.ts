@@ -188,7 +188,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const config: KubeletConfig = {
     ...given,
     probesOnSync: host.standsIn,
-    mountsEachSecret: host.standsIn,
+    hasUpstreamFiles: host.standsIn,
     nodeIps: await Promise.all(givenIps.map((ip) => nodeAddress(ip, given.nodeName))),
     rootDirectory,
     resolvConfProblem: resolvConfProblem(given.resolvConf),

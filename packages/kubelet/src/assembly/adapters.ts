@@ -79,7 +79,16 @@ export interface ServiceParts {
 export interface ContainerServices
   extends Pick<
     PodEnvironment,
-    'runtimeHandler' | 'volumes' | 'claims' | 'files' | 'logs' | 'puller' | 'makeSpec' | 'httpGet' | 'resyncMs'
+    | 'runtimeHandler'
+    | 'volumes'
+    | 'claims'
+    | 'checkpoints'
+    | 'files'
+    | 'logs'
+    | 'puller'
+    | 'makeSpec'
+    | 'httpGet'
+    | 'resyncMs'
   > {
   /** The relist period of `EventedPleg`. Absent for a runtime that never loses an event. */
   readonly relistMs?: number;

@@ -3,6 +3,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { claimedDevices } from '../claims/cdi.ts';
+import { claimCheckpoint } from '../claims/checkpoint.ts';
 import { ClaimManager } from '../claims/claim-manager.ts';
 import { DraDrivers } from '../claims/dra-drivers.ts';
 import type { KubeletConfig } from '../config/kubelet-config.ts';
@@ -12,6 +13,7 @@ import { stateFile } from '../host/files.ts';
 import { nodeCredentials } from '../images/node-credentials.ts';
 import { realLogPath } from '../logs/plan/log-layout.ts';
 import { PodLogs } from '../logs/pod-logs.ts';
+import { AllocationCheckpoints } from '../pods/allocation-checkpoints.ts';
 import { diskContainerFiles, diskPodFiles } from '../pods/disk-files.ts';
 import { nodeSockets } from '../probes/node-sockets.ts';
 import { realProber } from '../probes/prober.ts';
@@ -60,8 +62,8 @@ async function startServices(config: KubeletConfig, base: Base, parts: ServicePa
   const { rootDirectory, nodeName } = config;
   const { isOver, scope } = parts;
   const drivers = new DraDrivers({ client, nodeName, clock, logger, scope });
-  const checkpointFile = stateFile(join(rootDirectory, 'resource-claims.json'));
-  const claims = new ClaimManager({ client, findDriver: (name) => drivers.find(name), checkpointFile });
+  const checkpoint = claimCheckpoint(rootDirectory);
+  const claims = new ClaimManager({ client, findDriver: (name) => drivers.find(name), checkpoint });
   const devices = new DeviceManager({ rootDirectory, isOver, clock, logger, scope });
   await devices.start();
   await claims.start();
@@ -93,6 +95,7 @@ async function startServices(config: KubeletConfig, base: Base, parts: ServicePa
     logs,
     volumes: await diskVolumes(config, base, sources, drivers, parts),
     claims,
+    checkpoints: config.hasUpstreamFiles === true ? await allocationCheckpoints(rootDirectory) : undefined,
     devices,
     files: diskPodFiles(rootDirectory, config.resolvConf),
     lastAddress: stateFile(join(rootDirectory, 'last-pod-address'), (path, text) => writeFile(path, text)),
@@ -100,6 +103,13 @@ async function startServices(config: KubeletConfig, base: Base, parts: ServicePa
     resyncMs: RESYNC_MS,
     relistMs: RELIST_MS,
   };
+}
+
+async function allocationCheckpoints(rootDirectory: string): Promise<AllocationCheckpoints> {
+  const file = (name: string) => stateFile(join(rootDirectory, name));
+  const checkpoints = new AllocationCheckpoints(file('allocated_pods_state'), file('actuated_pods_state'));
+  await checkpoints.start();
+  return checkpoints;
 }
 
 async function diskVolumes(
@@ -110,7 +120,7 @@ async function diskVolumes(
   { eventSink, wake, reportStatus, scope }: ServiceParts,
 ): Promise<PodVolumes> {
   const { references, tokens } = sources;
-  const { rootDirectory, nodeName } = config;
+  const { rootDirectory, nodeName, hasUpstreamFiles } = config;
   const objects = apiStorageObjects(client, clock, nodeName);
   const publish = (drivers: readonly RegisteredDriver[]) => publishDrivers(client, nodeName, drivers);
   const registerDra = draDrivers.register.bind(draDrivers);
@@ -140,10 +150,10 @@ async function diskVolumes(
     logger,
     scope,
   });
-  const persistentVolumes = new PersistentVolumes({ rootDirectory, objects, csi, run, logger });
+  const persistentVolumes = new PersistentVolumes({ rootDirectory, hasUpstreamFiles, objects, csi, run, logger });
   const volumes = new DiskVolumes({
     rootDirectory,
-    mountsEachSecret: config.mountsEachSecret,
+    hasUpstreamFiles,
     logPath: (path) => (config.logs === undefined ? path : realLogPath(path, config.logs.directories)),
     sources,
     csi,

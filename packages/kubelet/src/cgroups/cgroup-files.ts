@@ -12,12 +12,12 @@ import {
   cgroupMounts,
   cgroupPaths,
   oomKillsOf,
-  ownContainerCgroups,
   parseCpuNanosV2,
   parseMemoryV1,
   parseMemoryV2,
   parseThrottling,
   type ResourceUsage,
+  rootCgroups,
 } from './plan/resource-usage.ts';
 
 /**
@@ -119,12 +119,12 @@ export class CgroupReader {
   }
 
   /**
-   * @returns the usage of the container that this process runs in; undefined outside one, since the root cgroup has no
-   * memory statistics
+   * @returns the usage of the machine, or of the container that this process runs in. Under v2 it is undefined outside a
+   * container, since the root cgroup has no memory statistics there.
    */
-  container(atMs: number): ResourceUsage | undefined {
+  root(atMs: number): ResourceUsage | undefined {
     try {
-      const place = ownContainerCgroups(this.#allMounts());
+      const place = rootCgroups(this.#allMounts());
       return place && { atMs, ...usageAt(place) };
     } catch (error) {
       return unlessSystemError(error);

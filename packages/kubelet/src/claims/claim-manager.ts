@@ -14,7 +14,6 @@ import {
 import type { ApiClient } from '@wherry/client';
 import { KeyedMutex } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
-import type { StateFile } from '../host/state-file.ts';
 import { ContainerConfigError } from '../podspec/container-config-error.ts';
 
 export interface ClaimIdentity {
@@ -24,6 +23,8 @@ export interface ClaimIdentity {
 }
 
 export interface PreparedDevice {
+  readonly poolName?: string;
+  readonly deviceName?: string;
   /** Empty if the device is for all requests. */
   readonly requestNames: readonly string[];
   readonly cdiDeviceIds: readonly string[];
@@ -35,18 +36,24 @@ export interface DraDriver {
   unprepare(claim: ClaimIdentity): Promise<void>;
 }
 
-interface ClaimRecord {
+export interface ClaimRecord {
   readonly claim: ClaimIdentity;
-  readonly drivers: readonly string[];
   podUids: readonly string[];
-  devices: readonly PreparedDevice[];
+  /** By the name of each of its drivers. The lists are empty until it is prepared. */
+  devices: ReadonlyMap<string, readonly PreparedDevice[]>;
+}
+
+export interface ClaimCheckpoint {
+  /** @throws if it is damaged */
+  read(): Promise<readonly ClaimRecord[]>;
+  write(records: readonly ClaimRecord[]): Promise<void>;
 }
 
 export interface ClaimManagerOptions {
   readonly client: ApiClient;
   readonly findDriver: (name: string) => DraDriver | undefined;
   /** Undefined on hollow nodes, which have no files. */
-  readonly checkpointFile: StateFile | undefined;
+  readonly checkpoint: ClaimCheckpoint | undefined;
 }
 
 export class ClaimManager {
@@ -67,14 +74,8 @@ export class ClaimManager {
    * @throws if it is damaged
    */
   async start(): Promise<void> {
-    const file = this.#options.checkpointFile;
-    const text = await file?.read();
-    try {
-      if (text !== undefined) this.#records = new Map(Object.entries(JSON.parse(text).claims));
-    } catch (error) {
-      const advice = 'drain the node and delete the file';
-      throw new Error(`Cannot read the checkpoint ${file?.path}: ${messageOf(error)}; ${advice}`, { cause: error });
-    }
+    const records = (await this.#options.checkpoint?.read()) ?? [];
+    this.#records = new Map(records.map((record) => [`${record.claim.namespace}/${record.claim.name}`, record]));
   }
 
   /** @throws Error with the text of the pod's event */
@@ -93,8 +94,8 @@ export class ClaimManager {
         this.#records.set(key, record);
         await this.#save();
         if (this.#prepared.has(record)) return;
-        const devices: PreparedDevice[] = [];
-        for (const name of record.drivers) devices.push(...(await this.#driver(name).prepare(claim)));
+        const devices = new Map<string, readonly PreparedDevice[]>();
+        for (const name of record.devices.keys()) devices.set(name, await this.#driver(name).prepare(claim));
         record.devices = devices;
         await this.#save();
         this.#prepared.add(record);
@@ -121,7 +122,11 @@ export class ClaimManager {
       }
       const drivers = [...new Set(claim.status?.allocation?.devices?.results?.map(({ driver }) => driver))];
       for (const driver of drivers) this.#driver(driver);
-      records.set(key, { claim: { namespace, name, uid }, drivers, podUids: [], devices: [] });
+      records.set(key, {
+        claim: { namespace, name, uid },
+        podUids: [],
+        devices: new Map(drivers.map((driver) => [driver, []])),
+      });
     }
     return records;
   }
@@ -133,7 +138,8 @@ export class ClaimManager {
       if (reference === undefined) return [];
       const record = this.#records.get(reference.key ?? '');
       if (record === undefined) throw new ContainerConfigError(`resource claim ${name} is not prepared`);
-      return record.devices
+      return [...record.devices.values()]
+        .flat()
         .filter(
           ({ requestNames: all }) => !request || all.length === 0 || all.some((one) => one.split('/')[0] === request),
         )
@@ -158,7 +164,7 @@ export class ClaimManager {
         if (others.length === 0) {
           // A call that fails may have had its effect.
           this.#prepared.delete(record);
-          for (const name of record.drivers) await this.#driver(name).unprepare(record.claim);
+          for (const name of record.devices.keys()) await this.#driver(name).unprepare(record.claim);
           this.#records.delete(key);
         }
         record.podUids = others;
@@ -174,8 +180,8 @@ export class ClaimManager {
   }
 
   async #save(): Promise<void> {
-    const file = this.#options.checkpointFile;
-    if (file === undefined) return;
-    await this.#mutex.run('', () => file.write(JSON.stringify({ claims: Object.fromEntries(this.#records) })));
+    const { checkpoint } = this.#options;
+    if (checkpoint === undefined) return;
+    await this.#mutex.run('', () => checkpoint.write([...this.#records.values()]));
   }
 }

@@ -5,10 +5,11 @@ import { ApiClient } from '@wherry/client';
 import { Scope, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
-import { stateFile } from '../host/files.ts';
+
 import { FakeApi } from '../testing/fake-api.ts';
 import { putPod, startTestKubelet, statusOf } from '../testing/test-kubelet.ts';
 import { claimedDevices } from './cdi.ts';
+import { claimCheckpoint } from './checkpoint.ts';
 import { ClaimManager } from './claim-manager.ts';
 import { DraDrivers } from './dra-drivers.ts';
 import { DraPlugin } from './dra-plugin.ts';
@@ -45,7 +46,7 @@ describe('ClaimManager', () => {
     const drivers = new Map([['d', driver]]);
     const start = async () => {
       const options = { client: new ApiClient(api), findDriver: (name) => drivers.get(name) };
-      const manager = new ClaimManager({ ...options, checkpointFile: stateFile(join(folder, 'state')) });
+      const manager = new ClaimManager({ ...options, checkpoint: claimCheckpoint(folder) });
       await manager.start();
       return manager;
     };
@@ -99,7 +100,7 @@ describe('ClaimManager', () => {
   });
 
   it('refuses a damaged checkpoint', async () => {
-    await writeFile(join(folder, 'state'), '{"cla');
+    await writeFile(join(folder, 'dra_manager_state'), '{"cla');
     await expect(setUp().start()).rejects.toThrow(/^Cannot read the checkpoint .*drain the node/);
   });
 });

@@ -60,8 +60,8 @@ export interface KubeletConfig extends Pick<NodeDescription, 'hasCloudProvider' 
   readonly restartBackoffMsMax?: number;
   /** See `ProbeManagerOptions`. */
   readonly probesOnSync?: boolean | undefined;
-  /** See `DiskVolumesOptions`. */
-  readonly mountsEachSecret?: boolean | undefined;
+  /** Whether it also keeps the files and mounts that only the official kubelet needs, so that this one can take over. */
+  readonly hasUpstreamFiles?: boolean | undefined;
   readonly hasSeccompDefault?: boolean;
   /** The feature gate ContainerStopSignals is off. */
   readonly ignoresStopSignals?: boolean;

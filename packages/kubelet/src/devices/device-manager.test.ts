@@ -62,6 +62,7 @@ it('tracks a plugin’s devices, and assigns each to one container only', async 
     ],
     devices: [{ hostPath: '/dev/null', containerPath: '/dev/b', readOnly: false }],
     cdiDevices: [],
+    annotations: {},
   });
   expect(await devices.allocate(pod('p1'), container('main', 1))).toEqual(first);
   await expect(devices.allocate(pod('p2'), container('main', 2))).rejects.toThrow(

@@ -9,7 +9,7 @@ import { messageOf } from '@wherry/formats';
 import { realPath } from '../plugins/node-paths.ts';
 import { ContainerConfigError } from '../podspec/environment.ts';
 import type { Device, Mount } from '../runtime/runtime.ts';
-import { type DeviceCheckpoint, readCheckpoint, writeCheckpoint } from './checkpoint.ts';
+import { type Assignment, byPod, type DeviceCheckpoint, readCheckpoint, writeCheckpoint } from './checkpoint.ts';
 import type { DevicePlugin } from './device-plugin.ts';
 import type { ContainerAllocation, RegisterRequest } from './messages.ts';
 import { chooseDevices, offerDevices } from './plan/allocation.ts';
@@ -22,6 +22,7 @@ export interface AllocatedDevices {
   readonly devices: readonly Device[];
   /** Container Device Interface (CDI) names. */
   readonly cdiDevices: readonly string[];
+  readonly annotations?: Readonly<Record<string, string>>;
 }
 
 /** By resource name: the number of all devices and of the healthy ones. */
@@ -39,7 +40,6 @@ export interface DeviceManagerOptions {
 const SUPPORTED_VERSION = 'v1beta1';
 /** Upstream's endpointStopGracePeriod: the time a plugin has to come back, for example after an upgrade. */
 const STOP_GRACE_MS = 300_000;
-const CHECKPOINT_FILE = 'devices.json';
 
 export class DeviceManager {
   readonly #options: DeviceManagerOptions;
@@ -47,7 +47,7 @@ export class DeviceManager {
   readonly #plugins = new Map<string, DevicePlugin>();
   /** Serializes allocations, which await the plugin: two containers could otherwise get the same device. */
   readonly #mutex = new KeyedMutex();
-  #checkpoint: DeviceCheckpoint = { resources: new Set(), pods: new Map() };
+  #checkpoint: DeviceCheckpoint = { resources: new Set(), assignments: [] };
   /** Called when `amounts` may have changed. */
   onChange: () => void = () => undefined;
 
@@ -60,7 +60,7 @@ export class DeviceManager {
     await mkdir(this.#folder, { recursive: true, mode: 0o750 });
     const { logger, scope } = this.#options;
     try {
-      this.#checkpoint = readCheckpoint(join(this.#folder, CHECKPOINT_FILE));
+      this.#checkpoint = await readCheckpoint(this.#folder);
     } catch (error) {
       logger.warn(
         { err: error },
@@ -98,8 +98,12 @@ export class DeviceManager {
       const plugin = this.#plugins.get(resource);
       if (plugin === undefined) throw new ContainerConfigError(`no registered device plugin for resource ${resource}`);
       try {
-        const ids = await this.#mutex.run('choose', () => this.#assign(pod, container, resource, count, plugin));
-        allocations.push(await plugin.allocate(ids));
+        const assignment = await this.#mutex.run('choose', () => this.#assign(pod, container, resource, count, plugin));
+        const { allocation, encoded } = await plugin.allocate(assignment.ids);
+        allocations.push(allocation);
+        if (assignment.response === encoded) continue;
+        assignment.response = encoded;
+        await this.#saveCheckpoint();
       } catch (error) {
         if (error instanceof ContainerConfigError) throw error;
         throw new ContainerConfigError(`Allocate failed for ${resource}: ${messageOf(error)}`, { cause: error });
@@ -115,15 +119,17 @@ export class DeviceManager {
     resource: string,
     count: number,
     plugin: DevicePlugin,
-  ): Promise<readonly string[]> {
+  ): Promise<Assignment> {
     const podUid = pod.metadata.uid;
-    const { pods } = this.#checkpoint;
-    const known = pods.get(podUid)?.get(name)?.get(resource);
+    const { assignments } = this.#checkpoint;
+    const known = assignments.find(
+      (one) => one.podUid === podUid && one.container === name && one.resource === resource,
+    );
     if (known !== undefined) return known;
-    for (const uid of pods.keys()) if (uid !== podUid && this.#options.isOver(uid)) pods.delete(uid);
+    const held = assignments.filter((one) => one.podUid === podUid || !this.#options.isOver(one.podUid));
     const initial = pod.spec?.initContainers ?? [];
     const predecessors = initial.filter((init) => init.name !== name && !isSidecar(init)).map((init) => init.name);
-    const offer = offerDevices({ podUid, resource, count, predecessors }, plugin.healthy, pods);
+    const offer = offerDevices({ podUid, resource, count, predecessors }, plugin.healthy, byPod(held));
     const preferred = await plugin.preferred(offer.available, offer.mustInclude, count);
     const ids = chooseDevices(offer, count, preferred);
     if (ids === undefined) {
@@ -131,14 +137,14 @@ export class DeviceManager {
         `requested number of devices unavailable for ${resource}. Requested: ${count}, Available: ${offer.available.length}`,
       );
     }
-    const ofPod = pods.get(podUid) ?? new Map<string, Map<string, readonly string[]>>();
-    pods.set(podUid, ofPod.set(name, (ofPod.get(name) ?? new Map()).set(resource, ids)));
+    const assignment = { podUid, container: name, resource, ids, response: '' };
+    this.#checkpoint.assignments = [...held, assignment];
     await this.#saveCheckpoint();
-    return ids;
+    return assignment;
   }
 
   #saveCheckpoint(): Promise<void> {
-    return this.#mutex.run('write', () => writeCheckpoint(join(this.#folder, CHECKPOINT_FILE), this.#checkpoint));
+    return this.#mutex.run('write', () => writeCheckpoint(this.#folder, this.#checkpoint));
   }
 
   #granted(allocations: readonly ContainerAllocation[]): AllocatedDevices {
@@ -159,6 +165,7 @@ export class DeviceManager {
         readOnly: !permissions.includes('w'),
       })),
       cdiDevices: allocations.flatMap(({ cdiDevices }) => cdiDevices.map(({ name }) => name)),
+      annotations: Object.fromEntries(allocations.flatMap(({ annotations }) => Object.entries(annotations))),
     };
   }
 

@@ -62,13 +62,14 @@ export class DevicePlugin implements Disposable {
     return answer.containers[0]?.ids ?? [];
   }
 
-  async allocate(ids: readonly string[]): Promise<ContainerAllocation> {
+  /** @returns the plugin's response, also encoded as the checkpoint has it */
+  async allocate(ids: readonly string[]): Promise<{ allocation: ContainerAllocation; encoded: string }> {
     type Answer = { readonly containers: readonly ContainerAllocation[] };
     const answer = await this.#client.call<Answer>(methods.allocate, { containers: [{ ids }] }, CALL_MS_MAX);
     const [allocation] = answer.containers;
     if (allocation === undefined) throw new Error('the device plugin allocated nothing');
     if (this.#options?.preStartRequired === true) await this.#client.call(methods.preStart, { ids }, CALL_MS_MAX);
-    return allocation;
+    return { allocation, encoded: deviceMessages.encode('ContainerAllocation', allocation).toString('base64') };
   }
 
   [Symbol.dispose](): void {

@@ -23,6 +23,7 @@ export const deviceMessages = new MessageSet({
     environment: [1, 'text-map'],
     mounts: [2, 'PluginMount[]'],
     devices: [3, 'DeviceFile[]'],
+    annotations: [4, 'text-map'],
     cdiDevices: [5, 'CdiDevice[]'],
   },
   AllocateResponse: { containers: [1, 'ContainerAllocation[]'] },
@@ -52,6 +53,7 @@ export interface ContainerAllocation {
     /** Any of the letters `r`, `w` and `m`. */
     readonly permissions: string;
   }[];
+  readonly annotations: Readonly<Record<string, string>>;
   readonly cdiDevices: readonly { readonly name: string }[];
 }
 

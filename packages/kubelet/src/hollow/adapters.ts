@@ -27,7 +27,7 @@ export function hollowAdapters(
     prober: hollowProber(runtime),
     startServices: async ({ events, pulls }) => ({
       volumes: hollowVolumes,
-      claims: new ClaimManager({ client, findDriver: () => hollowDriver, checkpointFile: undefined }),
+      claims: new ClaimManager({ client, findDriver: () => hollowDriver, checkpoint: undefined }),
       files: undefined,
       puller: new ImagePuller({
         runtime,

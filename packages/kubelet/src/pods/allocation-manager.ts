@@ -1,15 +1,16 @@
 // Allocates the node's resources to pods: admission, in-place resize, and preemption for critical pods.
 // Upstream: pkg/kubelet/allocation/allocation_manager.go.
 import { type BoundPod, isPodActive, type Node } from '@wherry/api';
-import { jsonEqual } from '@wherry/formats';
 import { isCriticalPod } from '../podspec/pod-kind.ts';
 import { type Rejection, type Reservation, reservationOf } from './plan/admission.ts';
 import { rejectedStatus, type TerminationReason } from './plan/pod-status.ts';
 import { podsToPreempt, preemptionFailure } from './plan/preemption.ts';
 import {
+  type Allocation,
   allocatedPod,
   byPrecedence,
   decideResize,
+  isSameResources,
   knownAllocation,
   type PendingResize,
   resizeMessage,
@@ -75,6 +76,22 @@ export class AllocationManager {
     return state.allocation === undefined ? pod : allocatedPod(pod, state.allocation);
   }
 
+  /** @param allocated the pod with the resources that its sync gives it */
+  checkpoint(state: PodState, allocated: BoundPod): Promise<void> | undefined {
+    const isCurrent = state.allocation === undefined || allocatedPod(allocated, state.allocation) === allocated;
+    // A resize that was allocated during the sync has woken the pod, and its next sync records it.
+    if (!isCurrent) return undefined;
+    const { checkpoints, logger } = this.#environment;
+    // As upstream, a full disk does not keep the pod from running.
+    return checkpoints
+      ?.record(allocated, state.resizeInProgress === undefined)
+      .catch((error: unknown) => logger.warn({ err: error }, 'Failed to save pod resource information checkpoint'));
+  }
+
+  #knownAllocation(pod: BoundPod): Allocation {
+    return knownAllocation(pod, this.#environment.checkpoints?.allocated(pod.metadata.uid));
+  }
+
   /** Retries the deferred resizes in upstream's order, after a pod has terminated, shrunk or been removed. */
   retryDeferredResizes(): void {
     const deferred: { readonly state: PodState; readonly pod: BoundPod; readonly pending: PendingResize }[] = [];
@@ -100,7 +117,7 @@ export class AllocationManager {
   #allocateResize(state: PodState, pod: BoundPod): boolean {
     const { admission, events, clock } = this.#environment;
     if (admission === undefined) return false;
-    state.allocation ??= knownAllocation(pod);
+    state.allocation ??= this.#knownAllocation(pod);
     const before = state.pendingResize;
     const outcome = decideResize(pod, state.allocation, () => this.#reservations(state), admission.node);
     const pending = outcome?.pending && stillPending(before, outcome.pending, pod, clock.monotonicMs());
@@ -116,7 +133,7 @@ export class AllocationManager {
       return false;
     }
     for (const [name, resources] of outcome.allocation) {
-      if (!jsonEqual(resources, state.allocation.get(name))) state.resized.add(name);
+      if (!isSameResources(resources, state.allocation.get(name))) state.resized.add(name);
     }
     state.allocation = outcome.allocation;
     state.resizeInProgress = { generation };
@@ -133,7 +150,7 @@ export class AllocationManager {
     const { admission, cache, events, status, clock, logger, counters } = this.#environment;
     const hasContainers = cache.get(state.identity.uid) !== undefined;
     // A resize that is pending takes no room.
-    const pod = hasContainers ? allocatedPod(desired, knownAllocation(desired)) : desired;
+    const pod = hasContainers ? allocatedPod(desired, this.#knownAllocation(desired)) : desired;
     const take = (reservation: Reservation) => {
       state.reservation = reservation;
     };

@@ -48,7 +48,10 @@ export interface ContainerFiles {
     environment: ContainerSpec['environment'],
     security: EffectiveSecurity,
   ): Promise<
-    Pick<ContainerSpec, 'environment' | 'mounts' | 'devices' | 'cdiDevices' | 'seccompProfile' | 'seccompPath'>
+    Pick<
+      ContainerSpec,
+      'environment' | 'mounts' | 'devices' | 'cdiDevices' | 'annotations' | 'seccompProfile' | 'seccompPath'
+    >
   >;
 }
 
@@ -58,6 +61,8 @@ export interface ContainerInputs {
   /** The pod's current runtime state. */
   readonly runtime: RuntimePod;
   readonly sandboxId: string;
+  /** Whether the runtime provides /etc/resolv.conf in that sandbox. */
+  readonly hasResolvConf?: boolean | undefined;
   readonly podIps: readonly string[];
   readonly attempt: number;
   readonly backoffMs: number;
@@ -163,5 +168,6 @@ export async function containerSpec(inputs: ContainerInputs, sources: SpecSource
     processes: processNamespace(inputs),
     hostIpc: pod.spec?.hostIPC === true,
     podAnnotations: pod.metadata.annotations,
+    recorded: container,
   };
 }

@@ -20,6 +20,7 @@ import { RuntimeError } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import { type ImageVolumesOutcome, withImageVolumes } from './image-volumes.ts';
 import { runHook } from './lifecycle-hooks.ts';
+import { writeHostsFile } from './name-files.ts';
 import { podGraceSeconds } from './plan/termination.ts';
 import { orAborted, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { killContainer } from './pod-termination.ts';
@@ -151,8 +152,10 @@ export async function startContainer(
   const started = startPodWait(state, environment);
   let created: string;
   try {
-    const notOlderThanMs = state.changedAtMs;
-    const spec = await environment.makeSpec({ ...inputs, ...resolved, attempt, backoffMs, notOlderThanMs });
+    await writeHostsFile(pod, inputs.podIps, environment);
+    const hasResolvConf = await environment.runtime.providesResolvConf?.(inputs.sandboxId);
+    const run = { attempt, backoffMs, hasResolvConf, notOlderThanMs: state.changedAtMs };
+    const spec = await environment.makeSpec({ ...inputs, ...resolved, ...run });
     signal.throwIfAborted();
     created = await environment.runtime.createContainer(spec, signal);
   } catch (error) {

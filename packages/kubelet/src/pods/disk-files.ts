@@ -1,6 +1,6 @@
 // The files and devices of pods and their containers, on the node's disk.
 
-import { chmod, mkdir, writeFile } from 'node:fs/promises';
+import { chmod, lstat, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import type { BoundPod, Container, FileKeySelector } from '@wherry/api';
 import { readText } from '@wherry/daemon';
@@ -27,11 +27,26 @@ export function diskPodFiles(rootDirectory: string, resolvConf: string): PodFile
   return {
     hostResolver: () => readHostResolver(resolvConf),
     hostHosts: async () => readText('/etc/hosts'),
-    prepare: (podUid) => mkdir(pathsOf(podUid).root, { recursive: true, mode: 0o750 }),
-    write: (podUid, file, text) => writeFile(pathsOf(podUid)[file], text, { mode: 0o644 }),
-    terminationMessage: ({ podUid, name, attempt }, bytesMax) =>
-      readTail(pathsOf(podUid).terminationLog(name, attempt), bytesMax).catch(unlessMissing),
+    write: (podUid, file, text) => writeMounted(pathsOf(podUid)[file], text),
+    terminationMessage: ({ podUid, name, attempt, terminationLog }, bytesMax) =>
+      readTail(terminationLog ?? pathsOf(podUid).terminationLog(name, attempt), bytesMax).catch(unlessMissing),
   };
+}
+
+/** Writes in place, since running containers have the file mounted. They never see an unchanged one empty. */
+async function writeMounted(path: string, text: string): Promise<void> {
+  await mkdir(dirname(path), { recursive: true, mode: 0o750 });
+  await removeIfDirectory(path);
+  const found = await lstat(path).catch(unlessMissing);
+  const isCurrent = found?.size === Buffer.byteLength(text) && (await readFile(path, 'utf8')) === text;
+  if (!isCurrent) await writeFile(path, text);
+  await chmod(path, 0o644);
+}
+
+/** A runtime makes a directory where the source of a mount is missing. Release 0.5.0 has left such directories. */
+async function removeIfDirectory(path: string): Promise<void> {
+  const found = await lstat(path).catch(unlessMissing);
+  if (found?.isDirectory() === true) await rm(path, { recursive: true });
 }
 
 export interface DiskContainerFilesOptions {
@@ -60,6 +75,7 @@ export function diskContainerFiles(options: DiskContainerFilesOptions): Containe
         mounts: visibleMounts([...granted.mounts, ...volumes, ...claimed.mounts]),
         devices: [...volumeDevices(mountInputs), ...granted.devices, ...claimed.devices],
         cdiDevices: [...granted.cdiDevices, ...claimed.cdiDevices],
+        annotations: granted.annotations ?? {},
         ...(await seccompProfile(security, rootDirectory)),
       };
     },
@@ -95,9 +111,11 @@ async function kubeletMounts(rootDirectory: string, inputs: ContainerInputs): Pr
     propagation: 'private',
     relabel: true,
   });
+  await removeIfDirectory(paths.resolvConf);
+  const resolvConf = bind(paths.resolvConf, '/etc/resolv.conf', container.securityContext?.readOnlyRootFilesystem);
   return [
     bind(paths.etcHosts, '/etc/hosts'),
-    bind(paths.resolvConf, '/etc/resolv.conf', container.securityContext?.readOnlyRootFilesystem === true),
+    ...(inputs.hasResolvConf === true ? [] : [resolvConf]),
     bind(log, resolve('/', container.terminationMessagePath ?? '/dev/termination-log')),
   ];
 }

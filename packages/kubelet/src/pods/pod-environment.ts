@@ -16,6 +16,7 @@ import type { RuntimeContainer, RuntimePod, StartFailure } from '../runtime/plan
 import type { ContainerSpec, PodIdentity, Runtime } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import type { PodVolumes } from '../volumes/pod-volumes.ts';
+import type { AllocationCheckpoints } from './allocation-checkpoints.ts';
 import type { ContainerInputs } from './container-spec.ts';
 import type { Reservation } from './plan/admission.ts';
 import { type PodStatusInputs, podStatus, type TerminationReason, withReported } from './plan/pod-status.ts';
@@ -42,6 +43,8 @@ export interface PodEnvironment {
   readonly files: PodFiles | undefined;
   /** Absent on nodes without a disk. */
   readonly logs?: PodLogs | undefined;
+  /** Only with --stand-in. */
+  readonly checkpoints?: AllocationCheckpoints | undefined;
   /** @throws ContainerConfigError when a reference cannot be resolved now */
   readonly makeSpec: (inputs: ContainerInputs) => Promise<ContainerSpec>;
   readonly runtimeHandler: RuntimeHandlerOf;
@@ -67,8 +70,6 @@ export interface PodFiles {
   hostResolver(): Promise<ResolverConfig>;
   /** The node's own /etc/hosts. */
   hostHosts(): Promise<string>;
-  /** Called before the first `write` for a sandbox. */
-  prepare(podUid: string): Promise<unknown>;
   write(podUid: string, file: 'etcHosts' | 'resolvConf', text: string): Promise<void>;
   /** The end of what the container wrote to its termination log. */
   terminationMessage(container: RuntimeContainer, bytesMax: number): Promise<Buffer | undefined>;

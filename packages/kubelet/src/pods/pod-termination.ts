@@ -7,6 +7,7 @@ import { pause } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import { waitAtMost } from '../concurrency/deadline.ts';
 import { containerNamed } from '../podspec/pod-containers.ts';
+import { isStaticPod } from '../podspec/pod-kind.ts';
 import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
 import { runHook } from './lifecycle-hooks.ts';
 import { allocatedPod } from './plan/resize.ts';
@@ -137,7 +138,7 @@ export async function stopAllContainers(
   environment: PodEnvironment,
   signal: AbortSignal,
 ): Promise<void> {
-  const pod = state.pod;
+  const pod = state.pod ?? podOfHooks(runtime);
   // After a kubelet restart only the API's conditions are known.
   const conditions = environment.status.get(state.identity.uid)?.conditions ?? pod?.status?.conditions;
   const ready = isConditionTrue(conditions, 'Ready');
@@ -152,6 +153,17 @@ export async function stopAllContainers(
     }
   }
   await Promise.all(kills);
+}
+
+/**
+ * As much of an orphan as its preStop hooks need; undefined if the runtime knows of none.
+ * Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go, restoreSpecsFromContainerLabels.
+ */
+function podOfHooks({ uid, name, namespace, containers: found }: RuntimePod): BoundPod | undefined {
+  const running = found.filter(({ phase }) => phase === 'running');
+  if (running.every(({ preStop }) => preStop === undefined)) return undefined;
+  const containers = running.map(({ name, preStop }) => ({ name, ...(preStop && { lifecycle: { preStop } }) }));
+  return { metadata: { uid, name, namespace }, spec: { containers } };
 }
 
 /** Stops the pod's containers and sets its final status. The containers are kept for their logs. */
@@ -179,7 +191,8 @@ export async function syncTerminatingPod(
       environment.events.pod(state.pod, 'Warning', 'FailedKillPod', `error killing pod: ${why}`);
     throw error;
   });
-  if (!deleted) {
+  // The next version of a static pod starts before this one is removed, and may need its host ports.
+  if (!deleted || state.pod === undefined || isStaticPod(state.pod)) {
     await Promise.all(after.sandboxes.filter(({ ready }) => ready).map(({ id }) => runtime.stopSandbox(id)));
     await network?.release(uid, after.sandboxes);
     await cache.refresh(state.identity);
@@ -236,6 +249,7 @@ export async function removePod(state: PodState, environment: PodEnvironment): P
   if (state.cleaned) return;
   await environment.claims.tearDown(uid);
   await volumes.tearDown(uid);
+  state.released = true;
   status.finish(uid);
   const { sandboxes } = cache.get(uid) ?? (await cache.refresh(state.identity));
   await removeContainers(state, environment);

@@ -207,6 +207,7 @@ export class PodWorkers {
 
     for (const pod of found) this.wake(pod.uid);
     const isKnown = (uid: string) => this.#states.has(uid) || this.#environment.cache.get(uid) !== undefined;
+    this.#environment.checkpoints?.retain(isKnown);
     scope.run('remove orphaned volumes', (stop) => removeOrphanedVolumes(isKnown, this.#environment, stop));
   }
 
@@ -227,7 +228,10 @@ export class PodWorkers {
     const { uid } = pod.metadata;
     const known = this.#states.get(uid);
     // The pod is being terminated as an orphan. It starts again afterwards.
-    if (known?.removed === true) return;
+    if (known?.removed === true) {
+      this.wake(uid);
+      return;
+    }
     const state = known ?? newPodState(identityOf(pod), pod, this.#environment.clock.monotonicMs());
     this.#states.set(uid, state);
     if (known === undefined) this.#allocations.adopt(state, pod);
@@ -313,7 +317,10 @@ export class PodWorkers {
     const { signal } = state.cancelSync;
     const record = this.#beginSync(state);
     try {
-      const outcome = await syncPod(state, this.#allocations.allocated(state, pod), this.#environment, signal);
+      const allocated = this.#allocations.allocated(state, pod);
+      await this.#allocations.checkpoint(state, allocated);
+      const outcome = await syncPod(state, allocated, this.#environment, signal);
+      await this.#allocations.checkpoint(state, allocated);
       return outcome.kind === 'terminated' ? undefined : outcome.afterMs;
     } catch (error) {
       if (state.cancelSync.signal.aborted && !stop.aborted) return undefined;
@@ -339,12 +346,16 @@ export class PodWorkers {
     };
   }
 
-  /** A static pod whose manifest changed waits until its predecessor is gone, since they may use the same ports. */
+  /**
+   * A static pod whose manifest changed waits until its predecessor has terminated and released its volumes, since they
+   * may use the same ports. It does not wait for the removal of dead containers, which the runtime may refuse.
+   */
   #hasPredecessor(state: PodState): boolean {
     if (state.reservation !== undefined || state.pod === undefined || !isStaticPod(state.pod)) return false;
     const { namespace, name } = state.identity;
     return [...this.#states.values()].some(
-      (other) => other !== state && other.identity.namespace === namespace && other.identity.name === name,
+      (other) =>
+        other !== state && !other.released && other.identity.namespace === namespace && other.identity.name === name,
     );
   }
 
@@ -357,15 +368,30 @@ export class PodWorkers {
       if (state.termination?.isEviction === true) await removeContainers(state, this.#environment);
       return;
     }
-    await removePod(state, this.#environment);
+    try {
+      await removePod(state, this.#environment);
+    } catch (error) {
+      if (!state.released || this.#returned(state) === undefined) throw error;
+      this.#environment.logger.warn(
+        { err: error, pod: state.identity },
+        'a pod starts again beside its dead containers',
+      );
+    }
     // While finalizers keep the object, its state is kept too, so that the pod is not started again.
     if (!state.removed) return;
-    assert(state.cleaned, () => `Pod ${uid} is forgotten before its containers, volumes and address are removed`);
+    const returned = this.#returned(state);
+    const isSafe = state.cleaned || returned !== undefined;
+    assert(isSafe, () => `Pod ${uid} is forgotten before its containers, volumes and address are removed`);
     this.#environment.status.forget(uid);
+    this.#environment.checkpoints?.forget(uid);
     this.#states.delete(uid);
-    const { namespace, name } = state.identity;
-    const present = this.#options.pods.get(`${namespace}/${name}`);
-    if (present?.metadata.uid === uid) this.#updated(present);
+    if (returned !== undefined) this.#updated(returned);
+  }
+
+  /** A pod that was removed and is wanted again under the same UID, as when a static pod's manifest is moved back. */
+  #returned({ identity, removed }: PodState): BoundPod | undefined {
+    const present = this.#options.pods.get(`${identity.namespace}/${identity.name}`);
+    return removed && present?.metadata.uid === identity.uid ? present : undefined;
   }
 }
 

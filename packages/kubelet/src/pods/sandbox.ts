@@ -1,4 +1,4 @@
-// Creates a pod's sandbox: the namespaces that its containers share, its addresses, /etc/hosts and /etc/resolv.conf.
+// Creates a pod's sandbox: the namespaces that its containers share, its addresses and its resolver.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_sandbox.go.
 
 import { allContainers, type BoundPod } from '@wherry/api';
@@ -7,17 +7,10 @@ import { messageOf } from '@wherry/formats';
 import { podDescription } from '../apiclient/pod-events.ts';
 import { podCgroup } from '../cgroups/plan/pod-cgroup.ts';
 import { requestedHostPorts } from '../network/plan/cni.ts';
-import {
-  formatResolvConf,
-  nodeHostsFile,
-  podHostname,
-  podHostsFile,
-  podResolver,
-  truncateResolver,
-  wantsClusterDns,
-} from '../network/plan/dns.ts';
+import { podHostname } from '../network/plan/dns.ts';
 import { normalSysctl } from '../podspec/sysctls.ts';
 import { identityOf, type SandboxSpec } from '../runtime/runtime.ts';
+import { sandboxResolver, writeResolvConf } from './name-files.ts';
 import { podGraceSeconds } from './plan/termination.ts';
 import type { PodEnvironment } from './pod-environment.ts';
 import { logSyncError } from './sync-error.ts';
@@ -132,21 +125,16 @@ async function createSandbox(pod: BoundPod, attempt: number, environment: PodEnv
   const cni = hasOwnNetwork ? await network?.cniNetwork() : undefined;
   const ips = hasOwnNetwork && cni === undefined ? await network?.reserve(uid) : undefined;
   const podIps = ips ?? hostIps;
-  // The files are written while the sandbox is created and started.
-  const files = writeDnsFiles(pod, podIps, environment);
-  files.catch(() => undefined);
-  const id = await runtime.createSandbox(sandboxSpec(pod, attempt, ips, dns.domain, handler), signal);
+  const resolver = await sandboxResolver(pod, environment);
+  const id = await runtime.createSandbox({ ...sandboxSpec(pod, attempt, ips, dns.domain, handler), resolver }, signal);
   try {
+    await writeResolvConf(pod, id, resolver, environment);
     // Containers need the addresses for their environment, so they wait for CNI plugins.
     let wired = await runtime.wiredAddresses?.(id);
     if (wired !== undefined) await network?.adopt(uid, wired);
     else if (cni !== undefined)
       wired = await network?.attachByCni(pod, { id, pid: await runtime.startSandbox(id, signal) }, cni);
-    if (wired !== undefined) {
-      await files;
-      await writeHostsFile(pod, wired, environment);
-      return { id, podIps: wired, started: Promise.resolve() };
-    }
+    if (wired !== undefined) return { id, podIps: wired, started: Promise.resolve() };
     if (hasOwnNetwork && ips === undefined) throw new Error(`failed to find network info for sandbox "${id}"`);
   } catch (error) {
     await runtime.remove(id);
@@ -155,36 +143,6 @@ async function createSandbox(pod: BoundPod, attempt: number, environment: PodEnv
   const start = async (): Promise<void> => {
     const pid = await runtime.startSandbox(id, signal);
     if (ips !== undefined) await network?.attach(pod, { id, pid, ips });
-    await files;
   };
   return { id, podIps, started: start() };
-}
-
-async function writeDnsFiles(pod: BoundPod, podIps: readonly string[], environment: PodEnvironment): Promise<void> {
-  const { files, dns, events, logger } = environment;
-  if (files === undefined) return;
-  await files.prepare(pod.metadata.uid);
-  const { resolver, problems } = truncateResolver(podResolver(pod, dns, await files.hostResolver()));
-  if (dns.nameservers.length === 0 && wantsClusterDns(pod)) {
-    const why = 'kubelet does not have ClusterDNS IP configured and cannot create Pod using "ClusterFirst" policy.';
-    const message = `pod: "${podDescription(pod)}". ${why} Falling back to "Default" policy.`;
-    events.pod(pod, 'Warning', 'MissingClusterDNS', message);
-  }
-  for (const { limit, message } of problems) {
-    events.pod(pod, 'Warning', 'DNSConfigForming', message);
-    logger.warn({ err: message, pod: identityOf(pod) }, `${limit} limits exceeded`);
-  }
-  await Promise.all([
-    writeHostsFile(pod, podIps, environment),
-    files.write(pod.metadata.uid, 'resolvConf', formatResolvConf(resolver)),
-  ]);
-}
-
-async function writeHostsFile(pod: BoundPod, podIps: readonly string[], { files, dns }: PodEnvironment): Promise<void> {
-  if (files === undefined) return;
-  const hosts =
-    pod.spec?.hostNetwork === true
-      ? nodeHostsFile(pod, await files.hostHosts())
-      : podHostsFile(pod, podIps, dns.domain);
-  await files.write(pod.metadata.uid, 'etcHosts', hosts);
 }

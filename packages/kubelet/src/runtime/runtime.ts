@@ -2,7 +2,7 @@
 // implement it, and all pass the cases in testing/runtime-cases.ts.
 
 import type { Readable, Writable } from 'node:stream';
-import type { BoundPod, SELinuxOptions } from '@wherry/api';
+import type { BoundPod, Container, SELinuxOptions } from '@wherry/api';
 import type { PodSource } from '../apiclient/pod-source.ts';
 import type { CgroupLimits, CgroupSettings } from '../cgroups/plan/container-cgroup.ts';
 import type { PodCgroup } from '../cgroups/plan/pod-cgroup.ts';
@@ -43,6 +43,8 @@ export interface SandboxSpec {
   readonly hostPorts?: readonly { protocol: string; hostIp: string; hostPort: number; containerPort: number }[];
   readonly annotations?: Readonly<Record<string, string>> | undefined;
   readonly labels?: Readonly<Record<string, string>> | undefined;
+  /** What /etc/resolv.conf says. */
+  readonly resolver?: Readonly<Record<'nameservers' | 'searches' | 'options', readonly string[]>> | undefined;
 }
 
 export interface Mount {
@@ -75,6 +77,10 @@ export interface ContainerSpec {
   readonly specHash: string;
   /** The same as the official kubelet computes it, which a CRI runtime keeps for that kubelet. */
   readonly officialSpecHash?: string;
+  /** A CRI runtime keeps these for a kubelet that meets the container without its pod. */
+  readonly recorded?: Pick<Container, 'terminationMessagePath' | 'terminationMessagePolicy' | 'ports' | 'lifecycle'>;
+  /** Those that device plugins ask for. Only a CRI runtime takes them. */
+  readonly annotations?: Readonly<Record<string, string>>;
   readonly backoffMs: number;
   readonly graceSeconds: number;
   readonly image: string;
@@ -238,6 +244,8 @@ export interface Runtime {
   startSandbox(id: string, signal?: AbortSignal): Promise<number>;
   /** The addresses of a sandbox that the runtime has connected with its own CNI plugins; undefined if it has not. */
   wiredAddresses?(id: string): Promise<readonly string[] | undefined>;
+  /** Whether the runtime gives the sandbox's containers their /etc/resolv.conf. Otherwise the kubelet mounts a file. */
+  providesResolvConf?(sandboxId: string): Promise<boolean>;
   /** Kills what still runs in it. The sandbox stays listed until removed. */
   stopSandbox(id: string): Promise<void>;
   createContainer(spec: ContainerSpec, signal?: AbortSignal): Promise<string>;

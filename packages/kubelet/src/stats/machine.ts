@@ -30,8 +30,8 @@ export function linuxMachine(clock: Clock): Machine {
   const groups = new CgroupReader();
   return {
     total() {
-      const container = groups.container(clock.now());
-      if (container !== undefined) return container;
+      const root = groups.root(clock.now());
+      if (root !== undefined) return root;
       const stat = readFileSync('/proc/stat', 'utf8');
       const memory = readFileSync('/proc/meminfo', 'utf8');
       const load = readFileSync('/proc/loadavg', 'utf8');

@@ -6,6 +6,10 @@ import { PluginClient } from '../plugins/plugin-client.ts';
 
 const register = { path: 'v1beta1.Registration/Register', request: 'RegisterRequest', response: 'Nothing' };
 
+/** Only the official kubelet calls it. */
+const getOptions = { path: 'v1beta1.DevicePlugin/GetDevicePluginOptions', request: 'Nothing', response: 'Options' };
+const options = { getPreferredAllocationAvailable: true };
+
 let started = 0;
 
 export interface DevicePlugin {
@@ -26,6 +30,7 @@ export async function startDevicePlugin(
   const server = new Server();
   let tell: (devices: Readonly<Record<string, string>>) => void = () => undefined;
   const handlers = {
+    getOptions: (_: unknown, done: (error: null, value: object) => void) => done(null, options),
     list: (call: { write(value: object): void }) => {
       tell = (now) => call.write({ devices: Object.entries(now).map(([id, health]) => ({ id, health })) });
       tell(devices);
@@ -47,8 +52,8 @@ export async function startDevicePlugin(
     },
   };
   const definition = Object.fromEntries(
-    (['list', 'prefer', 'allocate'] as const).map((name) => {
-      const { path, request, response } = methods[name];
+    (['getOptions', 'list', 'prefer', 'allocate'] as const).map((name) => {
+      const { path, request, response } = { ...methods, getOptions }[name];
       const ends = {
         requestSerialize: (value: object) => messages.encode(request, value),
         requestDeserialize: (bytes: Buffer) => messages.decode<object>(request, bytes),
@@ -67,7 +72,6 @@ export async function startDevicePlugin(
     server.bindAsync(address, ServerCredentials.createInsecure(), (error) => (error ? reject(error) : resolve()));
   });
   using client = new PluginClient(join(folder, 'kubelet.sock'), messages, stallFreeClock);
-  const options = { getPreferredAllocationAvailable: true };
   await client.call(register, { version, endpoint, resourceName, options }, 5_000);
   return { list: (now) => tell(now), stop: () => server.forceShutdown() };
 }

@@ -13,8 +13,10 @@ import { podPaths, podsRoot } from './mount/paths.ts';
 import { VolumeError } from './plan/volume-payload.ts';
 import { IN_USE_BY_ANOTHER_POD } from './plan/volume-use.ts';
 
-/** Each returns the mount point. */
+/** Each method returns the mount point. */
 interface Mounter {
+  /** As upstream, a directory is also mounted if it has no mount options. */
+  readonly bindsAll?: boolean;
   device(device: DeviceVolume): Promise<string>;
   directory(path: string, mountOptions: readonly string[]): Promise<string>;
 }
@@ -45,7 +47,8 @@ export async function localVolume(
   if (stats.isBlockDevice()) {
     return at(await mount.device({ name: metadata.name, device: path, fsType: spec?.local?.fsType, mountOptions }));
   }
-  return at(stats.isDirectory() && mountOptions.length > 0 ? await mount.directory(path, mountOptions) : path);
+  const isBound = mountOptions.length > 0 || mount.bindsAll === true;
+  return at(stats.isDirectory() && isBound ? await mount.directory(path, mountOptions) : path);
 }
 
 /**
@@ -71,6 +74,6 @@ export async function bindWithOptions(
 ): Promise<string> {
   await mkdir(target, { recursive: true, mode: 0o750 });
   if (!(await mountsBelow(target)).includes(target)) await run('mount', ['--bind', path, target]);
-  await run('mount', ['-o', ['remount', 'bind', ...options].join(), target]);
+  if (options.length > 0) await run('mount', ['-o', ['remount', 'bind', ...options].join(), target]);
   return target;
 }

@@ -8,7 +8,9 @@ import { numericId } from '../podspec/security.ts';
 import type { CsiVolumes } from './csi/csi-volumes.ts';
 import { mountDevice, releaseDevices } from './device-mounts.ts';
 import { bindWithOptions, localVolume, reserveForPod } from './local-volume.ts';
+import { linkDevice } from './mount/block-devices.ts';
 import type { HostVolume, HostVolumes } from './mount/host-volume.ts';
+import { mountsBelow } from './mount/mounts.ts';
 import { assertResponsive } from './mount/network-filesystem.ts';
 import { applyFsGroup } from './mount/ownership.ts';
 import { podPaths } from './mount/paths.ts';
@@ -21,6 +23,8 @@ import { onlyReadsClaim, volumeModeMismatch, volumeUse } from './plan/volume-use
 
 export interface PersistentVolumesOptions {
   readonly rootDirectory: string;
+  /** See `DiskVolumesOptions`. */
+  readonly hasUpstreamFiles?: boolean | undefined;
   readonly objects: StorageObjects;
   readonly csi: CsiVolumes;
   readonly run: RunCommand;
@@ -70,14 +74,14 @@ export class PersistentVolumes {
     const { csi, run, objects } = this.#options;
     if (volume.csi !== undefined)
       return csi.setUp(volume.name, { pod, source: inlineSource(pod, volume.name, volume.csi) });
-    if (volume.nfs !== undefined) return nfsVolume(run, volume.nfs, [], this.#nfsFolder(pod, volume));
+    if (volume.nfs !== undefined) return nfsVolume(run, volume.nfs, [], this.#nfsFolder(pod, volume.name));
     const claimed = await claimedVolume(pod, volume, objects, notOlderThanMs);
     if (claimed === undefined) throw new VolumeError(`no volume plugin matched: ${kindOf(volume)}`);
     onClaimed?.(claimed.volume.spec);
     const misused = volumeModeMismatch(volume.name, claimed.volume.spec?.volumeMode, volumeUse(pod));
     if (misused !== undefined) throw new VolumeError(misused);
     const group = annotatedGroup(claimed.volume);
-    const mounted = await this.#persistent(pod, volume, claimed);
+    const mounted = { ...(await this.#persistent(pod, volume, claimed)), persistentName: claimed.volume.metadata.name };
     return group === undefined ? mounted : { ...mounted, group };
   }
 
@@ -85,8 +89,11 @@ export class PersistentVolumes {
     const { csi, run } = this.#options;
     const { nfs, mountOptions = [] } = claimed.volume.spec ?? {};
     if (nfs !== undefined) {
-      const readOnly = claimed.readOnly || nfs.readOnly === true;
-      return nfsVolume(run, { ...nfs, readOnly }, mountOptions, this.#nfsFolder(pod, volume));
+      const readOnly = onlyReadsClaim(pod, volume) || nfs.readOnly === true;
+      const target = this.#nfsFolder(pod, claimed.volume.metadata.name);
+      // Several volumes of the pod may name this claim.
+      const mounted = await this.#mutex.run(target, () => nfsVolume(run, { ...nfs, readOnly }, mountOptions, target));
+      return { ...mounted, readOnly: readOnly || claimed.readOnly };
     }
     const source = persistentSource(claimed.volume, onlyReadsClaim(pod, volume));
     if (source !== undefined) {
@@ -99,18 +106,26 @@ export class PersistentVolumes {
   }
 
   async #local(pod: BoundPod, { volume, readOnly }: ClaimedVolume): Promise<HostVolume | undefined> {
-    const { run, rootDirectory } = this.#options;
+    const { run, rootDirectory, hasUpstreamFiles = false } = this.#options;
     const { uid } = pod.metadata;
     const place = volume.spec?.local?.path ?? volume.spec?.hostPath?.path;
     if (place !== undefined) await assertResponsive(run, [place]);
     if (volume.spec?.local !== undefined && volume.spec.accessModes?.includes('ReadWriteOncePod') === true) {
       await this.#mutex.run(RESERVATIONS, () => reserveForPod(rootDirectory, uid, volume.metadata.name));
     }
-    const target = podPaths(rootDirectory, uid).volume('local-volume', volume.metadata.name);
+    const paths = podPaths(rootDirectory, uid);
+    const target = paths.volume('local-volume', volume.metadata.name);
+    // As upstream, files that the pod has written since the mount keep their group when a kubelet starts.
+    const wasMounted = hasUpstreamFiles && (await mountsBelow(target)).includes(target);
     const found = await localVolume(volume, readOnly, {
       device: (device) => this.#mutex.run(DEVICES, () => mountDevice(run, rootDirectory, uid, device)),
-      directory: (path, options) => bindWithOptions(run, path, options, target),
+      directory: (path, options) => this.#mutex.run(target, () => bindWithOptions(run, path, options, target)),
+      bindsAll: hasUpstreamFiles,
     });
+    if (hasUpstreamFiles && found?.kind === 'device') {
+      await linkDevice(found.path, paths.device('local-volume', volume.metadata.name));
+    }
+    if (wasMounted) return found;
     const { fsGroup: group, fsGroupChangePolicy: policy } = pod.spec?.securityContext ?? {};
     // fsGroup never applies to a hostPath volume, whose files belong to the node.
     if (group !== undefined && found?.kind === 'files' && !found.readOnly && volume.spec?.local !== undefined) {
@@ -120,7 +135,7 @@ export class PersistentVolumes {
     return found;
   }
 
-  #nfsFolder({ metadata }: BoundPod, { name }: Volume): string {
+  #nfsFolder({ metadata }: BoundPod, name: string): string {
     return podPaths(this.#options.rootDirectory, metadata.uid).volume('nfs', name);
   }
 

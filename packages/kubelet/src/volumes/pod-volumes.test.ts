@@ -78,7 +78,7 @@ it.runIf(process.platform === 'linux').each([
   ['where the official kubelet has written it', true, 'own', 'own', []],
   ['where release 0.4 has written it', true, 'shared', 'shared', []],
   ['on the shared tmpfs otherwise', false, undefined, 'shared', []],
-])('DiskVolumes keeps a Secret %s', async (_, mountsEachSecret, before, expected, commands) => {
+])('DiskVolumes keeps a Secret %s', async (_, hasUpstreamFiles, before, expected, commands) => {
   const rootDirectory = await mkdtemp(join(tmpdir(), 'wherry-volumes-'));
   onTestFinished(() => rm(rootDirectory, { recursive: true }));
   const places = {
@@ -92,7 +92,7 @@ it.runIf(process.platform === 'linux').each([
   const ran = [];
   const volumes = new DiskVolumes({
     rootDirectory,
-    mountsEachSecret,
+    hasUpstreamFiles,
     sources: { references: { secret: async () => ({ data: { a: btoa('new') } }) } },
     run: async (program) => ran.push(program),
     clock: new VirtualClock(),

@@ -1,11 +1,12 @@
 // A pod's volumes: set up before its containers start, refreshed while they run, and removed afterwards.
 // Upstream: pkg/kubelet/volumemanager/volume_manager.go.
 
-import { chmod, mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
+import { chmod, mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { BoundPod, Volume } from '@wherry/api';
 import type { Clock, Logger, Metrics } from '@wherry/daemon';
 import { CommandError, type RunCommand } from '../host/commands.ts';
+import { unlessMissing } from '../host/errors.ts';
 import { realPath } from '../plugins/node-paths.ts';
 import { type ImageInfo, type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import { currentVersion, syncLinks, writeAtomically } from './atomic-writer.ts';
@@ -14,6 +15,7 @@ import { emptyDir } from './empty-dir.ts';
 import { hostPath, mayBeMissing } from './host-path.ts';
 import { unpackImage } from './image-archive.ts';
 import { mountedImage, mountLayers } from './image-volume.ts';
+import { unmapDevices } from './mount/block-devices.ts';
 import { files, type HostVolume, type HostVolumes, relabelled } from './mount/host-volume.ts';
 import { mountsBelow, mountTmpfs, shareMounts, unmountBelow } from './mount/mounts.ts';
 import { assertResponsive } from './mount/network-filesystem.ts';
@@ -55,8 +57,11 @@ export interface PodVolumes {
 
 export interface DiskVolumesOptions {
   readonly rootDirectory: string;
-  /** As upstream, each volume that may hold secrets has a tmpfs of its own in its pod's directory. */
-  readonly mountsEachSecret?: boolean | undefined;
+  /**
+   * Also keeps what only the official kubelet needs: a tmpfs for each volume that may hold secrets, a mount for each local
+   * volume, and the files that mark a volume as ready.
+   */
+  readonly hasUpstreamFiles?: boolean | undefined;
   readonly sources: PayloadSources;
   readonly csi: CsiVolumes;
   /** Maps a hostPath in /var/log to this node's own logs. */
@@ -91,6 +96,7 @@ export class DiskVolumes implements PodVolumes {
       warn(rootDirectory, 'cannot share mounts: mount propagation from pods will not work'),
     );
     await this.#options.csi.reconstruct();
+    if (this.#options.hasUpstreamFiles === true) return;
     const memory = secretRoot(rootDirectory);
     await mkdir(memory, { recursive: true, mode: 0o755 });
     await mountTmpfs(run, memory, undefined).catch(
@@ -162,13 +168,24 @@ export class DiskVolumes implements PodVolumes {
     if (volume.emptyDir !== undefined) {
       const path = podPaths(rootDirectory, uid).volume('empty-dir', volume.name);
       await emptyDir(run, pod, volume.emptyDir, path, sources.allocatable().memoryBytes);
+      await this.#markReady(uid, volume.name);
       return { ...relabelled(files(path)), mayBeMissing: true };
     }
     const payload = await volumePayload(pod, volume, sources, notOlderThanMs);
-    // As upstream, these volumes are always mounted read-only.
-    if (payload !== undefined)
-      return { ...relabelled(files(await this.#write(pod, volume, payload), true)), hasPayload: true };
-    return persistentVolumes.setUp(pod, volume, notOlderThanMs, onClaimed);
+    if (payload === undefined) return persistentVolumes.setUp(pod, volume, notOlderThanMs, onClaimed);
+    const path = await this.#write(pod, volume, payload);
+    // Upstream writes these volumes into an emptyDir of this name, and always mounts them read-only.
+    await this.#markReady(uid, `wrapped_${volume.name}`);
+    return { ...relabelled(files(path, true)), hasPayload: true };
+  }
+
+  /** Without the file, the official kubelet sets an emptyDir up again: it resets its mode, and the group of all its files. */
+  async #markReady(podUid: string, name: string): Promise<void> {
+    const { rootDirectory, hasUpstreamFiles } = this.#options;
+    if (hasUpstreamFiles !== true) return;
+    const folder = join(podPaths(rootDirectory, podUid).plugins, 'kubernetes.io~empty-dir', name);
+    await mkdir(folder, { recursive: true, mode: 0o750 });
+    await writeFile(join(folder, 'ready'), '', { flag: 'a' });
   }
 
   async #write(pod: BoundPod, volume: Volume, plain: Payload): Promise<string> {
@@ -189,13 +206,13 @@ export class DiskVolumes implements PodVolumes {
 
   /** A volume that has been written stays where it is, since containers may have it mounted. */
   async #payloadPlace(podUid: string, volume: Volume): Promise<{ readonly path: string; readonly inMemory: boolean }> {
-    const { rootDirectory, run, mountsEachSecret } = this.#options;
+    const { rootDirectory, run, hasUpstreamFiles } = this.#options;
     const own = podPaths(rootDirectory, podUid).volume(payloadPlugin(volume), volume.name);
     if (volume.configMap !== undefined) return { path: own, inMemory: false };
     // Without the option, it is on the disk: an earlier release put the volumes of the downward API there.
-    if ((await currentVersion(own)) !== undefined) return { path: own, inMemory: mountsEachSecret === true };
+    if ((await currentVersion(own)) !== undefined) return { path: own, inMemory: hasUpstreamFiles === true };
     const shared = join(secretRoot(rootDirectory), podUid, volume.name);
-    if (!mountsEachSecret || (await currentVersion(shared)) !== undefined) return { path: shared, inMemory: true };
+    if (!hasUpstreamFiles || (await currentVersion(shared)) !== undefined) return { path: shared, inMemory: true };
     await mkdir(own, { recursive: true });
     await mountTmpfs(run, own, undefined);
     return { path: own, inMemory: true };
@@ -207,9 +224,10 @@ export class DiskVolumes implements PodVolumes {
 
   async #release(podUid: string): Promise<void> {
     const { rootDirectory, run, persistentVolumes, runtime } = this.#options;
-    const { root, volumes, volume, subPaths } = podPaths(rootDirectory, podUid);
+    const { root, volumes, volume, subPaths, devices, plugins } = podPaths(rootDirectory, podUid);
     // A driver cannot release a disk while a part of it is mounted elsewhere.
     await unmountBelow(run, subPaths);
+    await unmapDevices(run, rootDirectory, podUid);
     try {
       await persistentVolumes.tearDown(podUid);
     } catch (error) {
@@ -222,7 +240,7 @@ export class DiskVolumes implements PodVolumes {
     await unmountBelow(run, root);
     await runtime.releaseImages(podUid);
     await persistentVolumes.releaseDevices();
-    await removeUnmounted(volumes);
+    await Promise.all([volumes, subPaths, devices, plugins].map(removeUnmounted));
     await rm(join(secretRoot(rootDirectory), podUid), { recursive: true, force: true });
     this.#options.sources.tokens.forget(podUid);
   }
@@ -234,9 +252,9 @@ export class DiskVolumes implements PodVolumes {
 
   async pods(): Promise<readonly string[]> {
     const { rootDirectory } = this.#options;
-    const [onDisk, inMemory] = await Promise.all([
+    const [onDisk, inMemory = []] = await Promise.all([
       readdir(podsRoot(rootDirectory), { withFileTypes: true }),
-      readdir(secretRoot(rootDirectory), { withFileTypes: true }),
+      readdir(secretRoot(rootDirectory), { withFileTypes: true }).catch(unlessMissing),
     ]);
     // As upstream, a file or a link there is no pod's.
     const folders = [...onDisk, ...inMemory].filter((entry) => entry.isDirectory());

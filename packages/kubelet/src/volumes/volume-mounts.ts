@@ -105,7 +105,8 @@ async function hostPathOf(volume: HostVolume, mount: VolumeMount, index: number,
   const sub = subPathOf(mount, lookUp);
   if (!sub) return volume.path;
   try {
-    return await mountSubPath(run, volume.path, sub, paths.subPath(mount.name, container.name, index), table);
+    const target = paths.subPath(volume.persistentName ?? mount.name, container.name, index);
+    return await mountSubPath(run, volume.path, sub, target, table);
   } catch (error) {
     if (error instanceof ContainerConfigError) throw error;
     throw new ContainerConfigError(`failed to prepare subPath for volumeMount "${mount.name}": ${messageOf(error)}`, {

@@ -110,7 +110,6 @@ export function machineAdapters(
         files: {
           hostResolver: async () => ({ nameservers: [], searches: [], options: [] }),
           hostHosts: async () => '127.0.0.1\tlocalhost\n',
-          prepare: async () => undefined,
           write: async (podUid, file, text) => {
             files.set(`${podUid}/${file}`, text);
           },

@@ -3,11 +3,11 @@ import {
   cgroupMounts,
   cgroupPaths,
   interfaceCounters,
-  ownContainerCgroups,
   parseCpuNanosV2,
   parseMemoryV1,
   parseMemoryV2,
   parseThrottling,
+  rootCgroups,
   sumUsage,
 } from './resource-usage.ts';
 
@@ -47,11 +47,15 @@ describe('cgroupPaths', () => {
   });
 });
 
-describe('ownContainerCgroups', () => {
+describe('rootCgroups', () => {
   const split = (root: string) =>
     `33 25 0:30 ${root} /sys/fs/cgroup/cpuacct rw - cgroup cgroup rw,cpuacct\n34 25 0:31 ${root} /sys/fs/cgroup/memory rw - cgroup cgroup rw,memory`;
   it.each([
-    ['a machine with version 1', version1, undefined],
+    [
+      'a machine or a cgroup namespace with version 1',
+      split('/'),
+      { version: 1, cpu: '/sys/fs/cgroup/cpuacct', memory: '/sys/fs/cgroup/memory' },
+    ],
     [
       'a container with version 1',
       split('/docker/a'),
@@ -59,7 +63,7 @@ describe('ownContainerCgroups', () => {
     ],
     ['version 2', '30 25 0:26 / /sys/fs/cgroup rw - cgroup2 cgroup2 rw', { version: 2, path: '/sys/fs/cgroup' }],
   ])('is the topmost group of %s', (_, mounts, expected) => {
-    expect(ownContainerCgroups(cgroupMounts(mounts))).toEqual(expected);
+    expect(rootCgroups(cgroupMounts(mounts))).toEqual(expected);
   });
 });
 

@@ -97,14 +97,13 @@ export function cgroupPaths(mounts: readonly CgroupMount[], processGroups: strin
 }
 
 /**
- * The cgroups of the container that this process runs in.
- * @returns undefined under v1 when the mounted cgroups are the machine's root; v2 does not reveal that
+ * The topmost cgroups that this process sees: those of its container, or else those of the machine. In a cgroup namespace
+ * nothing tells the two apart. Upstream reads the node's usage there too.
  */
-export function ownContainerCgroups(mounts: readonly CgroupMount[]): CgroupPaths | undefined {
+export function rootCgroups(mounts: readonly CgroupMount[]): CgroupPaths | undefined {
   const cpu = mounts.find(({ controllers }) => controllers.includes('cpuacct'));
   const memory = mounts.find(({ controllers }) => controllers.includes('memory'));
-  if (cpu !== undefined && memory !== undefined)
-    return cpu.root === '/' || memory.root === '/' ? undefined : { version: 1, cpu: cpu.path, memory: memory.path };
+  if (cpu !== undefined && memory !== undefined) return { version: 1, cpu: cpu.path, memory: memory.path };
   const unified = mounts.find(({ controllers }) => controllers.length === 0);
   return unified && { version: 2, path: unified.path };
 }

@@ -1,7 +1,8 @@
 import type { CgroupSettings } from '../../cgroups/plan/container-cgroup.ts';
 import type { RuntimeContainer } from '../../runtime/plan/runtime-state.ts';
 
-export type KillReason = 'definition-changed' | 'resize' | 'liveness-probe' | 'startup-probe' | 'unknown-state';
+export type KillReason =
+  'definition-changed' | 'resize' | 'liveness-probe' | 'startup-probe' | 'no-resolv-conf' | 'unknown-state';
 
 export interface ContainerKill {
   readonly id: string;
@@ -22,6 +23,7 @@ const killCauses: Readonly<Record<Exclude<KillReason, 'unknown-state'>, string>>
   'definition-changed': 'definition changed',
   'liveness-probe': 'failed liveness probe',
   'startup-probe': 'failed startup probe',
+  'no-resolv-conf': 'has a directory as /etc/resolv.conf',
   resize: 'resize requires restart',
 };
 

@@ -53,22 +53,29 @@ function desiredAllocation(pod: Pod): Allocation {
 
 /**
  * Recovers the allocation after a kubelet restart: the resources in the status of a running container, or else those in
- * the spec.
+ * the checkpoint or in the spec. The status comes first, since release 0.5.0 resized pods and left the checkpoint as it was.
  */
-export function knownAllocation(pod: Pod): Allocation {
+export function knownAllocation(pod: Pod, checkpoint?: Allocation): Allocation {
   const statuses = everyStatus(pod);
   return new Map(
     longRunningContainers(pod).map(({ name, resources }) => {
       const status = statuses.find((candidate) => candidate.name === name);
-      return [name, (status?.state?.running === undefined ? undefined : status.resources) ?? resources ?? {}];
+      const shown = status?.state?.running === undefined ? undefined : status.resources;
+      return [name, shown ?? checkpoint?.get(name) ?? resources ?? {}];
     }),
   );
+}
+
+/** By their amounts: the official kubelet's status has `1125m` for a spec's `1.125`. */
+export function isSameResources(left: ResourceRequirements = {}, right: ResourceRequirements = {}): boolean {
+  const plain = ({ requests, limits, claims }: ResourceRequirements) => [amounts(requests), amounts(limits), claims];
+  return jsonEqual(left, right) || jsonEqual(plain(left), plain(right));
 }
 
 /** The pod with its allocated resources in place of the desired ones. */
 export function allocatedPod<P extends Pod>(pod: P, allocation: Allocation): P {
   const isAllocated = longRunningContainers(pod).every(({ name, resources }) =>
-    jsonEqual(allocation.get(name) ?? {}, resources ?? {}),
+    isSameResources(allocation.get(name), resources),
   );
   if (isAllocated || pod.spec === undefined) return pod;
   const allocated = (container: Container): Container => {

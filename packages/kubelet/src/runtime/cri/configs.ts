@@ -52,6 +52,7 @@ type SandboxFacts = Pick<
   | 'seLinux'
   | 'privileged'
   | 'sysctls'
+  | 'resolver'
 >;
 
 function baseConfig(settings: CriSettings, spec: SandboxFacts, cgroupParent: string | undefined) {
@@ -70,6 +71,8 @@ function baseConfig(settings: CriSettings, spec: SandboxFacts, cgroupParent: str
     metadata: { ...spec.pod, attempt: spec.attempt },
     hostname: spec.hostNetwork ? '' : spec.hostname,
     logDirectory: podLogDirectory(settings, spec.pod),
+    /** Absent in the sandboxes of release 0.5.0 and earlier. */
+    resolver: spec.resolver,
     linux: { cgroupParent, security, sysctls: spec.sysctls },
   };
 }
@@ -81,6 +84,7 @@ export function officialSandboxConfig(
   requested: RequestedSandbox = {},
 ): SandboxConfig {
   const namespaces = linux?.namespaces?.options;
+  const { servers = [], searches = [], options = [] } = requested.dns_config ?? {};
   const facts = {
     pod: podOf(labels),
     attempt: metadata?.attempt ?? 0,
@@ -91,6 +95,7 @@ export function officialSandboxConfig(
     sharesProcesses: namespaces?.pid === mode.pod,
     privileged: requested.linux?.security_context?.privileged === true,
     sysctls: requested.linux?.sysctls ?? {},
+    resolver: { nameservers: servers, searches, options },
   };
   return baseConfig(settings, facts, requested.linux?.cgroup_parent);
 }

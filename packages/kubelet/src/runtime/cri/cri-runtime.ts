@@ -37,6 +37,7 @@ import { Hints } from './hints.ts';
 import { readLog } from './log-reader.ts';
 import { removeLog, rotateLog } from './log-rotation.ts';
 import type { Listed } from './messages.ts';
+import { podCgroupName } from './official-pods.ts';
 import { type Entry, Statuses } from './statuses.ts';
 import { openSession } from './streaming.ts';
 
@@ -122,7 +123,7 @@ export class CriRuntime extends CriImages implements Runtime {
     const sandboxes = entries.flatMap((entry) => {
       if (!('sandbox' in entry)) return [];
       const { sandbox, config } = entry;
-      this.#groups.note(sandbox.id, config.linux.cgroupParent);
+      this.#groups.note(sandbox.id, podCgroupName(config.linux.cgroupParent));
       const cgroup = sandbox.ready ? this.#groups.state(sandbox.id) : undefined;
       const isInside = (other: Entry) => 'container' in other && other.container.sandboxId === sandbox.id;
       const pid = sandbox.pid ?? entries.find((other) => other.pid > 0 && isInside(other))?.pid;
@@ -197,6 +198,11 @@ export class CriRuntime extends CriImages implements Runtime {
   async wiredAddresses(id: string): Promise<readonly string[] | undefined> {
     const { sandbox } = await this.#sandbox(id);
     return sandbox.isWiredByOthers === true ? sandbox.ips : undefined;
+  }
+
+  async providesResolvConf(sandboxId: string): Promise<boolean> {
+    const { config } = await this.#sandbox(sandboxId);
+    return config.resolver !== undefined;
   }
 
   async #sandbox(id: string) {

@@ -28,10 +28,12 @@ export const criMessages = new MessageSet({
   },
   LinuxSandbox: { cgroupParent: [1, 'string'], security: [2, 'SandboxSecurity'], sysctls: [3, 'text-map'] },
   SandboxMetadata: { name: [1, 'string'], uid: [2, 'string'], namespace: [3, 'string'], attempt: [4, 'uint32'] },
+  DnsConfig: { nameservers: [1, 'string[]'], searches: [2, 'string[]'], options: [3, 'string[]'] },
   SandboxConfig: {
     metadata: [1, 'SandboxMetadata'],
     hostname: [2, 'string'],
     logDirectory: [3, 'string'],
+    resolver: [4, 'DnsConfig'],
     ports: [5, 'Port[]'],
     labels: [6, 'text-map'],
     annotations: [7, 'text-map'],
@@ -144,6 +146,7 @@ export const criMessages = new MessageSet({
     message: [11, 'string'],
     labels: [12, 'text-map'],
     annotations: [13, 'text-map'],
+    mounts: [14, 'Mount[]'],
     logPath: [15, 'string'],
     resources: [16, 'ContainerResources'],
   },
@@ -208,6 +211,7 @@ export interface ContainerStatus extends Listed {
   readonly exitCode: number;
   readonly reason: string;
   readonly message: string;
+  readonly mounts: readonly { readonly containerPath: string; readonly hostPath: string }[];
   readonly logPath: string;
   readonly resources: { readonly linux: Record<'cpuShares' | 'cpuQuotaMicros' | 'memoryBytes', number> | null } | null;
 }

@@ -4,16 +4,18 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { containerHash, isHashOf, officialContainerHash } from '../../podspec/container-hash.ts';
-import { containerSpec } from '../../testing/specs.ts';
+import { containerSpec, sandboxSpec } from '../../testing/specs.ts';
+import { sandboxConfig } from './configs.ts';
 import { CriRuntime } from './cri-runtime.ts';
 import { criMessages, criMethods } from './messages.ts';
+import { podCgroupName } from './official-pods.ts';
 
 const throughWire = (type, value) => criMessages.decode(type, criMessages.encode(type, value));
 const echo = { name: 'echo', image: 'wherry/echo:1' };
 const ECHO_HASH = '197cc87';
 const CGROUP = '/kubepods.slice/kubepods-besteffort.slice/kubepods-besteffort-podu.slice';
 
-function containerd({ adoptsPods = true, labels = {} } = {}) {
+function containerd({ adoptsPods = true, labels = {}, ofSandbox = {}, ofContainer = {} } = {}) {
   const podLogsDirectory = mkdtempSync(join(tmpdir(), 'wherry-cri-'));
   onTestFinished(() => rmSync(podLogsDirectory, { recursive: true }));
   const ofPod = {
@@ -29,6 +31,7 @@ function containerd({ adoptsPods = true, labels = {} } = {}) {
     labels: ofPod,
     network: { ip: '10.244.0.5' },
     linux: { namespaces: { options: { pid: 1 } } },
+    ...ofSandbox,
   };
   const container = {
     id: 'c',
@@ -38,6 +41,7 @@ function containerd({ adoptsPods = true, labels = {} } = {}) {
     imageRef: 'sha256:abc',
     labels: { ...ofPod, 'io.kubernetes.container.name': 'echo' },
     annotations: { 'io.kubernetes.container.hash': ECHO_HASH, 'io.kubernetes.pod.terminationGracePeriod': '7' },
+    ...ofContainer,
   };
   const config = { hostname: 'p', linux: { cgroup_parent: CGROUP } };
   const select = (item, { filter }) => ({
@@ -94,4 +98,37 @@ it('knows an unchanged container by the hash of either kubelet', () => {
   expect(officialContainerHash(echo)).toBe(ECHO_HASH);
   for (const hash of [ECHO_HASH, containerHash(echo)])
     expect([isHashOf(hash, echo), isHashOf(hash, { ...echo, image: 'wherry/echo:2' })]).toEqual([true, false]);
+});
+
+it('finds the termination log and the preStop hook of a container by the annotations that it wrote', async () => {
+  const writer = containerd();
+  const preStop = { exec: { command: ['quit'] } };
+  const recorded = { terminationMessagePath: 'result', terminationMessagePolicy: 'File', lifecycle: { preStop } };
+  await writer.runtime.createContainer({ ...containerSpec, sandboxId: 's', recorded });
+  const { annotations } = writer.requests.CreateContainer.config;
+  expect(annotations).toMatchObject({
+    'io.kubernetes.container.terminationMessagePath': 'result',
+    'io.kubernetes.container.terminationMessagePolicy': 'File',
+    'io.kubernetes.container.preStopHandler': '{"exec":{"command":["quit"]}}',
+  });
+  const mounts = [{ containerPath: '/result', hostPath: '/pods/u/containers/echo/9f2c01aa' }];
+  const [pod] = await containerd({ ofContainer: { annotations, mounts } }).runtime.list();
+  expect(pod.containers).toMatchObject([{ terminationLog: mounts[0].hostPath, preStop }]);
+});
+
+it('leaves resolv.conf to the runtime, except in a sandbox of release 0.5.0', async () => {
+  const owner = { cluster: 'c', node: 'n' };
+  const labels = { 'io.wherry.cluster': 'c', 'io.wherry.node': 'n', 'io.wherry.role': 'sandbox' };
+  const configWith = (resolver) => sandboxConfig({ owner, podLogsDirectory: '/' }, { ...sandboxSpec, resolver }, '');
+  const provides = ({ annotations }) =>
+    containerd({ labels, ofSandbox: { annotations } }).runtime.providesResolvConf('s');
+  const resolver = { nameservers: ['10.96.0.10'], searches: ['svc'], options: ['ndots:5'] };
+  expect(throughWire('SandboxConfig', configWith(resolver)).resolver).toEqual(resolver);
+  expect(await provides(configWith(resolver))).toBe(true);
+  expect(await provides(configWith(undefined))).toBe(false);
+  expect(await containerd().runtime.providesResolvConf('s')).toBe(true);
+});
+
+it("knows the official kubelet's slice by the name of its unit", () => {
+  expect([CGROUP, '/kubepods/podu'].map(podCgroupName)).toEqual(['kubepods-besteffort-podu.slice', '/kubepods/podu']);
 });

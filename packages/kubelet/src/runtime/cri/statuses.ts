@@ -1,7 +1,9 @@
 // Reads pods from a CRI runtime. A status is cached while the list shows the same state.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_manager.go, GetPods and GetPodStatus.
+import { stat } from 'node:fs/promises';
 import { PLACEHOLDER_ADDRESS } from '@wherry/images';
 import { Semaphore } from '../../concurrency/semaphore.ts';
+import { unlessMissing } from '../../host/errors.ts';
 import {
   containerFromLabels,
   isOfOfficialKubelet,
@@ -17,7 +19,7 @@ import type { PodIdentity } from '../runtime.ts';
 import { CONFIG_ANNOTATION, type CriSettings, officialSandboxConfig, type SandboxConfig } from './configs.ts';
 import { type CriClient, unlessNotFound } from './cri-client.ts';
 import { type ContainerStatus, containerPhases, type Listed, SANDBOX_READY, type SandboxStatus } from './messages.ts';
-import { officialContainer, officialSandbox, type RequestedSandbox } from './official-pods.ts';
+import { annotatedFacts, officialContainer, officialSandbox, type RequestedSandbox } from './official-pods.ts';
 
 const STATUS_CALLS_MAX = 8;
 
@@ -84,7 +86,9 @@ export class Statuses {
 
   async container(id: string): Promise<ContainerEntry> {
     const { status, info } = await this.#client.call('ContainerStatus', { id, verbose: true });
-    return this.#keep(id, readContainer(status, JSON.parse(info['info'] ?? '{}')));
+    const entry = readContainer(status, JSON.parse(info['info'] ?? '{}'));
+    if (!(await lacksResolvConf(status))) return this.#keep(id, entry);
+    return this.#keep(id, { ...entry, container: { ...entry.container, lacksResolvConf: true } });
   }
 
   #keep<T extends Entry>(id: string, entry: T): T {
@@ -137,6 +141,7 @@ function readContainer(status: ContainerStatus, info: Info): ContainerEntry {
   const container: RuntimeContainer = {
     id,
     ...(isOfOfficialKubelet(labels) ? officialContainer(status, info.sandboxID ?? '') : containerFromLabels(labels)),
+    ...annotatedFacts(status),
     phase,
     createdAtMs: millis(status.createdAt),
     // A container that could not be started has no start time.
@@ -153,4 +158,12 @@ function readContainer(status: ContainerStatus, info: Info): ContainerEntry {
     ...(user && { user: { uid: user.uid, gid: user.gid, supplementalGroups: groups ?? [] } }),
   };
   return { state, pod: podOf(labels), pid: phase === 'running' ? (info.pid ?? 0) : 0, container, logPath };
+}
+
+/** Release 0.5.0 mounted the pod's resolv.conf also where it had not written it, and the runtime then made a directory. */
+async function lacksResolvConf({ labels, mounts }: ContainerStatus): Promise<boolean> {
+  const own = mounts.find(({ hostPath }) => hostPath.endsWith(`/pods/${podOf(labels).uid}/resolv.conf`));
+  if (own === undefined) return false;
+  const source = await stat(own.hostPath).catch(unlessMissing);
+  return source?.isFile() !== true;
 }

@@ -1,4 +1,5 @@
 // The runtime's view of a pod, as plain values. It is the input of the plans in pods/plan.
+import type { LifecycleHandler } from '@wherry/api';
 import type { CgroupLimits } from '../../cgroups/plan/container-cgroup.ts';
 import type { CgroupState } from '../../cgroups/plan/pod-cgroup.ts';
 import type { ProcessUser } from '../../podspec/process-user.ts';
@@ -33,6 +34,12 @@ export interface RuntimeContainer {
   readonly backoffMs: number;
   /** The pod's grace period when the container was created. It is used once the pod is gone from the API. */
   readonly graceSeconds: number;
+  /** The hook that it was created with, for the same case. Undefined if the runtime does not keep it. */
+  readonly preStop?: LifecycleHandler;
+  /** The node's file for its termination message; undefined if the runtime does not tell. */
+  readonly terminationLog?: string;
+  /** It runs with a directory as /etc/resolv.conf, which release 0.5.0 gave it in a sandbox of the official kubelet. */
+  readonly lacksResolvConf?: boolean;
   /** The user of its first process; undefined if the runtime does not report it. */
   readonly user?: ProcessUser;
   /** Its current limits; undefined if the runtime enforces none. */

@@ -53,6 +53,6 @@ export async function exceedsAttachLimit(
   return status?.attached !== true && status?.attachError?.errorCode === RESOURCE_EXHAUSTED;
 }
 
-function attachmentName({ driver, handle }: CsiVolume, nodeName: string): string {
+export function attachmentName({ driver, handle }: CsiVolume, nodeName: string): string {
   return `csi-${sha256(`${handle}${driver}${nodeName}`).toString('hex')}`;
 }

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { silentLogger } from '@wherry/daemon';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { type CsiDisk, realCsiDisk, stagingPath, targetPath } from './csi-disk.ts';
+import { blockStagingPath, blockTargetPath, type CsiDisk, realCsiDisk, stagingPath, targetPath } from './csi-disk.ts';
 
 const data = { driverName: 'd', volumeHandle: 'h', volumeLifecycleMode: 'Persistent', attached: true } as const;
 const warn = vi.fn();
@@ -62,4 +62,28 @@ it('finds other mounts of a staged volume, but not those of another node on this
   const staging = stagingPath(root, 'd', 'h');
   mounts = [staging, target, '/mnt', stagingPath('/n2', 'd', 'h'), targetPath('/n2', 'q', 'pv')];
   expect(await disk.otherMounts(staging)).toEqual([target, '/mnt']);
+});
+
+it('writes only strings, with the name under which the official kubelet finds the volume', async () => {
+  await disk.write({ path: target, podUid: 'p', data });
+  const stored = JSON.parse(await readFile(join(dirname(target), 'vol_data.json'), 'utf8'));
+  expect(stored).toEqual({ ...data, specVolID: 'pv', attached: 'true' });
+  expect(await disk.records()).toMatchObject([{ data }]);
+});
+
+it("keeps a block volume in upstream's folders, until its last path is removed", async () => {
+  const records = [
+    { path: blockTargetPath(root, 'p', 'pv'), podUid: 'p', data },
+    { path: blockStagingPath(root, 'pv'), podUid: undefined, data },
+  ];
+  for (const record of records) await disk.write(record);
+  await put(records[0].path);
+  const devices = join(root, 'plugins/kubernetes.io/csi/volumeDevices');
+  expect(existsSync(join(devices, 'pv/data/vol_data.json'))).toBe(true);
+  expect(existsSync(join(root, 'pods/p/volumeDevices/kubernetes.io~csi/pv'))).toBe(true);
+  expect(await disk.records()).toMatchObject(records);
+  await disk.remove(records[0].path);
+  expect(await disk.records()).toMatchObject([records[1]]);
+  await disk.remove(records[1].path);
+  expect(await readdir(devices, { recursive: true })).toEqual(['publish', 'staging']);
 });

@@ -21,7 +21,14 @@ import {
   uniqueName,
 } from '../plan/csi-state.ts';
 import { isExpectedWait, VolumeError, VolumeInProgress } from '../plan/volume-payload.ts';
-import { stagingPath, targetPath } from './csi-disk.ts';
+import {
+  blockStagingPath,
+  blockTargetPath,
+  stagingPath,
+  stagingPathOf,
+  targetPath,
+  type VolumeRecord,
+} from './csi-disk.ts';
 import { ExpansionError } from './expander.ts';
 import { Mounter, type MounterOptions } from './mounter.ts';
 
@@ -62,9 +69,16 @@ export class CsiVolumes {
 
   /** Reads what an earlier kubelet may have mounted. Call it before the node's first status. */
   async reconstruct(): Promise<void> {
-    for (const { path, podUid, data } of await this.#options.disk.records()) {
-      const volume = this.#volume(data.driverName, data.volumeHandle);
+    const { disk, rootDirectory } = this.#options;
+    const records = await disk.records();
+    // Staging paths come first, since a volume stays where it was staged.
+    const isOfPod = ({ podUid }: VolumeRecord) => Number(podUid !== undefined);
+    for (const record of records.toSorted((left, right) => isOfPod(left) - isOfPod(right))) {
+      const { path, podUid, data } = record;
+      const volume = this.#volume(data.driverName, data.volumeHandle, stagingPathOf(rootDirectory, record));
       volume.isAttachable ||= data.attached ?? data.volumeLifecycleMode !== 'Ephemeral';
+      if (data.attached === true) volume.isAttachableAssumed = false;
+      else if (volume.isAttachable) volume.isAttachableAssumed ??= true;
       const point = podUid === undefined ? volume.staging : publicationAt(volume, path, podUid);
       point.state = 'uncertain';
     }
@@ -81,8 +95,13 @@ export class CsiVolumes {
   setUp(name: string, request: MountRequest): HostVolume {
     const { driver, handle, isBlock, readOnly } = request.source;
     const { uid } = request.pod.metadata;
-    const volume = this.#volume(driver, handle);
-    const publication = publicationAt(volume, targetPath(this.#options.rootDirectory, uid, name), uid);
+    const { rootDirectory } = this.#options;
+    const staging = isBlock ? blockStagingPath(rootDirectory, name) : stagingPath(rootDirectory, driver, handle);
+    const volume = this.#volume(driver, handle, staging);
+    // Release 0.5.0 published block volumes where file systems are, and those stay.
+    const inPod = targetPath(rootDirectory, uid, name);
+    const target = isBlock && !volume.publications.has(inPod) ? blockTargetPath(rootDirectory, uid, name) : inPod;
+    const publication = publicationAt(volume, target, uid);
     publication.desired = request;
     this.#reconcile(volume);
     const { path, state, result, error } = publication;
@@ -125,14 +144,15 @@ export class CsiVolumes {
     if (left !== undefined) throw new VolumeError(`${left.path} is not unpublished yet`, { cause: left.error });
   }
 
-  #volume(driver: string, handle: string): CsiVolume {
+  /** @param staging its staging path, if it is not known yet */
+  #volume(driver: string, handle: string, staging: string): CsiVolume {
     return getOrInsert(
       this.#volumes,
       uniqueName({ driver, handle }),
       (): CsiVolume => ({
         driver,
         handle,
-        staging: { path: stagingPath(this.#options.rootDirectory, driver, handle), state: 'unmounted' },
+        staging: { path: staging, state: 'unmounted' },
         publications: new Map(),
         isAttachable: false,
         isReported: false,

@@ -19,7 +19,13 @@ import {
 import type { CsiVolume, MountPoint, MountRequest, Operation, Publication } from '../plan/csi-state.ts';
 import { AttachLimitExceeded, VolumeError, VolumePending } from '../plan/volume-payload.ts';
 import { IN_USE_BY_ANOTHER_POD } from '../plan/volume-use.ts';
-import { type AttachmentOptions, exceedsAttachLimit, readPublishContext, verifyNodeStatus } from './attachment.ts';
+import {
+  type AttachmentOptions,
+  attachmentName,
+  exceedsAttachLimit,
+  readPublishContext,
+  verifyNodeStatus,
+} from './attachment.ts';
 import type { CsiDisk, VolumeData } from './csi-disk.ts';
 import { isFinalError } from './errors.ts';
 import { Expander, type ExpanderOptions, ExpansionError } from './expander.ts';
@@ -78,7 +84,11 @@ export class Mounter {
     const csiDriver = await objects.driver(volume.driver, startMs);
     const isAttachable = requiresAttachment(request, csiDriver);
     // A CSIDriver can be replaced, but what was mounted as an attached volume stays one.
-    volume.isAttachable = isAttachable || (volume.isAttachable && mayBeMounted(volume));
+    const wasAttached = volume.isAttachable && volume.isAttachableAssumed !== true && mayBeMounted(volume);
+    const isAssumptionWrong = volume.isAttachableAssumed === true && !isAttachable;
+    volume.isAttachable = isAttachable || wasAttached;
+    volume.isAttachableAssumed = false;
+    if (isAssumptionWrong) await this.#options.reportStatus();
     if (publication.state === 'unmounted') {
       if (isAttachable) await this.#checkAttachLimit(volume, publication, csiDriver);
       if (isAttachable) await verifyNodeStatus(volume, this.#options);
@@ -91,7 +101,7 @@ export class Mounter {
     const publish = await this.#publishCall(attempt, publication);
     // A pod that was deleted meanwhile has not waited for this operation, and its folder is gone.
     if (publication.desired === 'released') return;
-    await this.#mountAt(publication, publication.podUid, volumeData(attempt), publish);
+    await this.#mountAt(publication, publication.podUid, volumeData(attempt, this.#options.nodeName), publish);
     await this.#applyFsGroup(attempt, publication);
     if (attempt.capabilities.expand) volume.size ??= claimed?.claim.status?.capacity?.['storage'];
     await this.#expand(volume, publication, request, startMs);
@@ -226,7 +236,8 @@ export class Mounter {
   async #stage(attempt: Attempt): Promise<void> {
     const { volume, source, driver, notOlderThanMs } = attempt;
     const request = stageRequest(attempt, await this.#secret(source.secrets.stage, notOlderThanMs));
-    await this.#mountAt(volume.staging, undefined, volumeData(attempt), () => driver.stage(request));
+    const data = volumeData(attempt, this.#options.nodeName);
+    await this.#mountAt(volume.staging, undefined, data, () => driver.stage(request));
     volume.staging.state = 'mounted';
   }
 
@@ -312,11 +323,13 @@ function stages({ source, capabilities }: Attempt): boolean {
   return capabilities.stage && !source.isEphemeral;
 }
 
-function volumeData({ volume, source }: Attempt): VolumeData {
+function volumeData({ volume, source }: Attempt, nodeName: string): VolumeData {
   return {
     driverName: volume.driver,
     volumeHandle: volume.handle,
     volumeLifecycleMode: lifecycleMode(source),
+    nodeName,
+    attachmentID: attachmentName(volume, nodeName),
     attached: volume.isAttachable,
   };
 }

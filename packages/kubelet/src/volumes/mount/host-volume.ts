@@ -2,6 +2,8 @@
 export interface HostVolume {
   readonly path: string;
   readonly kind: 'files' | 'device';
+  /** The name of its PersistentVolume. As upstream, it names the volume's folders in the place of the pod's name for it. */
+  readonly persistentName?: string;
   /** Forces a read-only mount, whatever the container requests. */
   readonly readOnly: boolean;
   /** How long its mount took, if that ran in the background. */

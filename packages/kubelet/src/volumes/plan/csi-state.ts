@@ -56,6 +56,8 @@ export interface CsiVolume {
   readonly publications: Map<string, Publication>;
   /** It belongs in the Node's `volumesInUse`. */
   isAttachable: boolean;
+  /** That is only assumed, since the official kubelet's records do not tell. The CSIDriver decides at the next mount. */
+  isAttachableAssumed?: boolean;
   /** A status that has it in use was computed and sent, so no older one can follow. */
   isReported: boolean;
   /** Its size on this node, if its driver can expand it while it is mounted. */

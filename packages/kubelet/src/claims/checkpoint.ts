@@ -1,0 +1,119 @@
+// The checkpoint of prepared ResourceClaims, in upstream's file and format.
+// Upstream: pkg/kubelet/cm/dra/state/checkpoint.go and state.go.
+
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { crc32 } from 'node:zlib';
+import { readTextIfExists, writeAtomically } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
+import { CORRUPT_CHECKPOINT } from '../host/checksum.ts';
+import type { ClaimCheckpoint, ClaimRecord, PreparedDevice } from './claim-manager.ts';
+
+const FILE = 'dra_manager_state';
+/** Release 0.5.0 and earlier wrote this one. */
+const FORMER_FILE = 'resource-claims.json';
+
+/** Go writes null for an empty list or map. */
+interface StoredClaim {
+  readonly ClaimUID: string;
+  readonly ClaimName: string;
+  readonly Namespace: string;
+  readonly PodUIDs: Readonly<Record<string, object>> | null;
+  readonly DriverState: Readonly<Record<string, { readonly Devices: readonly StoredDevice[] | null }>> | null;
+}
+
+interface StoredDevice {
+  readonly PoolName: string;
+  readonly DeviceName: string;
+  readonly RequestNames: readonly string[] | null;
+  readonly CDIDeviceIDs: readonly string[] | null;
+}
+
+export function claimCheckpoint(rootDirectory: string): ClaimCheckpoint {
+  const path = join(rootDirectory, FILE);
+  const formerPath = join(rootDirectory, FORMER_FILE);
+  const write = (records: readonly ClaimRecord[]) => writeAtomically(path, formatCheckpoint(records));
+  return {
+    write,
+    async read() {
+      const records = readRecords(path, parseCheckpoint) ?? [];
+      const former = readRecords(formerPath, parseFormerCheckpoint);
+      if (former === undefined) return records;
+      // Both exist where that release has followed the official kubelet.
+      const merged = new Map([...records, ...former].map((record) => [record.claim.uid, record]));
+      await write([...merged.values()]);
+      await rm(formerPath);
+      return [...merged.values()];
+    },
+  };
+}
+
+function readRecords(
+  path: string,
+  parse: (text: string) => readonly ClaimRecord[],
+): readonly ClaimRecord[] | undefined {
+  const text = readTextIfExists(path);
+  try {
+    return text === undefined ? undefined : parse(text);
+  } catch (cause) {
+    const advice = 'drain the node and delete the file';
+    throw new Error(`Cannot read the checkpoint ${path}: ${messageOf(cause)}; ${advice}`, { cause });
+  }
+}
+
+function parseCheckpoint(text: string): readonly ClaimRecord[] {
+  const { Data, Checksum } = JSON.parse(text);
+  if (typeof Data !== 'string' || Checksum !== crc32(Data)) throw new Error(CORRUPT_CHECKPOINT);
+  const claims: readonly StoredClaim[] = JSON.parse(Data).ClaimInfoStateList ?? [];
+  return claims.map(({ ClaimUID, ClaimName, Namespace, PodUIDs, DriverState }) => {
+    const drivers = Object.entries(DriverState ?? {});
+    return {
+      claim: { namespace: Namespace, name: ClaimName, uid: ClaimUID },
+      podUids: Object.keys(PodUIDs ?? {}),
+      devices: new Map(drivers.map(([driver, { Devices }]) => [driver, (Devices ?? []).map(preparedDevice)])),
+    };
+  });
+}
+
+function preparedDevice({ PoolName, DeviceName, RequestNames, CDIDeviceIDs }: StoredDevice): PreparedDevice {
+  return {
+    poolName: PoolName,
+    deviceName: DeviceName,
+    requestNames: RequestNames ?? [],
+    cdiDeviceIds: CDIDeviceIDs ?? [],
+  };
+}
+
+function storedDevice({ poolName = '', deviceName = '', requestNames, cdiDeviceIds }: PreparedDevice): StoredDevice {
+  return { PoolName: poolName, DeviceName: deviceName, RequestNames: requestNames, CDIDeviceIDs: cdiDeviceIds };
+}
+
+function formatCheckpoint(records: readonly ClaimRecord[]): string {
+  const claims = records.map(({ claim, podUids, devices }): StoredClaim => {
+    const drivers = [...devices].map(([driver, list]) => [driver, { Devices: list.map(storedDevice) }]);
+    return {
+      ClaimUID: claim.uid,
+      ClaimName: claim.name,
+      Namespace: claim.namespace,
+      PodUIDs: Object.fromEntries(podUids.map((uid) => [uid, {}])),
+      DriverState: Object.fromEntries(drivers),
+    };
+  });
+  const type = { kind: 'DRACheckpoint', apiVersion: 'checkpoint.dra.kubelet.k8s.io/v1' };
+  const Data = JSON.stringify({ ...type, ClaimInfoStateList: claims });
+  return JSON.stringify({ Data, Checksum: crc32(Data) });
+}
+
+interface FormerRecord extends Pick<ClaimRecord, 'claim' | 'podUids'> {
+  readonly drivers: readonly string[];
+  readonly devices: readonly PreparedDevice[];
+}
+
+/** It does not tell which driver has prepared a device, and no kubelet needs to know. So the first one gets them all. */
+function parseFormerCheckpoint(text: string): readonly ClaimRecord[] {
+  return Object.values<FormerRecord>(JSON.parse(text).claims).map(({ claim, podUids, drivers, devices }) => ({
+    claim,
+    podUids,
+    devices: new Map(drivers.map((driver, index) => [driver, index === 0 ? devices : []])),
+  }));
+}
