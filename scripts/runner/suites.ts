@@ -390,6 +390,12 @@ const full: Queue = [
     needsKubectl: true,
   },
   {
+    name: 'oracles/kubelet/takeover',
+    what: "a node changes between Wherry's kubelet, the official one and that of 0.5.0, and its pods live on",
+    packages: [...nodes, 'containerd', 'openssl'],
+    minutesMax: 60,
+  },
+  {
     name: 'oracles/volumes',
     what: 'CSI calls that fail and hang, with restarts, on both kubelets and both managers',
     packages: [...nodes, 'containerd', 'containernetworking-plugins'],

@@ -1,7 +1,9 @@
-// A CSI driver whose volumes are directories: node service and registration, as a process of its own.
+// A CSI driver whose volumes are directories, or the device that their attribute `device` names: node service and
+// registration, as a process of its own.
 //   node tests/harness/csi/hostpath-driver.ts <kubelet's root directory> <name> <node id>
 import { execFile } from 'node:child_process';
-import { chmod, mkdir, rm, rmdir, writeFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { chmod, mkdir, rm, rmdir, unlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { serve } from './serve.ts';
@@ -30,7 +32,8 @@ async function makeData(path: string): Promise<void> {
 }
 
 async function bind(from: string, to: string, readOnly: boolean): Promise<void> {
-  await mkdir(to, { recursive: true });
+  if (!from.startsWith('/dev/')) await mkdir(to, { recursive: true });
+  else if (!existsSync(to)) await writeFile(to, '');
   const { stdout } = await run('findmnt', ['--noheadings', '--mountpoint', to]).catch(() => ({ stdout: '' }));
   // The call is idempotent.
   if (stdout !== '') return;
@@ -40,7 +43,9 @@ async function bind(from: string, to: string, readOnly: boolean): Promise<void> 
 
 async function unbind(path: string): Promise<void> {
   await run('umount', [path]).catch(() => undefined);
-  await rmdir(path).catch(() => undefined);
+  await rmdir(path)
+    .catch(() => unlink(path))
+    .catch(() => undefined);
 }
 
 const say = (what: string, volumeId: string): void => void process.stdout.write(`${what} ${volumeId}\n`);
@@ -64,7 +69,7 @@ const node = {
     say('stage', volumeId);
     await makeData(dataOf(volumeId));
     await followAttributes('stage', request);
-    await bind(dataOf(volumeId), stagingTargetPath, false);
+    if (request.volumeContext['device'] === undefined) await bind(dataOf(volumeId), stagingTargetPath, false);
     return {};
   },
   async NodeUnstageVolume({ volumeId, stagingTargetPath }: VolumeRequest) {
@@ -83,7 +88,7 @@ const node = {
       await writeFile(join(from, 'tokens'), volumeContext['csi.storage.k8s.io/serviceAccount.tokens'] ?? '');
     }
     await followAttributes('publish', request);
-    await bind(from, targetPath, readonly);
+    await bind(volumeContext['device'] ?? from, targetPath, readonly);
     return {};
   },
   NodeExpandVolume({ volumeId }: VolumeRequest) {

@@ -1,4 +1,4 @@
-// The protobuf definitions of CSI and plugin registration. Only the test driver uses them; the kubelet has its own.
+// The protobuf definitions of CSI, DRA and plugin registration. Only test drivers use them; the kubelet has its own.
 import protobuf from 'protobufjs';
 
 const csi = `
@@ -91,7 +91,23 @@ message RegistrationStatus { bool plugin_registered = 1; string error = 2; }
 message RegistrationStatusResponse {}
 `;
 
+const dra = `
+syntax = "proto3";
+package k8s.io.kubelet.pkg.apis.dra.v1;
+
+service DRAPlugin {
+  rpc NodePrepareResources (Request) returns (Response);
+  rpc NodeUnprepareResources (Request) returns (Response);
+}
+message Claim { string namespace = 1; string uid = 2; string name = 3; }
+message Request { repeated Claim claims = 1; }
+message Device { repeated string request_names = 1; string pool_name = 2; string device_name = 3; }
+message Result { repeated Device devices = 1; }
+message Response { map<string, Result> claims = 1; }
+`;
+
 export const storageInterface = new protobuf.Root();
 protobuf.parse(csi, storageInterface);
 protobuf.parse(registration, storageInterface);
+protobuf.parse(dra, storageInterface);
 storageInterface.resolveAll();

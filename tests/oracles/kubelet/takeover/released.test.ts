@@ -1,0 +1,95 @@
+// Release 0.5.0 kept some of a pod's state in other places than upstream, and damaged the official kubelet's pods.
+import { existsSync, mkdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { resources } from '@wherry/api';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { tarballOf } from '../../../containers/hosts/releases.ts';
+import { eventually } from '../../../harness/eventually.ts';
+import { succeed } from '../../../harness/run.ts';
+import { testFolder } from '../../../harness/test-folder.ts';
+import { canRun } from '../nodes.ts';
+import type { Life } from './life.ts';
+import { SLOW } from './node.ts';
+import { Observer } from './observe.ts';
+import { KUBELET_ROOT } from './pods.ts';
+import { kubeletOf, officialKubelet, Stage, wherry } from './stage.ts';
+
+const RELEASE = '44011726';
+const prefix = testFolder('takeover-release');
+const stage = new Stage(1);
+let life: Life;
+let resolver: string;
+
+/** Kubelets write its lines in different orders. */
+const resolverOf = async (pod: string) => (await life.run(pod, 'sort /etc/resolv.conf')).trim();
+
+describe.skipIf(!canRun)('after the kubelet of release 0.5.0 (cgroup v1 only)', () => {
+  beforeAll(async () => {
+    mkdirSync(prefix, { recursive: true });
+    await succeed('npm', ['install', '--prefix', prefix, await tarballOf(RELEASE)], SLOW);
+    [life] = await stage.open();
+    await life.begin(await officialKubelet());
+    await life.arrive('restarted', ['files']);
+    await life.arrive('stuck', ['files', 'done']);
+    resolver = await resolverOf('restarted-files');
+    expect(resolver).toContain('nameserver 10.96.0.10');
+
+    await life.changeKubelet(kubeletOf(join(prefix, 'node_modules/.bin/wherry')));
+    await life.arrive('made', ['files', 'storage', 'devices', 'done']);
+    for (const pod of ['restarted-files', 'stuck-files']) await life.restartContainer(pod);
+    expect(await life.run('restarted-files', 'stat -c %F /etc/resolv.conf')).toBe('directory\n');
+    await life.killSandbox('stuck-files');
+    await eventually(
+      'the new sandbox fails',
+      async () => {
+        const { items } = await life.client.list(resources.events, { namespace: life.node.namespace });
+        expect(items.map(({ message }) => message).join()).toContain('is a directory');
+      },
+      SLOW,
+    );
+
+    await life.changeKubelet(wherry);
+  });
+
+  afterAll(async () => {
+    await stage.close();
+    rmSync(prefix, { recursive: true, force: true });
+  });
+
+  test.each(['restarted-files', 'stuck-files'])('the damaged pod %s recovers by itself', async (pod) => {
+    await eventually('it has its resolver', async () => expect(await resolverOf(pod)).toBe(resolver), SLOW);
+    const { metadata } = (await life.pods()).find(({ metadata }) => metadata.name === pod);
+    expect(existsSync(life.node.outside(`${KUBELET_ROOT}/pods/${metadata.uid}/resolv.conf`))).toBe(false);
+  });
+
+  test.each(['stuck-done', 'made-done'])('%s shows its termination message', (pod) =>
+    life.until(pod, { containerStatuses: [{ name: 'logs' }, { state: { terminated: { message: 'result' } } }] }),
+  );
+
+  test('its own pods have run on, and keep their resolver, volumes and device when they restart', async () => {
+    const look = 'cat /etc/resolv.conf /v/*/own /dev/*-block | tr -d "\\0"; echo $GPUS';
+    for (const pod of ['made-files', 'made-storage', 'made-devices']) {
+      await life.until(pod, { containerStatuses: [{ restartCount: 0, ready: true }] });
+      const before = await life.run(pod, look);
+      await life.restartContainer(pod);
+      expect(await life.run(pod, look)).toBe(before);
+    }
+    await life.replaceSandbox('made-files');
+    expect(await resolverOf('made-files')).toBe(resolver);
+  });
+
+  test('its device is not given to another pod', async () => {
+    await life.arrive('new', ['devices']);
+    const devices = await Promise.all(['made-devices', 'new-devices'].map((pod) => life.run(pod, 'echo $GPUS')));
+    expect(devices.sort()).toEqual(['gpu0\n', 'gpu1\n']);
+  });
+
+  test('deleted pods leave nothing', async () => {
+    await life.delete((await life.pods()).map(({ metadata }) => metadata.name));
+    const observer = new Observer(life);
+    const left = async () => (await observer.observe()).filter((line) => line !== '');
+    // That release has mounted a tmpfs for the whole kubelet.
+    const expected = [`mounted ${KUBELET_ROOT}/memory tmpfs`, 'volumes in use: '];
+    await eventually('nothing is left', async () => expect(await left()).toEqual(expected), SLOW);
+  });
+});
