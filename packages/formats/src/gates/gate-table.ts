@@ -612,7 +612,10 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     state: 'works',
     test: 'apiserver/src/flowcontrol/fairness/list-seats.test.ts: a list of',
   },
-  StatefulSetSemanticRevisionComparison: { state: 'absent', notice: 'A revision that lacks only defaults is replaced' },
+  StatefulSetSemanticRevisionComparison: {
+    state: 'works',
+    test: 'controller-manager/src/revisions/revisions.test.ts: that lacks only defaults',
+  },
   StorageCapacityScoring: { state: 'absent' },
   StorageNamespaceIndex: { state: 'inapplicable' },
   StorageVersionAPI: { state: 'absent', isStored: true, resources: ['internal.apiserver.k8s.io/storageversions'] },
