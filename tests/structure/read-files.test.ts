@@ -21,6 +21,7 @@ const exceptions = {
     'kubelet/src/runtime/docker/connect.ts',
     'kubelet/src/runtime/docker/sessions.ts',
     'kubelet/src/stats/machine.ts',
+    'kubelet/src/volumes/mount/block-devices.ts',
     'kubelet/src/volumes/mount/mounts.ts',
   ],
   "the files of a pod's volume": ['kubelet/src/volumes/pod-volumes.ts'],

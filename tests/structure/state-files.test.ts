@@ -24,7 +24,7 @@ const exceptions = {
   'kubelet/src/assembly/real-machine.ts': 'the last pod address: a hint, of which any contents will do',
   'kubelet/src/pods': 'files that are mounted into containers, and must keep their inodes',
   'kubelet/src/volumes/atomic-writer.ts': "volumes' contents, written again after every start",
-  'kubelet/src/volumes/empty-dir.ts': 'a mount point',
+  'kubelet/src/volumes/empty-dir.ts': 'a mount point, and an empty file',
   'kubelet/src/volumes/host-path.ts': 'a mount point',
   'kubelet/src/volumes/mount': 'mount points',
   'cli/src/official/download.ts': 'a temporary file',

@@ -153,7 +153,7 @@ export function canonicalQuantity(value: string | number): string {
   return isCapped && parts.format !== 'binarySI' ? formatUncapped(parts) : formatQuantity(quantity);
 }
 
-/** Upstream: the fast path of ParseQuantity, which has room for 18 digits. */
+/** These are the conditions of the fast path in upstream's ParseQuantity, which has room for 18 digits. */
 function isKeptSpelling({ whole, fraction, format, exponent, shift }: Parts): boolean {
   const number = whole.replace(/^0+/, '') || '0';
   if (format === 'binarySI') {

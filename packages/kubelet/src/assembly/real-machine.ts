@@ -13,7 +13,7 @@ import { stateFile } from '../host/files.ts';
 import { nodeCredentials } from '../images/node-credentials.ts';
 import { realLogPath } from '../logs/plan/log-layout.ts';
 import { PodLogs } from '../logs/pod-logs.ts';
-import { AllocationCheckpoints } from '../pods/allocation-checkpoints.ts';
+import { AllocationCheckpoints } from '../pods/allocation/checkpoints.ts';
 import { diskContainerFiles, diskPodFiles } from '../pods/disk-files.ts';
 import { nodeSockets } from '../probes/node-sockets.ts';
 import { realProber } from '../probes/prober.ts';

@@ -1,6 +1,6 @@
 // The files and devices of pods and their containers, on the node's disk.
 
-import { chmod, lstat, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { chmod, lstat, mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import type { BoundPod, Container, FileKeySelector } from '@wherry/api';
 import { readText } from '@wherry/daemon';
@@ -38,7 +38,7 @@ async function writeMounted(path: string, text: string): Promise<void> {
   await mkdir(dirname(path), { recursive: true, mode: 0o750 });
   await removeIfDirectory(path);
   const found = await lstat(path).catch(unlessMissing);
-  const isCurrent = found?.size === Buffer.byteLength(text) && (await readFile(path, 'utf8')) === text;
+  const isCurrent = found?.size === Buffer.byteLength(text) && readText(path) === text;
   if (!isCurrent) await writeFile(path, text);
   await chmod(path, 0o644);
 }

@@ -16,7 +16,7 @@ import type { RuntimeContainer, RuntimePod, StartFailure } from '../runtime/plan
 import type { ContainerSpec, PodIdentity, Runtime } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import type { PodVolumes } from '../volumes/pod-volumes.ts';
-import type { AllocationCheckpoints } from './allocation-checkpoints.ts';
+import type { AllocationCheckpoints } from './allocation/checkpoints.ts';
 import type { ContainerInputs } from './container-spec.ts';
 import type { Reservation } from './plan/admission.ts';
 import { type PodStatusInputs, podStatus, type TerminationReason, withReported } from './plan/pod-status.ts';

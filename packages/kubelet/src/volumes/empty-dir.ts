@@ -1,11 +1,13 @@
 // emptyDir volumes, on disk or on a tmpfs.
 // Upstream: pkg/volume/emptydir/empty_dir.go.
-import { chmod, chown, mkdir, rename, stat } from 'node:fs/promises';
+import { chmod, chown, mkdir, rename, stat, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { type EmptyDirVolumeSource, type Pod, quantityValue } from '@wherry/api';
 import { podCgroup } from '../cgroups/plan/pod-cgroup.ts';
 import type { RunCommand } from '../host/commands.ts';
 import { unlessMissing } from '../host/errors.ts';
 import { mountsBelow, mountTmpfs } from './mount/mounts.ts';
+import type { PodPaths } from './mount/paths.ts';
 import { VolumeError } from './plan/volume-payload.ts';
 
 /** World-writable, as upstream. A tmpfs keeps the sticky bit that the kernel gives it. */
@@ -43,6 +45,13 @@ export async function emptyDir(
     await setOwnership(draft, mode, group);
     await rename(draft, path);
   }
+}
+
+/** Without this file, the official kubelet sets an emptyDir up again: it resets its mode, and the group of all its files. */
+export async function markReady({ plugins }: PodPaths, name: string): Promise<void> {
+  const folder = join(plugins, 'kubernetes.io~empty-dir', name);
+  await mkdir(folder, { recursive: true, mode: 0o750 });
+  await writeFile(join(folder, 'ready'), '', { flag: 'a' });
 }
 
 async function setOwnership(path: string, mode: number, group: number | undefined): Promise<void> {

@@ -1,7 +1,7 @@
 // A pod's volumes: set up before its containers start, refreshed while they run, and removed afterwards.
 // Upstream: pkg/kubelet/volumemanager/volume_manager.go.
 
-import { chmod, mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { BoundPod, Volume } from '@wherry/api';
 import type { Clock, Logger, Metrics } from '@wherry/daemon';
@@ -11,7 +11,7 @@ import { realPath } from '../plugins/node-paths.ts';
 import { type ImageInfo, type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import { currentVersion, syncLinks, writeAtomically } from './atomic-writer.ts';
 import type { CsiVolumes } from './csi/csi-volumes.ts';
-import { emptyDir } from './empty-dir.ts';
+import { emptyDir, markReady } from './empty-dir.ts';
 import { hostPath, mayBeMissing } from './host-path.ts';
 import { unpackImage } from './image-archive.ts';
 import { mountedImage, mountLayers } from './image-volume.ts';
@@ -179,13 +179,9 @@ export class DiskVolumes implements PodVolumes {
     return { ...relabelled(files(path, true)), hasPayload: true };
   }
 
-  /** Without the file, the official kubelet sets an emptyDir up again: it resets its mode, and the group of all its files. */
   async #markReady(podUid: string, name: string): Promise<void> {
     const { rootDirectory, hasUpstreamFiles } = this.#options;
-    if (hasUpstreamFiles !== true) return;
-    const folder = join(podPaths(rootDirectory, podUid).plugins, 'kubernetes.io~empty-dir', name);
-    await mkdir(folder, { recursive: true, mode: 0o750 });
-    await writeFile(join(folder, 'ready'), '', { flag: 'a' });
+    if (hasUpstreamFiles === true) await markReady(podPaths(rootDirectory, podUid), name);
   }
 
   async #write(pod: BoundPod, volume: Volume, plain: Payload): Promise<string> {

@@ -6,10 +6,10 @@
 import type { BoundPod, Container, ResourceRequirements } from '@wherry/api';
 import { KeyedMutex } from '@wherry/daemon';
 import { jsonEqual, messageOf } from '@wherry/formats';
-import { CORRUPT_CHECKPOINT, checksumOf } from '../host/checksum.ts';
-import type { StateFile } from '../host/state-file.ts';
-import { everyContainer, longRunningContainers } from '../podspec/pod-containers.ts';
-import type { Allocation } from './plan/resize.ts';
+import { CORRUPT_CHECKPOINT, checksumOf } from '../../host/checksum.ts';
+import type { StateFile } from '../../host/state-file.ts';
+import { everyContainer, longRunningContainers } from '../../podspec/pod-containers.ts';
+import type { Allocation } from '../plan/resize.ts';
 
 interface PodEntry {
   readonly ContainerResources: Readonly<Record<string, ResourceRequirements>> | null;

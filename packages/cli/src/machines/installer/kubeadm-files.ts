@@ -3,7 +3,7 @@
 import { readYaml, toYaml } from '@wherry/client';
 import { formatDuration, isObject } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
-import { CHECKS_OF_THE_HOST, KUBEADM_API } from './installer/kubeadm-config.ts';
+import { CHECKS_OF_THE_HOST, KUBEADM_API } from './kubeadm-config.ts';
 
 const MINUTE_MS = 60_000;
 const DEFAULT_MINUTES = {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { AllocationCheckpoints } from './allocation-checkpoints.ts';
+import { AllocationCheckpoints } from './checkpoints.ts';
 
 /** As the official kubelet 1.34.3 has written it. */
 const OFFICIAL = JSON.stringify({

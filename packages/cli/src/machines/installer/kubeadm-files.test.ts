@@ -1,6 +1,6 @@
 import { readDocuments } from '@wherry/client';
 import { expect, test } from 'vitest';
-import { kubeadmConfig } from './installer/kubeadm-config.ts';
+import { kubeadmConfig } from './kubeadm-config.ts';
 import { initFile, joinFile } from './kubeadm-files.ts';
 
 const written = kubeadmConfig({ kubernetes: 'v1.35.0', coredns: 'v1.12.1', etcd: '3.6.5-0' }, true);
