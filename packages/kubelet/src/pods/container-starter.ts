@@ -20,7 +20,7 @@ import { RuntimeError } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import { type ImageVolumesOutcome, withImageVolumes } from './image-volumes.ts';
 import { runHook } from './lifecycle-hooks.ts';
-import { writeHostsFile } from './name-files.ts';
+import { ensureResolvConf, writeHostsFile } from './name-files.ts';
 import { podGraceSeconds } from './plan/termination.ts';
 import { orAborted, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { killContainer } from './pod-termination.ts';
@@ -63,8 +63,9 @@ const PULL_BACKOFF = {
 const NEXT_SYNC = { kind: 'period', reason: "until the kubelet's next sync of the pod" } as const;
 const NEXT_CREATION = { kind: 'retry', reason: 'until the next attempt to create the container' } as const;
 
-/** The back-off of the last run, from its label. A changed spec resets it. */
+/** The back-off of the last run, from its label. A changed spec resets it, and so does the repair of its resolv.conf. */
 function crashEntry(previous: RuntimeContainer, container: Container): BackoffEntry | undefined {
+  if (previous.lacksResolvConf === true) return undefined;
   if (previous.backoffMs === 0 || !isHashOf(previous.specHash, container)) return undefined;
   return { backoffMs: previous.backoffMs, updatedAtMs: previous.createdAtMs };
 }
@@ -153,7 +154,7 @@ export async function startContainer(
   let created: string;
   try {
     await writeHostsFile(pod, inputs.podIps, environment);
-    const hasResolvConf = await environment.runtime.providesResolvConf?.(inputs.sandboxId);
+    const hasResolvConf = await ensureResolvConf(pod, inputs.sandboxId, environment);
     const run = { attempt, backoffMs, hasResolvConf, notOlderThanMs: state.changedAtMs };
     const spec = await environment.makeSpec({ ...inputs, ...resolved, ...run });
     signal.throwIfAborted();

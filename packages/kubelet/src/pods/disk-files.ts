@@ -28,6 +28,10 @@ export function diskPodFiles(rootDirectory: string, resolvConf: string): PodFile
     hostResolver: () => readHostResolver(resolvConf),
     hostHosts: async () => readText('/etc/hosts'),
     write: (podUid, file, text) => writeMounted(pathsOf(podUid)[file], text),
+    async lacksResolvConf(podUid) {
+      const found = await lstat(pathsOf(podUid).resolvConf).catch(unlessMissing);
+      return found?.isFile() !== true;
+    },
     terminationMessage: ({ podUid, name, attempt, terminationLog }, bytesMax) =>
       readTail(terminationLog ?? pathsOf(podUid).terminationLog(name, attempt), bytesMax).catch(unlessMissing),
   };
@@ -111,7 +115,7 @@ async function kubeletMounts(rootDirectory: string, inputs: ContainerInputs): Pr
     propagation: 'private',
     relabel: true,
   });
-  await removeIfDirectory(paths.resolvConf);
+  if (inputs.hasResolvConf === true) await removeIfDirectory(paths.resolvConf);
   const resolvConf = bind(paths.resolvConf, '/etc/resolv.conf', container.securityContext?.readOnlyRootFilesystem);
   return [
     bind(paths.etcHosts, '/etc/hosts'),

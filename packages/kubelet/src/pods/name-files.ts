@@ -43,6 +43,23 @@ export async function writeResolvConf(
   await files?.write(pod.metadata.uid, 'resolvConf', formatResolvConf(resolver));
 }
 
+/**
+ * Makes sure that a container that starts finds a resolv.conf. Release 0.5.0 has left sandboxes without the file.
+ * @returns whether the runtime provides it
+ */
+export async function ensureResolvConf(
+  pod: BoundPod,
+  sandboxId: string,
+  environment: PodEnvironment,
+): Promise<boolean> {
+  const { files, runtime } = environment;
+  if ((await runtime.providesResolvConf?.(sandboxId)) === true) return true;
+  if ((await files?.lacksResolvConf?.(pod.metadata.uid)) === true) {
+    await writeResolvConf(pod, sandboxId, await sandboxResolver(pod, environment), environment);
+  }
+  return false;
+}
+
 /** As upstream, each container that starts has the file written anew. So it exists whoever has made the sandbox. */
 export async function writeHostsFile(
   pod: BoundPod,
