@@ -67,7 +67,7 @@ describe.skipIf(!canRun)('after the kubelet of release 0.5.0 (cgroup v1 only)', 
   );
 
   test('its own pods have run on, and keep their resolver, volumes and device when they restart', async () => {
-    const look = 'cat /etc/resolv.conf /v/*/own /dev/*-block | tr -d "\\0"; echo $GPUS';
+    const look = 'cat /etc/resolv.conf /v/*/own /dev/*-block 2>&1 | tr -d "\\0"; echo $GPUS';
     for (const pod of ['made-files', 'made-storage', 'made-devices']) {
       await life.until(pod, { containerStatuses: [{ restartCount: 0, ready: true }] });
       const before = await life.run(pod, look);
