@@ -20,11 +20,11 @@ import { RuntimeError } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import { type ImageVolumesOutcome, withImageVolumes } from './image-volumes.ts';
 import { runHook } from './lifecycle-hooks.ts';
-import { ensureResolvConf, writeHostsFile } from './name-files.ts';
 import { podGraceSeconds } from './plan/termination.ts';
 import { orAborted, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { killContainer } from './pod-termination.ts';
 import { logPodWait, STARTING, startPodWait } from './pod-waits.ts';
+import { ensureResolvConf, writeHostsFile } from './sandbox.ts';
 import { logSyncError } from './sync-error.ts';
 
 export interface StartInputs {

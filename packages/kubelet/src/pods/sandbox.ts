@@ -1,4 +1,4 @@
-// Creates a pod's sandbox: the namespaces that its containers share, its addresses and its resolver.
+// Creates a pod's sandbox: the namespaces that its containers share, its addresses, /etc/hosts and /etc/resolv.conf.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_sandbox.go.
 
 import { allContainers, type BoundPod } from '@wherry/api';
@@ -7,10 +7,18 @@ import { messageOf } from '@wherry/formats';
 import { podDescription } from '../apiclient/pod-events.ts';
 import { podCgroup } from '../cgroups/plan/pod-cgroup.ts';
 import { requestedHostPorts } from '../network/plan/cni.ts';
-import { podHostname } from '../network/plan/dns.ts';
+import {
+  formatResolvConf,
+  nodeHostsFile,
+  podHostname,
+  podHostsFile,
+  podResolver,
+  type ResolverConfig,
+  truncateResolver,
+  wantsClusterDns,
+} from '../network/plan/dns.ts';
 import { normalSysctl } from '../podspec/sysctls.ts';
 import { identityOf, type SandboxSpec } from '../runtime/runtime.ts';
-import { sandboxResolver, writeResolvConf } from './name-files.ts';
 import { podGraceSeconds } from './plan/termination.ts';
 import type { PodEnvironment } from './pod-environment.ts';
 import { logSyncError } from './sync-error.ts';
@@ -145,4 +153,63 @@ async function createSandbox(pod: BoundPod, attempt: number, environment: PodEnv
     if (ips !== undefined) await network?.attach(pod, { id, pid, ips });
   };
   return { id, podIps, started: start() };
+}
+
+/** The resolver of a new sandbox. Its problems become events. Undefined on hollow nodes. */
+async function sandboxResolver(pod: BoundPod, environment: PodEnvironment): Promise<ResolverConfig | undefined> {
+  const { files, dns, events, logger } = environment;
+  if (files === undefined) return undefined;
+  const { resolver, problems } = truncateResolver(podResolver(pod, dns, await files.hostResolver()));
+  if (dns.nameservers.length === 0 && wantsClusterDns(pod)) {
+    const why = 'kubelet does not have ClusterDNS IP configured and cannot create Pod using "ClusterFirst" policy.';
+    const message = `pod: "${podDescription(pod)}". ${why} Falling back to "Default" policy.`;
+    events.pod(pod, 'Warning', 'MissingClusterDNS', message);
+  }
+  for (const { limit, message } of problems) {
+    events.pod(pod, 'Warning', 'DNSConfigForming', message);
+    logger.warn({ err: message, pod: identityOf(pod) }, `${limit} limits exceeded`);
+  }
+  return resolver;
+}
+
+/** Writes the file for a new sandbox, unless the runtime does. */
+async function writeResolvConf(
+  pod: BoundPod,
+  sandboxId: string,
+  resolver: ResolverConfig | undefined,
+  { files, runtime }: PodEnvironment,
+): Promise<void> {
+  if (resolver === undefined || (await runtime.providesResolvConf?.(sandboxId)) === true) return;
+  await files?.write(pod.metadata.uid, 'resolvConf', formatResolvConf(resolver));
+}
+
+/**
+ * Makes sure that a container that starts finds a resolv.conf. Release 0.5.0 has left sandboxes without the file.
+ * @returns whether the runtime provides it
+ */
+export async function ensureResolvConf(
+  pod: BoundPod,
+  sandboxId: string,
+  environment: PodEnvironment,
+): Promise<boolean> {
+  const { files, runtime } = environment;
+  if ((await runtime.providesResolvConf?.(sandboxId)) === true) return true;
+  if ((await files?.lacksResolvConf?.(pod.metadata.uid)) === true) {
+    await writeResolvConf(pod, sandboxId, await sandboxResolver(pod, environment), environment);
+  }
+  return false;
+}
+
+/** As upstream, each container that starts has the file written anew. So it exists whoever has made the sandbox. */
+export async function writeHostsFile(
+  pod: BoundPod,
+  podIps: readonly string[],
+  { files, dns }: PodEnvironment,
+): Promise<void> {
+  if (files === undefined) return;
+  const hosts =
+    pod.spec?.hostNetwork === true
+      ? nodeHostsFile(pod, await files.hostHosts())
+      : podHostsFile(pod, podIps, dns.domain);
+  await files.write(pod.metadata.uid, 'etcHosts', hosts);
 }

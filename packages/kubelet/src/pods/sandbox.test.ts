@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { folderWith } from '../testing/folder-with.ts';
 import { podPaths } from '../volumes/mount/paths.ts';
 import { diskPodFiles } from './disk-files.ts';
-import { ensureResolvConf, writeHostsFile } from './name-files.ts';
+import { ensureResolvConf, writeHostsFile } from './sandbox.ts';
 
 const pod = { metadata: { uid: 'u', name: 'p', namespace: 'n' }, spec: { containers: [] } };
 
