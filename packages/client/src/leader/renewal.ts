@@ -1,7 +1,7 @@
 // How long a leader goes on when it cannot renew its Lease.
 //
 // Upstream: renew in k8s.io/client-go/tools/leaderelection/leaderelection.go.
-import { type Clock, Countdowns, type Logger, logWait, pause } from '@wherry/daemon';
+import { type Clock, Countdowns, type Logger, logWait, pause, type Timer } from '@wherry/daemon';
 import { withTimeout } from '../transport/timeout.ts';
 
 /** A Lease that this process has acquired. */
@@ -16,7 +16,13 @@ export interface HeldLease {
   otherHolder(): string | undefined;
 }
 
+const NEXT_RENEWAL = {
+  kind: 'silence',
+  reason: 'until the next renewal of the Lease',
+  setting: '--leader-elect-retry-period',
+} as const;
 const RENEW_DEADLINE = {
+  kind: 'delay',
   reason: 'the leader tried in vain to renew its Lease',
   setting: '--leader-elect-renew-deadline',
   countdown: { beside: 'daemon', outcome: 'gives up the Lease' },
@@ -30,59 +36,62 @@ export type RenewUntilLost = (lease: HeldLease, closed: AbortSignal) => Promise<
  * leadership. So a leader that was paused works on for that long, even when it reads that another one leads.
  */
 export const renewUntilDeadline: RenewUntilLost = async (lease, closed) => {
-  const { clock, logger, retryPeriodMs, renewDeadlineMs } = lease;
-  const deadline = new Countdowns(logger, clock);
+  const { clock, retryPeriodMs, renewDeadlineMs } = lease;
   const renew = async (signal: AbortSignal): Promise<boolean> => {
-    const startedMs = clock.monotonicMs();
-    for (let isFirst = true; ; isFirst = false) {
+    for (;;) {
       const nextMs = clock.monotonicMs() + retryPeriodMs;
-      if (await lease.renew(signal)) {
-        deadline.stop();
-        return true;
-      }
-      if (isFirst && !closed.aborted) logFailedRenewal(lease, deadline, clock.monotonicMs() - startedMs);
+      if (await lease.renew(signal)) return true;
       const waitMs = Math.max(0, nextMs - clock.monotonicMs());
       if (!(await pause(clock, waitMs, signal))) return false;
     }
   };
   while (await pause(clock, retryPeriodMs, closed)) {
+    const deadline = watchDeadline(lease);
     const isRenewed = await withTimeout(clock, renewDeadlineMs, renew, closed);
+    deadline.cancel();
     if (!isRenewed && !closed.aborted) return `was not renewed for ${retryPeriodMs + renewDeadlineMs} ms`;
   }
   return undefined;
 };
 
-/** @param agoMs when the renewal began */
-function logFailedRenewal(lease: HeldLease, deadline: Countdowns, agoMs: number): void {
-  const { logger, retryPeriodMs, renewDeadlineMs } = lease;
-  const reason = 'until the next renewal of the Lease';
-  logWait(logger, {
-    kind: 'silence',
-    reason,
-    setting: '--leader-elect-retry-period',
-    ms: retryPeriodMs,
-    leftMs: -agoMs,
-  });
-  deadline.start({ ...RENEW_DEADLINE, kind: 'delay', ms: renewDeadlineMs, leftMs: renewDeadlineMs - agoMs });
-}
-
 /** The mitigation `step-down-at-once`: the deadline counts from the last renewal, and another holder ends it early. */
 export const renewUntilInDoubt: RenewUntilLost = async (lease, closed) => {
-  const { clock, logger, retryPeriodMs, renewDeadlineMs } = lease;
-  const deadline = new Countdowns(logger, clock);
+  const { clock, retryPeriodMs, renewDeadlineMs } = lease;
   let renewedMs = clock.monotonicMs();
+  let deadline: Timer | undefined;
   const leftMs = () => Math.max(0, renewedMs + retryPeriodMs + renewDeadlineMs - clock.monotonicMs());
-  while (await pause(clock, Math.min(retryPeriodMs, leftMs()), closed)) {
-    if (leftMs() === 0) return `was not renewed for ${retryPeriodMs + renewDeadlineMs} ms`;
-    const isRenewed = await withTimeout(clock, leftMs(), lease.renew, closed);
-    if (isRenewed) {
-      renewedMs = clock.monotonicMs();
-      deadline.stop();
-    } else if (!closed.aborted) {
-      deadline.start({ ...RENEW_DEADLINE, kind: 'silence', ms: retryPeriodMs + renewDeadlineMs, leftMs: leftMs() });
+  try {
+    while (await pause(clock, Math.min(retryPeriodMs, leftMs()), closed)) {
+      if (leftMs() === 0) return `was not renewed for ${retryPeriodMs + renewDeadlineMs} ms`;
+      deadline ??= watchDeadline(lease);
+      const isRenewed = await withTimeout(clock, leftMs(), lease.renew, closed);
+      if (isRenewed) {
+        renewedMs = clock.monotonicMs();
+        deadline.cancel();
+        deadline = undefined;
+      }
+      const holder = lease.otherHolder();
+      if (!closed.aborted && holder !== undefined) return `is held by ${holder}`;
     }
-    const holder = lease.otherHolder();
-    if (!closed.aborted && holder !== undefined) return `is held by ${holder}`;
+    return undefined;
+  } finally {
+    deadline?.cancel();
   }
-  return undefined;
 };
+
+/** Logs the deadline of the renewal that begins now, once a quarter of it has passed. */
+function watchDeadline({ clock, logger, retryPeriodMs, renewDeadlineMs }: HeldLease): Timer {
+  const startedMs = clock.monotonicMs();
+  const countdown = new Countdowns(logger, clock);
+  const timer = clock.setTimer(renewDeadlineMs / 4, () => {
+    const agoMs = clock.monotonicMs() - startedMs;
+    logWait(logger, { ...NEXT_RENEWAL, ms: retryPeriodMs, leftMs: -agoMs });
+    countdown.start({ ...RENEW_DEADLINE, ms: renewDeadlineMs, leftMs: renewDeadlineMs - agoMs });
+  });
+  return {
+    cancel() {
+      timer.cancel();
+      countdown.stop();
+    },
+  };
+}

@@ -48,6 +48,8 @@ export const WAIT_MESSAGE = 'wait';
 
 /** A shorter wait explains nothing. */
 const LOGGED_MS_MIN = 200;
+/** A timer may fire this much before its deadline. */
+const EARLY_MS = 10;
 
 export function logWait(logger: Logger, wait: Wait): void {
   if (wait.ms < LOGGED_MS_MIN || !Number.isFinite(wait.ms)) {
@@ -89,7 +91,7 @@ export class Countdowns {
     }
     this.#running.delete(key);
     const leftMs = running.dueMs - this.#nowMs();
-    if (leftMs > 0) {
+    if (leftMs > EARLY_MS) {
       logWait(this.#logger, { ...running.wait, leftMs, isCancelled: true });
     }
   }

@@ -148,8 +148,7 @@ export class Causes {
   #eventsBefore(point: Point): readonly Cause[] {
     const { atMs, event, key = '', controller = 'kubelet', lanes } = point;
     if (event !== undefined && isOfExperiment(event)) {
-      const step = this.#stepAt(atMs);
-      return step === undefined ? [] : [{ atMs: step.startedMs, point: startOf(step) }];
+      return this.#beforeCommand(event);
     }
     const plan = this.#writes.plansOf(key).findLast((other) => {
       const isOwn = lanes.includes(other.lane) && subjectOfPlan(other).controller === controller;
@@ -157,6 +156,22 @@ export class Causes {
     });
     const writes = [this.#newestRead(point), ...this.#writesOfOthers(point).map((all) => all.at(-1))];
     return [...writes, plan].flatMap((each) => (each === undefined ? [] : this.#ofEvent(each)));
+  }
+
+  /** A command such as `drain` repeats a request that was refused. */
+  #beforeCommand(request: TimelineEvent): readonly Cause[] {
+    const { atMs } = request;
+    const step = this.#stepAt(atMs);
+    if (step === undefined) {
+      return [];
+    }
+    const refused = this.#writes.refusedBefore(request);
+    if (refused === undefined || refused.atMs < step.startedMs) {
+      return [{ atMs: step.startedMs, point: startOf(step) }];
+    }
+    const reason = 'the command waited to repeat a request that was refused';
+    const wait = { kind: 'retry', reason, lane: 'lab', fromMs: refused.atMs, toMs: atMs } as const;
+    return [{ atMs, wait, point: this.#writes.pointOf(refused) }];
   }
 
   /** The writes within a period that the point has answered. Of several to one object, the first would have been enough. */

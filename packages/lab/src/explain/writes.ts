@@ -12,6 +12,8 @@ export class Writes {
   readonly #byRevision = new Map<string, TimelineEvent>();
   readonly #byObject = new Map<string, TimelineEvent[]>();
   readonly #plansByKey = new Map<string, TimelineEvent[]>();
+  /** By the text of a request, those like it that were refused. */
+  readonly #refused = new Map<string, TimelineEvent[]>();
   readonly #lanes: readonly string[];
 
   constructor(events: readonly TimelineEvent[], lanes: readonly string[]) {
@@ -20,6 +22,9 @@ export class Writes {
       const { controller = '', key } = subjectOfPlan(event);
       if (key !== undefined) {
         getOrInsert(this.#plansByKey, key, () => []).push(event);
+      }
+      if (isOfExperiment(event) && event.objects === undefined) {
+        getOrInsert(this.#refused, requestOf(event), () => []).push(event);
       }
       if (event.objects === undefined || NODE_CONTROLLERS.includes(controller)) {
         continue;
@@ -39,9 +44,20 @@ export class Writes {
     return this.#byRevision.get(revision);
   }
 
-  /** @param object `resource/namespace/name` */
+  /**
+   * With the deletions of its whole collection.
+   * @param object `resource/namespace/name`
+   */
   ofObject(object: string): readonly TimelineEvent[] {
-    return this.#byObject.get(object) ?? [];
+    const own = this.#byObject.get(object) ?? [];
+    const collection = this.#byObject.get(object.slice(0, object.lastIndexOf('/'))) ?? [];
+    const deletions = collection.filter(({ text }) => text.includes(': deletecollection '));
+    return deletions.length === 0 ? own : [...own, ...deletions].sort((a, b) => a.atMs - b.atMs);
+  }
+
+  /** The last request of the experiment that was like this one, and was refused. */
+  refusedBefore(request: TimelineEvent): TimelineEvent | undefined {
+    return this.#refused.get(requestOf(request))?.findLast(({ atMs }) => atMs < request.atMs);
   }
 
   plansOf(key: string): readonly TimelineEvent[] {
@@ -75,6 +91,8 @@ export class Writes {
     return this.#lanes.filter((lane) => lane.startsWith(kind));
   }
 }
+
+const requestOf = ({ text }: TimelineEvent): string => text.replace(/, answered with \d+$/, '');
 
 export const userOf = ({ text }: TimelineEvent): string => text.slice(0, text.indexOf(' ('));
 

@@ -8,6 +8,8 @@ export interface RecordedWait extends Omit<Wait, 'ms' | 'leftMs' | 'isCancelled'
   /** Its deadline, also if it was cancelled before. */
   readonly toMs: number;
   readonly cancelledMs?: number;
+  /** When its daemon last logged it. */
+  readonly loggedMs?: number;
   /** The objects whose last write started it, where no revision tells. */
   readonly objects?: readonly string[];
   /** When what it held up happened, if that is known and was later than its end. */
@@ -24,7 +26,7 @@ export function waitOf({ wait, lane, atMs }: TimelineEvent): RecordedWait | unde
   }
   const { ms, leftMs = 0, isCancelled, ...name } = wait;
   const toMs = atMs + leftMs;
-  return { ...name, lane, fromMs: toMs - ms, toMs, ...(isCancelled && { cancelledMs: atMs }) };
+  return { ...name, lane, fromMs: toMs - ms, toMs, loggedMs: atMs, ...(isCancelled && { cancelledMs: atMs }) };
 }
 
 /** What a daemon's records of one wait have in common. */

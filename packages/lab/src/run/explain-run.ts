@@ -82,12 +82,12 @@ export function explainRun(run: RunToExplain): Pick<RunResult, 'expectations' | 
       follow(last, action?.startedMs ?? run.startedMs, last.atMs);
     }
   }
-  return { expectations, timers: timersOf(waits, onChains, run) };
+  return { expectations, timers: timersOf(waits, onChains) };
 }
 
 function allWaits(run: RunToExplain): readonly RecordedWait[] {
   const { events, outages, changes } = run;
-  const logged = waitsOf(events);
+  const logged = waitsOf(events).map((wait) => endedWithProcess(wait, run));
   const official = run.isOfficial
     ? officialWaits({ events, outages, changesOf: (resource) => changes.of([resource]) ?? [] })
     : [];
@@ -120,23 +120,26 @@ function failedWrites({ writes }: RunToExplain, logged: readonly RecordedWait[])
 }
 
 /** The waits that have decided something, and then those that counted down, whether they ran out or not. */
-function timersOf(waits: readonly RecordedWait[], onChains: ReadonlySet<RecordedWait>, run: RunToExplain): Timer[] {
+function timersOf(waits: readonly RecordedWait[], onChains: ReadonlySet<RecordedWait>): Timer[] {
   const countdowns = waits.filter((wait) => wait.countdown !== undefined && !onChains.has(wait));
   const elections = waits.filter((wait) => wait.kind === 'silence' && wait.setting === '--election-timeout');
   const chosen = [...new Set([...onChains, ...elections, ...countdowns])].slice(0, TIMERS_MAX);
   return chosen.map((wait) => {
-    const { lane, reason, setting, key, watches, fromMs, toMs } = wait;
+    const { lane, reason, setting, key, watches, fromMs, toMs, cancelledMs } = wait;
     const subject = key ?? watches;
-    const cancelledMs = wait.cancelledMs ?? endOfProcessMs(wait, run);
     const more = { ...(setting && { setting }), ...(subject && { subject }), ...(cancelledMs && { cancelledMs }) };
     return { lane, reason, fromMs, toMs, ...more, ...(onChains.has(wait) && { hasDecided: true as const }) };
   });
 }
 
-/** A timer ends with its process. */
-function endOfProcessMs({ lane, fromMs, toMs }: RecordedWait, { outages, exits }: RunToExplain): number | undefined {
-  const killsMs = outages.filter((each) => endsProcess(each) && each.members.includes(lane)).map((each) => each.fromMs);
-  const exitsMs = exits.filter(({ daemon }) => daemon === lane).map(({ atMs }) => atMs);
-  const withinMs = [...killsMs, ...exitsMs].filter((atMs) => atMs > fromMs + AT_ONCE_MS && atMs < toMs - AT_ONCE_MS);
-  return withinMs.sort((a, b) => a - b)[0];
+/** A timer that has not run out when its process ends counts as cancelled then. */
+function endedWithProcess(wait: RecordedWait, { outages, exits }: RunToExplain): RecordedWait {
+  const { lane, toMs, loggedMs = toMs, cancelledMs } = wait;
+  const kills = outages.filter((each) => endsProcess(each) && each.members.includes(lane));
+  const endsMs = [
+    ...kills.map(({ fromMs }) => fromMs),
+    ...exits.filter(({ daemon }) => daemon === lane).map(({ atMs }) => atMs),
+  ];
+  const firstMs = Math.min(...endsMs.filter((atMs) => atMs > loggedMs));
+  return cancelledMs === undefined && firstMs < toMs - AT_ONCE_MS ? { ...wait, cancelledMs: firstMs } : wait;
 }

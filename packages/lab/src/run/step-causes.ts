@@ -1,6 +1,6 @@
 // What the end of each kind of step had to wait for.
 
-import { objectKey, resources } from '@wherry/api';
+import { objectKey, resourceTable } from '@wherry/api';
 import type { WaitName } from '@wherry/daemon';
 import type { Condition, Step } from '../experiments/experiment.ts';
 import { endOf, servesApi, startOf } from '../explain/causes.ts';
@@ -159,7 +159,9 @@ function lastWrite(condition: Condition, atMs: number, { changes, writes, lanes 
 function commandPoint(command: string, atMs: number, { writes }: StepRecord): Point {
   const words = command.toLowerCase().split(/[\s,/]+/);
   const named = [
-    ...Object.values(resources).flatMap(({ resource, kind }) => (words.includes(kind.toLowerCase()) ? resource : [])),
+    ...resourceTable
+      .filter(({ singular, shortNames }) => [singular, ...shortNames].some((name) => words.includes(name)))
+      .map(({ resource }) => resource),
     ...words.map((word) => IMPLIED[word] ?? word),
   ];
   const isNamed = (event: TimelineEvent) => event.objects?.some((object) => named.includes(object.split('/')[0] ?? ''));

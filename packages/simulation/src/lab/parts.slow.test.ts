@@ -392,6 +392,42 @@ test('a timer that runs out beside the chain is no part of it', { timeout: 600_0
   expect(settings).toEqual(['readinessProbe.initialDelaySeconds']);
 });
 
+test.each([
+  {
+    what: 'a rollout, which a command waits for by a short name',
+    steps: [
+      {
+        apply: [
+          workload('Deployment', {
+            replicas: 2,
+            minReadySeconds: 4,
+            strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } },
+          }),
+        ],
+      },
+      { until: status('deployments/a', { availableReplicas: 2 }) },
+      from({ run: 'set env deployment/a A=1' }),
+      { run: 'rollout status deploy/a', name: 'to' },
+    ],
+    settings: ['minReadySeconds', 'minReadySeconds'],
+  },
+  {
+    what: 'a namespace whose pod ignores SIGTERM',
+    steps: [
+      { run: 'create namespace a' },
+      { until: { object: 'serviceaccounts/a/default', exists: true } },
+      { run: 'run a --namespace a --image busybox -- sleep 999' },
+      { until: { pods: 'run=a', namespace: 'a', ready: 1 } },
+      from({ delete: 'namespaces/a' }),
+      to(gone('namespaces/a')),
+    ],
+    settings: ['--namespace-deletion-delay', 'terminationGracePeriodSeconds'],
+  },
+])('the chain leads through $what', { timeout: 600_000 }, async ({ steps, settings }) => {
+  const { parts } = await play({ cluster: { nodes: 1 }, steps });
+  expect(parts.map(({ setting }) => setting).filter((setting) => setting !== 'none')).toEqual(settings);
+});
+
 test('a healthy cluster logs no wait, however long it runs', { timeout: 600_000 }, async () => {
   const probed = pod({ containers: [idle({ readinessProbe: exists('/'), livenessProbe: exists('/') })] });
   const { run } = await play({

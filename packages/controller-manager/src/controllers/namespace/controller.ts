@@ -1,6 +1,7 @@
 // Upstream: pkg/controller/namespace/deletion/namespaced_resources_deleter.go.
 
 import {
+  type ApiObject,
   ignoreErrors,
   isBeingDeleted,
   isNotFound,
@@ -49,9 +50,9 @@ export function startNamespaces(context: ControllerContext): void {
   const dueMs = new Map<string, number>();
   /** The namespaces whose delay is over. */
   const begun = new Set<string>();
-  const enqueue = (name: string, afterMs: number): void => {
+  const enqueue = (name: string, changed: ApiObject, afterMs: number): void => {
     const due = dueMs.get(name);
-    if (due !== undefined) controller.queue.addAfter(name, Math.max(afterMs, due - clock.monotonicMs()));
+    if (due !== undefined) controller.enqueue(name, changed, Math.max(afterMs, due - clock.monotonicMs()));
   };
   const stop = namespaces.onChange(({ key, object, kind }) => {
     if (kind === 'deleted') {
@@ -59,13 +60,13 @@ export function startNamespaces(context: ControllerContext): void {
       begun.delete(key);
     } else if (isBeingDeleted(object)) {
       if (!dueMs.has(key)) dueMs.set(key, clock.monotonicMs() + options.namespaceDeletionDelayMs);
-      enqueue(key, CHANGED_MS);
+      enqueue(key, object, CHANGED_MS);
     }
   });
   scope.onClose(stop);
   // A terminating namespace waits for the deletion of its last object.
   served.onChange((_, { kind, object }) => {
-    if (kind === 'deleted') enqueue(object.metadata.namespace ?? '', BATCH_MS);
+    if (kind === 'deleted') enqueue(object.metadata.namespace ?? '', object, BATCH_MS);
   });
   controller.run(options.concurrent.namespace, [namespaces], async (name, sync) => {
     const namespace = namespaces.get(name);
