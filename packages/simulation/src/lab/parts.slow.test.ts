@@ -409,7 +409,7 @@ test.each([
       from({ run: 'set env deployment/a A=1' }),
       { run: 'rollout status deploy/a', name: 'to' },
     ],
-    settings: ['minReadySeconds', 'minReadySeconds'],
+    settings: ['minReadySeconds'],
   },
   {
     what: 'a namespace whose pod ignores SIGTERM',
