@@ -24,6 +24,7 @@ import { isOfExperiment, subjectOfPlan, userOf, type Writes } from './writes.ts'
 const SLACK_MS = 20;
 /** A wait that counts from a timestamp of the API begins up to a second before the write that has set it. */
 const TIMESTAMP_MS = 1_000;
+const TAKEOVER_MS_MAX = 10_000;
 
 export const servesApi = (lane: string): boolean => /^(store|apiserver|balancer)/.test(lane);
 
@@ -79,7 +80,13 @@ export class Causes {
       ...this.#roles(this.#apiLanes, sinceMs, point.atMs, isReturn),
       ...this.#outageStarts(sinceMs, point.atMs + SLACK_MS, [...point.lanes, ...this.#apiLanes]),
     ];
-    return this.#delayedByFault(point, own) ?? latest(others) ?? this.#writeJustBefore(point) ?? own;
+    return (
+      this.#delayedByFault(point, own) ??
+      latest(others) ??
+      this.#writeJustBefore(point) ??
+      this.#election(point, own) ??
+      own
+    );
   }
 
   /**
@@ -219,6 +226,12 @@ export class Causes {
       toMs: atMs,
     } as const;
     return { atMs, wait, point: own.point };
+  }
+
+  /** A new leader takes some seconds to begin, and could not have acted before it led. */
+  #election({ atMs, lanes }: Point, own: Cause | undefined): Cause | undefined {
+    const sinceMs = Math.max(atMs - TAKEOVER_MS_MAX, own?.atMs ?? Number.NEGATIVE_INFINITY);
+    return latest(this.#roles(lanes, sinceMs, atMs, ({ text }) => text === 'became leader'));
   }
 
   #writeJustBefore({ atMs, event }: Point): Cause | undefined {

@@ -62,6 +62,11 @@ describe('explain', () => {
     ]);
   });
 
+  test("follows a new leader's first work back to its election", () => {
+    const elected = { atMs: 7_000, lane: MANAGER, kind: 'leader', text: 'became leader' };
+    expect(partsOf([elected, taint], [wait('silence', 'lease', -8_000, 7_000)])).toEqual([[7_000, 'lease'], [3_000]]);
+  });
+
   test('enters a period where the timer ran out that its check found', () => {
     const ofNode = { controller: 'nodes', key: 'n' };
     const waits = [wait('silence', 'grace', -2_000, 8_000, ofNode), wait('period', 'period', 5_000, 10_000, ofNode)];
