@@ -32,7 +32,12 @@ export interface RunToExplain extends Pick<RunResult, 'events' | 'outages' | 'la
 }
 
 export function explainRun(run: RunToExplain): Pick<RunResult, 'expectations' | 'timers'> {
-  const { events, lanes, outages, isOfficial, moments } = run;
+  const { events, lanes, isOfficial, moments } = run;
+  // The run ends its remaining faults after its last step, so no step has waited for that.
+  const overMs = run.played.at(-1)?.result.endedMs ?? 0;
+  const outages = run.outages.map((outage) =>
+    outage.toMs < overMs ? outage : { ...outage, toMs: Number.POSITIVE_INFINITY },
+  );
   const writes = new Writes(events, lanes);
   const steps = run.played.map((played) => new RunStep(played, { ...run, writes }));
   const waits = allWaits(run);

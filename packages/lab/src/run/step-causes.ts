@@ -14,7 +14,7 @@ import type { RecordedWait } from '../record/waits.ts';
 import { firstMatching } from '../steps/conditions.ts';
 import { objectQuery } from '../steps/object-query.ts';
 import type { ObjectChanges } from './object-changes.ts';
-import type { StepResult } from './result.ts';
+import type { Outage, StepResult } from './result.ts';
 
 export interface PlayedStep {
   readonly step: Step;
@@ -25,6 +25,7 @@ export interface StepRecord {
   readonly events: readonly TimelineEvent[];
   readonly writes: Writes;
   readonly exits: readonly Exit[];
+  readonly outages: readonly Outage[];
   readonly lanes: readonly string[];
   readonly clientWaits: readonly RecordedWait[];
   readonly changes: Pick<ObjectChanges, 'of'>;
@@ -156,7 +157,7 @@ function lastWrite(condition: Condition, atMs: number, { changes, writes, lanes 
 }
 
 /** The last write to an object that the command names, or else to one of its resource. */
-function commandPoint(command: string, atMs: number, { writes }: StepRecord): Point {
+function commandPoint(command: string, atMs: number, { writes, outages }: StepRecord): Point {
   const words = command.toLowerCase().split(/[\s,/]+/);
   const named = [
     ...resourceTable
@@ -167,7 +168,10 @@ function commandPoint(command: string, atMs: number, { writes }: StepRecord): Po
   const isNamed = (event: TimelineEvent) => event.objects?.some((object) => named.includes(object.split('/')[0] ?? ''));
   // The log has no Events, but the plans of which they tell.
   const isTold = (event: TimelineEvent) => named.includes('events') && event.kind === 'plan';
-  const recent = writes.all.filter((event) => event.atMs <= atMs + LOGGED_LATE_MS && event.atMs > atMs - 2 * NEAR_MS);
+  // What follows the end of a fault that the next step has ended is not what the command has seen.
+  const endsMs = outages.map(({ toMs }) => toMs).filter((toMs) => toMs >= atMs);
+  const untilMs = Math.min(atMs + LOGGED_LATE_MS, ...endsMs);
+  const recent = writes.all.filter((event) => event.atMs <= untilMs && event.atMs > atMs - 2 * NEAR_MS);
   const writesOfKind = recent.filter((event) => (isNamed(event) || isTold(event)) && !isOfExperiment(event));
   const hasName = (event: TimelineEvent) =>
     event.objects?.some((object) => words.includes(object.split('/').at(-1) ?? ''));
