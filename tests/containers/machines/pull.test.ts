@@ -88,7 +88,7 @@ describe('an upgradable machine', () => {
     await expectHarmlessPulls(cluster, ['', CONFIG, `--kubernetes-version ${next}`]);
     await cluster.on(FIRST, `kubeadm upgrade apply ${next} --force --ignore-preflight-errors=SystemVerification`);
     await cluster.healthy();
-    const [{ programs }] = (await cluster.status()).machines;
-    expect(programs).toContainEqual(expect.objectContaining({ program: 'kube-apiserver', implementation: 'wherry' }));
+    const { daemons } = await cluster.status();
+    expect(daemons).toContainEqual(expect.objectContaining({ program: 'kube-apiserver', implementation: 'wherry' }));
   });
 });
