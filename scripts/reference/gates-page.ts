@@ -88,7 +88,7 @@ export function renderGatesPage(): string {
     '## Off in Kubernetes, and missing here',
     'Switching one of these on gets a warning. Their fields are dropped, as upstream, unless the stored object has them.',
     'With these gates on, the API server validates and stores the fields, but nothing acts on them. It serves their kinds with either value, ' +
-      `and warns whoever creates one while the gate is off: ${names(storable)}.`,
+      `and returns a warning when a client creates one while the gate is off: ${names(storable)}.`,
     `The others are ${names(off.filter((gate) => !storable.includes(gate)))}.`,
     '## Values that are refused',
     "Upstream's daemon would restrict something with these values, so Wherry's does not start with them.",

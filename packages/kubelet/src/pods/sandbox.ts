@@ -200,7 +200,7 @@ export async function ensureResolvConf(
   return false;
 }
 
-/** As upstream, each container that starts has the file written anew. So it exists whoever has made the sandbox. */
+/** As upstream, the kubelet writes the file each time a container starts, so it also exists in a sandbox that another kubelet created. */
 export async function writeHostsFile(
   pod: BoundPod,
   podIps: readonly string[],
