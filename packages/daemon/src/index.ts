@@ -66,6 +66,7 @@ export { findProgram, findSystemProgram, isExecutable, requireProgram } from './
 export {
   type CertificateFiles,
   certificateFiles,
+  type Followable,
   type FollowedFiles,
   followFiles,
   openBundle,

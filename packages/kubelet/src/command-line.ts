@@ -12,8 +12,8 @@ export const kubeletCommandLine: CommandLine<typeof kubeletFlags> = {
   flags: kubeletFlags,
   fixedFlags: fixedKubeletFlags,
   configFormat: kubeletConfigFormat,
-  check: (flags, gated) => {
-    const warnings = checkFlags(flags, gated);
+  check: (flags, disabledGates) => {
+    const warnings = checkFlags(flags, disabledGates);
     checkClientCa(flags);
     return warnings;
   },

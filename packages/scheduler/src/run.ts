@@ -15,7 +15,7 @@ import {
   serveSecurePort,
 } from '@wherry/client';
 import { CONFIG_BYTES_MAX, failsAsUpstream, Health, type Host, type Loaded } from '@wherry/daemon';
-import { messageOf, parseDuration } from '@wherry/formats';
+import { gatesOf, messageOf, parseDuration } from '@wherry/formats';
 import type { ExtenderConfiguration } from './configuration/configuration.ts';
 import { defaultProfile, makeProfile } from './configuration/profiles.ts';
 import type { ReadConfiguration } from './configuration/read.ts';
@@ -139,7 +139,7 @@ async function readSettings(flags: Flags, host: Host, platform: SchedulerPlatfor
   const parser = await platform.loaded(import('./configuration/read.ts'));
   const source = platform.readFile(path, CONFIG_BYTES_MAX);
   try {
-    const read = parser.readConfiguration(source, host.gates);
+    const read = parser.readConfiguration(source, gatesOf(host));
     const warn = fileWarnings(host.logger, path);
     for (const warning of read.warnings) warn(warning);
     const settings = await settingsOf(flags, read, host, platform);
@@ -156,7 +156,7 @@ async function settingsOf(
   host: Host,
   platform: SchedulerPlatform,
 ): Promise<Settings> {
-  const { gates } = host;
+  const gates = gatesOf(host);
   const { clientConnection, leaderElection = {}, extenders = [] } = read?.configuration ?? {};
   // kube-scheduler ignores --kubeconfig if it has --config.
   const kubeconfig = clientConnection?.kubeconfig || (read && host.standsIn ? '' : flags.kubeconfig);

@@ -40,7 +40,10 @@ export function nodePlatform({ faults, mitigations }: Pick<Host, 'faults' | 'mit
     certificates: certificateFiles,
     profiles: nodeProfiles,
     openAuditLog: (options) => new AuditLog(options),
-    tokenKeys: (signingKey, verifyingKeys) => pemTokenKeys(signingKey, verifyingKeys, !isUpstream),
+    tokenKeys(signingKey, verifyingKeys, [signingPath = '', ...verifyingPaths] = []) {
+      const verifying = verifyingKeys.map((text, index) => ({ path: verifyingPaths[index] ?? '', text }));
+      return pemTokenKeys({ path: signingPath, text: signingKey }, verifying, !isUpstream);
+    },
     load: {
       encryption: () => import('./encryption.ts'),
       authentication: () => import('./authentication.ts'),

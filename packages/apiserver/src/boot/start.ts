@@ -11,7 +11,7 @@ import {
   Scope,
   tlsPolicyOf,
 } from '@wherry/daemon';
-import { formatHostPort, isIpv6, messageOf, parseIp } from '@wherry/formats';
+import { formatHostPort, gatesOf, isIpv6, messageOf, parseIp } from '@wherry/formats';
 import { UnreadablePluginFile } from '../admission/configuration/admission-file.ts';
 import type { AdmissionOptions } from '../admission/plugins/enabled-plugins.ts';
 import { storageMediaTypes } from '../cache/stored-object.ts';
@@ -29,7 +29,7 @@ import { startAudit } from './audit.ts';
 import { runBackground } from './background.ts';
 import { type BootstrapOptions, bootstrapHooks, ensureAuthenticationConfigMap, systemObjects } from './bootstrap.ts';
 import { bugs } from './bugs.ts';
-import { openCertificates } from './certificate-files.ts';
+import { followedBy, openCertificates } from './certificate-files.ts';
 import type { Encryption } from './encryption.ts';
 import { type Files, readFiles } from './files.ts';
 import type { ApiserverFlags } from './flags.ts';
@@ -191,7 +191,8 @@ async function listen(
   { flags, host, platform }: StartOptions,
   files: Files,
 ): Promise<Listener> {
-  const follow = platform.certificates && openCertificates(flags, files, platform.certificates);
+  const certificates = platform.certificates ?? (platform.followFiles && followedBy(platform.followFiles));
+  const follow = certificates && openCertificates(flags, files, certificates);
   const handshakeErrors = host.metrics.counter(
     'apiserver_tls_handshake_errors_total',
     "Number of requests dropped with 'TLS handshake error from' error",
@@ -290,7 +291,10 @@ function assembleFromFlags(
     ...prepared,
     bugs: bugParts(bugs, flags.bug, host.faults),
     tokens: {
-      keys: platform.tokenKeys(files.signingKey, files.verifyingKeys),
+      keys: platform.tokenKeys(files.signingKey, files.verifyingKeys, [
+        flags['service-account-signing-key-file'],
+        ...flags['service-account-key-file'],
+      ]),
       issuers: [issuer, ...formerIssuers],
       audiences: flags['api-audiences'] ?? flags['service-account-issuer'],
       extendExpiration: flags['service-account-extend-token-expiration'],
@@ -321,7 +325,7 @@ function assembleFromFlags(
     transportSecurity: flags['strict-transport-security-directives'].join('; '),
     eventTtlSeconds: Math.ceil(flags['event-ttl'] / 1000),
     isServed: readRuntimeConfig(flags['runtime-config'], host.standsIn).isServed,
-    gates: host.gates,
+    gates: gatesOf(host),
     zPages: host.zPages,
     priorityAndFairness: flags['enable-priority-and-fairness'],
     inflight: { readOnly: flags['max-requests-inflight'], mutating: flags['max-mutating-requests-inflight'] },

@@ -6,6 +6,7 @@ import {
   gateTable,
   hasFeature,
   isGateName,
+  isGateOn,
   isKubernetesGate,
   isOnByDefault,
   obeysGate,
@@ -18,9 +19,18 @@ import { parseBoolean } from './upstream-syntax.ts';
 /** By name, with `AllAlpha` and `AllBeta`, the last value of each gate that was given. */
 type Given = ReadonlyMap<string, boolean>;
 
+/** For a daemon that the table of gates does not know. */
+export interface OwnGates {
+  /** @deprecated Use the table of gates. The gates that the daemon obeys. */
+  readonly featureGates?: readonly string[];
+  /** @deprecated Use the table of gates. By gate, the value that the daemon refuses. */
+  readonly restrictingGates?: Readonly<Record<string, boolean>>;
+}
+
 interface ReadGates {
   readonly given: Given;
   readonly gates: Gates;
+  readonly disabledGates: ReadonlySet<string>;
   readonly warnings: readonly string[];
   readonly problems: readonly string[];
 }
@@ -40,7 +50,8 @@ const NO_EFFECT = 'has no effect: this daemon behaves the same with either value
  * @param daemon its name, such as `kubelet`
  * @param items each `Name=true` or `Name=false`; a later one wins
  */
-export function readFeatureGates(daemon: string, items: readonly string[]): ReadGates {
+export function readFeatureGates(daemon: string, items: readonly string[], own: OwnGates = {}): ReadGates {
+  const isOwn = (name: string): boolean => own.featureGates?.includes(name) === true;
   const problems: string[] = [];
   const given = parseItems(daemon, items, problems);
   const warnings: string[] = [];
@@ -51,7 +62,7 @@ export function readFeatureGates(daemon: string, items: readonly string[]): Read
     } else if (lockedTo === !value) {
       problems.push(`cannot set feature gate ${name} to ${value}, feature is locked to ${lockedTo}`);
     } else {
-      warnings.push(...warningsOf(daemon, name, value));
+      warnings.push(...warningsOf(name, value, isOwn(name) ? undefined : limitedEffect(daemon, name, value)));
     }
   }
   const gates = new Map<GateName, boolean>();
@@ -62,12 +73,16 @@ export function readFeatureGates(daemon: string, items: readonly string[]): Read
       continue;
     }
     gates.set(name, value);
-    if (value !== isOnByDefault(name) && gateTable[name].refusedIn?.some((component) => component === daemon)) {
+    const isRefused =
+      own.restrictingGates?.[name] === value || gateTable[name].refusedIn?.some((component) => component === daemon);
+    if (value !== isOnByDefault(name) && isRefused) {
       const source = setter === name ? '' : `, which ${setter}=${value} sets,`;
       problems.push(`feature gate ${name}=${value}${source} ${NOT_IMPLEMENTED}`);
     }
   }
-  return { given, gates, warnings, problems };
+  const obeyed = gateNames().filter((name) => isOwn(name) || obeysGate(daemon, name));
+  const disabledGates = new Set(obeyed.filter((name) => !isGateOn({ gates }, name)));
+  return { given, gates, disabledGates, warnings, problems };
 }
 
 function parseItems(daemon: string, items: readonly string[], problems: string[]): Given {
@@ -105,10 +120,9 @@ function lockOf(name: string): boolean | undefined {
   return upstream.lockedSince === 'earlier' ? upstream.default : undefined;
 }
 
-function warningsOf(daemon: string, name: string, value: boolean): readonly string[] {
+function warningsOf(name: string, value: boolean, effect: string | undefined): readonly string[] {
   const setting = `feature gate ${name}=${value}`;
   const stage = isGateName(name) ? stageInWarning[upstreamGate(name).stage] : undefined;
-  const effect = limitedEffect(daemon, name, value);
   return [
     ...(stage === undefined ? [] : [`Setting ${stage} ${setting}. It will be removed in a future release.`]),
     ...(effect === undefined ? [] : [`${setting} ${effect}`]),

@@ -1,5 +1,5 @@
 // Reads the flags of this process, and ends it for --help, --version, --check-flags and mistakes.
-import { formatDuration, type Gated, messageOf, omit } from '@wherry/formats';
+import { formatDuration, messageOf, omit } from '@wherry/formats';
 import { failureFlags, type Mitigated, mitigationsOf } from '../faults/mitigations.ts';
 import { readBytes } from '../files/read-file.ts';
 import type { Configurable, Configured } from '../flags/configure.ts';
@@ -23,10 +23,11 @@ export interface CommandLine<S extends FlagSpec> extends Configurable {
   readonly fixedFlags?: FixedFlags;
   /**
    * Checks what the flags' kinds cannot, also for `--check-flags`.
+   * @param disabledGates of the gates that the daemon obeys, those that are off; undefined if all have their defaults
    * @returns warnings
    * @throws Error
    */
-  check?(flags: FlagValues<S>, gated: Gated): readonly string[];
+  check?(flags: FlagValues<S>, disabledGates: ReadonlySet<string> | undefined): readonly string[];
 }
 
 const commonFlags = {
@@ -154,10 +155,10 @@ function flagTexts(
  */
 function checkSettings<S extends FlagSpec>(
   daemon: Pick<CommandLine<S>, 'check'>,
-  { flags, gates, locate = (problem) => problem }: Configured<S>,
+  { flags, disabledGates, locate = (problem) => problem }: Configured<S>,
 ): readonly string[] {
   try {
-    return daemon.check?.(flags, { gates }) ?? [];
+    return daemon.check?.(flags, disabledGates) ?? [];
   } catch (error) {
     throw new FlagError((error instanceof FlagError ? error.problems : [messageOf(error)]).map(locate));
   }

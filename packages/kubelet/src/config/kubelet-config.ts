@@ -62,6 +62,8 @@ export interface KubeletConfig extends Pick<NodeDescription, 'hasCloudProvider' 
   readonly probesOnSync?: boolean | undefined;
   /** Whether it also keeps the files and mounts that only the official kubelet needs, so that this one can take over. */
   readonly hasUpstreamFiles?: boolean | undefined;
+  /** @deprecated It has no effect here, since the adapters mount the volumes. See `hasUpstreamFiles`. */
+  readonly mountsEachSecret?: boolean | undefined;
   readonly hasSeccompDefault?: boolean;
   /** The feature gate ContainerStopSignals is off. */
   readonly ignoresStopSignals?: boolean;

@@ -103,7 +103,7 @@ function platformOf(host: SimulatedHost): ApiserverPlatform {
       },
       close: () => undefined,
     }),
-    tokenKeys: ({ text }) => tokenKeys(text),
+    tokenKeys,
     load: {
       encryption: refused('encryption at rest'),
       authentication: refused('JWT issuers or token webhook'),
