@@ -1,3 +1,6 @@
+// Upstream: NewControllerDescriptors in cmd/kube-controller-manager/app/controller_descriptor.go.
+import { splitKey } from '@wherry/api';
+import { type Gated, isGateOn } from '@wherry/formats';
 import { startAdmissionPolicyStatus } from './controllers/admission-policy-status/controller.ts';
 import { startAttachDetach } from './controllers/attach-detach/controller.ts';
 import { startBootstrapSigner, startTokenCleaner } from './controllers/bootstrap-tokens/controller.ts';
@@ -41,116 +44,314 @@ import { startServiceLb } from './controllers/service-lb/controller.ts';
 import { startStatefulSets } from './controllers/stateful-set/controller.ts';
 import { startTaintEviction } from './controllers/taint-eviction/controller.ts';
 import { startTtlAfterFinished } from './controllers/ttl-after-finished/controller.ts';
-import type { StartController } from './runtime/context.ts';
+import { AS_MANAGER, type ControllerDescriptor, defineController } from './runtime/descriptor.ts';
 
-/** All controllers by upstream's names, in the order in which they start. */
-const controllers: ReadonlyMap<string, StartController> = new Map<string, StartController>([
-  ['serviceaccount-controller', startServiceAccounts],
-  ['serviceaccount-token-controller', startServiceAccountTokens],
-  ['root-ca-certificate-publisher-controller', startRootCaPublisher],
-  ['node-ipam-controller', startNodeIpam],
-  ['node-lifecycle-controller', startNodeLifecycle],
-  ['ttl-controller', startNodeTtl],
-  ['taint-eviction-controller', startTaintEviction],
-  ['service-cidr-controller', startServiceCidrs],
-  ['endpointslice-controller', startEndpointSlices],
-  ['endpoints-controller', startEndpoints],
-  ['endpointslice-mirroring-controller', startEndpointSliceMirroring],
-  ['service-lb-controller', startServiceLb],
-  ['node-route-controller', startNodeRoutes],
-  ['cloud-node-controller', startCloudNodes],
-  ['cloud-node-lifecycle-controller', startCloudNodeLifecycle],
-  ['replicaset-controller', startReplicaSets],
-  ['replicationcontroller-controller', startReplicationControllers],
-  ['deployment-controller', startDeployments],
-  ['statefulset-controller', startStatefulSets],
-  ['daemonset-controller', startDaemonSets],
-  ['job-controller', startJobs],
-  ['cronjob-controller', startCronJobs],
-  ['ttl-after-finished-controller', startTtlAfterFinished],
-  ['disruption-controller', startDisruption],
-  ['horizontal-pod-autoscaler-controller', startHorizontalPodAutoscalers],
-  ['clusterrole-aggregation-controller', startClusterRoleAggregation],
-  ['validatingadmissionpolicy-status-controller', startAdmissionPolicyStatus],
-  ['bootstrap-signer-controller', startBootstrapSigner],
-  ['token-cleaner-controller', startTokenCleaner],
-  ['certificatesigningrequest-approving-controller', startCertificateApproving],
-  ['certificatesigningrequest-signing-controller', startCertificateSigning],
-  ['certificatesigningrequest-cleaner-controller', startCertificateCleaning],
-  ['resourcequota-controller', startResourceQuotas],
-  ['persistentvolume-binder-controller', startPvBinder],
-  ['persistentvolume-attach-detach-controller', startAttachDetach],
-  ['persistentvolume-expander-controller', startPvExpander],
-  ['ephemeral-volume-controller', startEphemeralVolumes],
-  ['resourceclaim-controller', startResourceClaims],
-  ['persistentvolumeclaim-protection-controller', startPvcProtection],
-  ['persistentvolume-protection-controller', startPvProtection],
-  ['namespace-controller', startNamespaces],
-  ['garbage-collector-controller', startGarbageCollector],
-  ['pod-garbage-collector-controller', startPodGc],
-]);
+const failedWith = (key: string): string => `${key} failed with : `;
+const syncFailedWith = (key: string): string => `Sync ${key} failed with : `;
+const ofReplicas = (key: string): string => `sync "${key}" failed with `;
 
-/** Disabled by default, as upstream: they run only when named. kubeadm names them. */
-const disabledByDefault: ReadonlySet<string> = new Set(['bootstrap-signer-controller', 'token-cleaner-controller']);
-
-/** Their older names lack only the suffix `-controller`. */
-const shortNames = [
-  'cloud-node',
-  'cloud-node-lifecycle',
-  'clusterrole-aggregation',
-  'cronjob',
-  'daemonset',
-  'deployment',
-  'disruption',
-  'endpointslice',
-  'ephemeral-volume',
-  'job',
-  'namespace',
-  'persistentvolume-binder',
-  'persistentvolume-expander',
-  'replicaset',
-  'replicationcontroller',
-  'resourcequota',
-  'serviceaccount',
-  'serviceaccount-token',
-  'statefulset',
-  'ttl',
-  'ttl-after-finished',
+/** All controllers, in the order in which they start. */
+export const descriptors = [
+  defineController('serviceaccount-controller', startServiceAccounts, {
+    aliases: ['serviceaccount'],
+    account: 'service-account-controller',
+    words: { queue: 'serviceaccount', message: 'Service account work item failed' },
+  }),
+  defineController('serviceaccount-token-controller', startServiceAccountTokens, {
+    aliases: ['serviceaccount-token'],
+    account: AS_MANAGER,
+    workers: 5,
+    retries: { retriesMax: 10 },
+    words: { queue: 'serviceaccount_tokens_service', message: 'Populating serviceaccount token' },
+  }),
+  defineController('root-ca-certificate-publisher-controller', startRootCaPublisher, {
+    aliases: ['root-ca-cert-publisher'],
+    account: 'root-ca-cert-publisher',
+    words: { queue: 'root_ca_cert_publisher', prefix: (key) => `syncing "${key}" failed: ` },
+  }),
+  defineController('node-ipam-controller', startNodeIpam, {
+    aliases: ['nodeipam'],
+    account: 'node-controller',
+    words: { queue: 'cidrallocator_node', message: 'Error processing node work item' },
+  }),
+  defineController('node-lifecycle-controller', startNodeLifecycle, {
+    aliases: ['nodelifecycle'],
+    account: 'node-controller',
+    workers: 8,
+    words: { queue: 'node_lifecycle_controller', message: 'Error updating node' },
+  }),
+  defineController('ttl-controller', startNodeTtl, {
+    aliases: ['ttl'],
+    account: 'ttl-controller',
+    workers: 5,
+    words: { queue: 'ttlcontroller' },
+  }),
+  defineController('taint-eviction-controller', startTaintEviction, {
+    account: 'node-controller',
+    workers: 8,
+    words: { queue: 'noexec_taint_pod', message: 'TaintEvictionController: timed worker failed' },
+  }),
+  defineController('service-cidr-controller', startServiceCidrs, {
+    // The alias was its name in Wherry 0.2.
+    aliases: ['service-cidrs-controller'],
+    account: 'service-cidrs-controller',
+    workers: 5,
+    retries: { retriesMax: 15 },
+    words: {
+      queue: 'ipaddresses',
+      message: 'Error syncing ServiceCIDR, retrying',
+      dropped: 'Dropping ServiceCIDR out of the queue',
+    },
+  }),
+  defineController('endpointslice-controller', startEndpointSlices, {
+    aliases: ['endpointslice'],
+    account: 'endpointslice-controller',
+    workers: { flag: 'concurrent-service-endpoint-syncs', default: 5, subject: 'Services for EndpointSlices' },
+    retries: { baseMs: 1_000, maxMs: 1_000_000, retriesMax: 15 },
+    words: {
+      queue: 'endpoint_slice',
+      message: 'Error syncing endpoint slices for service, retrying',
+      dropped: 'Retry budget exceeded, dropping service out of the queue',
+    },
+  }),
+  defineController('endpoints-controller', startEndpoints, {
+    aliases: ['endpoint'],
+    account: 'endpoint-controller',
+    workers: { flag: 'concurrent-endpoint-syncs', default: 5, subject: 'Services for Endpoints' },
+    retries: { retriesMax: 15 },
+    words: {
+      queue: 'endpoint',
+      message: 'Error syncing endpoints, retrying',
+      dropped: 'Dropping service out of the queue',
+    },
+  }),
+  defineController('endpointslice-mirroring-controller', startEndpointSliceMirroring, {
+    aliases: ['endpointslicemirroring'],
+    account: 'endpointslicemirroring-controller',
+    workers: {
+      flag: 'mirroring-concurrent-service-endpoint-syncs',
+      default: 5,
+      subject: 'Services for mirrored EndpointSlices',
+    },
+    retries: { baseMs: 1_000, maxMs: 100_000, retriesMax: 15 },
+    words: {
+      queue: 'endpoint_slice_mirroring',
+      message: 'Error mirroring EndpointSlices for Endpoints, retrying',
+      dropped: 'Retry budget exceeded, dropping Endpoints out of the queue',
+    },
+  }),
+  defineController('service-lb-controller', startServiceLb, {
+    aliases: ['service'],
+    account: 'service-controller',
+    retries: { baseMs: 1_000, maxMs: 60_000, retryRate: undefined },
+  }),
+  defineController('node-route-controller', startNodeRoutes, {
+    aliases: ['route'],
+    account: 'route-controller',
+    retries: { baseMs: 1_000, maxMs: 60_000 },
+  }),
+  defineController('cloud-node-controller', startCloudNodes, {
+    aliases: ['cloud-node'],
+    account: 'node-controller',
+    retries: { baseMs: 100, maxMs: 30_000 },
+  }),
+  defineController('cloud-node-lifecycle-controller', startCloudNodeLifecycle, {
+    aliases: ['cloud-node-lifecycle'],
+    account: 'node-controller',
+    retries: { baseMs: 100, maxMs: 30_000 },
+  }),
+  defineController('replicaset-controller', startReplicaSets, {
+    aliases: ['replicaset'],
+    account: 'replicaset-controller',
+    workers: { flag: 'concurrent-replicaset-syncs', default: 5, subject: 'ReplicaSets' },
+    words: { queue: 'replicaset', prefix: ofReplicas },
+  }),
+  defineController('replicationcontroller-controller', startReplicationControllers, {
+    aliases: ['replicationcontroller'],
+    account: 'replication-controller',
+    workers: { flag: 'concurrent-rc-syncs', default: 5, subject: 'ReplicationControllers' },
+    words: { queue: 'replicationmanager', prefix: ofReplicas },
+  }),
+  defineController('deployment-controller', startDeployments, {
+    aliases: ['deployment'],
+    account: 'deployment-controller',
+    workers: { flag: 'concurrent-deployment-syncs', default: 5, subject: 'Deployments' },
+    retries: { retriesMax: 15 },
+    words: {
+      queue: 'deployment',
+      message: 'Error syncing deployment',
+      dropped: 'Dropping deployment out of the queue',
+    },
+  }),
+  defineController('statefulset-controller', startStatefulSets, {
+    aliases: ['statefulset'],
+    account: 'statefulset-controller',
+    workers: { flag: 'concurrent-statefulset-syncs', default: 5, subject: 'StatefulSets' },
+    words: { queue: 'statefulset', message: 'Error syncing StatefulSet, requeuing' },
+  }),
+  defineController('daemonset-controller', startDaemonSets, {
+    aliases: ['daemonset'],
+    account: 'daemon-set-controller',
+    workers: { flag: 'concurrent-daemonset-syncs', default: 2, subject: 'DaemonSets' },
+    words: { queue: 'daemonset', prefix: failedWith },
+  }),
+  defineController('job-controller', startJobs, {
+    aliases: ['job'],
+    account: 'job-controller',
+    workers: { flag: 'concurrent-job-syncs', default: 5, subject: 'Jobs' },
+    retries: { baseMs: 1_000, maxMs: 60_000, retryRate: undefined },
+    words: { queue: 'job', prefix: () => 'syncing job: ' },
+  }),
+  defineController('cronjob-controller', startCronJobs, {
+    aliases: ['cronjob'],
+    account: 'cronjob-controller',
+    workers: { flag: 'concurrent-cron-job-syncs', default: 5, subject: 'CronJobs' },
+    words: { queue: 'cronjob', prefix: (key) => `error syncing CronJobController ${key}, requeuing: ` },
+  }),
+  defineController('ttl-after-finished-controller', startTtlAfterFinished, {
+    aliases: ['ttl-after-finished'],
+    account: 'ttl-after-finished-controller',
+    workers: { flag: 'concurrent-ttl-after-finished-syncs', default: 5, subject: 'finished Jobs' },
+    words: { queue: 'ttl_jobs_to_delete', prefix: (key) => `error cleaning up Job ${key}, will retry: ` },
+  }),
+  defineController('disruption-controller', startDisruption, {
+    aliases: ['disruption'],
+    account: 'disruption-controller',
+    words: { queue: 'disruption', message: 'Error syncing PodDisruptionBudget, requeuing' },
+  }),
+  defineController('horizontal-pod-autoscaler-controller', startHorizontalPodAutoscalers, {
+    aliases: ['horizontalpodautoscaling'],
+    account: 'horizontal-pod-autoscaler',
+    workers: { flag: 'concurrent-horizontal-pod-autoscaler-syncs', default: 5, subject: 'HorizontalPodAutoscalers' },
+    words: { queue: 'horizontalpodautoscaler' },
+  }),
+  defineController('clusterrole-aggregation-controller', startClusterRoleAggregation, {
+    aliases: ['clusterrole-aggregation'],
+    account: 'clusterrole-aggregation-controller',
+    workers: 5,
+    words: { queue: 'ClusterRoleAggregator', prefix: failedWith },
+  }),
+  defineController('validatingadmissionpolicy-status-controller', startAdmissionPolicyStatus, {
+    account: 'validatingadmissionpolicy-status-controller',
+    workers: 5,
+    words: { queue: 'validatingadmissionpolicy-status' },
+  }),
+  defineController('bootstrap-signer-controller', startBootstrapSigner, {
+    aliases: ['bootstrapsigner'],
+    account: 'bootstrap-signer',
+    isDisabledByDefault: true,
+    words: { queue: 'bootstrap_signer_queue' },
+  }),
+  defineController('token-cleaner-controller', startTokenCleaner, {
+    aliases: ['tokencleaner'],
+    account: 'token-cleaner',
+    isDisabledByDefault: true,
+    workers: 10,
+    words: { queue: 'token_cleaner', prefix: syncFailedWith },
+  }),
+  defineController('certificatesigningrequest-approving-controller', startCertificateApproving, {
+    aliases: ['csrapproving'],
+    account: 'certificate-controller',
+    workers: 5,
+    retries: { baseMs: 200 },
+    words: { queue: 'certificate', prefix: syncFailedWith },
+  }),
+  defineController('certificatesigningrequest-signing-controller', startCertificateSigning, {
+    aliases: ['csrsigning'],
+    account: 'certificate-controller',
+    workers: 5,
+    retries: { baseMs: 200 },
+    words: { queue: 'certificate', prefix: syncFailedWith },
+  }),
+  defineController('certificatesigningrequest-cleaner-controller', startCertificateCleaning, {
+    aliases: ['csrcleaner'],
+    account: 'certificate-controller',
+  }),
+  defineController('resourcequota-controller', startResourceQuotas, {
+    aliases: ['resourcequota'],
+    account: 'resourcequota-controller',
+    workers: { flag: 'concurrent-resource-quota-syncs', default: 5, subject: 'ResourceQuotas' },
+    words: { queue: 'resourcequota_primary', message: 'Error processing resource quota work item' },
+  }),
+  defineController('persistentvolume-binder-controller', startPvBinder, {
+    aliases: ['persistentvolume-binder'],
+    account: 'persistent-volume-binder',
+    words: { queue: 'claims', message: 'Could not sync claim', messageByKind: { volume: 'Could not sync volume' } },
+  }),
+  defineController('persistentvolume-attach-detach-controller', startAttachDetach, {
+    aliases: ['attachdetach'],
+    account: 'attachdetach-controller',
+    workers: 2,
+  }),
+  defineController('persistentvolume-expander-controller', startPvExpander, {
+    aliases: ['persistentvolume-expander'],
+    account: 'expand-controller',
+    words: { queue: 'volume_expand', prefix: failedWith },
+  }),
+  defineController('ephemeral-volume-controller', startEphemeralVolumes, {
+    aliases: ['ephemeral-volume'],
+    account: 'ephemeral-volume-controller',
+    workers: 5,
+    words: { queue: 'ephemeral_volume', prefix: (key) => `${key} failed with: ` },
+  }),
+  defineController('resourceclaim-controller', startResourceClaims, {
+    aliases: ['resource-claim-controller'],
+    account: 'resource-claim-controller',
+    requiredGate: 'DynamicResourceAllocation',
+    workers: 50,
+    words: { queue: 'resource_claim', message: 'Work item failed' },
+  }),
+  defineController('persistentvolumeclaim-protection-controller', startPvcProtection, {
+    aliases: ['pvc-protection'],
+    account: 'pvc-protection-controller',
+    // Many workers are cheap: they mostly wait for a shared pod list.
+    workers: 50,
+    words: {
+      queue: 'pvcprotection',
+      // Upstream puts the name first.
+      prefix: (key) => `PVC ${splitKey(key).name}/${splitKey(key).namespace} failed with: `,
+    },
+  }),
+  defineController('persistentvolume-protection-controller', startPvProtection, {
+    aliases: ['pv-protection'],
+    account: 'pv-protection-controller',
+    words: { queue: 'pvprotection', prefix: (key) => `PV ${failedWith(key)}` },
+  }),
+  defineController('namespace-controller', startNamespaces, {
+    aliases: ['namespace'],
+    account: 'namespace-controller',
+    // Emptying a namespace takes a request for every kind.
+    limitFactors: { qps: 20, burst: 100 },
+    workers: { flag: 'concurrent-namespace-syncs', default: 10, subject: 'terminating namespaces' },
+    retries: { maxMs: 60_000 },
+    words: { queue: 'namespace', message: 'Deletion of namespace failed' },
+  }),
+  // Upstream doubles its request limit, as it reads each object before deleting it. This one does not read.
+  defineController('garbage-collector-controller', startGarbageCollector, {
+    aliases: ['garbagecollector'],
+    account: 'generic-garbage-collector',
+    workers: { flag: 'concurrent-gc-syncs', default: 20, subject: 'objects in the garbage collector' },
+    words: { queue: 'garbage_collector_attempt_to_delete', prefix: (item) => `error syncing item ${item}: ` },
+  }),
+  defineController('pod-garbage-collector-controller', startPodGc, {
+    aliases: ['podgc'],
+    account: 'pod-garbage-collector',
+    words: {
+      messageByKind: {
+        orphaned: 'Failed to delete orphaned pod',
+        'out-of-service': 'Failed to delete terminating pod on out-of-service node',
+        terminated: 'Failed to delete terminated pod',
+        unscheduled: 'Failed to delete unscheduled terminating pod',
+      },
+    },
+  }),
 ];
 
-/** Older names that are still accepted: upstream's, and `service-cidrs-controller` of Wherry 0.2. */
-const aliases: ReadonlyMap<string, string> = new Map([
-  ...shortNames.map((name) => [name, `${name}-controller`] as const),
-  ['attachdetach', 'persistentvolume-attach-detach-controller'],
-  ['bootstrapsigner', 'bootstrap-signer-controller'],
-  ['csrapproving', 'certificatesigningrequest-approving-controller'],
-  ['csrcleaner', 'certificatesigningrequest-cleaner-controller'],
-  ['csrsigning', 'certificatesigningrequest-signing-controller'],
-  ['endpoint', 'endpoints-controller'],
-  ['endpointslicemirroring', 'endpointslice-mirroring-controller'],
-  ['garbagecollector', 'garbage-collector-controller'],
-  ['horizontalpodautoscaling', 'horizontal-pod-autoscaler-controller'],
-  ['nodeipam', 'node-ipam-controller'],
-  ['nodelifecycle', 'node-lifecycle-controller'],
-  ['podgc', 'pod-garbage-collector-controller'],
-  ['pv-protection', 'persistentvolume-protection-controller'],
-  ['pvc-protection', 'persistentvolumeclaim-protection-controller'],
-  ['resource-claim-controller', 'resourceclaim-controller'],
-  ['root-ca-cert-publisher', 'root-ca-certificate-publisher-controller'],
-  ['route', 'node-route-controller'],
-  ['service', 'service-lb-controller'],
-  ['service-cidrs-controller', 'service-cidr-controller'],
-  ['tokencleaner', 'token-cleaner-controller'],
-]);
+export type ControllerName = (typeof descriptors)[number]['name'];
 
-const canonicalName = (entry: string): string => aliases.get(entry) ?? entry;
-
-export function controllerNames(): readonly string[] {
-  return [...controllers.keys()];
-}
-
-export function isKnownController(name: string): boolean {
-  return controllers.has(canonicalName(name));
+/** The controller that has this name or alias. */
+export function findController(entry: string): ControllerDescriptor | undefined {
+  return descriptors.find(({ name, aliases }) => name === entry || aliases?.includes(entry));
 }
 
 /** Upstream's controllers that this manager lacks. */
@@ -169,15 +370,16 @@ export function disablesAbsentController(entry: string): boolean {
   return absent.some((name) => entry === `-${name}`);
 }
 
-/** The controllers that `--controllers` selects. `name` and `-name` take precedence over `*`. */
-export function chosenControllers(entries: readonly string[]): ReadonlyMap<string, StartController> {
-  const named = new Set(entries.filter((entry) => !entry.startsWith('-')).map(canonicalName));
-  const disabled = new Set(
-    entries.filter((entry) => entry.startsWith('-')).map((entry) => canonicalName(entry.slice(1))),
-  );
-  const chosen = [...controllers].filter(([name]) => {
-    if (disabled.has(name)) return false;
-    return named.has(name) || (named.has('*') && !disabledByDefault.has(name));
+/** The controllers that `--controllers` selects and the gates allow. `name` and `-name` take precedence over `*`. */
+export function chosenControllers(
+  entries: readonly string[],
+  gated: Gated = {},
+): Map<ControllerName, ControllerDescriptor> {
+  const chosen = descriptors.filter(({ name, aliases = [], isDisabledByDefault, requiredGate }) => {
+    const names = [name, ...aliases];
+    if (requiredGate !== undefined && !isGateOn(gated, requiredGate)) return false;
+    if (names.some((each) => entries.includes(`-${each}`))) return false;
+    return names.some((each) => entries.includes(each)) || (entries.includes('*') && !isDisabledByDefault);
   });
-  return new Map(chosen);
+  return new Map(chosen.map((descriptor) => [descriptor.name, descriptor]));
 }

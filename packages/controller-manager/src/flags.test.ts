@@ -1,6 +1,6 @@
 import { parseFlags } from '@wherry/daemon';
 import { describe, expect, it } from 'vitest';
-import { chosenControllers, controllerNames } from './controllers.ts';
+import { chosenControllers, descriptors } from './controllers.ts';
 import { flags, parseOptions } from './flags.ts';
 
 const read = (...argv: string[]) =>
@@ -17,8 +17,17 @@ describe('optionsOf', () => {
       nodeMonitorGracePeriodMs: 50_000,
       nodeEvictionRate: 0.1,
       terminatedPodGcThreshold: 12_500,
-      concurrent: { deployment: 5, garbageCollector: 20, namespace: 10, daemonSet: 2 },
+      concurrent: {
+        'deployment-controller': 5,
+        'garbage-collector-controller': 20,
+        'namespace-controller': 10,
+        'daemonset-controller': 2,
+      },
     });
+  });
+  it("takes a controller's workers from its flag, or else from its descriptor", () => {
+    const { concurrent } = read('--concurrent-rc-syncs=7');
+    expect(concurrent).toMatchObject({ 'replicationcontroller-controller': 7, 'taint-eviction-controller': 8 });
   });
   it.each([
     ['a rate that is no number', ['--node-eviction-rate=fast'], /--node-eviction-rate is "fast"/],
@@ -48,15 +57,21 @@ describe('optionsOf', () => {
 describe('chosenControllers', () => {
   const names = (...flagValues: string[]) => [...chosenControllers(flagValues).keys()];
   it.each([
-    ['all but those of bootstrap tokens', ['*'], controllerNames().length - 2],
-    ['all, as kubeadm asks for them', ['*', 'bootstrapsigner', 'tokencleaner'], controllerNames().length],
-    ['all but one more', ['*', '-job-controller'], controllerNames().length - 3],
+    ['all but those of bootstrap tokens', ['*'], descriptors.length - 2],
+    ['all, as kubeadm asks for them', ['*', 'bootstrapsigner', 'tokencleaner'], descriptors.length],
+    ['all but one more', ['*', '-job-controller'], descriptors.length - 3],
     ['none that is named both ways', ['tokencleaner', '-token-cleaner-controller'], 0],
     ['one', ['job-controller'], 1],
     ['by older names', ['job', 'garbagecollector', 'csrsigning', 'attachdetach', 'service-cidrs-controller'], 5],
-    ['all but two by older names', ['*', '-nodeipam', '-service-cidr-controller'], controllerNames().length - 4],
+    ['all but two by older names', ['*', '-nodeipam', '-service-cidr-controller'], descriptors.length - 4],
     ['none', [], 0],
   ])('%s', (_, flagValues, count) => {
     expect(names(...flagValues).length).toBe(count);
+  });
+  it('leaves out a controller whose gate is off, even if it is named', () => {
+    const entries = ['job', 'resourceclaim-controller'];
+    const gates = new Map([['DynamicResourceAllocation', false]]);
+    expect([...chosenControllers(entries, { gates }).keys()]).toEqual(['job-controller']);
+    expect(names(...entries)).toEqual(['job-controller', 'resourceclaim-controller']);
   });
 });

@@ -2,10 +2,10 @@ import { leaderElectionFlags, requestLimitFlags, securePortFlags } from '@wherry
 import { bugFlag, type FlagSpec, type FlagValues } from '@wherry/daemon';
 import { type Gated, isGateOn } from '@wherry/formats';
 import { nodeMaskSizes } from './controllers/node-ipam/mask-sizes.ts';
-import { controllerNames, disablesAbsentController, isKnownController } from './controllers.ts';
+import { type ControllerName, descriptors, disablesAbsentController, findController } from './controllers.ts';
 import type { Options } from './runtime/options.ts';
 
-const workers = (count: number, subject: string) =>
+const workerCount = (count: number, subject: string) =>
   ({
     kind: 'integer',
     default: count,
@@ -13,6 +13,37 @@ const workers = (count: number, subject: string) =>
     max: 1000,
     help: `number of ${subject} that are reconciled concurrently`,
   }) as const;
+
+type WorkersFlag = Extract<(typeof descriptors)[number]['workers'], object>['flag'];
+
+/** The help lists the flags of these controllers first. Those of others follow in the order in which they start. */
+const helpOrder: readonly ControllerName[] = [
+  'deployment-controller',
+  'replicaset-controller',
+  'replicationcontroller-controller',
+  'statefulset-controller',
+  'daemonset-controller',
+  'job-controller',
+  'cronjob-controller',
+  'endpoints-controller',
+  'endpointslice-controller',
+  'endpointslice-mirroring-controller',
+  'garbage-collector-controller',
+  'namespace-controller',
+  'ttl-after-finished-controller',
+  'resourcequota-controller',
+];
+
+function workersFlags(): Record<WorkersFlag, ReturnType<typeof workerCount>> {
+  const ordered = new Set([...helpOrder.map(findController), ...descriptors]);
+  const entries = [...ordered].flatMap((descriptor) => {
+    const workers = descriptor?.workers;
+    return typeof workers === 'object' ? [[workers.flag, workerCount(workers.default, workers.subject)]] : [];
+  });
+  return Object.fromEntries(entries);
+}
+
+const disabledByDefault = descriptors.filter(({ isDisabledByDefault }) => isDisabledByDefault).map(({ name }) => name);
 
 const maskSize = (max: number, subject: string) =>
   ({ kind: 'integer', default: 0, min: 0, max, help: `prefix length of a node's ${subject}` }) as const;
@@ -45,7 +76,7 @@ export const flags = {
   controllers: {
     kind: 'list',
     default: ['*'],
-    help: "controllers to run: '*' enables all except bootstrap-signer-controller and token-cleaner-controller, 'name' enables one, '-name' disables one",
+    help: `controllers to run: '*' enables all except ${disabledByDefault.join(' and ')}, 'name' enables one, '-name' disables one`,
   },
   'enable-garbage-collector': { kind: 'boolean', default: true, help: 'run the garbage collector' },
   'allocate-node-cidrs': {
@@ -149,21 +180,7 @@ export const flags = {
     default: [],
     help: 'CIDRs for Services of type LoadBalancer, routed from this host to the nodes; leave empty to use another provider',
   },
-  'concurrent-deployment-syncs': workers(5, 'Deployments'),
-  'concurrent-replicaset-syncs': workers(5, 'ReplicaSets'),
-  'concurrent-rc-syncs': workers(5, 'ReplicationControllers'),
-  'concurrent-statefulset-syncs': workers(5, 'StatefulSets'),
-  'concurrent-daemonset-syncs': workers(2, 'DaemonSets'),
-  'concurrent-job-syncs': workers(5, 'Jobs'),
-  'concurrent-cron-job-syncs': workers(5, 'CronJobs'),
-  'concurrent-endpoint-syncs': workers(5, 'Services for Endpoints'),
-  'concurrent-service-endpoint-syncs': workers(5, 'Services for EndpointSlices'),
-  'mirroring-concurrent-service-endpoint-syncs': workers(5, 'Services for mirrored EndpointSlices'),
-  'concurrent-gc-syncs': workers(20, 'objects in the garbage collector'),
-  'concurrent-namespace-syncs': workers(10, 'terminating namespaces'),
-  'concurrent-ttl-after-finished-syncs': workers(5, 'finished Jobs'),
-  'concurrent-resource-quota-syncs': workers(5, 'ResourceQuotas'),
-  'concurrent-horizontal-pod-autoscaler-syncs': workers(5, 'HorizontalPodAutoscalers'),
+  ...workersFlags(),
   'horizontal-pod-autoscaler-sync-period': {
     kind: 'duration',
     default: 15_000,
@@ -248,10 +265,9 @@ export function parseOptions(values: Flags, files: Files, gated: Gated = {}): Op
   }
   if (values['cluster-signing-duration'] <= 0) problems.push('--cluster-signing-duration must be longer than 0');
   for (const entry of values.controllers) {
-    if (entry !== '*' && !disablesAbsentController(entry) && !isKnownController(entry.replace(/^-/, ''))) {
-      problems.push(
-        `--controllers names "${entry}", which is not in the list of known controllers: ${controllerNames().join(', ')}`,
-      );
+    if (entry !== '*' && !disablesAbsentController(entry) && findController(entry.replace(/^-/, '')) === undefined) {
+      const known = descriptors.map(({ name }) => name).join(', ');
+      problems.push(`--controllers names "${entry}", which is not in the list of known controllers: ${known}`);
     }
   }
   const { 'cloud-provider': provider = '', 'local-machines': machines = '' } = values;
@@ -293,23 +309,9 @@ export function parseOptions(values: Flags, files: Files, gated: Gated = {}): Op
       initialReadinessDelayMs: values['horizontal-pod-autoscaler-initial-readiness-delay'],
     },
     configureCloudRoutes: values['configure-cloud-routes'],
-    concurrent: {
-      deployment: values['concurrent-deployment-syncs'],
-      replicaSet: values['concurrent-replicaset-syncs'],
-      replicationController: values['concurrent-rc-syncs'],
-      statefulSet: values['concurrent-statefulset-syncs'],
-      daemonSet: values['concurrent-daemonset-syncs'],
-      job: values['concurrent-job-syncs'],
-      cronJob: values['concurrent-cron-job-syncs'],
-      endpoint: values['concurrent-endpoint-syncs'],
-      serviceEndpoint: values['concurrent-service-endpoint-syncs'],
-      mirroringServiceEndpoint: values['mirroring-concurrent-service-endpoint-syncs'],
-      garbageCollector: values['concurrent-gc-syncs'],
-      namespace: values['concurrent-namespace-syncs'],
-      ttlAfterFinished: values['concurrent-ttl-after-finished-syncs'],
-      resourceQuota: values['concurrent-resource-quota-syncs'],
-      horizontalPodAutoscaler: values['concurrent-horizontal-pod-autoscaler-syncs'],
-    },
+    concurrent: Object.fromEntries(
+      descriptors.map(({ name, workers }) => [name, typeof workers === 'object' ? values[workers.flag] : workers]),
+    ),
   };
   if (problems.length > 0) throw new Error(problems.join('\n'));
   return options;

@@ -1,8 +1,11 @@
 import { InformerFactory, QueueMetrics } from '@wherry/client';
 import type { Clock, Logger, Metrics, Mitigated, Random, Scope } from '@wherry/daemon';
+import type { ControllerName } from './controllers.ts';
 import { Caches } from './runtime/caches.ts';
-import { type ControllerContext, recorders, type StartController } from './runtime/context.ts';
+import { type ControllerContext, recorders } from './runtime/context.ts';
+import { Controller } from './runtime/controller.ts';
 import type { ControllerClients } from './runtime/controller-clients.ts';
+import type { ControllerDescriptor } from './runtime/descriptor.ts';
 import type { RunHostCommand } from './runtime/host-commands.ts';
 import type { Options } from './runtime/options.ts';
 import { ServedResources } from './runtime/served-resources.ts';
@@ -22,7 +25,7 @@ export interface ManagerOptions
   readonly scope: Scope;
   readonly options: Options;
   readonly runHostCommand: RunHostCommand;
-  readonly controllers: ReadonlyMap<string, StartController>;
+  readonly controllers: ReadonlyMap<ControllerName, ControllerDescriptor>;
 }
 
 /** Starts the chosen controllers on shared caches. */
@@ -36,10 +39,11 @@ export function startControllers(manager: ManagerOptions): void {
     queues: new QueueMetrics(shared.metrics),
   };
   const served = new ServedResources({ ...base, client: clients.discovery() }, factory);
-  for (const [name, start] of controllers) {
+  for (const [name, descriptor] of controllers) {
     shared.logger.info({ controller: name }, 'starting controller');
-    const own = { ...base, client: clients.of(name) };
-    start({ ...own, served, recorder: recorders(own) });
+    const own = { ...base, client: clients.of(descriptor) };
+    const controller = new Controller(own, { ...descriptor, workers: shared.options.concurrent[name] });
+    descriptor.start({ ...own, controller, served, recorder: recorders(own) });
   }
   shared.scope.run('create accounts', (signal) => clients.createAccounts(base.caches, signal));
 }

@@ -8,7 +8,7 @@ import {
   serveSecurePort,
 } from '@wherry/client';
 import { bugParts, failsAsUpstream, Health, type Host } from '@wherry/daemon';
-import { explaining, isGateOn, parseCertificates } from '@wherry/formats';
+import { explaining, parseCertificates } from '@wherry/formats';
 import { bugs } from './bugs.ts';
 import { chosenControllers } from './controllers.ts';
 import { type Files, type Flags, parseOptions } from './flags.ts';
@@ -54,9 +54,8 @@ export async function runControllerManager(values: Flags, host: Host, platform: 
   // Upstream reads the port's files first, so they are the ones that a missing folder is reported by.
   const { checkFiles, ...files } = readFiles(values, host, platform);
   const options = parseOptions(values, files, host);
-  const gated = isGateOn(host, 'DynamicResourceAllocation') ? [] : ['-resourceclaim-controller'];
-  if (!values['enable-garbage-collector']) gated.push('-garbage-collector-controller');
-  const controllers = chosenControllers([...values.controllers, ...gated]);
+  const controllers = chosenControllers(values.controllers, host);
+  if (!values['enable-garbage-collector']) controllers.delete('garbage-collector-controller');
   const start = (): void => {
     // As upstream's, these checks tell only which controllers run.
     for (const name of controllers.keys()) health.addReady(name, () => undefined);

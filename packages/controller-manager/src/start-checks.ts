@@ -29,7 +29,8 @@ export async function startAsUpstream(manager: Manager, host: Host, start: () =>
     if (controllers.has('node-ipam-controller')) await checkNodes(manager, host);
     signal.throwIfAborted();
     start();
-    if (controllers.has('namespace-controller')) await checkCredentials(clients.of('namespace-controller'), host);
+    const namespaces = controllers.get('namespace-controller');
+    if (namespaces !== undefined) await checkCredentials(clients.of(namespaces), host);
   } catch (error) {
     if (!signal.aborted) host.exit(1, `Error starting controllers: ${inGoWording(describeError(error))}`);
   }

@@ -2,6 +2,7 @@ import { resources } from '@wherry/api';
 import { ApiClient, ClientThrottle, WholeBody } from '@wherry/client';
 import { Scope, silentLogger, VirtualClock } from '@wherry/daemon';
 import { describe, expect, it } from 'vitest';
+import { findController } from '../controllers.ts';
 import { ControllerClients } from './controller-clients.ts';
 
 const answer = (status, body = {}) => ({ status, headers: {}, body: new WholeBody(Buffer.from(JSON.stringify(body))) });
@@ -25,7 +26,7 @@ function setUp(limit = undefined) {
   const anonymous = new ApiClient({ request });
   const clients = new ControllerClients({ ...host, client, anonymous, throttle: new ClientThrottle(host), limit });
   const of = (controller) => {
-    const own = clients.of(controller);
+    const own = clients.of(findController(controller));
     return () => own.get(resources.nodes, 'a');
   };
   return { clock, server, of };

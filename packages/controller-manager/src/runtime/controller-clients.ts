@@ -3,15 +3,13 @@ import { resources } from '@wherry/api';
 import type { ApiClient, ClientThrottle, RequestLimit } from '@wherry/client';
 import { getOrInsert } from '@wherry/formats';
 import { ACCOUNTS_NAMESPACE, AccountToken, type AccountTokenOptions } from './account-token.ts';
-import { accounts } from './accounts.ts';
 import type { Caches } from './caches.ts';
+import { AS_MANAGER, type ControllerDescriptor } from './descriptor.ts';
 
 export const USER_AGENT = 'kube-controller-manager';
 
 /** Upstream gives discovery this limit whatever the flags say. */
 const DISCOVERY_LIMIT: RequestLimit = { qps: 20, burst: 200 };
-/** Upstream multiplies the limit of the namespace controller by these. */
-const NAMESPACE_LIMIT_FACTORS = { qps: 20, burst: 100 };
 
 export interface ControllerClientsOptions extends AccountTokenOptions {
   /** Connections without the manager's credentials. With them, each controller acts as its own ServiceAccount. */
@@ -43,15 +41,11 @@ export class ControllerClients {
     return throttle.limited(this.#asManager('controller-discovery'), limit && DISCOVERY_LIMIT);
   }
 
-  /** @param controller its name in `--controllers` */
-  of(controller: string): ApiClient {
-    const { anonymous, throttle, limit } = this.#options;
-    const account = accounts[controller];
-    const client =
-      anonymous === undefined || account === undefined
-        ? this.#asManager(account ?? controller)
-        : this.#asAccount(anonymous, account);
-    return throttle.limited(client, limit && limitOf(controller, limit), controller);
+  of({ name, account, limitFactors = { qps: 1, burst: 1 } }: ControllerDescriptor): ApiClient {
+    const { throttle, limit } = this.#options;
+    const client = account === AS_MANAGER ? this.#asManager(name) : this.#asAccount(account);
+    const ownLimit = limit && { qps: limit.qps * limitFactors.qps, burst: limit.burst * limitFactors.burst };
+    return throttle.limited(client, ownLimit, name);
   }
 
   /**
@@ -75,7 +69,9 @@ export class ControllerClients {
     return this.#options.client.withHeaders({ 'user-agent': `${USER_AGENT}/${name}` });
   }
 
-  #asAccount(anonymous: ApiClient, account: string): ApiClient {
+  #asAccount(account: string): ApiClient {
+    const { anonymous } = this.#options;
+    if (anonymous === undefined) return this.#asManager(account);
     const userAgent = `${USER_AGENT}/system:serviceaccount:${ACCOUNTS_NAMESPACE}:${account}`;
     const options = { ...this.#options, client: this.manager };
     const tokens = getOrInsert(this.#tokens, account, () => new AccountToken(account, options));
@@ -87,13 +83,4 @@ export class ControllerClients {
       return response;
     });
   }
-}
-
-/**
- * Emptying a namespace takes a request for every kind. Upstream also doubles the rate of its garbage collector, which
- * reads each object before it deletes it. This one does not read, so it deletes as many with the plain rate.
- */
-function limitOf(controller: string, { qps, burst }: RequestLimit): RequestLimit {
-  if (controller !== 'namespace-controller') return { qps, burst };
-  return { qps: qps * NAMESPACE_LIMIT_FACTORS.qps, burst: burst * NAMESPACE_LIMIT_FACTORS.burst };
 }

@@ -6,10 +6,10 @@
 // The idea. Events only say where to look. The reconciler compares the desired state with the actual one, and takes a
 // step to close the gap. A restart, a retry and an ordinary change are then all the same case. A controller is just:
 //
-//   const controller = new Controller(context, 'example-controller');
+//   const { controller } = context;                                 // made from its descriptor in controllers.ts
 //   controller.watchPrimary(sets);                                  // a set has changed: look at it
 //   controller.watch(pods, (change) => ownerKeys(change, …));       // a pod has changed: look at its set
-//   controller.run(workers, [sets, pods], async (key, sync) => { … });
+//   controller.run([sets, pods], async (key, sync) => { … });
 //
 // The invariant. A key is reconciled only when the caches are complete and show this controller's own writes for it,
 // unless they lag by five minutes. Otherwise it would not see the pods that it has just created, and create them again:
@@ -32,7 +32,7 @@ import { type Logger, logWait } from '@wherry/daemon';
 import { RequeueWaits } from './requeue-waits.ts';
 import { type Action, Sync } from './sync.ts';
 import type { SyncContext } from './sync-context.ts';
-import { logDroppedKey, logFailedSync, queueNameOf } from './upstream-words.ts';
+import { logFailedSync, type Words } from './upstream-words.ts';
 
 /**
  * Moves the cluster towards the desired state of one key, usually an object's `namespace/name`. It reads the caches,
@@ -69,9 +69,13 @@ export interface RuntimeContext extends SyncContext {
   readonly limitsRetries?: boolean;
 }
 
-export interface ControllerSettings extends BackoffLimits {
-  /** After this many retries upstream's controller drops a key, and its object stays as it is until it changes. */
-  readonly retriesMax?: number;
+export interface ControllerSettings {
+  readonly name: string;
+  /** @default 1 */
+  readonly workers?: number | undefined;
+  /** After `retriesMax` upstream's controller drops a key, and its object stays as it is until it changes. */
+  readonly retries?: BackoffLimits & { readonly retriesMax?: number };
+  readonly words?: Words;
   /** How the log names a key that means nothing to its reader. */
   readonly describe?: (key: string) => string;
 }
@@ -94,22 +98,22 @@ export class Controller {
   readonly queue: WorkQueue;
   readonly ownWrites: OwnWrites;
   readonly logger: Logger;
+  readonly name: string;
+  readonly settings: ControllerSettings;
   readonly #context: RuntimeContext;
-  readonly #name: string;
-  readonly #settings: ControllerSettings;
   /** The resourceVersions of the changes that queued each waiting key. */
   readonly #queuedCauses = new Map<string, string[]>();
   /** Those causes, moved here while the key is being reconciled, and when that began. */
   readonly #active = new Map<string, { readonly causes: readonly string[]; readonly startedMs: number }>();
   readonly #waits: RequeueWaits;
 
-  constructor(context: RuntimeContext, name: string, settings: ControllerSettings = {}) {
-    this.#settings = settings;
+  constructor(context: RuntimeContext, settings: ControllerSettings) {
+    this.settings = settings;
     this.#context = context;
-    this.#name = name;
-    this.logger = context.logger.child({ controller: name });
+    this.name = settings.name;
+    this.logger = context.logger.child({ controller: settings.name });
     this.#waits = new RequeueWaits(context.clock);
-    this.queue = new WorkQueue(context.clock, { retryRate: context.retryRate, ...settings });
+    this.queue = new WorkQueue(context.clock, { retryRate: context.retryRate, ...settings.retries });
     this.ownWrites = new (context.parts?.OwnWrites ?? OwnWrites)(context.clock, this.logger, (key) =>
       this.queue.add(key),
     );
@@ -146,22 +150,24 @@ export class Controller {
   }
 
   /** Starts the workers once `informers` have synced: a plan made from a partial cache would undo what it cannot see. */
-  run(workers: number, informers: readonly Informer<ApiObject>[], reconcile: Reconciler): void {
-    const { scope, queues, clock } = this.#context;
-    scope.run(`start ${this.#name}`, async (signal) => {
+  run(informers: readonly Informer<ApiObject>[], reconcile: Reconciler): void {
+    const { scope, queues, clock, logger } = this.#context;
+    const { name, workers = 1, retries, words } = this.settings;
+    scope.run(`start ${name}`, async (signal) => {
       await Promise.all(informers.map((informer) => informer.synced(signal)));
       if (informers.length > 0) this.logger.info({}, 'Caches are synced');
 
       runWorkers({
-        name: this.#name,
+        name,
         queue: this.queue,
         workers,
         scope,
-        logger: this.#context.logger,
-        metrics: { queues, clock, queueName: queueNameOf(this.#name) },
+        logger,
+        metrics: { queues, clock, queueName: words?.queue ?? name },
         logFailure: (key, error) => this.logFailure(key, error),
-        retriesMax: this.#context.limitsRetries ? this.#settings.retriesMax : undefined,
-        logDropped: (key, error) => logDroppedKey(this.#context.logger, this.#name, key, error),
+        retriesMax: this.#context.limitsRetries ? retries?.retriesMax : undefined,
+        logDropped: (key, err) =>
+          logger.warn({ controller: name, key, err }, words?.dropped ?? 'retried several times'),
         reconcile: async (key, workerSignal) => {
           // OwnWrites queues the key again when the caches have caught up.
           if (!this.ownWrites.settled(key)) return undefined;
@@ -184,7 +190,8 @@ export class Controller {
 
   /** Logs a failed sync. A reconciler calls this only for an error that it does not throw. */
   logFailure(key: string, error: unknown): void {
-    logFailedSync(this.#context.logger, this.#name, this.#settings.describe?.(key) ?? key, error);
+    const { words = {}, describe } = this.settings;
+    logFailedSync(this.#context.logger, this.name, words, describe?.(key) ?? key, error);
   }
 
   /**
@@ -194,16 +201,16 @@ export class Controller {
   logPlan(key: string, inputs: readonly ApiObject[], why: string, actions: readonly Action[], queueKey = key): void {
     if (actions.length === 0) return;
     const wait = this.#waits.takeExpired(queueKey);
-    if (wait !== undefined) logWait(this.logger, { ...wait, controller: this.#name, key });
+    if (wait !== undefined) logWait(this.logger, { ...wait, controller: this.name, key });
     const active = this.#active.get(queueKey);
     const tookMs = this.#context.clock.monotonicMs() - (active?.startedMs ?? Number.POSITIVE_INFINITY);
-    if (tookMs > SLOW_MS) logWait(this.logger, { ...SLOW_REQUESTS, ms: tookMs, controller: this.#name, key });
+    if (tookMs > SLOW_MS) logWait(this.logger, { ...SLOW_REQUESTS, ms: tookMs, controller: this.name, key });
     const versions = inputs.slice(0, LOGGED_INPUTS_MAX).map((input) => ({
       key: objectKey(input),
       resourceVersion: input.metadata?.resourceVersion,
     }));
     logPlan(this.logger, {
-      controller: this.#name,
+      controller: this.name,
       key,
       inputs: versions,
       wokenBy: active?.causes,

@@ -3,12 +3,12 @@ import type { Lease, Stored } from '@wherry/api';
 import { type Clock, Countdowns, type Logger, logWait, type Wait } from '@wherry/daemon';
 import type { ControllerContext } from './context.ts';
 
-export const NAME = 'node-lifecycle-controller';
 /** A kubelet renews its Lease after a quarter of its duration. */
 const OVERDUE_SHARE = 0.375;
 const CAUSES_MAX = 8;
 
 export class NodeWaits {
+  readonly #name: string;
   readonly #logger: Logger;
   readonly #clock: Clock;
   readonly #options: ControllerContext['options'];
@@ -16,11 +16,12 @@ export class NodeWaits {
   /** Since when each node has waited for its NoExecute taint. */
   readonly #queuedMs = new Map<string, number>();
 
-  constructor(logger: Logger, { clock, options }: ControllerContext) {
-    this.#logger = logger;
+  constructor({ controller, clock, options }: ControllerContext) {
+    this.#name = controller.name;
+    this.#logger = controller.logger;
     this.#clock = clock;
     this.#options = options;
-    this.#countdowns = new Countdowns(logger, clock);
+    this.#countdowns = new Countdowns(controller.logger, clock);
   }
 
   /** Counts a node's grace period down once a heartbeat is overdue. */
@@ -50,7 +51,7 @@ export class NodeWaits {
       setting: '--node-monitor-period',
       ms: this.#options.nodeMonitorPeriodMs,
       leftMs: monitoredMs - this.#clock.monotonicMs(),
-      controller: NAME,
+      controller: this.#name,
       key: name,
       causes: read.slice(0, CAUSES_MAX).map(({ metadata }) => metadata.resourceVersion),
     });
@@ -67,7 +68,7 @@ export class NodeWaits {
     this.#queuedMs.delete(name);
     const reason = 'the node waited for its turn to be tainted';
     const wait = { kind: 'delay', reason, setting: '--node-eviction-rate', ms: nowMs - sinceMs } as const;
-    logWait(this.#logger, { ...wait, controller: NAME, key: name });
+    logWait(this.#logger, { ...wait, controller: this.#name, key: name });
   }
 
   notEvicting(name: string): void {
@@ -87,7 +88,7 @@ export class NodeWaits {
       setting: '--node-monitor-grace-period',
       ms,
       leftMs: probedMs + ms - this.#clock.monotonicMs(),
-      controller: NAME,
+      controller: this.#name,
       key: name,
     };
   }

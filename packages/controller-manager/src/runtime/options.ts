@@ -37,7 +37,8 @@ export interface Options {
   /** The feature gate MaxUnavailableStatefulSet is on. */
   readonly hasMaxUnavailableStatefulSet: boolean;
   readonly autoscaling: Autoscaling;
-  readonly concurrent: ConcurrentSyncs;
+  /** The number of workers by the name of each controller, where its descriptor states one. */
+  readonly concurrent: Readonly<Record<string, number | undefined>>;
 }
 
 /** Upstream's --horizontal-pod-autoscaler-*. */
@@ -47,23 +48,4 @@ export interface Autoscaling {
   readonly tolerance: number;
   readonly cpuInitializationMs: number;
   readonly initialReadinessDelayMs: number;
-}
-
-/** Workers of each controller. */
-export interface ConcurrentSyncs {
-  readonly deployment: number;
-  readonly replicaSet: number;
-  readonly replicationController: number;
-  readonly statefulSet: number;
-  readonly daemonSet: number;
-  readonly job: number;
-  readonly cronJob: number;
-  readonly endpoint: number;
-  readonly serviceEndpoint: number;
-  readonly mirroringServiceEndpoint: number;
-  readonly garbageCollector: number;
-  readonly namespace: number;
-  readonly ttlAfterFinished: number;
-  readonly resourceQuota: number;
-  readonly horizontalPodAutoscaler: number;
 }

@@ -42,10 +42,14 @@ export class ServedResources {
   constructor(context: RuntimeContext, factory: InformerFactory) {
     this.#context = context;
     this.#factory = factory;
-    this.#controller = new Controller({ ...context, clock: routineClock(context.clock) }, KEY, {
-      baseMs: 250,
-      maxMs: 5_000,
-    });
+    this.#controller = new Controller(
+      { ...context, clock: routineClock(context.clock) },
+      {
+        name: KEY,
+        retries: { baseMs: 250, maxMs: 5_000 },
+        words: { message: 'failed to discover preferred resources' },
+      },
+    );
   }
 
   /** The result of the last discovery. */
@@ -58,7 +62,7 @@ export class ServedResources {
     if (this.#handlers.push(handler) > 1) return;
     this.#context.scope.signal.addEventListener('abort', () => this.#discovered.resolve(), { once: true });
     this.#controller.queue.add(KEY);
-    this.#controller.run(1, [], async (_, { signal }) => {
+    this.#controller.run([], async (_, { signal }) => {
       const { resources: found, failed } = await discover(this.#context.client, signal, true);
       if (failed.length > 0) {
         // The first line is from upstream's garbage collector, and the second from its quota controller.

@@ -1,9 +1,18 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { type Node, type Pod, resources } from '@wherry/api';
 import { ApiClient, ClientThrottle, type PlanRecord, type Transport } from '@wherry/client';
-import { createMetrics, type Logger, Scope, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
+import {
+  createMetrics,
+  type Logger,
+  parseFlags,
+  Scope,
+  seededRandom,
+  silentLogger,
+  VirtualClock,
+} from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import { chosenControllers } from '../controllers.ts';
+import { flags, parseOptions } from '../flags.ts';
 import { startControllers } from '../manager.ts';
 import { ControllerClients } from '../runtime/controller-clients.ts';
 import type { Machine } from '../runtime/machines.ts';
@@ -11,57 +20,24 @@ import { nodeCryptography } from '../runtime/node-cryptography.ts';
 import type { Options } from '../runtime/options.ts';
 import { FakeApi } from './fake-api.ts';
 
-export const testOptions: Options = {
-  clusterCidr: '10.244.0.0/16',
-  serviceCidr: '10.96.0.0/12',
-  allocateNodeCidrs: true,
-  nodeMaskSizes: { IPv4: 24, IPv6: 64 },
-  nodeMonitorPeriodMs: 5_000,
-  nodeMonitorGracePeriodMs: 50_000,
-  nodeStartupGracePeriodMs: 60_000,
-  nodeEvictionRate: 0.1,
-  secondaryNodeEvictionRate: 0.01,
-  unhealthyZoneThreshold: 0.55,
-  largeClusterSizeThreshold: 50,
-  terminatedPodGcThreshold: 12_500,
+const testFlags = parseFlags(flags, [
+  '--kubeconfig=test',
+  '--allocate-node-cidrs',
+  '--cluster-cidr=10.244.0.0/16',
+  '--service-cluster-ip-range=10.96.0.0/12',
+  '--cluster-name=test',
+  '--local-machines=/machines',
+  '--configure-cloud-routes',
+  '--load-balancer-cidrs=192.0.2.8/30',
+]);
+
+export const testOptions: Options = parseOptions(testFlags, {
   rootCa: 'CA',
   serviceAccountKey: generateKeyPairSync('ec', { namedCurve: 'P-256' })
     .privateKey.export({ type: 'pkcs8', format: 'pem' })
     .toString(),
   clusterSigning: undefined,
-  clusterSigningDurationMs: 365 * 24 * 3_600_000,
-  resourceQuotaSyncPeriodMs: 300_000,
-  namespaceDeletionDelayMs: 5_000,
-  clusterName: 'test',
-  localMachines: '/machines',
-  configureCloudRoutes: true,
-  loadBalancerCidrs: ['192.0.2.8/30'],
-  hasMaxUnavailableStatefulSet: false,
-  autoscaling: {
-    syncPeriodMs: 15_000,
-    downscaleStabilizationMs: 300_000,
-    tolerance: 0.1,
-    cpuInitializationMs: 300_000,
-    initialReadinessDelayMs: 30_000,
-  },
-  concurrent: {
-    deployment: 5,
-    replicaSet: 5,
-    replicationController: 5,
-    statefulSet: 5,
-    daemonSet: 2,
-    job: 5,
-    cronJob: 5,
-    endpoint: 5,
-    serviceEndpoint: 5,
-    mirroringServiceEndpoint: 5,
-    garbageCollector: 20,
-    namespace: 10,
-    ttlAfterFinished: 5,
-    resourceQuota: 5,
-    horizontalPodAutoscaler: 5,
-  },
-};
+});
 
 /** Controllers on a fake API server and a virtual clock, with a minimal scheduler and kubelet. */
 export class World {

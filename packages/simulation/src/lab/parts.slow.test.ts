@@ -444,6 +444,6 @@ test('a healthy cluster logs no wait, however long it runs', { timeout: 600_000 
   const waits = run.events.flatMap(({ wait, atMs }) => (atMs > endedMs ? (wait ?? []) : []));
   // The background load binds a pod to a node that does not exist, and the garbage collector removes it.
   expect(new Set(waits.map(({ controller, key }) => `${controller} ${key}`))).toEqual(
-    new Set(['pod-garbage-collector wherry-lab/changing']),
+    new Set(['pod-garbage-collector-controller wherry-lab/changing']),
   );
 });

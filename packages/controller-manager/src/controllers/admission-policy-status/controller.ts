@@ -3,28 +3,23 @@
 import { ignoreErrors, isNotFound, resources, type ValidatingAdmissionPolicy } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { discover, getJson } from '../../runtime/discovery.ts';
 import { type CheckedKind, kindsToCheck, namedResources, typeWarnings } from './plan.ts';
 import { declareKind, type Kind, type OpenApiDocument } from './schemas.ts';
 
-const NAME = 'validatingadmissionpolicy-status-controller';
-const WORKERS = 5;
-
 /** Type-checks the CEL expressions of each ValidatingAdmissionPolicy and reports the warnings in its status. */
 export function startAdmissionPolicyStatus(context: ControllerContext): void {
-  const { caches, client } = context;
+  const { caches, client, controller } = context;
   const policies = caches.of(resources.validatingadmissionpolicies);
-  const controller = new Controller(context, NAME);
   controller.watchPrimary(policies);
-  controller.run(WORKERS, [policies], async (name, { signal }) => {
+  controller.run([policies], async (name, { signal }) => {
     const policy = policies.get(name);
     const generation = policy?.metadata.generation ?? 0;
     if (policy === undefined || generation <= (policy.status?.observedGeneration ?? 0)) return undefined;
     const warnings = await checkTypes(context, policy, signal);
     const typeChecking = warnings.length === 0 ? {} : { expressionWarnings: warnings };
     const applied = { metadata: { name }, status: { observedGeneration: generation, typeChecking } };
-    const options = { subresource: 'status', fieldManager: NAME, force: true, signal };
+    const options = { subresource: 'status', fieldManager: controller.name, force: true, signal };
     const written = await client.apply(resources.validatingadmissionpolicies, applied, options);
     const { resourceVersion } = written.metadata;
     controller.ownWrites.wrote(name, policies, resourceVersion);

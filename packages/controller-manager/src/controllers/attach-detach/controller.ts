@@ -19,7 +19,6 @@ import { AttachmentMetrics } from '../../metrics/attachments.ts';
 import { claimsOf } from '../../pods/claims.ts';
 import { BY_CLAIM, BY_NODE, type Caches, claimRefKeys } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { type AttachPlan, isInUse, isOutOfService, planAttachments } from './plan.ts';
 import { type ActualInput, type NodeVolumes, recordedVolumes } from './volumes.ts';
@@ -33,14 +32,13 @@ const forcedDetachMessages = {
 
 /** Creates and deletes the VolumeAttachments that CSI attachers act on. Keys are node names. */
 export function startAttachDetach(context: ControllerContext): void {
-  const { caches, clock } = context;
+  const { caches, clock, controller } = context;
   const { pods } = caches;
   const nodes = caches.of(resources.nodes);
   const claims = caches.of(resources.persistentvolumeclaims);
   const volumes = caches.of(resources.persistentvolumes);
   const attachments = caches.of(resources.volumeattachments);
   const drivers = caches.of(resources.csidrivers);
-  const controller = new Controller(context, 'persistentvolume-attach-detach-controller');
   const recorder = context.recorder('attachdetach-controller');
 
   const nodesOfClaim = (key: string) => pods.byIndex(BY_CLAIM, key).map((pod) => pod.spec?.nodeName || undefined);
@@ -73,7 +71,7 @@ export function startAttachDetach(context: ControllerContext): void {
   /** By node, for those that have volumes. */
   let recovered: Map<string, NodeVolumes> | undefined;
   const metrics = new AttachmentMetrics(context, () => [...(recovered?.values() ?? [])]);
-  controller.run(2, [pods, nodes, claims, volumes, attachments, drivers], async (key, sync) => {
+  controller.run([pods, nodes, claims, volumes, attachments, drivers], async (key, sync) => {
     recovered ??= recover();
     const known = recovered;
     const actual = actualOf(key);

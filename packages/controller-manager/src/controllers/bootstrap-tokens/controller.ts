@@ -3,22 +3,19 @@ import { ignoreErrors, isConflict, isNotFound, resources } from '@wherry/api';
 import { pick } from '@wherry/formats';
 import { detachedSignature } from '@wherry/pki';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { expiresInMs, planSignatures, TOKEN_TYPE } from './plan.ts';
 
 const NAMESPACE = 'kube-system';
-const WORKERS = 10;
 const CLUSTER_INFO = 'kube-public/cluster-info';
 
 const decode = (text: string): string => Buffer.from(text, 'base64').toString('utf8');
 
 /** Deletes bootstrap tokens that have expired. */
 export function startTokenCleaner(context: ControllerContext): void {
-  const { caches, clock } = context;
+  const { caches, clock, controller } = context;
   const secrets = caches.of(resources.secrets);
-  const controller = new Controller(context, 'token-cleaner-controller');
   controller.watch(secrets, ({ key, object }) => (object.metadata.namespace === NAMESPACE ? [key] : []));
-  controller.run(WORKERS, [secrets], async (key, sync) => {
+  controller.run([secrets], async (key, sync) => {
     const secret = secrets.get(key);
     const leftMs = secret === undefined ? undefined : expiresInMs(secret, decode, clock.now());
     if (secret === undefined || leftMs === undefined) return undefined;
@@ -32,15 +29,14 @@ export function startTokenCleaner(context: ControllerContext): void {
 
 /** Signs the cluster-info ConfigMap with each bootstrap token that allows signing. The queue has a single key. */
 export function startBootstrapSigner(context: ControllerContext): void {
-  const { caches, clock } = context;
+  const { caches, clock, controller } = context;
   const secrets = caches.of(resources.secrets);
   const configMaps = caches.of(resources.configmaps);
-  const controller = new Controller(context, 'bootstrap-signer-controller');
   controller.watch(secrets, ({ object }) =>
     object.metadata.namespace === NAMESPACE && object.type === TOKEN_TYPE ? [CLUSTER_INFO] : [],
   );
   controller.watch(configMaps, ({ key }) => (key === CLUSTER_INFO ? [key] : []));
-  controller.run(1, [secrets, configMaps], async (key, sync) => {
+  controller.run([secrets, configMaps], async (key, sync) => {
     const info = configMaps.get(key);
     if (info === undefined) return undefined;
     const tokens = secrets.list().filter(({ metadata }) => metadata.namespace === NAMESPACE);

@@ -16,7 +16,6 @@ import { type CertificateRequest, messageOf, parseRequest, pick, rfc3339 } from 
 import { CertificateAuthority } from '../../clients/certificate-authority.ts';
 import { BY_SERVICE } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import {
   approvedCondition,
@@ -36,21 +35,17 @@ import {
 } from './plan.ts';
 import { knownAddresses } from './serving-addresses.ts';
 
-/** As upstream. */
-const WORKERS = 5;
-
 export function startCertificateApproving(context: ControllerContext): void {
-  const { caches, options } = context;
+  const { caches, options, controller } = context;
   const ranges = [options.serviceCidr, options.clusterCidr].flatMap((text) => text?.split(',') ?? []);
   const requests = caches.of(resources.certificatesigningrequests);
   const nodes = caches.of(resources.nodes);
-  const controller = new Controller(context, 'certificatesigningrequest-approving-controller', { baseMs: 200 });
   controller.watchPrimary(requests);
   // A kubelet may send its request before its Node lists its addresses.
   controller.watch(nodes, ({ key }) => pendingServingRequests(requests, key));
   const slices = caches.of(resources.endpointslices);
   const maps = caches.of(resources.configmaps);
-  controller.run(WORKERS, [requests, nodes, slices, maps], async (name, sync) => {
+  controller.run([requests, nodes, slices, maps], async (name, sync) => {
     const request = requests.get(name);
     if (request === undefined || stateOf(request) !== 'pending') return undefined;
     let subject: RequestedSubject;
@@ -126,15 +121,15 @@ async function isAllowed(
 }
 
 export function startCertificateSigning(context: ControllerContext): void {
+  const { controller } = context;
   const { clusterSigning } = context.options;
   if (clusterSigning === undefined) {
-    context.logger.info({ controller: 'csrsigning' }, 'not started: no --cluster-signing-cert-file and -key-file');
+    context.logger.info({ controller: controller.name }, 'not started: no --cluster-signing-cert-file and -key-file');
     return;
   }
   const requests = context.caches.of(resources.certificatesigningrequests);
-  const controller = new Controller(context, 'certificatesigningrequest-signing-controller', { baseMs: 200 });
   controller.watchPrimary(requests);
-  controller.run(WORKERS, [requests], async (name, sync) => {
+  controller.run([requests], async (name, sync) => {
     const request = requests.get(name);
     if (request === undefined || !needsSigning(request)) return undefined;
     const pair = clusterSigning.get(request.spec.signerName);
@@ -156,11 +151,10 @@ export function startCertificateSigning(context: ControllerContext): void {
 }
 
 export function startCertificateCleaning(context: ControllerContext): void {
-  const { caches, clock } = context;
+  const { caches, clock, controller } = context;
   const requests = caches.of(resources.certificatesigningrequests);
-  const controller = new Controller(context, 'certificatesigningrequest-cleaner-controller');
   controller.watchPrimary(requests);
-  controller.run(1, [requests], async (name, sync): Promise<Outcome | undefined> => {
+  controller.run([requests], async (name, sync): Promise<Outcome | undefined> => {
     const request = requests.get(name);
     if (request === undefined) return undefined;
     const leftMs = retentionLeftMs(request, clock.now());

@@ -3,17 +3,14 @@ import { type Node, resources, type Stored } from '@wherry/api';
 import type { Outcome } from '@wherry/client';
 import { jsonEqual } from '@wherry/formats';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import type { Machine } from '../../runtime/machines.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { awaitsInitialization, isNodeReady, needsMonitoring, planInitialization, planLifecycle } from './plan.ts';
 
-const BACKOFF = { baseMs: 100, maxMs: 30_000 };
-
 /** Gives a node whose kubelet has --cloud-provider=external its ID and addresses, and lets pods onto it. */
 export function startCloudNodes(context: ControllerContext): void {
-  const name = 'cloud-node-controller';
-  startForNodes(context, name, awaitsInitialization, async (cached, listMachines, sync) => {
+  const { name } = context.controller;
+  startForNodes(context, awaitsInitialization, async (cached, listMachines, sync) => {
     const plan = planInitialization(cached, context.options.clusterName, await listMachines());
     if (plan === undefined) return undefined;
     const { addresses, labels, spec } = plan;
@@ -32,8 +29,8 @@ export function startCloudNodes(context: ControllerContext): void {
 
 /** Deletes a node that is not Ready if its machine is gone, and taints it if its machine is stopped. */
 export function startCloudNodeLifecycle(context: ControllerContext): void {
-  const name = 'cloud-node-lifecycle-controller';
-  startForNodes(context, name, needsMonitoring, async (node, listMachines, sync) => {
+  const { name } = context.controller;
+  startForNodes(context, needsMonitoring, async (node, listMachines, sync) => {
     const machines = isNodeReady(node) ? [] : await listMachines();
     const plan = planLifecycle(node, context.options.clusterName, machines);
     if (plan?.kind === 'taint') {
@@ -59,7 +56,6 @@ const ifUnchanged = ({ metadata: { resourceVersion } }: Stored<Node>, fields: ob
 /** The machines are listed only for a node that `selects` accepts, so most clusters never ask for them. */
 function startForNodes(
   context: ControllerContext,
-  name: string,
   selects: (node: Node, cluster: string) => boolean,
   reconcile: (
     node: Stored<Node>,
@@ -67,12 +63,12 @@ function startForNodes(
     sync: Sync,
   ) => Promise<Outcome | undefined>,
 ): void {
+  const { controller } = context;
   const { localMachines, clusterName } = context.options;
   if (localMachines === undefined) return;
   const nodes = context.caches.of(resources.nodes);
-  const controller = new Controller(context, name, BACKOFF);
   controller.watch(nodes, ({ key, object }) => (selects(object, clusterName) ? [key] : []));
-  controller.run(1, [nodes], async (key, sync) => {
+  controller.run([nodes], async (key, sync) => {
     const node = nodes.get(key);
     if (node === undefined || !selects(node, clusterName)) return undefined;
     return reconcile(node, () => context.listMachines(localMachines, clusterName, sync.signal), sync);

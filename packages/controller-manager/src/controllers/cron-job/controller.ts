@@ -19,7 +19,6 @@ import { messageOf, rfc3339 } from '@wherry/formats';
 import { type Workload, workloadReconciler } from '../../clients/workload.ts';
 import { BY_ACTIVE_JOB, BY_CONTROLLER } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { controllerKey } from '../../runtime/owner-keys.ts';
 import { type CronJobPlan, delayAfterChangeMs, planCronJob, withActive } from './plan.ts';
 
@@ -27,10 +26,9 @@ import { type CronJobPlan, delayAfterChangeMs, planCronJob, withActive } from '.
 type OnCreated = (skewMs: number) => void;
 
 export function startCronJobs(context: ControllerContext): void {
-  const { caches, options } = context;
+  const { caches, controller } = context;
   const cronJobs = caches.of(resources.cronjobs);
   const jobs = caches.of(resources.jobs);
-  const controller = new Controller(context, 'cronjob-controller');
   const skew = context.metrics.histogram(
     'cronjob_controller_job_creation_skew_duration_seconds',
     'Time from when a run was due to the creation of its Job',
@@ -50,7 +48,7 @@ export function startCronJobs(context: ControllerContext): void {
     kind === 'deleted' ? /^(.+)-\d+$/.exec(key)?.[1] : undefined,
     ...cronJobs.byIndex(BY_ACTIVE_JOB, object.metadata.uid).map(objectKey),
   ]);
-  controller.run(options.concurrent.cronJob, [cronJobs, jobs], reconciler);
+  controller.run([cronJobs, jobs], reconciler);
 }
 
 async function reconcile(workload: Workload<CronJob>, onCreated: OnCreated): Promise<Outcome> {

@@ -16,7 +16,6 @@ import { type Workload, workloadReconciler } from '../../clients/workload.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
 import { batchMs, forEachConcurrently, throwIfFailed } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
 import { Backoffs } from './backoffs.ts';
 import { type DaemonSetPlan, planDaemonSet } from './plan.ts';
@@ -24,11 +23,10 @@ import { type DaemonSetPlan, planDaemonSet } from './plan.ts';
 const podControl = new PodControl();
 
 export function startDaemonSets(context: ControllerContext): void {
-  const { caches, options } = context;
+  const { caches, controller } = context;
   const sets = caches.of(resources.daemonsets);
   const nodes = caches.of(resources.nodes);
   const revisions = caches.of(resources.controllerrevisions);
-  const controller = new Controller(context, 'daemonset-controller');
   const recorder = context.recorder('daemonset-controller');
   const backoffs = new Backoffs();
   // Each reconcile reads all nodes. Pods that must be replaced, and changes of the spec, do not wait.
@@ -53,7 +51,7 @@ export function startDaemonSets(context: ControllerContext): void {
     () => batchMs(nodes.size),
   );
   const reconciler = workloadReconciler(resources.daemonsets, recorder, (workload) => reconcile(workload, backoffs));
-  controller.run(options.concurrent.daemonSet, [sets, caches.pods, nodes, revisions], reconciler);
+  controller.run([sets, caches.pods, nodes, revisions], reconciler);
 }
 
 async function reconcile(workload: Workload<DaemonSet>, backoffs: Backoffs): Promise<Outcome | undefined> {

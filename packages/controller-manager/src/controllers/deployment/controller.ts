@@ -20,7 +20,6 @@ import { adoptionPatch, type Claim, claim, releasePatch } from '../../pods/owner
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import { BY_CONTROLLER } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { controllerKey, ownerKeys } from '../../runtime/owner-keys.ts';
 import { actionKey, type Sync } from '../../runtime/sync.ts';
 import { REVISION } from './annotations.ts';
@@ -31,10 +30,9 @@ import { planRollback } from './rollback.ts';
 import { hasDeadline, withCondition } from './status.ts';
 
 export function startDeployments(context: ControllerContext): void {
-  const { caches, options } = context;
+  const { caches, controller } = context;
   const deployments = caches.of(resources.deployments);
   const replicaSets = caches.of(resources.replicasets);
-  const controller = new Controller(context, 'deployment-controller', { retriesMax: 15 });
   const patched = new PatchedReplicaSets();
   const reconciler = workloadReconciler(resources.deployments, context.recorder('deployment-controller'), (workload) =>
     reconcile(workload, patched),
@@ -47,7 +45,7 @@ export function startDeployments(context: ControllerContext): void {
     const key = controllerKey(replicaSets.get(controllerKey(object, 'ReplicaSet') ?? ''), 'Deployment');
     return deployments.get(key ?? '')?.spec?.strategy?.type === 'Recreate' ? [key] : [];
   });
-  controller.run(options.concurrent.deployment, [deployments, replicaSets, caches.pods], reconciler);
+  controller.run([deployments, replicaSets, caches.pods], reconciler);
 }
 
 async function reconcile(workload: Workload<Deployment>, patched: PatchedReplicaSets): Promise<Outcome | undefined> {

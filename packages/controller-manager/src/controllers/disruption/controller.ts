@@ -26,9 +26,8 @@ const UNKNOWN_SCALE_RETRY_MS = 30_000;
 
 /** Maintains the status of PodDisruptionBudgets, which the API server uses to allow or deny evictions. */
 export function startDisruption(context: ControllerContext): void {
-  const { caches } = context;
+  const { caches, controller } = context;
   const budgets = caches.of(resources.poddisruptionbudgets);
-  const controller = new Controller(context, 'disruption-controller');
   const recorder = context.recorder('controllermanager');
   const scales = new OwnerScales(context);
   const budgetsBeside = ({ metadata }: Stored) => budgets.byIndex(BY_NAMESPACE, metadata.namespace ?? '');
@@ -52,7 +51,7 @@ export function startDisruption(context: ControllerContext): void {
       object.metadata.generation === previous?.metadata.generation ? [] : budgetsBeside(object).map(objectKey),
     );
   }
-  controller.run(1, [budgets, caches.pods, ...workloads], async (key, sync) => {
+  controller.run([budgets, caches.pods, ...workloads], async (key, sync) => {
     const budget = budgets.get(key);
     return budget === undefined ? undefined : reconcile(sync, budget, scales, recorder);
   });
@@ -62,9 +61,15 @@ export function startDisruption(context: ControllerContext): void {
 /** Withdraws the DisruptionTarget condition of a pod whose preemption or eviction did not happen. */
 function startStaleTargets(context: ControllerContext): void {
   const { caches, clock } = context;
-  const controller = new Controller(context, 'stale-pod-disruption');
+  const controller = new Controller(context, {
+    name: 'stale-pod-disruption',
+    words: {
+      queue: 'stale_pod_disruption',
+      prefix: (key) => `error syncing Pod ${key} to clear DisruptionTarget condition, requeueing: `,
+    },
+  });
   controller.watch(caches.pods, ({ key, object }) => (staleTargetInMs(object, clock.now()) === undefined ? [] : [key]));
-  controller.run(1, [caches.pods], async (key, sync) => {
+  controller.run([caches.pods], async (key, sync) => {
     const pod = caches.pods.get(key);
     if (pod === undefined) return undefined;
     const leftMs = staleTargetInMs(pod, clock.now());

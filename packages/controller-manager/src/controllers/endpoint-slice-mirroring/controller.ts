@@ -3,26 +3,22 @@ import { type EndpointSlice, ignoreErrors, isNamespaceTerminating, resources } f
 import { writeSlices } from '../../clients/slice-control.ts';
 import { BY_SERVICE } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { serviceKeyOf } from '../endpoint-slice/controller.ts';
 import { ENDPOINTS_PER_SUBSET_MAX, isMirrored, MIRROR_MANAGED_BY, planMirror, skippedAddresses } from './plan.ts';
 
-const BACKOFF = { baseMs: 1_000, maxMs: 100_000, retriesMax: 15 };
-
 /** Mirrors manually managed Endpoints into EndpointSlices. Keys are those of the Endpoints and their Service. */
 export function startEndpointSliceMirroring(context: ControllerContext): void {
-  const { caches, options } = context;
+  const { caches, controller } = context;
   const endpoints = caches.of(resources.endpoints);
   const services = caches.of(resources.services);
   const slices = caches.of(resources.endpointslices);
-  const controller = new Controller(context, 'endpointslice-mirroring-controller', BACKOFF);
   const recorder = context.recorder('endpoint-slice-mirroring-controller');
   const keyOf = (slice: EndpointSlice | undefined) => serviceKeyOf(slice, MIRROR_MANAGED_BY);
   controller.watchPrimary(endpoints);
   controller.watchPrimary(services);
   controller.watch(slices, ({ object, previous }) => [object, previous].map(keyOf));
   const needed = [endpoints, services, slices];
-  controller.run(options.concurrent.mirroringServiceEndpoint, needed, async (key, sync) => {
+  controller.run(needed, async (key, sync) => {
     const source = endpoints.get(key);
     const present = slices.byIndex(BY_SERVICE, key).filter((slice) => keyOf(slice) === key);
     const mirrored = source !== undefined && isMirrored(source, services.get(key));

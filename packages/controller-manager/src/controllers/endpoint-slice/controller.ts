@@ -14,20 +14,16 @@ import { messageOf } from '@wherry/formats';
 import { writeSlices } from '../../clients/slice-control.ts';
 import { BY_LABEL, BY_NAMESPACE, BY_NODE, BY_SERVICE, type Caches, labelKey } from '../../runtime/caches.ts';
 import { type ControllerContext, recordEvents, referenceTo } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
+import type { Controller } from '../../runtime/controller.ts';
 import { MANAGED_BY, MANAGED_BY_LABEL, planSlices, SERVICE_NAME_LABEL } from './plan.ts';
 import { affectsEndpoints, isSelecting, selects } from './selection.ts';
 import { isTopologyAware, ZONE_LABEL, zoneCapacity, zoneShares } from './zone-hints.ts';
 
-/** Back-off after a failed write. */
-const BACKOFF = { baseMs: 1_000, maxMs: 1_000_000, retriesMax: 15 };
-
 export function startEndpointSlices(context: ControllerContext): void {
-  const { caches, options } = context;
+  const { caches, controller } = context;
   const services = caches.of(resources.services);
   const slices = caches.of(resources.endpointslices);
   const nodes = caches.of(resources.nodes);
-  const controller = new Controller(context, 'endpointslice-controller', BACKOFF);
   const recorder = context.recorder('endpoint-slice-controller');
   controller.watchPrimary(services);
   watchSelectedPods(controller, caches);
@@ -44,7 +40,7 @@ export function startEndpointSlices(context: ControllerContext): void {
   const syncs = context.metrics.counter('endpoint_slice_controller_syncs', 'Syncs of Services with a selector', [
     'result',
   ]);
-  controller.run(options.concurrent.serviceEndpoint, [services, caches.pods, slices, nodes], async (key, sync) => {
+  controller.run([services, caches.pods, slices, nodes], async (key, sync) => {
     const service = services.get(key);
     // The garbage collector deletes the slices of a deleted Service.
     if (service === undefined || !isSelecting(service)) return undefined;

@@ -3,7 +3,6 @@
 import { type Endpoints, ignoreErrors, isNamespaceTerminating, isNotFound, resources, type Stored } from '@wherry/api';
 import { messageOf } from '@wherry/formats';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { selectedPods, watchSelectedPods } from '../endpoint-slice/controller.ts';
 import { isSelecting } from '../endpoint-slice/selection.ts';
@@ -11,15 +10,14 @@ import { planEndpoints } from './plan.ts';
 
 /** Maintains the Endpoints object of each Service, the predecessor of EndpointSlices. */
 export function startEndpoints(context: ControllerContext): void {
-  const { caches, options } = context;
+  const { caches, controller } = context;
   const services = caches.of(resources.services);
   const endpoints = caches.of(resources.endpoints);
-  const controller = new Controller(context, 'endpoints-controller', { retriesMax: 15 });
   const recorder = context.recorder('endpoint-controller');
   controller.watchPrimary(services);
   controller.watch(endpoints, ({ key }) => (services.get(key) === undefined ? [] : [key]));
   watchSelectedPods(controller, caches);
-  controller.run(options.concurrent.endpoint, [services, caches.pods, endpoints], async (key, sync) => {
+  controller.run([services, caches.pods, endpoints], async (key, sync) => {
     const service = services.get(key);
     const existing = endpoints.get(key);
     if (service === undefined && existing !== undefined) await remove(sync, existing).catch(ignoreErrors(isNotFound));

@@ -3,15 +3,13 @@ import { ignoreErrors, isAlreadyExists, isNamespaceTerminating, isNotFound, obje
 import { messageOf } from '@wherry/formats';
 import { BY_CLAIM } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { hasEphemeralVolumes, planEphemeralVolumes } from './plan.ts';
 
 /** Creates the claims of generic ephemeral volumes. Keys are pod keys. */
 export function startEphemeralVolumes(context: ControllerContext): void {
-  const { caches, metrics } = context;
+  const { caches, metrics, controller } = context;
   const { pods } = caches;
   const claims = caches.of(resources.persistentvolumeclaims);
-  const controller = new Controller(context, 'ephemeral-volume-controller');
   const recorder = context.recorder('ephemeral_volume');
   const creations = metrics.counter('ephemeral_volume_controller_create_total', 'Attempts to create a claim');
   const failures = metrics.counter(
@@ -22,7 +20,7 @@ export function startEphemeralVolumes(context: ControllerContext): void {
     kind !== 'deleted' && previous === undefined && hasEphemeralVolumes(object) ? [key] : [],
   );
   controller.watch(claims, ({ kind, key }) => (kind === 'deleted' ? pods.byIndex(BY_CLAIM, key).map(objectKey) : []));
-  controller.run(5, [pods, claims], async (key, sync) => {
+  controller.run([pods, claims], async (key, sync) => {
     const cached = pods.get(key);
     if (cached === undefined || !hasEphemeralVolumes(cached)) return undefined;
     const { namespace = '', uid } = cached.metadata;

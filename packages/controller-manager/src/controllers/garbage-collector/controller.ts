@@ -48,23 +48,29 @@ class GarbageCollector {
 
   constructor(context: ControllerContext) {
     this.#context = context;
-    const describe = (uid: string): string => this.#describe(uid);
-    this.#deleteController = new Controller(context, 'garbage-collector', { describe });
-    this.#orphanController = new Controller(context, 'garbage-collector-orphaning', { describe });
-    this.#recorder = context.recorder('garbage-collector-controller');
+    const settings = { ...context.controller.settings, describe: (uid: string): string => this.#describe(uid) };
+    this.#deleteController = new Controller(context, settings);
+    this.#orphanController = new Controller(context, {
+      ...settings,
+      name: 'garbage-collector-orphaning',
+      words: {
+        queue: 'garbage_collector_attempt_to_orphan',
+        prefix: (item) => `orphanDependents for ${item} failed with `,
+      },
+    });
+    this.#recorder = context.recorder(settings.name);
   }
 
   start(): void {
-    const { clock, scope, options, served } = this.#context;
+    const { clock, scope, served } = this.#context;
     served.onChange((resource, { kind, object }) => {
       this.#enqueue(kind === 'deleted' ? this.#forget(object) : this.#graph.upsert(resource, object), object);
     });
     scope.run('garbage collector', async (signal) => {
       const lists = (await served.caches()).map((cache) => cache.synced(signal));
       await Promise.race([Promise.all(lists), pause(clock, FIRST_SYNC_MS_MAX, signal)]);
-      const workers = options.concurrent.garbageCollector;
-      this.#deleteController.run(workers, [], (uid, sync) => this.#attemptToDelete(uid, sync.signal));
-      this.#orphanController.run(workers, [], (uid, sync) => this.#attemptToOrphan(uid, sync.signal));
+      this.#deleteController.run([], (uid, sync) => this.#attemptToDelete(uid, sync.signal));
+      this.#orphanController.run([], (uid, sync) => this.#attemptToOrphan(uid, sync.signal));
     });
   }
 

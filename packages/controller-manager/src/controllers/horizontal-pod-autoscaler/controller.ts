@@ -19,7 +19,7 @@ import { MetricsApi } from '../../clients/metrics-api.ts';
 import { type AutoscalerMonitor, actionOf, autoscalerMonitor } from '../../metrics/autoscalers.ts';
 import { BY_NAMESPACE } from '../../runtime/caches.ts';
 import { type ControllerContext, recordEvents, referenceTo } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
+import type { Controller } from '../../runtime/controller.ts';
 import { discover, resourceOfKind } from '../../runtime/discovery.ts';
 import type { PlannedEvent } from '../../status/events.ts';
 import type { History } from './history.ts';
@@ -67,23 +67,21 @@ class HorizontalPodAutoscalerReconciler {
   constructor(context: ControllerContext) {
     this.#context = context;
     this.#autoscalers = context.caches.of(resources.horizontalpodautoscalers);
-    this.#controller = new Controller(context, 'horizontal-pod-autoscaler-controller');
+    this.#controller = context.controller;
     this.#recorder = context.recorder('horizontal-pod-autoscaler');
     this.#metrics = new MetricsApi(context.client);
     this.#monitor = autoscalerMonitor(context);
   }
 
   start(): void {
-    const { caches, options } = this.#context;
+    const { caches } = this.#context;
     this.#controller.watch(this.#autoscalers, ({ key, kind, object, previous }) => {
       // Ignore status updates: this controller writes them.
       const specChanged = kind === 'deleted' || JSON.stringify(object.spec) !== JSON.stringify(previous?.spec);
       return specChanged ? [key] : [];
     });
     const needed = [this.#autoscalers, caches.pods];
-    this.#controller.run(options.concurrent.horizontalPodAutoscaler, needed, (key, { signal }) =>
-      this.#reconcile(key, signal),
-    );
+    this.#controller.run(needed, (key, { signal }) => this.#reconcile(key, signal));
   }
 
   async #reconcile(key: string, signal: AbortSignal): Promise<Outcome | undefined> {

@@ -19,7 +19,6 @@ import { claim } from '../../pods/ownership.ts';
 import { forEachConcurrently, throwIfFailed } from '../../runtime/batches.ts';
 import { BY_CONTROLLER, BY_TRACKING_JOB } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { isFinished } from '../../status/job.ts';
@@ -29,8 +28,6 @@ import { type JobPlan, planJob } from './plan.ts';
 import { matchedAction } from './policies.ts';
 import { isTracked } from './tracking.ts';
 
-/** Back-off after a failed reconcile, as upstream. */
-const BACKOFF = { baseMs: 1_000, maxMs: 60_000, retryRate: undefined };
 /**
  * Upstream's SyncJobBatchPeriod. Here it applies only after a failed creation: the pod may exist nevertheless, and the
  * Job's own status must not cause another attempt before the cache could show it.
@@ -42,9 +39,8 @@ const MANAGED_BY = 'kubernetes.io/job-controller';
 const podControl = new PodControl();
 
 export function startJobs(context: ControllerContext): void {
-  const { caches, options } = context;
+  const { caches, controller } = context;
   const jobs = caches.of(resources.jobs);
-  const controller = new Controller(context, 'job-controller', BACKOFF);
   const recorder = context.recorder('job-controller');
   const metrics = jobMetrics(context);
   /** The keys whose latest reconcile could not create a pod. */
@@ -69,7 +65,7 @@ export function startJobs(context: ControllerContext): void {
       if (was !== is) metrics.trackingChanged(is ? 'add' : 'delete');
     }),
   );
-  controller.run(options.concurrent.job, [jobs, caches.pods], async (key, sync) => {
+  controller.run([jobs, caches.pods], async (key, sync) => {
     failedToCreate.delete(key);
     const job = jobs.get(key);
     const live = job !== undefined && !isFinished(job);

@@ -15,7 +15,6 @@ import { failsAsUpstream, logWait, type WaitName } from '@wherry/daemon';
 import { messageOf, rfc3339 } from '@wherry/formats';
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { discover, isEvents } from '../../runtime/discovery.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { incompleteDiscovery } from '../../status/incomplete-discovery.ts';
@@ -25,7 +24,6 @@ import { type DeletionResult, groupResource, KUBERNETES_FINALIZER, type Namespac
 const CHANGED_MS = 250;
 /** Requeue delay after an object in a terminating namespace is deleted; it batches deletions. */
 const BATCH_MS = 50;
-const BACKOFF = { maxMs: 60_000 };
 
 const DELETION_DELAY: WaitName = {
   kind: 'delay',
@@ -43,9 +41,8 @@ interface Progress extends DeletionResult {
 }
 
 export function startNamespaces(context: ControllerContext): void {
-  const { scope, options, clock, served } = context;
+  const { scope, options, clock, served, controller } = context;
   const namespaces = context.caches.of(resources.namespaces);
-  const controller = new Controller(context, 'namespace-controller', BACKOFF);
   /** When the content of each terminating namespace may first be deleted, on the monotonic clock. */
   const dueMs = new Map<string, number>();
   /** The namespaces whose delay is over. */
@@ -68,7 +65,7 @@ export function startNamespaces(context: ControllerContext): void {
   served.onChange((_, { kind, object }) => {
     if (kind === 'deleted') enqueue(object.metadata.namespace ?? '', object, BATCH_MS);
   });
-  controller.run(options.concurrent.namespace, [namespaces], async (name, sync) => {
+  controller.run([namespaces], async (name, sync) => {
     const namespace = namespaces.get(name);
     if (namespace === undefined || !isBeingDeleted(namespace)) return undefined;
     if (!namespace.spec?.finalizers?.includes(KUBERNETES_FINALIZER)) return undefined;

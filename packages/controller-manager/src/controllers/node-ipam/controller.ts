@@ -6,7 +6,6 @@ import { nodeRangeMetrics } from '../../metrics/node-ranges.ts';
 import { podCidrs } from '../../routes/pod-cidrs.ts';
 import { batchMs, forEachConcurrently } from '../../runtime/batches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { parseClusterRanges, planAllocations, usageOf } from './plan.ts';
 
 /** The only key: all nodes are planned together, so that no two get the same CIDR. */
@@ -14,12 +13,11 @@ const ALL_NODES = 'nodes';
 const EXHAUSTED = 'CIDR allocation failed; there are no remaining CIDRs left to allocate in the accepted range';
 
 export function startNodeIpam(context: ControllerContext): void {
-  const { caches, options } = context;
+  const { caches, options, controller } = context;
   if (!options.allocateNodeCidrs || options.clusterCidr === undefined) return;
   const ranges = parseClusterRanges(options.clusterCidr, options.nodeMaskSizes);
   const reserved = options.serviceCidr === undefined ? [] : options.serviceCidr.split(',');
   const nodes = caches.of(resources.nodes);
-  const controller = new Controller(context, 'node-ipam-controller');
   const recorder = context.recorder('cidrAllocator');
   /** Records an event, and returns the error that fails the sync. */
   const failure = (node: Stored<Node>, reason: string, problem: string): Error => {
@@ -40,7 +38,7 @@ export function startNodeIpam(context: ControllerContext): void {
     ({ object, kind }) => (kind !== 'deleted' && !hasRange(object) ? [ALL_NODES] : []),
     () => batchMs(nodes.size),
   );
-  controller.run(1, [nodes], async (key, sync) => {
+  controller.run([nodes], async (key, sync) => {
     const read = nodes.list();
     await forEachConcurrently(planAllocations(read, ranges, reserved), async ({ node, podCIDRs }) => {
       const { name, uid } = node.metadata;

@@ -22,14 +22,13 @@ import { type ZoneMetrics, zoneMetrics } from '../../metrics/zones.ts';
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import { BY_NODE } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
-import { NAME, NodeWaits } from '../../runtime/node-waits.ts';
+import type { Controller } from '../../runtime/controller.ts';
+import { NodeWaits } from '../../runtime/node-waits.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { type Health, observe } from './health.ts';
 import { betaLabels, isBeingEvicted, type NodePlan, planNode, withEviction } from './plan.ts';
 import { assessZones, type TokenBucket, takeToken, type Zones } from './zones.ts';
 
-const WORKERS = 8;
 const LEASE_NAMESPACE = 'kube-node-lease';
 
 function hasTaintsAndLabels(node: Stored<Node>, taints: readonly Taint[]): boolean {
@@ -69,8 +68,8 @@ class NodeLifecycle {
     this.#monitoredMs = context.clock.monotonicMs();
     this.#nodes = context.caches.of(resources.nodes);
     this.#leases = context.caches.of(resources.leases);
-    this.#controller = new Controller(context, NAME);
-    this.#waits = new NodeWaits(this.#controller.logger, context);
+    this.#controller = context.controller;
+    this.#waits = new NodeWaits(context);
     this.#recorder = context.recorder('node-controller');
     this.#metrics = zoneMetrics(context.metrics, () => this.#zones.counts);
   }
@@ -87,7 +86,7 @@ class NodeLifecycle {
       return kind === 'deleted' ? [] : [key];
     });
     const needed = [this.#nodes, this.#leases, caches.pods];
-    this.#controller.run(WORKERS, needed, (key, sync) => this.#reconcile(key, sync));
+    this.#controller.run(needed, (key, sync) => this.#reconcile(key, sync));
     scope.run('node monitor', async (signal) => {
       await Promise.all(needed.map((cache) => cache.synced(signal)));
       do {

@@ -6,24 +6,21 @@ import { routeCommands } from '../../routes/host-routes.ts';
 import { podCidrs } from '../../routes/pod-cidrs.ts';
 import { batchMs } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { planNodeRoutes } from './plan.ts';
 
 /** The only key: all routes are planned together. */
 const ALL_ROUTES = 'routes';
 /** Resync period: restarting the host's network removes the routes. */
 const CHECK_MS = 30_000;
-const BACKOFF = { baseMs: 1_000, maxMs: 60_000 };
 
 /**
  * Adds routes from this host to each node's pod CIDRs, in place of upstream's cloud route controller. API servers on
  * this host need them to reach webhooks, aggregated API servers and the targets of `proxy`.
  */
 export function startNodeRoutes(context: ControllerContext): void {
-  const { caches, options, runHostCommand, logger } = context;
+  const { caches, options, runHostCommand, logger, controller } = context;
   if (!options.configureCloudRoutes) return;
   const nodes = caches.of(resources.nodes);
-  const controller = new Controller(context, 'node-route-controller', BACKOFF);
   let lastConflicts = '';
   /** Addresses of deleted or changed nodes, kept until their routes are removed. */
   const former = new Set<string>();
@@ -41,7 +38,7 @@ export function startNodeRoutes(context: ControllerContext): void {
     () => batchMs(nodes.size),
   );
   controller.queue.add(ALL_ROUTES);
-  controller.run(1, [nodes], async () => {
+  controller.run([nodes], async () => {
     const ranges = nodes.list().flatMap(({ spec }) => podCidrs(spec));
     for (const range of ranges) families.add(familyOf(range));
     const present = await presentRoutes(runHostCommand, families);

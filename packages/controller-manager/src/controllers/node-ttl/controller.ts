@@ -1,14 +1,11 @@
 // Upstream: pkg/controller/ttl/ttl_controller.go.
 import { ignoreErrors, isNotFound, resources } from '@wherry/api';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { TTL_ANNOTATION, ttlOf, ttlStep } from './plan.ts';
 
-const WORKERS = 5;
-
 export function startNodeTtl(context: ControllerContext): void {
+  const { controller } = context;
   const nodes = context.caches.of(resources.nodes);
-  const controller = new Controller(context, 'ttl-controller');
   let count = 0;
   let step = 0;
   controller.watch(nodes, ({ kind, key }) => {
@@ -18,7 +15,7 @@ export function startNodeTtl(context: ControllerContext): void {
     // As upstream, the other nodes follow with their next status report.
     return [key];
   });
-  controller.run(WORKERS, [nodes], async (name, sync) => {
+  controller.run([nodes], async (name, sync) => {
     const node = nodes.get(name);
     const ttl = ttlOf(step);
     if (node === undefined || node.metadata.annotations?.[TTL_ANNOTATION] === ttl) return undefined;

@@ -16,10 +16,8 @@ import { logWait, pause } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { logFailedSync } from '../../runtime/upstream-words.ts';
 import { type PodGcAction, planPodGc } from './plan.ts';
 
-const NAME = 'pod-garbage-collector';
 /** Pods of further namespaces are counted without that label. */
 const COUNTED_NAMESPACES_MAX = 1_000;
 const PERIOD_MS = 20_000;
@@ -44,20 +42,20 @@ export function startPodGc(context: ControllerContext): void {
         await forEachConcurrently(actions, (action) => collect(action, signal));
       } catch (error) {
         if (signal.aborted) return;
-        logFailedSync(context.logger, NAME, 'nodes', error);
+        context.controller.logFailure('nodes', error);
       }
     }
   });
 }
 
 function logWaits(
-  { logger, clock }: ControllerContext,
+  { controller, logger, clock }: ControllerContext,
   pod: Stored<Pod>,
   nodes: ReadonlyMap<string, Stored<Node>>,
   missing: ReadonlyMap<string, number>,
 ): void {
   const nodeName = pod.spec?.nodeName ?? '';
-  const subject = { controller: NAME, key: objectKey(pod) };
+  const subject = { controller: controller.name, key: objectKey(pod) };
   const missingMs = clock.monotonicMs() - (missing.get(nodeName) ?? clock.monotonicMs());
   const causes = [pod, nodes.get(nodeName)].flatMap((object) => object?.metadata.resourceVersion ?? []);
   const reason = 'until the next check of the pod garbage collector';
@@ -67,7 +65,7 @@ function logWaits(
 
 /** @returns a function that removes a pod and counts that. After a failure, the next period tries again. */
 function podCollector(context: ControllerContext): (action: PodGcAction, signal: AbortSignal) => Promise<void> {
-  const { metrics, logger } = context;
+  const { metrics, controller } = context;
   const names = ['namespace', 'reason'];
   const attempts = metrics.counter('pod_gc_collector_force_delete_pods_total', 'Attempts to delete a pod', names);
   const errors = metrics.counter(
@@ -87,7 +85,7 @@ function podCollector(context: ControllerContext): (action: PodGcAction, signal:
     } catch (error) {
       if (signal.aborted || isNotFound(error) || isConflict(error)) return;
       errors.inc(labels);
-      logFailedSync(logger, NAME, `${reason} ${objectKey(pod)}`, error);
+      controller.logFailure(`${reason} ${objectKey(pod)}`, error);
     }
   };
 }
@@ -115,7 +113,7 @@ async function findGoneNodes(
 }
 
 async function remove(context: ControllerContext, action: PodGcAction, signal: AbortSignal): Promise<void> {
-  const { client, clock, logger } = context;
+  const { client, clock, controller, logger } = context;
   const { name, namespace = '', uid, generation: observedGeneration } = action.pod.metadata;
   const key = `pods/${objectKey(action.pod)}`;
   if (!isPodTerminal(action.pod)) {
@@ -136,7 +134,7 @@ async function remove(context: ControllerContext, action: PodGcAction, signal: A
   }
   await client.delete(resources.pods, name, { namespace, gracePeriodSeconds: 0, preconditions: { uid }, signal });
   logPlan(logger, {
-    controller: NAME,
+    controller: controller.name,
     key: objectKey(action.pod),
     inputs: [{ key: objectKey(action.pod), resourceVersion: action.pod.metadata.resourceVersion }],
     why: action.why,

@@ -18,7 +18,7 @@ import type { EventRecorder, Informer } from '@wherry/client';
 import { countVolumesAtScrape } from '../../metrics/volumes.ts';
 import { BY_CLAIM, BY_VOLUME, claimRefKeys } from '../../runtime/caches.ts';
 import { type ControllerContext, recordEvents, referenceTo } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
+import type { Controller } from '../../runtime/controller.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import type { PlannedEvent } from '../../status/events.ts';
 import {
@@ -56,7 +56,7 @@ class PvBinder {
 
   constructor(context: ControllerContext) {
     this.#context = context;
-    this.#controller = new Controller(context, 'persistentvolume-binder-controller');
+    this.#controller = context.controller;
     this.#claims = context.caches.of(resources.persistentvolumeclaims);
     this.#volumes = context.caches.of(resources.persistentvolumes);
     this.#recorder = context.recorder('persistentvolume-controller');
@@ -79,7 +79,7 @@ class PvBinder {
     });
     this.#controller.watch(classes, () => this.#unbound().map(objectKey));
     const all = [this.#claims, this.#volumes, classes, caches.pods];
-    this.#controller.run(1, all, async (key, sync) => {
+    this.#controller.run(all, async (key, sync) => {
       try {
         if (key.startsWith(VOLUME)) return await this.#reconcileVolume(key.slice(VOLUME.length), sync);
         return await this.#reconcileClaim(key, sync);

@@ -1,20 +1,18 @@
 // Upstream: pkg/controller/volume/expand/expand_controller.go.
 import { type PersistentVolumeClaim, resources, type Stored } from '@wherry/api';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { needsExpansion } from './plan.ts';
 
 /** There are no in-tree plugins, so this only records that a claim waits for an external resizer. */
 export function startPvExpander(context: ControllerContext): void {
-  const { caches } = context;
+  const { caches, controller } = context;
   const claims = caches.of(resources.persistentvolumeclaims);
   const volumes = caches.of(resources.persistentvolumes);
-  const controller = new Controller(context, 'persistentvolume-expander-controller');
   const recorder = context.recorder('volume_expand');
   controller.watch(claims, ({ kind, key, object, previous }) =>
     kind !== 'deleted' && (previous === undefined || sizeOf(previous) !== sizeOf(object)) ? [key] : [],
   );
-  controller.run(1, [claims, volumes], async (key) => {
+  controller.run([claims, volumes], async (key) => {
     const claim = claims.get(key);
     const volume = volumes.get(claim?.spec?.volumeName ?? '');
     if (claim?.status?.phase === 'Bound' && volume === undefined) {

@@ -3,15 +3,14 @@
 import { resources } from '@wherry/api';
 import { writeProtection } from '../../clients/protection.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { planVolume } from './plan.ts';
 
 /** Delays the deletion of a volume while it is bound. */
 export function startPvProtection(context: ControllerContext): void {
+  const { controller } = context;
   const volumes = context.caches.of(resources.persistentvolumes);
-  const controller = new Controller(context, 'persistentvolume-protection-controller');
   controller.watchPrimary(volumes);
-  controller.run(1, [volumes], async (key, sync) => {
+  controller.run([volumes], async (key, sync) => {
     const volume = volumes.get(key);
     const plan = volume === undefined ? undefined : planVolume(volume);
     if (volume === undefined || plan === undefined) return undefined;

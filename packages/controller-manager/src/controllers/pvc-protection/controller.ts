@@ -5,21 +5,16 @@ import { writeProtection } from '../../clients/protection.ts';
 import { claimsOf } from '../../pods/claims.ts';
 import { BY_CLAIM } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { isShutDown, planClaim, usesClaim } from './plan.ts';
-
-/** Many workers are cheap: they mostly wait for a shared pod list. */
-const WORKERS = 50;
 
 /** Delays the deletion of a claim while pods use it. */
 export function startPvcProtection(context: ControllerContext): void {
-  const { caches, client } = context;
+  const { caches, client, controller } = context;
   const claims = caches.of(resources.persistentvolumeclaims);
-  const controller = new Controller(context, 'persistentvolumeclaim-protection-controller');
   const live = new LivePods(client, context.scope.signal);
   controller.watchPrimary(claims);
   controller.watch(caches.pods, ({ kind, object }) => (kind === 'deleted' || isShutDown(object) ? keysOf(object) : []));
-  controller.run(WORKERS, [claims, caches.pods], async (key, sync) => {
+  controller.run([claims, caches.pods], async (key, sync) => {
     const claim = claims.get(key);
     if (claim === undefined) return undefined;
     const plan = planClaim(claim, caches.pods.byIndex(BY_CLAIM, key));

@@ -38,7 +38,6 @@ import { podFromTemplate } from '../../pods/template.ts';
 import { batchMs, forEachConcurrently, slowStart } from '../../runtime/batches.ts';
 import { BY_CONTROLLER } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
 import { planReplicas, type ReplicaFailure, type ReplicaPlan, type ReplicaTarget, replicaStatus } from './plan.ts';
 
@@ -50,10 +49,8 @@ interface Replicated extends WorkloadObject {
 
 /** Adapts ReplicaSet or ReplicationController to the plan that they share. */
 export interface ReplicaKind<T extends Replicated> {
-  readonly name: string;
   readonly component: string;
   readonly resource: Resource<T>;
-  readonly workers: number;
   /** Whether the status reports terminating replicas. */
   readonly countsTerminating: boolean;
   selector(object: T): LabelSelector | undefined;
@@ -66,10 +63,8 @@ const podControl = new PodControl();
 export function startReplicaSets(context: ControllerContext): void {
   const sets = context.caches.of(resources.replicasets);
   startReplicaController<ReplicaSet>(context, {
-    name: 'replicaset-controller',
     component: 'replicaset-controller',
     resource: resources.replicasets,
-    workers: context.options.concurrent.replicaSet,
     countsTerminating: true,
     selector: ({ spec }) => spec?.selector,
     related: (set) => {
@@ -81,10 +76,10 @@ export function startReplicaSets(context: ControllerContext): void {
 }
 
 export function startReplicaController<T extends Replicated>(context: ControllerContext, kind: ReplicaKind<T>): void {
+  const { controller } = context;
   const { resource } = kind;
   const sets = context.caches.of(resource);
   const { pods } = context.caches;
-  const controller = new Controller(context, kind.name);
   const reconciler = workloadReconciler(resource, context.recorder(kind.component), (set) => reconcile(set, kind));
   const batchMsOf = (key: string) => batchMs(sets.get(key)?.status?.replicas ?? 0);
   controller.watch(
@@ -98,7 +93,7 @@ export function startReplicaController<T extends Replicated>(context: Controller
     // A pod that must be replaced does not wait.
     (key, { kind, object }) => (kind === 'updated' && isPodActive(object) ? batchMsOf(key) : 0),
   );
-  controller.run(kind.workers, [sets, pods], reconciler);
+  controller.run([sets, pods], reconciler);
 }
 
 /** Whether only the status of a complete set changed. A set that lacks pods or has too many goes on at once. */

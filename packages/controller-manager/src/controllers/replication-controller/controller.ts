@@ -6,10 +6,8 @@ import { startReplicaController } from '../replica-set/controller.ts';
 /** ReplicationControllers are ReplicaSets with a plain map as their selector. */
 export function startReplicationControllers(context: ControllerContext): void {
   startReplicaController<ReplicationController>(context, {
-    name: 'replicationcontroller-controller',
     component: 'replication-controller',
     resource: resources.replicationcontrollers,
-    workers: context.options.concurrent.replicationController,
     countsTerminating: false,
     selector: ({ spec }) => ({ matchLabels: spec?.selector ?? spec?.template?.metadata?.labels ?? {} }),
     related: ({ metadata }) => [metadata.uid],

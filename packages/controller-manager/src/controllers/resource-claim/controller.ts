@@ -18,11 +18,9 @@ import type { EventRecorder } from '@wherry/client';
 import { messageOf } from '@wherry/formats';
 import { BY_CONTROLLER, BY_RESOURCE_CLAIM, BY_TEMPLATE } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { isPodConsumer, isPodDone, planClaim, planPod } from './plan.ts';
 
-const WORKERS = 50;
 const POD = 'pod:';
 const CLAIM = 'claim:';
 const CONFLICT_RETRY_MS = 100;
@@ -34,11 +32,10 @@ type CountCreation = (claim: ResourceClaim, status: 'success' | 'failure') => vo
  * pod or a claim, after a prefix.
  */
 export function startResourceClaims(context: ControllerContext): void {
-  const { caches } = context;
+  const { caches, controller } = context;
   const { pods } = caches;
   const claims = caches.of(resources.resourceclaims);
   const templates = caches.of(resources.resourceclaimtemplates);
-  const controller = new Controller(context, 'resourceclaim-controller');
   const recorder = context.recorder('resource_claim');
   const creations = context.metrics.counter('resourceclaim_controller_creates_total', 'Attempts to create a claim', [
     'admin_access',
@@ -56,7 +53,7 @@ export function startResourceClaims(context: ControllerContext): void {
   });
   controller.watch(claims, ({ key }) => [CLAIM + key, ...podKeys(BY_RESOURCE_CLAIM, key)]);
   controller.watch(templates, ({ kind, key }) => (kind === 'added' ? podKeys(BY_TEMPLATE, key) : []));
-  controller.run(WORKERS, [pods, claims, templates], async (key, sync) => {
+  controller.run([pods, claims, templates], async (key, sync) => {
     try {
       if (key.startsWith(POD)) await syncPod(key.slice(POD.length), sync, recorder, countCreation);
       else await syncClaim(key.slice(CLAIM.length), sync);

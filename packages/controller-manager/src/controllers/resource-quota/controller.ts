@@ -16,7 +16,6 @@ import type { Clock } from '@wherry/daemon';
 import { jsonEqual } from '@wherry/formats';
 import { BY_NAMESPACE } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import type { ServedResources } from '../../runtime/served-resources.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { changesScope, countedResources, needsRecount, planQuota } from './plan.ts';
@@ -27,9 +26,8 @@ import { changesScope, countedResources, needsRecount, planQuota } from './plan.
  * failed.
  */
 export function startResourceQuotas(context: ControllerContext): void {
-  const { caches, served, clock, options } = context;
+  const { caches, served, clock, controller } = context;
   const quotas = caches.of(resources.resourcequotas);
-  const controller = new Controller(context, 'resourcequota-controller');
   // Do not recount when admission updates the status: the admitted objects do not exist yet.
   controller.watch(quotas, ({ key, object, previous }) =>
     previous !== undefined && sameAmounts(previous.spec?.hard, object.spec?.hard) && isCounted(object) ? [] : [key],
@@ -40,7 +38,7 @@ export function startResourceQuotas(context: ControllerContext): void {
       controller.enqueue(objectKey(quota), change.object);
     }
   });
-  controller.run(options.concurrent.resourceQuota, [quotas], (_, sync) => reconcile(sync, served));
+  controller.run([quotas], (_, sync) => reconcile(sync, served));
 }
 
 async function reconcile(sync: Sync, served: ServedResources): Promise<Outcome | undefined> {

@@ -3,20 +3,18 @@
 import { ignoreErrors, isAlreadyExists, isNamespaceTerminating, resources, statusErrorOf } from '@wherry/api';
 import { syncMetric } from '../../metrics/sync-metric.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { planRootCa, ROOT_CA_NAME } from './plan.ts';
 
 /** Publishes --root-ca-file as a ConfigMap in every namespace. Keys are namespace names. */
 export function startRootCaPublisher(context: ControllerContext): void {
-  const { caches, options } = context;
+  const { caches, options, controller } = context;
   const { rootCa } = options;
   if (rootCa === undefined) {
-    context.logger.warn({ controller: 'root-ca-certificate-publisher' }, 'not started: no --root-ca-file');
+    context.logger.warn({ controller: controller.name }, 'not started: no --root-ca-file');
     return;
   }
   const namespaces = caches.of(resources.namespaces);
   const configMaps = caches.of(resources.configmaps);
-  const controller = new Controller(context, 'root-ca-certificate-publisher');
   controller.watchPrimary(namespaces);
   controller.watch(configMaps, ({ kind, object }) =>
     kind !== 'added' && object.metadata.name === ROOT_CA_NAME ? [object.metadata.namespace] : [],
@@ -27,7 +25,7 @@ export function startRootCaPublisher(context: ControllerContext): void {
     what: 'syncs of namespaces',
     labels: ['code'],
   });
-  controller.run(1, [namespaces, configMaps], async (name, sync) => {
+  controller.run([namespaces, configMaps], async (name, sync) => {
     const namespace = namespaces.get(name);
     if (namespace === undefined) return undefined;
     const endSync = startSync();

@@ -12,25 +12,20 @@ import {
 } from '@wherry/api';
 import { pick } from '@wherry/formats';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { accountKey, hasStaleAccountUid, planTokenSecret, TOKEN_TYPE } from './plan.ts';
 
-const WORKERS = 5;
-
 /** Populates Secrets of type service-account-token with a long-lived token, and deletes those whose account is gone. */
 export function startServiceAccountTokens(context: ControllerContext): void {
-  const { caches, options, logger } = context;
+  const { caches, options, controller } = context;
   const { serviceAccountKey, rootCa } = options;
-  const name = 'serviceaccount-token-controller';
   if (serviceAccountKey === undefined) {
-    logger.warn({ controller: name }, 'not started: no --service-account-private-key-file');
+    context.logger.warn({ controller: controller.name }, 'not started: no --service-account-private-key-file');
     return;
   }
   const sign = context.cryptography.tokenSigner(serviceAccountKey);
   const secrets = caches.of(resources.secrets);
   const accounts = caches.of(resources.serviceaccounts);
-  const controller = new Controller(context, name, { retriesMax: 10 });
   /** Deleted token Secrets, kept until they are removed from their ServiceAccount's `secrets`. */
   const deleted = new Map<string, Stored<Secret>>();
   controller.watch(secrets, (change) => {
@@ -43,7 +38,7 @@ export function startServiceAccountTokens(context: ControllerContext): void {
       ? secrets.list().flatMap((secret) => (isTokenOf(secret, change.key) ? [objectKey(secret)] : []))
       : [],
   );
-  controller.run(WORKERS, [secrets, accounts], async (key, sync) => {
+  controller.run([secrets, accounts], async (key, sync) => {
     const secret = secrets.get(key);
     const gone = deleted.get(key);
     if (gone !== undefined && secret === undefined) await removeReference(sync, gone);

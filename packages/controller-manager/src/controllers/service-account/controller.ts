@@ -1,20 +1,18 @@
 // Upstream: pkg/controller/serviceaccount/serviceaccounts_controller.go.
 import { ignoreErrors, isAlreadyExists, isNamespaceTerminating, resources } from '@wherry/api';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { DEFAULT_ACCOUNT, planServiceAccount } from './plan.ts';
 
 /** Ensures the default ServiceAccount in every namespace. Keys are namespace names. */
 export function startServiceAccounts(context: ControllerContext): void {
-  const { caches } = context;
+  const { caches, controller } = context;
   const namespaces = caches.of(resources.namespaces);
   const accounts = caches.of(resources.serviceaccounts);
-  const controller = new Controller(context, 'serviceaccount-controller');
   controller.watchPrimary(namespaces);
   controller.watch(accounts, ({ kind, object }) =>
     kind === 'deleted' && object.metadata.name === DEFAULT_ACCOUNT ? [object.metadata.namespace] : [],
   );
-  controller.run(1, [namespaces, accounts], async (name, sync) => {
+  controller.run([namespaces, accounts], async (name, sync) => {
     const namespace = namespaces.get(name);
     if (namespace === undefined) return undefined;
     const account = planServiceAccount(namespace, accounts.get(`${name}/${DEFAULT_ACCOUNT}`));

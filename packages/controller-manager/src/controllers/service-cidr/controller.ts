@@ -2,21 +2,17 @@
 import { isBeingDeleted, objectKey, resources } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { planServiceCidr, SERVICE_CIDR_FINALIZER } from './plan.ts';
 
-const WORKERS = 5;
-
 export function startServiceCidrs(context: ControllerContext): void {
-  const { caches, clock } = context;
+  const { caches, clock, controller } = context;
   const ranges = caches.of(resources.servicecidrs);
   const addresses = caches.of(resources.ipaddresses);
-  const controller = new Controller(context, 'service-cidr-controller', { retriesMax: 15 });
   controller.watch(ranges, () => ranges.list().map(objectKey));
   controller.watch(addresses, ({ kind }) =>
     kind === 'deleted' ? ranges.list().filter(isBeingDeleted).map(objectKey) : [],
   );
-  controller.run(WORKERS, [ranges, addresses], async (name, sync) => {
+  controller.run([ranges, addresses], async (name, sync) => {
     const range = ranges.get(name);
     if (range === undefined) return undefined;
     const nowMs = clock.now();

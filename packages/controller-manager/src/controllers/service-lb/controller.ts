@@ -27,7 +27,6 @@ const ALL_ROUTES = 'routes';
 const CHECK_MS = 30_000;
 /** Retry delay after an allocation fails; an address may have been freed by then. */
 const REFUSED_MS = 30_000;
-const BACKOFF = { baseMs: 1_000, maxMs: 60_000, retryRate: undefined };
 
 interface Allocation {
   readonly key: string;
@@ -66,8 +65,8 @@ class ServiceLbReconciler {
     this.#services = context.caches.of(resources.services);
     this.#slices = context.caches.of(resources.endpointslices);
     this.#nodes = context.caches.of(resources.nodes);
-    this.#balancers = new Controller(context, 'service-lb-controller', BACKOFF);
-    this.#routes = new Controller(context, 'service-lb-routes', BACKOFF);
+    this.#balancers = context.controller;
+    this.#routes = new Controller(context, { ...context.controller.settings, name: 'service-lb-routes' });
     this.#recorder = context.recorder('service-controller');
   }
 
@@ -76,7 +75,7 @@ class ServiceLbReconciler {
       [object, previous].some((version) => version !== undefined && isManaged(version)) ? [key] : [],
     );
     // One worker: two could allocate the same address.
-    this.#balancers.run(1, [this.#services], (key, sync) => this.#reconcile(key, sync));
+    this.#balancers.run([this.#services], (key, sync) => this.#reconcile(key, sync));
     this.#routes.watch(this.#services, ({ object, previous }) =>
       [object, previous].some((version) => version !== undefined && isManaged(version)) ? [ALL_ROUTES] : [],
     );
@@ -92,7 +91,7 @@ class ServiceLbReconciler {
     );
     this.#routes.queue.add(ALL_ROUTES);
     const caches = [this.#services, this.#slices, this.#nodes];
-    this.#routes.run(1, caches, () => this.#route());
+    this.#routes.run(caches, () => this.#route());
   }
 
   async #reconcile(key: string, sync: Sync): Promise<Outcome | undefined> {

@@ -19,7 +19,6 @@ import { type Workload, workloadReconciler } from '../../clients/workload.ts';
 import { availabilityWait } from '../../pods/readiness.ts';
 import { type BatchResult, forEachConcurrently, slowStart, throwIfFailed } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
 import { isClaimOf } from './claims.ts';
 import { ordinalOf } from './identity.ts';
@@ -35,11 +34,10 @@ const POD_EVENT_MESSAGES: PodEventMessages = {
 const podControl = new PodControl(POD_EVENT_MESSAGES);
 
 export function startStatefulSets(context: ControllerContext): void {
-  const { caches, options } = context;
+  const { caches, controller } = context;
   const sets = caches.of(resources.statefulsets);
   const revisions = caches.of(resources.controllerrevisions);
   const claims = caches.of(resources.persistentvolumeclaims);
-  const controller = new Controller(context, 'statefulset-controller');
   const reconciler = workloadReconciler(resources.statefulsets, context.recorder('statefulset-controller'), reconcile);
   controller.watchPrimary(sets);
   controller.watch(caches.pods, (change) => ownerKeys(change, 'StatefulSet', sets, (set) => set.spec?.selector));
@@ -51,7 +49,7 @@ export function startStatefulSets(context: ControllerContext): void {
     const waiting = sets.list().filter((set) => set.metadata.namespace === namespace && isClaimOf(set, name));
     return waiting.map(objectKey);
   });
-  controller.run(options.concurrent.statefulSet, [sets, caches.pods, revisions, claims], reconciler);
+  controller.run([sets, caches.pods, revisions, claims], reconciler);
 }
 
 async function reconcile(workload: Workload<StatefulSet>): Promise<Outcome | undefined> {

@@ -6,19 +6,13 @@ import { jsonEqual, rfc3339 } from '@wherry/formats';
 import { PodControl } from '../../clients/pod-control.ts';
 import { BY_NODE } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { noExecuteTaints, planEviction } from './plan.ts';
 
-/** As upstream. */
-const WORKERS = 8;
-const NAME = 'taint-eviction-controller';
-
 export function startTaintEviction(context: ControllerContext): void {
-  const { caches, clock } = context;
+  const { caches, clock, controller } = context;
   const nodes = caches.of(resources.nodes);
   const { pods } = caches;
-  const controller = new Controller(context, NAME);
-  const recorder = context.recorder(NAME);
+  const recorder = context.recorder(controller.name);
   const deletions = context.metrics.counter('taint_eviction_controller_pod_deletions_total', 'Pods evicted by taints');
   const podControl = new PodControl();
   /** When each pod's toleration ends, on the monotonic clock. Kept until the pod is deleted, so a retry does not wait. */
@@ -35,7 +29,7 @@ export function startTaintEviction(context: ControllerContext): void {
     }
     return kind !== 'deleted' && noExecuteTaints(nodes.get(object.spec?.nodeName ?? '')).length > 0 ? [key] : [];
   });
-  controller.run(WORKERS, [nodes, pods], async (key, sync) => {
+  controller.run([nodes, pods], async (key, sync) => {
     const pod = pods.get(key);
     const node = nodes.get(pod?.spec?.nodeName ?? '');
     if (pod === undefined || node === undefined) return undefined;
@@ -51,7 +45,7 @@ export function startTaintEviction(context: ControllerContext): void {
         return undefined;
       case 'later':
         scheduled.set(key, plan.atMs);
-        countdowns.start(tolerationWait(pod, node, plan.atMs - nowMs));
+        countdowns.start(tolerationWait(controller.name, pod, node, plan.atMs - nowMs));
         return { requeueAfterMs: plan.atMs - nowMs };
       case 'evict':
         controller.logger.info({ pod: key }, 'Deleting pod');
@@ -68,14 +62,14 @@ export function startTaintEviction(context: ControllerContext): void {
   });
 }
 
-function tolerationWait(pod: Stored<Pod>, node: Stored<Node>, ms: number): Wait {
+function tolerationWait(controller: string, pod: Stored<Pod>, node: Stored<Node>, ms: number): Wait {
   return {
     kind: 'delay',
     reason: 'the pod tolerated the taint',
     setting: 'tolerationSeconds',
     ms,
     leftMs: ms,
-    controller: NAME,
+    controller,
     key: objectKey(pod),
     causes: [pod.metadata.resourceVersion, node.metadata.resourceVersion],
     countdown: { beside: 'pod', outcome: 'evicted' },

@@ -3,16 +3,14 @@
 import { isConflict, isNotFound, resources } from '@wherry/api';
 import { pick } from '@wherry/formats';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Controller } from '../../runtime/controller.ts';
 import { timeToLiveMs } from './plan.ts';
 
 /** Deletes finished Jobs after their ttlSecondsAfterFinished. */
 export function startTtlAfterFinished(context: ControllerContext): void {
-  const { caches, clock, options } = context;
+  const { caches, clock, controller } = context;
   const jobs = caches.of(resources.jobs);
-  const controller = new Controller(context, 'ttl-after-finished-controller');
   controller.watchPrimary(jobs);
-  controller.run(options.concurrent.ttlAfterFinished, [jobs], async (key, sync) => {
+  controller.run([jobs], async (key, sync) => {
     const job = jobs.get(key);
     const leftMs = job === undefined ? undefined : timeToLiveMs(job, clock.now());
     if (job === undefined || leftMs === undefined) return undefined;
