@@ -2,7 +2,7 @@ import { leaderElectionFlags, requestLimitFlags, securePortFlags } from '@wherry
 import { bugFlag, type FlagSpec, type FlagValues } from '@wherry/daemon';
 import { type Gated, isGateOn } from '@wherry/formats';
 import { nodeMaskSizes } from './controllers/node-ipam/mask-sizes.ts';
-import { type ControllerName, descriptors, disablesAbsentController, findController } from './controllers.ts';
+import { descriptors, disablesAbsentController, findController } from './controllers.ts';
 import type { Options } from './runtime/options.ts';
 
 const workerCount = (count: number, subject: string) =>
@@ -16,28 +16,8 @@ const workerCount = (count: number, subject: string) =>
 
 type WorkersFlag = Extract<(typeof descriptors)[number]['workers'], object>['flag'];
 
-/** The help lists the flags of these controllers first. Those of others follow in the order in which they start. */
-const helpOrder: readonly ControllerName[] = [
-  'deployment-controller',
-  'replicaset-controller',
-  'replicationcontroller-controller',
-  'statefulset-controller',
-  'daemonset-controller',
-  'job-controller',
-  'cronjob-controller',
-  'endpoints-controller',
-  'endpointslice-controller',
-  'endpointslice-mirroring-controller',
-  'garbage-collector-controller',
-  'namespace-controller',
-  'ttl-after-finished-controller',
-  'resourcequota-controller',
-];
-
 function workersFlags(): Record<WorkersFlag, ReturnType<typeof workerCount>> {
-  const ordered = new Set([...helpOrder.map(findController), ...descriptors]);
-  const entries = [...ordered].flatMap((descriptor) => {
-    const workers = descriptor?.workers;
+  const entries = descriptors.flatMap(({ workers }) => {
     return typeof workers === 'object' ? [[workers.flag, workerCount(workers.default, workers.subject)]] : [];
   });
   return Object.fromEntries(entries);
