@@ -23,7 +23,7 @@ const selection = { kinds: values.kind, names: values.case && new Set(values.cas
 const accepted = readAccepted();
 const program = await officialApiServerProgram();
 if (program === undefined)
-  throw new Error('No official kube-apiserver: tests/oracles/apiserver/README.md says where it comes from');
+  throw new Error('No official kube-apiserver: tests/oracles/README.md says where it comes from');
 const servers = await startServers(program);
 try {
   const folder = join(repository, '.cache/oracle');

@@ -14,7 +14,7 @@ const unknown = positionals.find((prefix) => !names.some((name) => name.startsWi
 if (unknown !== undefined) throw new Error(`No scenario begins with "${unknown}". There are: ${names.join(', ')}`);
 const programs = await officialPrograms();
 if (programs === undefined)
-  throw new Error('No official programs: tests/oracles/controllers/README.md says how to get them');
+  throw new Error('No official programs: tests/oracles/README.md says how to get them');
 
 await runScenarios({
   programs,
