@@ -6,7 +6,7 @@ import { readProse } from './read-prose.ts';
 const headings = ['Predict', 'Run', 'Answer', 'Try it in the playground', 'Questions', 'Source'] as const;
 
 /**
- * Parses a lesson. docs/learn/lab/README.md describes its parts.
+ * Parses a lesson. tests/lab/README.md says how to add one.
  * @param experiments the names of those that can be simulated
  * @throws Error that names the file and the part that is missing or wrong
  */
