@@ -24,6 +24,7 @@ interface Member {
 /** The tests start members with wrong flags, data or identities, and fill their disks. */
 const PROVOKED_ERRORS = [
   'start failed',
+  'discovery failed',
   'cannot go on',
   'peer refused us',
   'disconnected from a peer that lost its data',

@@ -40,7 +40,9 @@ test.each([
   results.set(name, JSON.parse(readFileSync(join(page, '../run.json'), 'utf8')));
   // As upstream's, a daemon that loses its Lease exits.
   const errors = results.get(name)?.events.filter(({ isError }) => isError);
-  expect(errors.filter(({ details }) => !details?.includes('reason: leaderelection lost'))).toEqual([]);
+  expect(
+    errors.filter(({ details }) => !details?.some((line) => /^reason: [lL]eaderelection lost$/.test(line))),
+  ).toEqual([]);
 });
 
 test('the record traces the start of a new pod back to the node that stopped responding', () => {

@@ -15,7 +15,7 @@ const cluster = new Cluster({
   port: 17_571,
   flags: ['--enable-fault-injection', '--schedulers', '2', '--profile', 'fast'],
   // A store stops when its disk fails or its WAL is corrupt.
-  expectedErrors: ['cannot go on', 'start failed'],
+  expectedErrors: ['cannot go on', 'start failed', 'discovery failed'],
 });
 const namespace = 'default';
 /** Enough to tell a fault from a busy machine. */

@@ -32,10 +32,8 @@ runDaemon({
     return readRuntimeConfig(values['runtime-config']).warnings;
   },
   start: async (values, host) => {
-    if (host.standsIn) {
-      checkHttp2Suites(values);
-      await ensureCertificate(values, host);
-    }
+    if (values['strict-flags']) checkHttp2Suites(values);
+    await ensureCertificate(values, host);
     await startApiserver(values, host, nodePlatform(host));
   },
 });

@@ -60,6 +60,7 @@ export {
   checkSecurePortFlags,
   fixedLeaderFlags,
   securePortFlags,
+  serverOptions,
 } from './platform/secure-port-flags.ts';
 export { pollUntil } from './poll/poll-until.ts';
 export { ownSlice } from './publish/endpoint-plan.ts';

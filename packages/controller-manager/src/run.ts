@@ -7,11 +7,11 @@ import {
   type Platform,
   serveSecurePort,
 } from '@wherry/client';
-import { bugParts, failsAsUpstream, Health, type Host } from '@wherry/daemon';
+import { bugParts, failsAsUpstream, Health, type Host, withOptionsOfHost } from '@wherry/daemon';
 import { explaining, parseCertificates } from '@wherry/formats';
 import { bugs } from './bugs.ts';
 import { chosenControllers } from './controllers.ts';
-import { type Files, type Flags, parseOptions } from './flags.ts';
+import { type Files, type Flags, flags, parseOptions } from './flags.ts';
 import { startControllers } from './manager.ts';
 import { failureChoices } from './mitigations.ts';
 import type { ControllerContext } from './runtime/context.ts';
@@ -33,7 +33,8 @@ interface ManagerPlatform
 }
 
 /** The whole controller-manager, for `main.ts` and for the simulation. */
-export async function runControllerManager(values: Flags, host: Host, platform: ManagerPlatform): Promise<void> {
+export async function runControllerManager(given: Flags, host: Host, platform: ManagerPlatform): Promise<void> {
+  const values = withOptionsOfHost(flags, given, host);
   const { metrics } = host;
   const { runHostCommand, cryptography, listMachines } = platform;
   const parts = bugParts(bugs, values.bug, host.faults);
@@ -49,7 +50,7 @@ export async function runControllerManager(values: Flags, host: Host, platform: 
   const clients = new ControllerClients({ ...host, client, anonymous, throttle, limit });
   const leading = metrics.gauge('leader_election_master_status', 'Whether this process leads', ['name']);
   leading.set({ name: NAME }, 0);
-  const health = new Health(host.standsIn);
+  const health = new Health(values['withhold-health-reasons']);
   await serveSecurePort(values, host, platform, health);
   // Upstream reads the port's files first, so they are the ones that a missing folder is reported by.
   const { checkFiles, ...files } = readFiles(values, host, platform);

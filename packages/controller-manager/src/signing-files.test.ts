@@ -19,12 +19,16 @@ function authority(commonName) {
   return { key, cert: createCertificate(fields, signer) };
 }
 
-test('only a stand-in refuses the bundle of a CA rotation', () => {
+test('only --strict-flags refuses the bundle of a CA rotation', () => {
   const first = authority('first');
   const files = { cert: `${first.cert}\n${authority('second').cert}`, key: first.key };
   const flags = { 'cluster-signing-cert-file': 'cert', 'cluster-signing-key-file': 'key' };
-  const read = (standsIn) =>
-    readSigningFiles(flags, { standsIn, mitigations: new Set() }, { readFile: (path) => files[path] });
+  const read = (isStrict) =>
+    readSigningFiles(
+      { ...flags, 'strict-flags': isStrict },
+      { mitigations: new Set() },
+      { readFile: (path) => files[path] },
+    );
   expect(() => read(false)).not.toThrow();
   expect(() => read(true)).toThrow('expected 1 certificate, found 2');
 });

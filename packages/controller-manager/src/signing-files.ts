@@ -34,7 +34,7 @@ export function readSigningFiles(values: Flags, host: Host, platform: Platform):
     const use = (pair: PemPair): void => {
       const count = parseBundle(pair.cert).length;
       // `wherry up` passes the bundle itself, which has two CAs during a rotation.
-      if (count > 1 && host.standsIn) throw new Error(`expected 1 certificate, found ${count}`);
+      if (count > 1 && values['strict-flags']) throw new Error(`expected 1 certificate, found ${count}`);
       for (const name of names) pairs.set(name, pair);
     };
     explaining(`error reading CA cert file "${certPath}"`, () => {

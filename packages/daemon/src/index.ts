@@ -57,7 +57,7 @@ export {
   parseFlags,
   type StringFlag,
 } from './flags/flags.ts';
-export type { StandIn } from './flags/stand-in.ts';
+export { type StandIn, standInOption, withOptionsOfHost } from './flags/stand-in.ts';
 export { parseBoolean, UsageError } from './flags/upstream-syntax.ts';
 export { isClosedByPeer, isReplayable } from './host/closed-connection.ts';
 export type { CommandLine } from './host/command-line.ts';

@@ -1,5 +1,5 @@
 // The kubelet's flags. They have upstream's names where upstream has them; the others serve virtual nodes.
-import type { FlagSpec } from '@wherry/daemon';
+import { type FlagSpec, standInOption } from '@wherry/daemon';
 import { apiLimitFlags, eventLimitFlags } from './apiclient/request-limits.ts';
 import { healthzFlags } from './config/healthz.ts';
 import { pullFlags } from './config/pull-flags.ts';
@@ -211,6 +211,18 @@ export const kubeletFlags = {
     help: 'mention "wherry image load" in the events of a pod whose image is missing',
   },
   ...pullFlags,
+  'strict-flags': standInOption(
+    'refuse labels that a node may not give itself, and use no --node-ip that the host lacks',
+  ),
+  'adopt-pods': standInOption("manage the official kubelet's pods too, and keep the files with which it can take over"),
+  'set-kernel-tunables': standInOption("set upstream's sysctls of the host, unless --protect-kernel-defaults is given"),
+  'require-runtime': standInOption('exit if the container runtime does not answer at the start, instead of waiting'),
+  'probe-on-sync': standInOption(
+    'at each sync of a pod, run the readiness probes of its containers that are not ready',
+  ),
+  'kubeadm-bootstrap': standInOption(
+    "be healthy before the first certificate, replace the kubeconfig's certificate at once, and exit when it has expired",
+  ),
   'image-gc-high-threshold': {
     kind: 'integer',
     default: 100,

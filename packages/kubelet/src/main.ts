@@ -60,7 +60,7 @@ async function processesOfPods({ reserved, rootDirectory }: KubeletConfig): Prom
   return processesMax - kept;
 }
 
-/** Retries until the engine answers, since it may be restarting. With --stand-in, systemd does that. */
+/** Retries until the engine answers, since it may be restarting. With --require-runtime, systemd does that. */
 async function connectRuntime(flags: Flags, config: KubeletConfig, machine: MachineInfo, host: Host): Promise<Runtime> {
   const node = describeNode(config, machine);
   // As upstream, the pods' cgroup includes the eviction thresholds, so that eviction comes before the OOM killer.
@@ -90,11 +90,11 @@ async function connectRuntime(flags: Flags, config: KubeletConfig, machine: Mach
       const cri = await (await import('./runtime/cri/connect.ts')).connectCri({
         ...options,
         ...ofCri,
-        adoptsPods: host.standsIn === true,
+        adoptsPods: flags['adopt-pods'],
       });
       return meteredRuntime(cri, host.metrics, host.clock);
     } catch (error) {
-      if (host.standsIn) {
+      if (flags['require-runtime']) {
         const step = `validate service connection: validate CRI v1 runtime API for endpoint "${options.endpoint}"`;
         throw new Error(`failed to run Kubelet: ${step}: ${messageOf(error)}`);
       }
@@ -157,13 +157,12 @@ function certificateDirectory(flags: Flags): string {
   return resolve(flags['cert-dir'] ?? join(flags['root-dir'], 'pki'));
 }
 
-async function prepareHost(flags: Flags, { clock, logger, scope, standsIn }: Host): Promise<void> {
+async function prepareHost(flags: Flags, { clock, logger, scope }: Host): Promise<void> {
   if (flags.runtime === 'hollow') return;
   if (flags['fail-cgroupv1']) await requireCgroupV2();
   if (flags['fail-swap-on']) await requireNoSwap();
   if (flags['protect-kernel-defaults']) await requireKernelTunables();
-  // Without --stand-in the host may be a user's own computer, whose kernel settings are not the kubelet's to change.
-  else if (standsIn) await setKernelTunables();
+  else if (flags['set-kernel-tunables']) await setKernelTunables();
   if (flags['make-iptables-util-chains'])
     scope.run('iptables chains', (signal) => keepUtilChains(commandRunner(), clock, logger, signal));
 }
@@ -183,12 +182,12 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const rootDirectory = resolve(flags['root-dir']);
   const { podLogsDirectory, logLimits, logCheckMs } = criOptions(flags);
   const given = configOf(flags, host);
-  if (host.standsIn) checkOwnLabels(given.labels);
-  const givenIps = host.standsIn ? withoutForeignAddresses(given.nodeIps, host.logger) : given.nodeIps;
+  if (flags['strict-flags']) checkOwnLabels(given.labels);
+  const givenIps = flags['strict-flags'] ? withoutForeignAddresses(given.nodeIps, host.logger) : given.nodeIps;
   const config: KubeletConfig = {
     ...given,
-    probesOnSync: host.standsIn,
-    hasUpstreamFiles: host.standsIn,
+    probesOnSync: flags['probe-on-sync'],
+    hasUpstreamFiles: flags['adopt-pods'],
     nodeIps: await Promise.all(givenIps.map((ip) => nodeAddress(ip, given.nodeName))),
     rootDirectory,
     resolvConfProblem: resolvConfProblem(given.resolvConf),
@@ -212,7 +211,8 @@ async function start(flags: Flags, host: Host): Promise<void> {
     bootstrapKubeconfig: flags['bootstrap-kubeconfig'],
     certificateDirectory: certificateDirectory(flags),
     rotate: flags['rotate-certificates'],
-    onLockedOut: host.standsIn ? () => host.exit(1, LOCKED_OUT) : undefined,
+    isForKubeadm: flags['kubeadm-bootstrap'],
+    onLockedOut: flags['kubeadm-bootstrap'] ? () => host.exit(1, LOCKED_OUT) : undefined,
     hasStaticPods: statics && (() => statics.list().length > 0),
   });
   const adapters = await createAdapters(flags, config, connection, host);
@@ -240,7 +240,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
       host.scope.onClose(readOnly.close);
     }
     // `wherry join` takes a healthy kubelet for one that has joined. kubeadm expects it to be healthy before that.
-    if (!host.standsIn) await connection.bootstrapped;
+    if (!flags['kubeadm-bootstrap']) await connection.bootstrapped;
     await serveHealthz(flags, serving.health, host);
   });
 }

@@ -51,14 +51,15 @@ function checkCidrs(flag: string, given: readonly string[]): void {
 }
 
 /** Fills in what depends on other flags. Upstream: cmd/kube-proxy/app, platformApplyDefaults. */
-export function completeFlags(flags: Flags, standsIn: boolean | undefined): Flags {
+export function completeFlags(flags: Flags): Flags {
   // As in Go, `:10256` means all addresses. As upstream, an address alone has the default port.
   const withPort = (flag: 'healthz-bind-address' | 'metrics-bind-address'): string => {
     const given = flags[flag].replace(/^:(?=\d+$)/, '0.0.0.0:');
     const address = given.includes(':') ? `[${given}]` : given;
     return isIP(given) ? proxyFlags[flag].default.replace(/^[^:]+/, address) : given;
   };
-  const isPrimaryOnly = standsIn && flags['proxy-mode'] === 'nftables' && flags['nodeport-addresses'].length === 0;
+  const isPrimaryOnly =
+    flags['kube-rules'] && flags['proxy-mode'] === 'nftables' && flags['nodeport-addresses'].length === 0;
   return {
     ...flags,
     'healthz-bind-address': withPort('healthz-bind-address'),

@@ -1,6 +1,6 @@
 import { type RequestLimit, requestLimitFlags } from '@wherry/client';
 import type { FixedFlags, FlagSpec, FlagValues } from '@wherry/daemon';
-import { fixedLoggingFlags } from '@wherry/daemon';
+import { fixedLoggingFlags, standInOption } from '@wherry/daemon';
 
 const CHECK_PERIOD_MS = 10_000;
 
@@ -41,7 +41,7 @@ export const proxyFlags = {
   'iptables-localhost-nodeports': {
     kind: 'boolean',
     default: true,
-    help: 'with --stand-in, in iptables mode: serve NodePorts on 127.0.0.1 too',
+    help: 'with --kube-rules, in iptables mode: serve NodePorts on 127.0.0.1 too',
   },
   'healthz-bind-address': { kind: 'string', default: '0.0.0.0:10256', help: 'address of /healthz and /livez' },
   'metrics-bind-address': {
@@ -86,6 +86,10 @@ export const proxyFlags = {
     help: 'proxy Services; with false, only enforce NetworkPolicies, beside another kube-proxy and until a stop signal',
   },
   cleanup: { kind: 'boolean', default: false, help: 'remove all rules and addresses of the proxy, then exit' },
+  'kube-rules': standInOption(
+    "write kube-proxy's KUBE- chains, in nftables mode serve NodePorts by default only on the primary addresses, and touch the tables of NetworkPolicies only with --network-policy",
+  ),
+  'exit-on-config-change': standInOption('exit when the file of --config is written to'),
 } as const satisfies FlagSpec;
 
 export const fixedProxyFlags: FixedFlags = {

@@ -33,12 +33,12 @@ const CONFIG_CHANGED = "content of the proxy server's configuration file was upd
 runDaemon({ ...proxyCommandLine, hasBuildInfo: true, start });
 
 async function start(given: Flags, host: Host): Promise<void> {
-  const flags = completeFlags(given, host.standsIn);
+  const flags = completeFlags(given);
   const run = commandRunner();
-  const layout = host.standsIn ? kubeLayout(flags['iptables-localhost-nodeports']) : ownLayout;
+  const layout = flags['kube-rules'] ? kubeLayout(flags['iptables-localhost-nodeports']) : ownLayout;
   if (flags.cleanup) {
     const [failure] = await removeRules({ run, layout });
-    if (!host.standsIn || flags['network-policy']) await removeNftTables(run, Object.values(POLICY_TABLES));
+    if (!flags['kube-rules'] || flags['network-policy']) await removeNftTables(run, Object.values(POLICY_TABLES));
     if (failure !== undefined) throw failure;
     host.exit(0, 'cleaned up');
     return;
@@ -48,8 +48,7 @@ async function start(given: Flags, host: Host): Promise<void> {
   }
   const { clock, random, logger, scope } = host;
   const { config } = flags;
-  // In a cluster of `wherry up`, a proxy that has exited may stay down, and `up` restarts it for a changed file.
-  if (host.standsIn && config) {
+  if (flags['exit-on-config-change'] && config) {
     scope.run('configuration file', async (signal) => {
       if (await awaitChange(config, clock, signal)) host.exit(1, CONFIG_CHANGED);
     });
@@ -76,7 +75,7 @@ async function start(given: Flags, host: Host): Promise<void> {
       }),
     enforce: (mode, options) =>
       startEnforcement(
-        { mode, isWanted: flags['network-policy'], isAwaited: !host.standsIn, run, scope },
+        { mode, isWanted: flags['network-policy'], isAwaited: !flags['kube-rules'], run, scope },
         { ...options, families: () => familiesOf(localAddresses()) },
       ),
     healthChecks(isHealthy) {

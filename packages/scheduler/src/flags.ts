@@ -1,5 +1,5 @@
 import { leaderElectionFlags, requestLimitFlags, securePortFlags } from '@wherry/client';
-import type { FlagSpec, FlagValues } from '@wherry/daemon';
+import { type FlagSpec, type FlagValues, standInOption } from '@wherry/daemon';
 
 /** Upstream's default. */
 export const REQUEST_LIMIT = { qps: 50, burst: 100 };
@@ -8,6 +8,7 @@ export const flags = {
   config: { kind: 'string', optional: true, help: 'KubeSchedulerConfiguration file; its settings override flags' },
   kubeconfig: { kind: 'string', optional: true, help: 'kubeconfig of the API server' },
   master: { kind: 'string', optional: true, help: 'URL of the API server, in the place of that in the kubeconfig' },
+  'config-hides-flags': standInOption('with --config, ignore --kubeconfig and --profiling'),
   ...requestLimitFlags(REQUEST_LIMIT),
   'bind-address': { kind: 'list', default: ['0.0.0.0'], help: 'addresses of /healthz, /livez, /readyz and /metrics' },
   'secure-port': {

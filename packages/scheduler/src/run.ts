@@ -14,14 +14,14 @@ import {
   SeriesRecorder,
   serveSecurePort,
 } from '@wherry/client';
-import { CONFIG_BYTES_MAX, failsAsUpstream, Health, type Host, type Loaded } from '@wherry/daemon';
+import { CONFIG_BYTES_MAX, failsAsUpstream, Health, type Host, type Loaded, withOptionsOfHost } from '@wherry/daemon';
 import { gatesOf, messageOf, parseDuration } from '@wherry/formats';
 import type { ExtenderConfiguration } from './configuration/configuration.ts';
 import { defaultProfile, makeProfile } from './configuration/profiles.ts';
 import type { ReadConfiguration } from './configuration/read.ts';
 import { attemptsJson } from './explanation/attempt-json.ts';
 import { AttemptLog } from './explanation/attempt-log.ts';
-import type { Flags } from './flags.ts';
+import { type Flags, flags as flagSpec } from './flags.ts';
 import { schedulerLimit, syncsBeforeElection } from './mitigations.ts';
 import { QUEUE_LIMITS } from './queue/scheduling-queue.ts';
 import type { attemptsEndpoint } from './serving/attempts-endpoint.ts';
@@ -42,7 +42,8 @@ export interface SchedulerPlatform extends Platform {
 }
 
 /** The whole scheduler, for `main.ts` and for the simulation. */
-export async function runScheduler(flags: Flags, host: Host, platform: SchedulerPlatform): Promise<void> {
+export async function runScheduler(given: Flags, host: Host, platform: SchedulerPlatform): Promise<void> {
+  const flags = withOptionsOfHost(flagSpec, given, host);
   const { clock, random, logger, metrics, scope } = host;
   const settings = await readSettings(flags, host, platform);
   const connections = leaderConnections(host, platform, settings.kubeconfig);
@@ -79,7 +80,7 @@ export async function runScheduler(flags: Flags, host: Host, platform: Scheduler
     scope,
     loaded: platform.loaded,
   });
-  const health = new Health(host.standsIn);
+  const health = new Health(flags['withhold-health-reasons']);
   const isSynced = () => (scheduling.hasSynced() ? undefined : 'caches have not synced');
   health.addReadyzOnly('informer-sync', isSynced);
   health.addReadyzOnly('sched-handler-sync', isSynced);
@@ -107,7 +108,7 @@ export async function runScheduler(flags: Flags, host: Host, platform: Scheduler
   health.addReady('leaderElection', () => elector.problem);
   scope.run('stand for election', async (signal) => {
     if (syncsBeforeElection(host)) await scheduling.synced(signal);
-    elector.run(scope, scheduling.lead, onLeaseLost(host, host.standsIn ? 'Leaderelection lost' : undefined));
+    elector.run(scope, scheduling.lead, onLeaseLost(host, 'Leaderelection lost'));
   });
 }
 
@@ -158,15 +159,14 @@ async function settingsOf(
 ): Promise<Settings> {
   const gates = gatesOf(host);
   const { clientConnection, leaderElection = {}, extenders = [] } = read?.configuration ?? {};
-  // kube-scheduler ignores --kubeconfig if it has --config.
-  const kubeconfig = clientConnection?.kubeconfig || (read && host.standsIn ? '' : flags.kubeconfig);
+  const hidesFlags = read !== undefined && flags['config-hides-flags'];
+  const kubeconfig = clientConnection?.kubeconfig || (hidesFlags ? '' : flags.kubeconfig);
   if (kubeconfig === undefined) throw new Error('--kubeconfig is required, or clientConnection.kubeconfig in --config');
   const duration = (text: string | undefined, given: number): number => parseDuration(text ?? '') || given;
   return {
     kubeconfig,
     limit: schedulerLimit(flags, read?.configuration, host),
-    // kube-scheduler ignores --profiling too, and its default is true.
-    profiling: read?.configuration.enableProfiling ?? (read && host.standsIn ? true : flags.profiling),
+    profiling: read?.configuration.enableProfiling ?? (hidesFlags || flags.profiling),
     profiles: read?.profiles ?? [gates !== undefined ? makeProfile({}, { gates }) : defaultProfile],
     extenders: await platform.connectExtenders(extenders),
     limits: { ...QUEUE_LIMITS, ...read?.limits },

@@ -20,11 +20,10 @@ async function start(values: StoreFlags, host: Host): Promise<void> {
     await serve(values, host);
   } catch (error) {
     if (error instanceof CorruptFile && error.isPanic) {
-      host.logger[host.standsIn ? 'fatal' : 'error']?.({ err: { message: error.message } }, 'start failed');
+      host.logger.fatal?.({ err: { message: error.message } }, 'start failed');
       process.exit(PANIC);
     }
-    if (!host.standsIn) throw error;
-    if (isRemoval(error)) process.exit(reportFatal(error, host));
+    if (isRemoval(error)) process.exit(reportFatal(error, values, host.logger));
     host.logger.warn({ err: error }, 'failed to start etcd');
     throw error;
   }
@@ -43,7 +42,9 @@ async function serve(values: StoreFlags, host: Host): Promise<void> {
     host.scope.run('data directory', (signal) => watchPresence(values['data-dir'], host.clock, signal));
   }
   for (const url of values['listen-metrics-urls']) {
-    await listenOnceAvailable(url, () => listenForMetrics(url, tls?.clientTls, server), host);
+    const open = () => listenForMetrics(url, tls?.clientTls, server);
+    if (values['require-metrics-address']) host.scope.onClose(await open());
+    else await listenOnceAvailable(url, open, host);
   }
 }
 
@@ -51,7 +52,7 @@ type Certificates = Pick<NodePlatformParts, 'clientTls' | 'peerTls'>;
 
 function platformOf(values: StoreFlags, tls: Certificates | undefined, host: Host): StorePlatform {
   const { logger, faults } = host;
-  const onFatal = (error: unknown): never => process.exit(reportFatal(error, host));
+  const onFatal = (error: unknown): never => process.exit(reportFatal(error, values, host.logger));
   const common = {
     pid: process.pid,
     logger,
@@ -61,7 +62,7 @@ function platformOf(values: StoreFlags, tls: Certificates | undefined, host: Hos
   };
   if (tls === undefined) return platformWithoutTls(common);
   const peerCommonName = values['peer-cert-allowed-cn'];
-  return nodePlatform({ ...common, ...tls, peerCommonName, allowsPlain: host.standsIn, faults });
+  return nodePlatform({ ...common, ...tls, peerCommonName, allowsPlain: values['allow-unsafe-tls'], faults });
 }
 
 function check(values: StoreFlags): readonly string[] {

@@ -27,7 +27,7 @@ function listenedOn(pid: number): string[] {
 
 describe.runIf(process.platform === 'linux')('a cluster that is bound to loopback', () => {
   const flags = ['--bind-address', '127.0.0.1', '--hollow-nodes', '2', '--profile', 'fast'];
-  const cluster = new Cluster({ name: 'loopback', nodes: 0, port: 17_618, flags, expectedErrors: ['start failed'] });
+  const cluster = new Cluster({ name: 'loopback', nodes: 0, port: 17_618, flags, expectedErrors: ['command failed'] });
   const status = async () => JSON.parse(await cluster.wherryOk(['status', '-o', 'json']));
 
   beforeAll(() => cluster.up());

@@ -7,7 +7,7 @@ import { Cluster } from '../../harness/cluster.ts';
 import { eventually } from '../../harness/eventually.ts';
 import { run } from '../../harness/run.ts';
 
-const cluster = new Cluster({ name: 'reconfigured', nodes: 0, port: 17_511, expectedErrors: ['start failed'] });
+const cluster = new Cluster({ name: 'reconfigured', nodes: 0, port: 17_511, expectedErrors: ['command failed'] });
 const read = (file: string) => readFileSync(cluster.path(file), 'utf8');
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createSecret, encryptedCluster, secretNames } from './encrypted-cluster.ts';
 
-const cluster = encryptedCluster('lost-log', 17_847, ['--stores=1'], ['start failed']);
+const cluster = encryptedCluster('lost-log', 17_847, ['--stores=1'], ['discovery failed']);
 const backup = join(cluster.home, 'backup.db');
 const segments = () => globSync(cluster.path('data/store-1/member/*.wal')).sort();
 

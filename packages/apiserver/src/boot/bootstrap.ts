@@ -36,7 +36,7 @@ export interface BootstrapOptions {
   readonly frontProxy: FrontProxy | undefined;
   readonly authorizationModes: readonly string[];
   /** As upstream, nodes then have no rights without the Node authorizer, nor controllers without their accounts. */
-  readonly standsIn?: boolean | undefined;
+  readonly hasOnlyUpstreamBindings?: boolean | undefined;
 }
 
 const RBAC = 'rbac.authorization.k8s.io';
@@ -115,13 +115,16 @@ export function systemObjects(options: BootstrapOptions): readonly SystemObjects
 }
 
 function rbacSteps(server: Apiserver, options: BootstrapOptions): readonly Step[] {
-  const { authorizationModes, standsIn, monitoredPaths = [] } = options;
+  const { authorizationModes, hasOnlyUpstreamBindings, monitoredPaths = [] } = options;
   const monitoring = monitoredPaths.map((path) => ({ verbs: ['get'], nonResourceURLs: [path] }));
   const clusterRoles = bootstrapPolicy.clusterRoles.map((role) =>
     role.metadata?.name === 'system:monitoring' ? { ...role, rules: [...(role.rules ?? []), ...monitoring] } : role,
   );
-  const extra = standsIn || authorizationModes.includes('Node') ? [] : bootstrapPolicy.withoutNodeAuthorizer;
-  const bindings = bootstrapPolicy.clusterRoleBindings.filter((binding) => !(standsIn && lendsControllerRole(binding)));
+  const extra =
+    hasOnlyUpstreamBindings || authorizationModes.includes('Node') ? [] : bootstrapPolicy.withoutNodeAuthorizer;
+  const bindings = bootstrapPolicy.clusterRoleBindings.filter(
+    (binding) => !(hasOnlyUpstreamBindings && lendsControllerRole(binding)),
+  );
   return [
     ...clusterRoles.map((role) => () => reconcileRole(server, 'clusterroles', role)),
     ...[...bindings, ...extra].map((binding) => () => reconcileClusterBinding(server, binding)),

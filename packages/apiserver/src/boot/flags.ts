@@ -1,4 +1,5 @@
-import { bugFlag, type FlagSpec, type FlagValues, tlsPolicyFlags } from '@wherry/daemon';
+import { serverOptions } from '@wherry/client';
+import { bugFlag, type FlagSpec, type FlagValues, standInOption, tlsPolicyFlags } from '@wherry/daemon';
 import { defaultPlugins, optionalPlugins } from '../admission/plugin-names.ts';
 import { storageMediaTypes } from '../cache/stored-object.ts';
 import { REQUEST_MS_MAX, WATCH_SECONDS_MIN } from '../request/timeouts.ts';
@@ -24,9 +25,10 @@ export const flags = {
   'cert-dir': {
     kind: 'string',
     default: '/var/run/kubernetes',
-    help: 'with --stand-in and without --tls-cert-file: folder of apiserver.crt and apiserver.key, self-signed if absent',
+    help: 'folder of apiserver.crt and apiserver.key, which --stand-in serves by default; self-signed if absent',
   },
   ...tlsPolicyFlags,
+  ...serverOptions,
   'http2-max-streams-per-connection': {
     kind: 'integer',
     default: 0,
@@ -156,8 +158,9 @@ export const flags = {
   'runtime-config': {
     kind: 'list',
     default: [],
-    help: 'built-in APIs to serve or not: group/version[/resource]=true|false, or api/all, api/ga, api/beta, api/alpha; by default all are served, and with --stand-in the stable ones',
+    help: 'built-in APIs to serve or not: group/version[/resource]=true|false, or api/all, api/ga, api/beta, api/alpha',
   },
+  'only-stable-apis': standInOption('serve alpha and beta versions only if --runtime-config asks for them'),
   'token-auth-file': {
     kind: 'string',
     optional: true,
@@ -169,6 +172,9 @@ export const flags = {
     help: 'accept bootstrap tokens: Secrets of type bootstrap.kubernetes.io/token in kube-system',
   },
   ...loginFlags,
+  'upstream-rbac-bootstrap': standInOption(
+    "bind no node's role without the Node authorizer and no controller's role to the manager's user, and do not wait for the roles of a new cluster",
+  ),
   'kubelet-client-certificate': { kind: 'string', optional: true, help: 'client certificate for kubelets (PEM)' },
   'kubelet-client-key': { kind: 'string', optional: true, help: 'key of the client certificate for kubelets (PEM)' },
   'kubelet-certificate-authority': {
@@ -248,8 +254,9 @@ export const flags = {
     kind: 'list',
     keepsEmptyItems: true,
     default: [],
-    help: `admission plugins to enable in addition to the default ones (${upstreamsDefaults.join(', ')}; without --stand-in also NodeRestriction). The others are ${optionalPlugins.join(', ')}`,
+    help: `admission plugins to enable in addition to the default ones (${upstreamsDefaults.join(', ')}; without --optional-node-restriction also NodeRestriction). The others are ${optionalPlugins.join(', ')}`,
   },
+  'optional-node-restriction': standInOption('run NodeRestriction only if --enable-admission-plugins names it'),
   'disable-admission-plugins': { kind: 'list', default: [], help: 'admission plugins to disable' },
   'admission-control-config-file': {
     kind: 'string',

@@ -1,4 +1,4 @@
-import type { FlagSpec, Host } from '@wherry/daemon';
+import { type FlagSpec, type Host, standInOption } from '@wherry/daemon';
 import type { AbacPolicy } from '../auth/abac.ts';
 import type { AnonymousPaths } from '../auth/authenticate.ts';
 import type { Authorizer } from '../auth/authorizer.ts';
@@ -14,7 +14,7 @@ export interface Login {
   readonly authorizers?: (builtIn: (mode: string) => Authorizer) => Authorizer;
 }
 
-export type LoginHost = Pick<Host, 'clock' | 'logger' | 'metrics' | 'scope' | 'standsIn' | 'mitigations'>;
+export type LoginHost = Pick<Host, 'clock' | 'logger' | 'metrics' | 'scope' | 'mitigations'>;
 
 const optional = (help: string) => ({ kind: 'string', optional: true, help }) as const;
 const duration = (ms: number, help: string) => ({ kind: 'duration', default: ms, help }) as const;
@@ -29,6 +29,7 @@ const version = (kind: string) =>
 
 /** The flags for external issuers, and for the webhooks of authentication, authorization and audit. */
 export const loginFlags = {
+  'anonymous-by-default': standInOption('act as with --anonymous-auth unless that flag or a file says otherwise'),
   'anonymous-auth': {
     kind: 'boolean',
     optional: true,

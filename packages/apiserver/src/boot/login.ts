@@ -43,7 +43,7 @@ export async function loginFromFlags(
     throw new Error("authorization-mode ABAC's authorization policy file not passed");
   if (policyPath && !modes.includes('ABAC'))
     throw new Error('cannot specify --authorization-policy-file without mode ABAC');
-  const allowsAnonymous = flags['anonymous-auth'] ?? (host.standsIn ? true : undefined);
+  const allowsAnonymous = flags['anonymous-auth'] ?? (flags['anonymous-by-default'] ? true : undefined);
   let login: Login = { anonymous: anonymousPaths(allowsAnonymous), authorizationModes: modes };
   if (policyPath) {
     const text = String(await readFile(policyPath));

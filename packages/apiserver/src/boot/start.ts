@@ -10,6 +10,7 @@ import {
   logWaitFromNow,
   Scope,
   tlsPolicyOf,
+  withOptionsOfHost,
 } from '@wherry/daemon';
 import { formatHostPort, gatesOf, isIpv6, messageOf, parseIp } from '@wherry/formats';
 import { UnreadablePluginFile } from '../admission/configuration/admission-file.ts';
@@ -32,7 +33,7 @@ import { bugs } from './bugs.ts';
 import { followedBy, openCertificates } from './certificate-files.ts';
 import type { Encryption } from './encryption.ts';
 import { type Files, readFiles } from './files.ts';
-import type { ApiserverFlags } from './flags.ts';
+import { type ApiserverFlags, flags as flagSpec } from './flags.ts';
 import { loginFromFlags } from './login.ts';
 import type { Login } from './login-flags.ts';
 import { failurePartsOf, shutdownOf } from './mitigations.ts';
@@ -54,8 +55,9 @@ interface StartOptions {
  * Starts an API server. Once it listens, /readyz lists what is pending, and it is ready after its post-start hooks.
  * @returns its health checks
  */
-export async function startApiserver(flags: ApiserverFlags, host: Host, platform: ApiserverPlatform): Promise<Health> {
-  const health = new Health(host.standsIn);
+export async function startApiserver(given: ApiserverFlags, host: Host, platform: ApiserverPlatform): Promise<Health> {
+  const flags = withOptionsOfHost(flagSpec, given, host);
+  const health = new Health(flags['withhold-health-reasons']);
   let files: Files;
   try {
     files = await readFiles(flags, platform, host);
@@ -130,7 +132,7 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
     },
     frontProxy: files.frontProxy,
     authorizationModes: login.authorizationModes,
-    standsIn: host.standsIn,
+    hasOnlyUpstreamBindings: flags['upstream-rbac-bootstrap'],
     monitoredPaths: host.zPages?.paths,
   };
   const { first, others } = bootstrapHooks(server, bootstrap);
@@ -139,7 +141,8 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
   const load = async (): Promise<void> => {
     // A new cluster has no roles that a client could wait for.
     const isNew = server.watchCache.hasLoaded && server.registry.reader.cacheOf(resources.clusterroles).count === 0;
-    await Promise.all([cacheLoad.run(), isNew && host.standsIn ? undefined : server.roleDelay.wait(scope.signal)]);
+    const skipsDelay = isNew && flags['upstream-rbac-bootstrap'];
+    await Promise.all([cacheLoad.run(), skipsDelay ? undefined : server.roleDelay.wait(scope.signal)]);
     hooks.loaded();
     parts.gate.loaded();
   };
@@ -233,9 +236,10 @@ async function admissionFromFlags(
 ): Promise<AdmissionOptions> {
   const { 'enable-admission-plugins': enable, 'disable-admission-plugins': disable } = flags;
   const both = enable.filter((name) => disable.includes(name));
-  if (host.standsIn && both.length > 0)
+  if (flags['strict-flags'] && both.length > 0)
     throw new Error(`[${both.join(' ')}] in enable-admission-plugins and disable-admission-plugins overlapped`);
-  const offUpstream = host.standsIn && !enable.includes('NodeRestriction') ? ['NodeRestriction'] : [];
+  const offUpstream =
+    flags['optional-node-restriction'] && !enable.includes('NodeRestriction') ? ['NodeRestriction'] : [];
   const imagePolicy = enable.includes('ImagePolicyWebhook') ? await platform.load.imagePolicy?.() : undefined;
   return {
     enable,
@@ -324,7 +328,7 @@ function assembleFromFlags(
     watchSecondsMin: flags['min-request-timeout'],
     transportSecurity: flags['strict-transport-security-directives'].join('; '),
     eventTtlSeconds: Math.ceil(flags['event-ttl'] / 1000),
-    isServed: readRuntimeConfig(flags['runtime-config'], host.standsIn).isServed,
+    isServed: readRuntimeConfig(flags['runtime-config'], flags['only-stable-apis']).isServed,
     gates: gatesOf(host),
     zPages: host.zPages,
     priorityAndFairness: flags['enable-priority-and-fairness'],

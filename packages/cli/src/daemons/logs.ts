@@ -53,7 +53,7 @@ export async function exitReason(layout: ClusterLayout, daemon: string): Promise
 
 /** An error or a stop in pino's format, an error in etcd's, and one in Kubernetes', which has no verbosity. */
 const namesCause =
-  /^\{"level":(50|"(error|panic|fatal)")|"msg":"stopping"\}$|^\{"ts":(?!.*"v":\d)|^(panic|FATAL ERROR):/;
+  /^\{"level":(50|60|"(error|panic|fatal)")|"msg":"stopping"\}$|^\{"ts":(?!.*"v":\d)|^(panic|FATAL ERROR):/;
 
 /** Removes from a text the paths that `lastLogMessage` has put there, for logs that no longer exist. */
 export function withoutLogPaths(layout: ClusterLayout, text: string): string {

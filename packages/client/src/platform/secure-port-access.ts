@@ -17,12 +17,15 @@ const LOOKUP_FAILED = 'Error looking up in-cluster authentication configuration'
 
 const anonymous = { name: 'system:anonymous', groups: ['system:unauthenticated'] };
 
-/** For a stand-in that has no kubeconfig for reviews. */
+/** For --require-https without a kubeconfig for reviews. */
 const onlyMasters: Access = {
   authenticate: async () => undefined,
   permit: async ({ groups }) =>
     groups.includes('system:masters') ? { allowed: true } : { allowed: false, reason: '' },
 };
+
+const mayLookUp = (flags: SecurePortFlags): boolean =>
+  flags['authentication-lookup'] && !flags['authentication-skip-lookup'];
 
 /** The CAs that the flags name. They change with their files. */
 export function readAuthorities(flags: SecurePortFlags, host: Host, platform: Platform): Authorities {
@@ -61,7 +64,7 @@ export async function checkLookup(
   given: Authorities,
 ): Promise<void> {
   const kubeconfig = flags['authentication-kubeconfig'];
-  if (kubeconfig === undefined || flags['authentication-skip-lookup'] || given.frontProxy) return;
+  if (kubeconfig === undefined || !mayLookUp(flags) || given.frontProxy) return;
   const client = platform.connect(kubeconfig, { userAgent: 'delegated-auth' });
   const lookup = withTimeout(host.clock, LOOKUP_MS_MAX, (signal) => readPublished(client, signal));
   await lookup.catch(ignoreErrors(isNotFound)).catch((cause: unknown) => {
@@ -86,7 +89,7 @@ export function delegatedAuthorization(
   given: Authorities,
 ): OpsServerOptions['refuse'] {
   const kubeconfig = flags['authorization-kubeconfig'];
-  if (kubeconfig === undefined && !host.standsIn) return undefined;
+  if (kubeconfig === undefined && !flags['require-https']) return undefined;
   const connect = (purpose: string, path: string | undefined): ApiClient | undefined => {
     if (path === undefined) return undefined;
     return explaining(`failed to get delegated ${purpose} kubeconfig`, () =>
@@ -103,7 +106,7 @@ export function delegatedAuthorization(
   const client = connect('authentication', flags['authentication-kubeconfig'] ?? kubeconfig);
   const authenticator = accessBy(client);
   const authorizer = accessBy(connect('authorization', kubeconfig));
-  const looksUp = host.standsIn && !flags['authentication-skip-lookup'] && !(given.clients && given.frontProxy);
+  const looksUp = mayLookUp(flags) && !(given.clients && given.frontProxy);
   const lookUp = client && looksUp ? publishedAuthorities(client, host) : undefined;
   return async (request, path) => {
     if (flags['authorization-always-allow-paths'].some((pattern) => matchesPath(pattern, path))) return undefined;

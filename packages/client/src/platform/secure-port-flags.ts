@@ -3,13 +3,25 @@ import {
   type FlagSpec,
   type FlagValues,
   fixedServerFlags,
+  standInOption,
   tlsPolicyFlags,
   tlsPolicyOf,
 } from '@wherry/daemon';
 import { omit } from '@wherry/formats';
 import { checkRequestHeaderFlags } from '../access/request-header-flags.ts';
 
+/** The API server has these too. */
+export const serverOptions = {
+  'strict-flags': standInOption("also refuse the flags that only upstream's program cannot run with"),
+  'withhold-health-reasons': standInOption("show why a health check fails only at that check's own path"),
+} as const satisfies FlagSpec;
+
 export const securePortFlags = {
+  ...serverOptions,
+  'require-https': standInOption(
+    'serve only HTTPS, self-signed without a certificate and not at all on port 0, and authorize every client, on loopback too',
+  ),
+  'authentication-lookup': standInOption('ask the API server for the CAs that no flag names'),
   'tls-cert-file': {
     kind: 'string',
     optional: true,
@@ -56,12 +68,12 @@ export const securePortFlags = {
   'authentication-skip-lookup': {
     kind: 'boolean',
     default: false,
-    help: 'with --stand-in: do not ask the API server for the CAs that no flag names',
+    help: 'overrides --authentication-lookup',
   },
   'authentication-tolerate-lookup-failure': {
     kind: 'boolean',
     default: true,
-    help: 'with --stand-in: start even if the API server does not give those CAs',
+    help: 'start even if --authentication-lookup fails',
   },
   'authentication-token-webhook-cache-ttl': {
     kind: 'duration',

@@ -16,18 +16,17 @@ export async function serveSecurePort(
   health: OpsServerOptions['health'],
   extra?: (clientCa: string | undefined) => OpsServerOptions['extra'],
 ): Promise<void> {
-  const { standsIn = false } = host;
-  const port = flags['secure-port'];
-  if (standsIn && port === 0) return;
-  if (standsIn) checkHttp2Suites(flags);
+  const { 'secure-port': port, 'require-https': requiresHttps } = flags;
+  if (requiresHttps && port === 0) return;
+  if (flags['strict-flags']) checkHttp2Suites(flags);
   const pair = keyPair(flags, host, platform);
   const authorities = pair === undefined ? { clients: undefined } : readAuthorities(flags, host, platform);
   const clientCa = authorities.clients;
   const tls = pair && {
     ...pair,
     ...withoutUndefined({ clientCa }),
-    alsoPlain: !standsIn,
-    requestsCertificates: standsIn || authorities.frontProxy !== undefined,
+    alsoPlain: !requiresHttps,
+    requestsCertificates: requiresHttps || authorities.frontProxy !== undefined,
     policy: tlsPolicyOf(flags),
   };
   const options = {
@@ -35,14 +34,14 @@ export async function serveSecurePort(
     health,
     metrics: host.metrics,
     zPages: host.zPages,
-    distrustsLoopback: standsIn,
+    distrustsLoopback: requiresHttps,
     ...withoutUndefined({
       tls,
       refuse: delegatedAuthorization(flags, host, platform, authorities),
       extra: withProfiles(flags.profiling ? platform.profiles : undefined, extra?.(clientCa)),
     }),
   };
-  if (standsIn) await checkLookup(flags, host, platform, authorities);
+  await checkLookup(flags, host, platform, authorities);
   for (const address of flags['bind-address']) {
     await platform.serveOps({ ...options, host: address }).catch((cause: Error) => {
       throw new Error(`failed to create listener: ${cause.message}`, { cause });
@@ -69,7 +68,7 @@ function withProfiles(profiles: Profiles | undefined, others: OpsServerOptions['
 function keyPair(flags: SecurePortFlags, host: Host, platform: Platform): OpsServerOptions['tls'] {
   const { 'tls-cert-file': certPath, 'tls-private-key-file': keyPath } = flags;
   if (certPath === undefined || keyPath === undefined) {
-    if (!host.standsIn) return undefined;
+    if (!flags['require-https']) return undefined;
     return platform.selfSign?.(['localhost', '127.0.0.1']);
   }
   const pair = certificatesOf(platform).openKeyPair('serving-cert', certPath, keyPath);

@@ -18,6 +18,8 @@ export interface IntegerFlag extends Common<number> {
 }
 export interface BooleanFlag extends Common<boolean> {
   readonly kind: 'boolean';
+  /** `--stand-in` makes its default true. */
+  readonly isOfStandIn?: true;
 }
 /** A Go duration (`1m30s`, `500ms`), in milliseconds once parsed. */
 export interface DurationFlag extends Common<number> {

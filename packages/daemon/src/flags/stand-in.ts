@@ -1,4 +1,4 @@
-import type { Flag, FlagSpec, FlagValue, GivenFlags } from './flags.ts';
+import type { BooleanFlag, Flag, FlagSpec, FlagValue, FlagValues, GivenFlags } from './flags.ts';
 
 /** How a daemon runs with `--stand-in`, in the place of one of upstream's programs. */
 export interface StandIn {
@@ -25,13 +25,36 @@ export const standInFlags = {
   version: { kind: 'boolean', default: false, help: 'print the version that it implements, and exit' },
 } as const satisfies FlagSpec;
 
+/**
+ * A flag for a behaviour of upstream's program that does not suit a daemon of `wherry up`, or one started by hand. It is
+ * off by default, and on with `--stand-in`. Code asks for this flag, and never whether the daemon stands in.
+ */
+export function standInOption(help: string): Omit<BooleanFlag, 'optional'> {
+  return { kind: 'boolean', default: false, isOfStandIn: true, help: `${help}; on with --stand-in` };
+}
+
+function standInOptionsOf(spec: FlagSpec): Readonly<Record<string, true>> {
+  const options = Object.entries(spec).filter(([, flag]) => flag.kind === 'boolean' && flag.isOfStandIn);
+  return Object.fromEntries(options.map(([name]) => [name, true]));
+}
+
+/** For a program that starts a daemon with the deprecated `Host.standsIn`, and so not from a command line. */
+export function withOptionsOfHost<S extends FlagSpec>(
+  spec: S,
+  values: FlagValues<S>,
+  host: { readonly standsIn?: boolean | undefined },
+): FlagValues<S> {
+  return host.standsIn && !('stand-in' in values) ? { ...values, ...standInOptionsOf(spec) } : values;
+}
+
 export const asksForStandIn = (given: GivenFlags): boolean => given.texts.get('stand-in')?.at(-1) === 'true';
 
 /** The same flags with the defaults of upstream's program. Files and the command line still override them. */
 export function withUpstreamDefaults<S extends FlagSpec>(spec: S, standIn: StandIn, given: GivenFlags): S {
   const changed: Record<string, Flag> = {};
   const logging = 'logging-format' in spec ? { 'logging-format': 'text', v: 0 } : {};
-  for (const [name, value] of Object.entries({ failures: 'upstream', ...logging, ...standIn.defaults?.(given) })) {
+  const defaults = { failures: 'upstream', ...logging, ...standInOptionsOf(spec), ...standIn.defaults?.(given) };
+  for (const [name, value] of Object.entries(defaults)) {
     const flag = spec[name];
     if (flag === undefined) throw new Error(`${standIn.program} has a default for the unknown flag --${name}`);
     changed[name] = { ...flag, default: value } as Flag;

@@ -36,7 +36,7 @@ export interface Host extends Mitigated, Gated {
   readonly faults?: FaultInjector | undefined;
   /** `/flagz` and `/statusz`. Undefined for a daemon that is no component of Kubernetes. */
   readonly zPages?: ZPages | undefined;
-  /** It runs with `--stand-in`, in the place of upstream's program. */
+  /** @deprecated Use flags of `standInOption`. It runs with `--stand-in`, in the place of upstream's program. */
   readonly standsIn?: boolean | undefined;
   /** Closes on the first signal. A failure of work started directly in it ends the process. */
   readonly scope: Scope;
@@ -153,7 +153,6 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
   };
   daemon.start(flags, host).then(onStarted, (error: unknown) => {
     if (ending) return;
-    if (!host.standsIn) crash(withoutStack(error), 'start failed');
     if (daemon.standIn?.program !== 'etcd') crash(withoutStack(error), 'command failed');
     logger.fatal?.({ err: withoutStack(error) }, 'discovery failed');
     process.exit(1);

@@ -155,7 +155,7 @@ it('returns before the API server is up, which may be a static pod of this node'
 it("stores the kubeconfig's certificate for kubeadm, and requests another", async () => {
   await asNode(await connect({ rotate: false }));
   const certificateDirectory = join(folder, 'other');
-  await connect({ certificateDirectory, standsIn: true });
+  await connect({ certificateDirectory, isForKubeadm: true });
   expect(await readFile(join(certificateDirectory, 'kubelet-client-current.pem'), 'utf8')).toContain('PRIVATE KEY');
   await expect.poll(() => calls.findLast(({ method }) => method === 'POST')?.who).toBe('system:node:n1');
 });

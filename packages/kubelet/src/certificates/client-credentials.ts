@@ -47,7 +47,8 @@ export interface ClientCredentialsOptions extends Mitigated {
   readonly bootstrapKubeconfig: string | undefined;
   readonly certificateDirectory: string;
   readonly rotate: boolean;
-  readonly standsIn?: boolean | undefined;
+  /** --kubeadm-bootstrap */
+  readonly isForKubeadm?: boolean | undefined;
   readonly onLockedOut?: CertificateManagerOptions['onLockedOut'];
   readonly hasStaticPods?: (() => boolean) | undefined;
   readonly clock: Clock;
@@ -90,7 +91,7 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
   const { connection, pair } = found;
   // As upstream, rotation begins by storing the kubeconfig's certificate and requesting another. kubeadm looks for the
   // stored one, and then refers to it in the kubeconfig.
-  const isFirst = options.standsIn === true && pair !== undefined && !existsSync(store.path);
+  const isFirst = options.isForKubeadm === true && pair !== undefined && !existsSync(store.path);
   if (isFirst) await store.update(pair);
   const transport = new SwitchingTransport({ ...connection, faults }, clock);
   const { hasStaticPods } = options;
@@ -161,7 +162,7 @@ async function problemOfKubeconfig(
   try {
     const named = namedCertificate(kubeconfig);
     // Upstream judges the kubeconfig's certificate, even if a valid one is stored.
-    const renewed = rotate && !options.standsIn ? await store.current() : undefined;
+    const renewed = rotate && !options.isForKubeadm ? await store.current() : undefined;
     const notAfterMs = Math.max(named?.notAfterMs ?? Number.POSITIVE_INFINITY, renewed?.info.notAfterMs ?? 0);
     if (notAfterMs > clock.now()) return undefined;
     return `part of the existing bootstrap client certificate in ${kubeconfig} is expired: ${rfc3339(notAfterMs)}`;

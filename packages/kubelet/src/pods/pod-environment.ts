@@ -43,7 +43,7 @@ export interface PodEnvironment {
   readonly files: PodFiles | undefined;
   /** Absent on nodes without a disk. */
   readonly logs?: PodLogs | undefined;
-  /** Only with --stand-in. */
+  /** Only with --adopt-pods. */
   readonly checkpoints?: AllocationCheckpoints | undefined;
   /** @throws ContainerConfigError when a reference cannot be resolved now */
   readonly makeSpec: (inputs: ContainerInputs) => Promise<ContainerSpec>;

@@ -1,4 +1,4 @@
-// etcd's manual repairs a diverged member by moving `member/snap` away. So under --stand-in the store keeps an empty
+// etcd's manual repairs a diverged member by moving `member/snap` away. So under --etcd-membership the store keeps an empty
 // directory of that name, and takes its absence as the request to replace the member's state with the leader's.
 import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';

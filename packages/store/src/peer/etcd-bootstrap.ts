@@ -1,4 +1,4 @@
-// The first start of a member under --stand-in, which fails where etcd's does.
+// The first start of a member under --etcd-membership, which fails where etcd's does.
 // Upstream: etcd, server/etcdserver/bootstrap.go and server/config/config.go.
 import { silentLogger } from '@wherry/daemon';
 import { hostWithoutBrackets, parseIp } from '@wherry/formats';

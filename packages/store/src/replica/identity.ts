@@ -20,7 +20,7 @@ export interface ClusterFlags {
   readonly initialCluster: readonly InitialMember[];
   /** Undefined if not given; a member with data then accepts any token. */
   readonly initialClusterToken: string | undefined;
-  /** --stand-in: a start checks the flags and the directory as etcd does, and has none of this store's own guards. */
+  /** --etcd-membership: a start checks the flags and the directory as etcd does, and has none of this store's own guards. */
   readonly startsAsEtcd?: boolean | undefined;
 }
 

@@ -1,5 +1,6 @@
-import type { Host } from '@wherry/daemon';
+import type { Logger } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
+import type { StoreFlags } from './flags.ts';
 
 /** The exit code of a Go program that panics. */
 export const PANIC = 2;
@@ -8,14 +9,14 @@ export const isRemoval = (error: unknown): boolean => messageOf(error).includes(
 
 /**
  * Logs why a member stops.
- * @returns its exit code, which is etcd's under --stand-in
+ * @returns its exit code
  */
-export function reportFatal(error: unknown, { logger, standsIn }: Pick<Host, 'logger' | 'standsIn'>): number {
+export function reportFatal(error: unknown, flags: StoreFlags, logger: Logger): number {
   if (isRemoval(error)) {
     logger.warn({ err: { message: 'the member has been permanently removed from the cluster' } }, 'server error');
     logger.warn({}, 'data-dir used by this member must be removed');
-    if (standsIn) return 0;
+    if (flags['etcd-membership']) return 0;
   }
-  logger[standsIn ? 'fatal' : 'error']?.({ err: error }, 'cannot go on');
-  return standsIn && messageOf(error).startsWith('Invariant broken') ? PANIC : 1;
+  logger.fatal?.({ err: error }, 'cannot go on');
+  return messageOf(error).startsWith('Invariant broken') ? PANIC : 1;
 }

@@ -1,10 +1,10 @@
-import { bugFlag, type FlagSpec, type FlagValues } from '@wherry/daemon';
+import { bugFlag, type FlagSpec, type FlagValues, standInOption } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import { INITIAL_CLUSTER_TOKEN } from '../replica/identity.ts';
 import { replicaDefaults } from '../replica/options.ts';
 import { PROGRESS_INTERVAL_MS, REQUEST_BYTES_MAX, TXN_OPS_MAX } from '../schema/limits.ts';
 
-/** Flag names are etcd's, apart from `--unsafe-no-tls`. Without that one or `--stand-in`, every client needs a certificate. */
+/** Most flags are etcd's. Without `--unsafe-no-tls` or `--allow-unsafe-tls`, every client needs a certificate. */
 export const flags = {
   name: { kind: 'string', default: 'default', help: 'human-readable name of this member' },
   'data-dir': { kind: 'string', help: 'directory of the log and the snapshots' },
@@ -48,7 +48,7 @@ export const flags = {
   'auto-tls': {
     kind: 'boolean',
     default: false,
-    help: 'with --stand-in and no --cert-file: serve anyone, self-signed',
+    help: 'with --allow-unsafe-tls and no --cert-file: serve anyone, self-signed',
   },
   'peer-cert-file': { kind: 'string', optional: true, help: 'certificate for peer connections' },
   'peer-key-file': { kind: 'string', optional: true, help: 'private key of --peer-cert-file' },
@@ -201,6 +201,15 @@ export const flags = {
     help: 'for tests: do not wait for the disk, so that a power failure loses or damages data',
   },
   bug: bugFlag,
+  'allow-unsafe-tls': standInOption('as in etcd, an http:// URL or a missing CA lets anyone in'),
+  'etcd-membership': standInOption(
+    'derive IDs, join and check the data directory as etcd does, without further guards; a removed member exits with 0',
+  ),
+  'etcd-probes': standInOption("/livez and /readyz have etcd's checks"),
+  'hash-compactions': standInOption("hash every compaction, so that the leader's flag for the hash check is enough"),
+  'require-metrics-address': standInOption(
+    'exit if the host lacks an address of --listen-metrics-urls, instead of waiting',
+  ),
 } as const satisfies FlagSpec;
 
 export type StoreFlags = FlagValues<typeof flags>;

@@ -5,7 +5,7 @@ const RETRY_MS = 1_000;
 
 /**
  * Opens a listener now, or in the background once the host has its address: `wherry up` starts the store while it still
- * creates the nodes' bridge. Under --stand-in a missing address is an error, as in etcd.
+ * creates the nodes' bridge.
  * @param open resolves to the function that closes the listener
  */
 export async function listenOnceAvailable(
@@ -13,13 +13,13 @@ export async function listenOnceAvailable(
   open: () => Promise<() => Promise<void>>,
   host: Host,
 ): Promise<void> {
-  const { scope, clock, logger, standsIn } = host;
+  const { scope, clock, logger } = host;
   const tryToOpen = async (): Promise<boolean> => {
     try {
       scope.onClose(await open());
       return true;
     } catch (error) {
-      if (!standsIn && error instanceof Error && hasCode(error.cause, 'EADDRNOTAVAIL')) return false;
+      if (error instanceof Error && hasCode(error.cause, 'EADDRNOTAVAIL')) return false;
       throw error;
     }
   };

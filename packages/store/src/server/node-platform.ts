@@ -13,7 +13,7 @@ export interface NodePlatformParts extends DataParts {
   /** Undefined for a side that has only http:// URLs. */
   readonly clientTls: TlsFiles | undefined;
   readonly peerTls: TlsFiles | undefined;
-  /** --stand-in: as in etcd, an http:// URL means no TLS and no authentication. Otherwise it has TLS like any other. */
+  /** --allow-unsafe-tls: as in etcd, an http:// URL means no TLS and no authentication. Otherwise it has TLS like any other. */
   readonly allowsPlain?: boolean | undefined;
   /** Common name required in peer certificates. It excludes other certificates from the same CA. */
   readonly peerCommonName: string | undefined;

@@ -1,4 +1,4 @@
-// What the flags say about TLS. The store demands certificates of everyone; with --stand-in it takes what etcd takes.
+// What the flags say about TLS. The store demands certificates of everyone; with --allow-unsafe-tls it takes what etcd takes.
 import { join } from 'node:path';
 import { FlagError, tlsPolicyOf } from '@wherry/daemon';
 import { FIXTURES } from '../directory/contents.ts';
@@ -48,14 +48,14 @@ function policyOf(values: StoreFlags): TlsFlags['policy'] {
 
 /**
  * @returns warnings
- * @throws FlagError unless a member has all certificates, cannot be reached from another host, or stands in for etcd
+ * @throws FlagError unless a member has all certificates, cannot be reached from another host, or has --allow-unsafe-tls
  */
-export function checkTlsFlags(values: StoreFlags & { readonly 'stand-in'?: boolean }): readonly string[] {
+export function checkTlsFlags(values: StoreFlags): readonly string[] {
   if (values['unsafe-no-tls']) {
     refuse(problemsWithoutTls(values));
     return ['--unsafe-no-tls: every user of this machine can read and change the data'];
   }
-  if (!values['stand-in']) refuse([...missingCertificates(values), ...plainUrls(values)]);
+  if (!values['allow-unsafe-tls']) refuse([...missingCertificates(values), ...plainUrls(values)]);
   return [...warningsOf('client', values), ...warningsOf('peer', values)];
 }
 

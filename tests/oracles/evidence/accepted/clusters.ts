@@ -49,7 +49,7 @@ export const acceptedOfClusters: readonly Accepted[] = [
     signs: /^scheduler logs (Leaderelection lost|Failed to release lock|Unable to write event)/,
     instead: 'scheduler logs leaderelection lost',
     reason:
-      'A scheduler that has lost its Lease exits at once, without a release or an event. It has the capital L only with --stand-in',
+      'A scheduler that has lost its Lease exits at once, without a release or an event. In JSON its last words are the reason of the line "stopping"',
   },
   {
     signs: /^kubelet (logs Warning|moves rest_client_request_retries_total\{code=<error>)/,

@@ -52,7 +52,7 @@ detectLocalMode: ClusterCIDR
     'ipvs.strictARP',
     'clientConnection.burst',
   ],
-  start: (flags) => flagsInForce(completeFlags(flags, true), { mitigations: new Set() }),
+  start: (flags) => flagsInForce(completeFlags(flags), { mitigations: new Set() }),
   official: {
     // The proxy then validates its configuration, writes it with the defaults, and changes nothing on the host.
     flags: ['--write-config-to=$FOLDER/written.yaml'],

@@ -42,7 +42,7 @@ export function podPaths(rootDirectory: string, podUid: string): PodPaths {
   };
 }
 
-/** Except with --stand-in, volumes that may hold secrets are below this directory, which is one tmpfs for the whole kubelet. */
+/** Except with --adopt-pods, volumes that may hold secrets are below this directory, which is one tmpfs for the whole kubelet. */
 export function secretRoot(rootDirectory: string): string {
   return join(rootDirectory, 'memory');
 }
