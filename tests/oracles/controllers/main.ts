@@ -13,8 +13,7 @@ const names = Object.keys(scenarios);
 const unknown = positionals.find((prefix) => !names.some((name) => name.startsWith(prefix)));
 if (unknown !== undefined) throw new Error(`No scenario begins with "${unknown}". There are: ${names.join(', ')}`);
 const programs = await officialPrograms();
-if (programs === undefined)
-  throw new Error('No official programs: tests/oracles/README.md says how to get them');
+if (programs === undefined) throw new Error('No official programs: tests/oracles/README.md says how to get them');
 
 await runScenarios({
   programs,
