@@ -1,17 +1,12 @@
 import { expect, test } from 'vitest';
-import { obstacles } from './readiness.ts';
+import { obstacleOf } from './readiness.ts';
 
-test('only a pass at a commit since the latest release counts', () => {
-  const record = new Map([
-    ['fresh', { verdict: 'passed', commit: 'new' }],
-    ['stale', { verdict: 'passed', commit: 'old' }],
-    ['broken', { verdict: 'failed', commit: 'new' }],
-    ['partial', { verdict: 'inconclusive', commit: 'new' }],
-  ]);
-  expect(obstacles([...record.keys(), 'added'], record, new Set(['new']))).toEqual([
-    'stale passed at old, which is not between the latest release and HEAD',
-    'broken has the verdict "failed"',
-    'partial has the verdict "inconclusive"',
-    'added has never run',
-  ]);
+test.each([
+  [{ verdict: 'passed', commit: 'new' }, undefined],
+  [{ verdict: 'passed', commit: 'old' }, 'passed at old, which is not between the candidate and HEAD'],
+  [{ verdict: 'failed', commit: 'new' }, 'has the verdict "failed"'],
+  [{ verdict: 'inconclusive', commit: 'new' }, 'has the verdict "inconclusive"'],
+  [undefined, 'has never run'],
+])('only a pass since the candidate counts: %j', (run, obstacle) => {
+  expect(obstacleOf(run, new Set(['new']))).toBe(obstacle);
 });

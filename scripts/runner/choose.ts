@@ -22,6 +22,8 @@ export interface Run {
   readonly without: readonly string[];
   /** Whether the record decides the order. */
   readonly isOldestFirst: boolean;
+  /** Whether it runs only what has not passed since the candidate, and several suites at once. */
+  readonly isForRelease: boolean;
   /** The time for the whole run. Infinity is no limit. */
   readonly minutes: number;
 }
@@ -32,6 +34,7 @@ const options = {
   system: { type: 'boolean' },
   full: { type: 'boolean' },
   long: { type: 'boolean' },
+  release: { type: 'boolean' },
   serial: { type: 'boolean' },
   oldest: { type: 'boolean' },
   minutes: { type: 'string' },
@@ -51,7 +54,9 @@ export function choose(args: readonly string[], sets: Sets): Choice {
   if (others.length > 0) return refused('Give only one of --system, --full and --long.');
   const isOldestFirst = values.oldest === true;
   if (isOldestFirst && isGate(group)) return refused('The gate has no record, and so no --oldest.');
-  if (values.minutes !== undefined && !isOldestFirst) return refused('--minutes needs --oldest.');
+  const isForRelease = values.release === true;
+  if (isForRelease && (group !== 'full' || isOldestFirst)) return refused('--release needs --full, and no --oldest.');
+  if (values.minutes !== undefined && !isOldestFirst && !isForRelease) return refused('--minutes needs --oldest.');
   const minutes = Number(String(values.minutes ?? Number.POSITIVE_INFINITY));
   if (!(minutes > 0)) return refused('--minutes needs a number above 0.');
   const [shard = 0, shards = 0] =
@@ -68,7 +73,7 @@ export function choose(args: readonly string[], sets: Sets): Choice {
   const isAmong = (suite: Suite, names: readonly string[]): boolean => names.some((name) => isNamed(suite, name));
   const named = suitesOf(sets).filter((suite) => isAmong(suite, positionals));
   const isOwn = named.every((suite) => sets[group].flat().includes(suite));
-  const candidates = isOldestFirst && group === 'full' ? [outsideGate(sets)] : sets[group];
+  const candidates = (isOldestFirst || isForRelease) && group === 'full' ? [outsideGate(sets)] : sets[group];
   const own = candidates.map((queue) => queue.filter((suite) => !hasNames || named.includes(suite)));
   // Suites from outside the gate may fail beside others.
   const queues = !isOwn ? [named] : values.serial || !isGate(group) ? [own.flat()] : own;
@@ -80,7 +85,7 @@ export function choose(args: readonly string[], sets: Sets): Choice {
     queue.filter(({ name }, index) => index % shards === shard - 1 && !without.includes(name)),
   );
   const filled = kept.filter((queue) => queue.length > 0);
-  return { kind: 'run', group, queues: filled, isNamed: hasNames, without, isOldestFirst, minutes };
+  return { kind: 'run', group, queues: filled, isNamed: hasNames, without, isOldestFirst, isForRelease, minutes };
 }
 
 function usage(sets: Sets): string {
@@ -96,6 +101,8 @@ The first two run suites side by side, unless --serial is given, and with a fixe
 The others run one at a time, with a new seed. WHERRY_TEST_SEED=<number> sets the seed.
 They write each suite's latest run to ${RECORD_PATH}. By that record, --oldest runs what failed first, then what
 never ran, then what passed longest ago. With test:full it also chooses from the parts of test:vm.
+npm run test:release -- [--minutes N] [suite…] runs the suites of test:full and test:vm that have not passed since
+the release's candidate, several at once. After Ctrl-C, the same command goes on with the rest.
 test:long is a part of test:full. --shard 2/6 runs every sixth suite, beginning with the second.
 `;
 }

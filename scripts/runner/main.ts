@@ -1,19 +1,22 @@
 // Runs the suites of suites.ts, and ends with "N passed, N failed". Started by scripts/test.mjs.
 import { randomInt } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { isCi } from '../../tests/harness/left-out.ts';
 import { repository } from '../../tests/harness/repository.ts';
 import { GATE_SEED, SEED_MAX, seedIn } from '../../tests/harness/seed.ts';
+import { commitsSinceCandidate, obstacleOf } from '../release/readiness.ts';
 import { choose, type Run } from './choose.ts';
 import { buildCommonBundles, Machine } from './machine.ts';
 import { fitsInto, oldestFirst } from './oldest.ts';
 import { type Outcome, summaryOf } from './outcome.ts';
+import { longestFirst, runOverlapped } from './overlap.ts';
 import { readRecord, type SuiteRecord } from './record.ts';
 import { startRecording } from './recording.ts';
 import { resultsFolder, runSuite } from './run-suite.ts';
 import { commandOf, isGate, outsideGate, type Queue, type Suite } from './suite.ts';
-import { sets } from './suites.ts';
+import { sets, sharingMachines } from './suites.ts';
 
 const USAGE_ERROR = 2;
 const OUT_OF_TIME = 'stopped at the end of --minutes';
@@ -36,7 +39,7 @@ async function main(): Promise<number> {
   if (seed !== GATE_SEED) process.stdout.write(`Seed: ${seed}\n`);
   // It is read before any suite runs, so that a damaged record costs no run.
   const record: SuiteRecord = isGate(choice.group) ? new Map() : readRecord(repository);
-  const queues = choice.isOldestFirst ? [oldestFirst(choice.queues.flat(), record)] : choice.queues;
+  const queues = await inOrder(choice, record);
   const startMs = performance.now();
   const outcomes = await run({ ...choice, queues }, seed, record);
   const postponed = queues.flat().filter((suite) => !outcomes.some(({ name }) => name === suite.name));
@@ -52,8 +55,17 @@ async function main(): Promise<number> {
   return outcomes.some(({ failures }) => failures.length > 0) ? 1 : 0;
 }
 
+async function inOrder({ queues, isOldestFirst, isForRelease }: Run, record: SuiteRecord): Promise<readonly Queue[]> {
+  if (isOldestFirst) return [oldestFirst(queues.flat(), record)];
+  if (!isForRelease) return queues;
+  const commits = await commitsSinceCandidate();
+  const open = queues.flat().filter(({ name }) => obstacleOf(record.get(name), commits) !== undefined);
+  return [longestFirst(sharingMachines(open), record)];
+}
+
 /** @returns the outcomes of the suites for which there was time */
-async function run({ group, queues, minutes }: Run, seed: number, record: SuiteRecord): Promise<readonly Outcome[]> {
+async function run(choice: Run, seed: number, record: SuiteRecord): Promise<readonly Outcome[]> {
+  const { group, queues, minutes, isForRelease } = choice;
   const limitMs = Math.min(Math.ceil(minutes * 60_000), TIMER_MS_MAX);
   const endMs = performance.now() + limitMs;
   const timeLimit = AbortSignal.timeout(limitMs);
@@ -67,7 +79,7 @@ async function run({ group, queues, minutes }: Run, seed: number, record: SuiteR
   const runAndRecord = async (suite: Suite): Promise<Outcome> => {
     const isRecorded = !isGate(group) && outsideGate(sets).includes(suite);
     const recording = isRecorded ? await startRecording(repository, process.env) : undefined;
-    const outcome = await runSuite(suite, { isAlone: queues.length === 1, seed, signal });
+    const outcome = await runSuite(suite, { isAlone: queues.length === 1 && !isForRelease, seed, signal });
     const { name, seconds, failures, leftOut, wasStopped } = outcome;
     const result = { suite: name, seed: suite.program === undefined ? seed : null, seconds };
     if (!wasStopped) {
@@ -93,12 +105,14 @@ async function run({ group, queues, minutes }: Run, seed: number, record: SuiteR
     if (obstacle !== undefined) return isCi ? failed(obstacle) : { ...notRun, leftOut: [obstacle] };
     return runAndRecord(suite);
   };
+  const runIfTime = async (suite: Suite): Promise<readonly Outcome[]> => {
+    const secondsLeft = timeLimit.aborted ? 0 : (endMs - performance.now()) / 1000;
+    return fitsInto(secondsLeft, record.get(suite.name)) ? [await runOne(suite)] : [];
+  };
   const runQueue = async (queue: Queue): Promise<readonly Outcome[]> => {
+    if (isForRelease) return (await runOverlapped(queue, availableParallelism(), runIfTime)).flat();
     const outcomes: Outcome[] = [];
-    for (const suite of queue) {
-      const secondsLeft = timeLimit.aborted ? 0 : (endMs - performance.now()) / 1000;
-      if (fitsInto(secondsLeft, record.get(suite.name))) outcomes.push(await runOne(suite));
-    }
+    for (const suite of queue) outcomes.push(...(await runIfTime(suite)));
     return outcomes;
   };
   try {

@@ -103,7 +103,7 @@ export interface RunFacts {
  * they happened, and the first once more at the end, because often only the end of a long output is kept.
  */
 export function summaryOf(outcomes: readonly Outcome[], { seconds, elsewhere, seed }: RunFacts): string {
-  const width = Math.max(...outcomes.map(({ name }) => name.length));
+  const width = Math.max(0, ...outcomes.map(({ name }) => name.length));
   const counted = (passed: number, failed: number): string => `${passed} passed, ${failed} failed`;
   const failures = outcomes
     .flatMap(({ name, logs = [], failures }) => failures.map((failure) => ({ name, logs, ...failure })))

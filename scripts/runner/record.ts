@@ -37,8 +37,17 @@ export function readRecord(checkout: string): SuiteRecord {
   }
 }
 
-/** Replaces the line of the run's suite. The file is read again, because another command may have written it. */
-export async function addToRecord(checkout: string, run: RecordedRun): Promise<void> {
+let lastWrite: Promise<unknown> = Promise.resolve();
+
+/** Replaces the line of the run's suite. Suites may end at the same time, so their writes take turns. */
+export function addToRecord(checkout: string, run: RecordedRun): Promise<void> {
+  const written = lastWrite.then(() => replaceLine(checkout, run));
+  lastWrite = Promise.allSettled([written]);
+  return written;
+}
+
+/** The file is read again, because another command may have written it. */
+async function replaceLine(checkout: string, run: RecordedRun): Promise<void> {
   const runs = [...new Map(readRecord(checkout)).set(run.suite, run).values()];
   const lines = runs.toSorted((a, b) => byBytes(a.suite, b.suite)).map((each) => `${JSON.stringify(each)}\n`);
   await writeAtomically(join(checkout, RECORD_PATH), lines.join(''), 0o644);

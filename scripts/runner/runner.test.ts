@@ -67,6 +67,7 @@ describe('choose', () => {
     [['--full', '--oldest', '--minutes'], '--minutes needs a number above 0.'],
     [['--full', '--oldest', '--minutes', '0'], '--minutes needs a number above 0.'],
     [['--full', '--oldest', '--minutes', '1h'], '--minutes needs a number above 0.'],
+    [['--release'], '--release needs --full, and no --oldest.'],
     [['--system', '--long'], 'Give only one of --system, --full and --long.'],
   ])('refuses %j and lists the suites', (args, why) => {
     const { kind, text } = choose(args, sets);

@@ -42,6 +42,13 @@ export interface Suite {
    * @default 40
    */
   readonly minutesMax?: number;
+  /**
+   * For `test:release`, which otherwise counts one core for it. One that mostly `waits` gets half of a core. One that
+   * measures times or needs all cores runs `alone`.
+   */
+  readonly load?: 'waits' | 'alone';
+  /** The suites that it runs in one go. It writes their record itself. */
+  readonly parts?: readonly string[];
   /** Debian packages that are installed for it, as root. With `docker.io` among them the engine is started, too. */
   readonly packages?: readonly string[];
 }

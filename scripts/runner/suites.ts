@@ -1,6 +1,6 @@
 // The table of suites; suite.ts explains its columns. `npm run reference` writes tests/SUITES.md from it.
 
-import { extrasOfParts, suiteOfPart, vmParts } from '../../tests/containers/vm/parts.ts';
+import { extrasOfParts, partsOnOneMachine, suiteOfPart, vmParts } from '../../tests/containers/vm/parts.ts';
 import { containerd2, podmanFolders, registryProgram, tiltFolder } from '../../tests/harness/fetched-programs.ts';
 import { largeUnitTests } from './large-unit-tests.ts';
 import type { Queue, Sets, Suite } from './suite.ts';
@@ -144,10 +144,11 @@ const drillSuite = (part: string, what: string): Suite => ({
   name: `lab/drills/${part}`,
   formerName: 'lab/drills',
   what,
+  load: 'waits',
   packages: machines,
 });
 
-/** One queue: many of these assert durations, or run clusters with timers of a few seconds. */
+/** One queue. Only `test:release` overlaps them, as their `load` allows. */
 const full: Queue = [
   unit,
   largeUnit,
@@ -266,20 +267,26 @@ const full: Queue = [
     name: 'oracles/controllers/changes',
     formerName: 'controller-changes',
     what: 'random changes to settled objects, under both sets of controllers',
+    load: 'waits',
   },
   {
     name: 'oracles/evidence',
     what: "the logs, metrics and events of failures, against the official programs' recorded ones",
   },
-  { name: 'oracles/evidence/clusters', what: 'the same for five experiments on whole clusters', packages: nodes },
+  {
+    name: 'oracles/evidence/clusters',
+    what: 'the same for five experiments on whole clusters',
+    load: 'alone',
+    packages: nodes,
+  },
   {
     name: 'oracles/evidence/oracles',
     what: 'the same for cases of the other oracles',
     packages: [...nodes, 'containerd', 'openssl'],
     needsKubectl: true,
   },
-  { name: 'lab/faults', formerName: 'lab-faults', what: 'each fault of a daemon takes effect and ends' },
-  { name: 'lab/limits', formerName: 'lab-faults', what: 'limits of CPU and memory take effect and end' },
+  { name: 'lab/faults', formerName: 'lab-faults', what: 'each fault of a daemon takes effect and ends', load: 'waits' },
+  { name: 'lab/limits', formerName: 'lab-faults', what: 'limits of CPU and memory take effect and end', load: 'alone' },
   {
     name: 'lab/explore',
     formerName: 'explore',
@@ -296,29 +303,34 @@ const full: Queue = [
     name: 'lab/agreement',
     formerName: 'lab-agreement',
     what: 'three of ten experiments have the same events in the simulation and on processes',
+    load: 'alone',
   },
   {
     name: 'lab/real-facts',
     formerName: 'lab-real-facts',
     what: 'six experiments on processes show the facts that the official programs showed',
+    load: 'alone',
     packages: nodes,
   },
   {
     name: 'lab/unsimulated-facts',
     formerName: 'lab-real-facts',
     what: 'the same for the experiments that cannot be simulated, without the floods',
+    load: 'alone',
     packages: nodes,
   },
   {
     name: 'lab/floods',
     formerName: 'lab-real-facts',
     what: 'the experiments that flood a real API server; they need all cores',
+    load: 'alone',
     packages: nodes,
   },
   {
     name: 'lab/challenges',
     formerName: 'challenges',
     what: "each challenge's check fails, and passes after its solution",
+    load: 'waits',
   },
   drillSuite('commands', 'the commands around a drill'),
   drillSuite('single', 'five drills with one control plane show their signs, and are repaired by their solutions'),
@@ -342,6 +354,7 @@ const full: Queue = [
     name: 'containers/add-ons',
     formerName: 'add-ons',
     what: "Traefik and CoreDNS in the place of Wherry's add-ons",
+    load: 'waits',
     packages: nodes,
     needsKubectl: true,
   },
@@ -387,24 +400,28 @@ const full: Queue = [
     name: 'oracles/kubelet/changes',
     formerName: 'kubelet-changes',
     what: 'random changes to running pods, on both kubelets',
+    load: 'waits',
     packages: [...nodes, 'containerd', 'openssl'],
     needsKubectl: true,
   },
   {
     name: 'oracles/kubelet/takeover',
     what: "a node changes between Wherry's kubelet, the official one and that of 0.5.0, and its pods live on",
+    load: 'waits',
     packages: [...nodes, 'containerd', 'openssl'],
     minutesMax: 60,
   },
   {
     name: 'oracles/volumes',
     what: 'CSI calls that fail and hang, with restarts, on both kubelets and both managers',
+    load: 'waits',
     packages: [...nodes, 'containerd', 'containernetworking-plugins'],
   },
   {
     name: 'oracles/kubelet/cloud-provider',
     formerName: 'cloud-provider',
     what: 'both kubelets with `--cloud-provider=external`',
+    load: 'waits',
     packages: [...nodes, 'containerd', 'openssl'],
     needsKubectl: true,
   },
@@ -412,12 +429,14 @@ const full: Queue = [
     name: 'containers/netns',
     formerName: 'netns',
     what: 'every `*.netns.test.ts`: Service rules and policies in a real kernel',
+    load: 'waits',
     packages: ['nftables', 'iptables', 'iproute2', 'conntrack'],
   },
   {
     name: 'containers/monitoring',
     formerName: 'monitoring',
     what: 'Prometheus in a pod scrapes every component',
+    load: 'waits',
     packages: nodes,
     needsKubectl: true,
   },
@@ -425,6 +444,7 @@ const full: Queue = [
     name: 'containers/firewalls',
     formerName: 'firewalls',
     what: 'different versions of nft, and flushed rules',
+    load: 'waits',
     packages: nodes,
     needsKubectl: true,
   },
@@ -432,6 +452,7 @@ const full: Queue = [
     name: 'containers/compose/tour',
     formerName: 'compose-tour',
     what: 'docker-compose.yml starts and serves a Deployment',
+    load: 'waits',
     packages: nodes,
     needsKubectl: true,
   },
@@ -439,22 +460,35 @@ const full: Queue = [
     name: 'containers/compose',
     formerName: 'compose',
     what: 'the cluster of docker-compose.yml under faults',
+    load: 'waits',
     packages: nodes,
     needsKubectl: true,
   },
   {
     name: 'containers/machines',
     what: 'machines of kubeadm: commands without root, bare ones, a cut-off one, compose',
+    load: 'waits',
     packages: [...machines, 'chromium'],
   },
   { name: 'containers/machines/control-planes', what: 'three control planes', packages: [...machines, 'chromium'] },
-  { name: 'containers/machines/released', what: 'a machine of the latest release is resumed', packages: machines },
+  {
+    name: 'containers/machines/released',
+    what: 'a machine of the latest release is resumed',
+    load: 'waits',
+    packages: machines,
+  },
   {
     name: 'containers/machines/pull',
     what: '`kubeadm config images pull` beside a mock registry: before init, on a running cluster and before an upgrade',
+    load: 'waits',
     packages: machines,
   },
-  { name: 'containers/machines/official', what: "machines with upstream's programs", packages: machines },
+  {
+    name: 'containers/machines/official',
+    what: "machines with upstream's programs",
+    load: 'waits',
+    packages: machines,
+  },
   {
     name: 'containers/machines/vagrant',
     what: 'Vagrant gets its box, and makes three control planes and a bare machine with containers as its guests',
@@ -492,6 +526,7 @@ const full: Queue = [
     name: 'containers/hosts',
     formerName: 'hosts',
     what: 'three hosts as network namespaces',
+    load: 'waits',
     packages: nodes,
     needsKubectl: true,
   },
@@ -499,6 +534,7 @@ const full: Queue = [
     name: 'containers/hosts/vxlan',
     formerName: 'vxlan',
     what: 'the pod network of hosts in two subnets',
+    load: 'waits',
     packages: nodes,
     needsKubectl: true,
   },
@@ -506,6 +542,7 @@ const full: Queue = [
     name: 'containers/hosts/haproxy',
     formerName: 'haproxy',
     what: 'three API servers behind HAProxy',
+    load: 'waits',
     packages: [...nodes, 'haproxy'],
     needsKubectl: true,
   },
@@ -513,6 +550,7 @@ const full: Queue = [
     name: 'containers/hosts/rolling-upgrade',
     formerName: 'rolling-upgrade',
     what: 'three hosts are upgraded in turn, under traffic',
+    load: 'waits',
     packages: nodes,
     needsKubectl: true,
   },
@@ -534,6 +572,7 @@ const full: Queue = [
     name: 'lab/experiments',
     formerName: 'lab',
     what: 'the main experiments with their times, and each invariant violated by a bug',
+    load: 'alone',
     inside: ownEngine('lab'),
     packages: nodes,
   },
@@ -541,6 +580,7 @@ const full: Queue = [
     name: 'lab/node-faults',
     formerName: 'lab-nodes',
     what: 'each fault of a node or its engine takes effect and ends',
+    load: 'waits',
     packages: nodes,
   },
   {
@@ -599,22 +639,38 @@ const long: Queue = [
   longSuite('lab/bugs.long', 'two of the `--bug`s on real processes'),
   longSuite('lab/challenges.long', "shortcuts fail each challenge's check"),
   longSuite('lab/incidents.long', 'two incidents under the fast profile; needs root'),
-  longSuite('lab/official.long', 'experiments on both control planes; needs root'),
+  { ...longSuite('lab/official.long', 'experiments on both control planes; needs root'), load: 'alone' },
   longSuite('processes/integration/store-large-state.long', 'a store whose values are in files'),
   longSuite('processes/package/installers.long', 'other ways to install the package'),
   longSuite('simulation/control-plane/control-plane.long', 'the checkers find each planted bug'),
 ];
 
-/** `npm run test:vm` lets parts share a machine. As a suite of the runner, each part has its own. */
-const vm: Queue = Object.entries(vmParts).map(([part, what]) => ({
-  name: suiteOfPart(part),
-  what,
-  program: [process.execPath, 'tests/containers/vm/main.ts', part, '--no-record'],
-  packages: [
-    ...['qemu-system-x86', 'qemu-utils', 'debootstrap', 'e2fsprogs', 'openssh-client'],
-    ...(part in extrasOfParts ? machines : []),
-  ],
-  minutesMax: 120,
-}));
+function vmSuite(parts: readonly string[]): Suite {
+  const isShared = parts.length > 1;
+  return {
+    name: suiteOfPart(parts.join('+')),
+    what: parts.map((part) => vmParts[part]).join('; '),
+    program: [process.execPath, 'tests/containers/vm/main.ts', ...parts, ...(isShared ? [] : ['--no-record'])],
+    ...(isShared && { parts: parts.map(suiteOfPart) }),
+    packages: [
+      ...['qemu-system-x86', 'qemu-utils', 'debootstrap', 'e2fsprogs', 'openssh-client'],
+      ...(parts.some((part) => part in extrasOfParts) ? machines : []),
+    ],
+    minutesMax: 120 * parts.length,
+  };
+}
+
+const vm: Queue = Object.keys(vmParts).map((part) => vmSuite([part]));
+
+/** Replaces the parts that can share a VM by one suite, so that its set-up is done once. */
+export function sharingMachines(suites: Queue): Queue {
+  const isWanted = (part: string): boolean => suites.some(({ name }) => name === suiteOfPart(part));
+  const groups = partsOnOneMachine.map((parts) => parts.filter(isWanted)).filter((parts) => parts.length > 1);
+  return suites.flatMap((suite) => {
+    const group = groups.find((parts) => parts.map(suiteOfPart).includes(suite.name));
+    if (group === undefined) return [suite];
+    return suite.name === suiteOfPart(group[0] ?? '') ? [vmSuite(group)] : [];
+  });
+}
 
 export const sets: Sets = { test, system, full: [[...full, ...long]], long: [long], vm: [vm] };

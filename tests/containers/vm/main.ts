@@ -185,7 +185,8 @@ async function play(scenario: Scenario): Promise<void> {
       console.log(part);
       await work(cluster, report, other);
     }
-    const seconds = (setUpMs + performance.now() - partStartMs) / 1000;
+    // The set-up counts for the first part, so that the record's times add up to the elapsed time.
+    const seconds = ((results.length === 0 ? setUpMs : 0) + performance.now() - partStartMs) / 1000;
     const hasPartFailed = !isUp || report.failed.length > failedBeforePart;
     results.push({ suite: suiteOfPart(part), seed: null, seconds, hasFailed: hasPartFailed });
   }

@@ -18,6 +18,14 @@ export const vmParts: Readonly<Record<string, string>> = {
   rootless: 'a cluster on rootless Docker',
 };
 
+/** The parts of each scenario of main.ts that has several. */
+export const partsOnOneMachine: readonly (readonly string[])[] = [
+  ['cgroups', 'root', 'reboot'],
+  ['systemd', 'join'],
+  ['ipvs', 'ipvs-cluster'],
+  ['kubeadm', 'cloud-init'],
+];
+
 /** What the host must fetch or build for a part: the programs and image of machines, or the image of docker-compose.yml. */
 export type Extra = 'kubeadm' | 'compose';
 
