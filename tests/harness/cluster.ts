@@ -34,6 +34,8 @@ export interface ClusterOptions {
   readonly expectedErrors?: readonly string[];
   /** Ends `up`. */
   readonly signal?: AbortSignal;
+  /** The checkout whose `wherry` runs it; by default this one. */
+  readonly checkout?: string | undefined;
 }
 
 /** A cluster started as a user starts it, by `./wherry up`, and driven through the official kubectl. */
@@ -121,7 +123,8 @@ export class Cluster extends KubectlUser {
       ...this.#options.environment,
       ...options.environment,
     };
-    const finished = await run('sh', [join(repository, 'wherry'), ...args, ...nameFlag], { ...options, environment });
+    const launcher = join(this.#options.checkout ?? repository, 'wherry');
+    const finished = await run('sh', [launcher, ...args, ...nameFlag], { ...options, environment });
     if (/^ {4}at /m.test(finished.stderr))
       throw new Error(`wherry ${args.join(' ')} printed a stack trace:\n${finished.stderr}`);
     return finished;

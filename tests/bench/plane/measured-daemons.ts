@@ -13,6 +13,7 @@ import { type Command, commandOf, DAEMONS, type Daemon, originalOf, withoutAudit
 /** For each variant, a daemon's command, given that of `wherry up`. */
 const makes = {
   wherry: (_, ours) => ours,
+  'other-checkout': (_, theirs) => theirs,
   unaudited: (_, ours) => withoutAudit(ours),
   'on-etcd': (daemon, ours) => (daemon === 'store' ? originalOf(daemon, ours) : ours),
   official: originalOf,
@@ -33,7 +34,8 @@ export class MeasuredDaemons implements AsyncDisposable {
 
   static async prepare(make: Make): Promise<MeasuredDaemons> {
     const [port = 0] = await freePorts(1);
-    const cluster = benchCluster(make, { nodes: 0, port });
+    const checkout = make === 'other-checkout' ? process.env.WHERRY_BENCH_CHECKOUT : undefined;
+    const cluster = benchCluster(make, { nodes: 0, port, checkout });
     const commands = new Map<Daemon, Command>();
     try {
       await cluster.up();
