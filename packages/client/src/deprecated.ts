@@ -5,6 +5,12 @@ export {
   /** @deprecated Import it from `@wherry/daemon`. */
   type Profiles,
 } from '@wherry/daemon';
+export {
+  /** @deprecated Import it from `@wherry/formats`. */
+  checkKind,
+  /** @deprecated Import it from `@wherry/formats`. */
+  WrongKindError,
+} from '@wherry/formats';
 export type {
   /** @deprecated Use `AccessAttributes`. */
   AccessAttributes as Wanted,

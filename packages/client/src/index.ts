@@ -95,14 +95,13 @@ export {
 export { readDocuments } from './yaml/documents.ts';
 export { decodeText, type Source } from './yaml/encoding.ts';
 export {
-  checkKind,
   decodeFields,
   decodeStrictFile,
+  decodeStrictly,
   decodeTypedFile,
   fileWarnings,
   parseTypedFile,
   type Warn,
-  WrongKindError,
 } from './yaml/typed-file.ts';
 export { toYaml } from './yaml/writer.ts';
 export { parseYaml, readYaml, YAML_STRICT_ERRORS, YamlError, yamlProblem } from './yaml/yaml.ts';

@@ -14,6 +14,7 @@ export { type Decoded, decodeStruct, isBase64, type Shape } from './go/go-struct
 export { goText } from './go/go-text.ts';
 export { requestUriProblem, urlProblem } from './go/go-url.ts';
 export * from './go/semver.ts';
+export * from './go/type-meta.ts';
 export * from './go/utf8.ts';
 export { base64url, constantTimeEqual } from './hash/bytes.ts';
 export * from './hash/fnv.ts';

@@ -1,20 +1,21 @@
 // Reads a configuration file that has an apiVersion and a kind.
 // Upstream: the universal decoder of k8s.io/apimachinery/pkg/runtime/serializer.
 import type { Logger } from '@wherry/daemon';
-import { type Decoded, decodeStruct, jsonSyntaxProblem, parseJson, type Shape } from '@wherry/formats';
+import {
+  checkKind,
+  checkStrictly,
+  type Decoded,
+  decodeStruct,
+  jsonSyntaxProblem,
+  type KindForms,
+  parseJson,
+  type Shape,
+  typeMetaShape,
+} from '@wherry/formats';
 import { decodeText, type Source } from './encoding.ts';
 import { readYaml, YAML_STRICT_ERRORS, type YamlDocument } from './yaml.ts';
 
-export interface TypeMeta {
-  readonly apiVersion: string;
-  readonly kind: string;
-}
-
-export interface FileFormat<S extends Shape> {
-  /** Today's form first, then the older ones that upstream still reads. */
-  readonly forms: readonly [TypeMeta, ...TypeMeta[]];
-  /** Stands for what the file leaves out. */
-  readonly assumed?: Partial<TypeMeta>;
+export interface FileFormat<S extends Shape> extends KindForms {
   /** Without `apiVersion` and `kind`. */
   readonly shape: S;
 }
@@ -25,13 +26,6 @@ export type Warn = (problem: string) => void;
 export function fileWarnings(logger: Pick<Logger, 'warn'> | undefined, configFile: string): Warn {
   return (problem) => logger?.warn({ configFile }, problem);
 }
-
-/** The file has no kind or no apiVersion, or not those of its format. */
-export class WrongKindError extends Error {
-  override readonly name = 'WrongKindError';
-}
-
-const typeMetaShape = { apiVersion: 'string', kind: 'string' } as const;
 
 /**
  * The first document of a file. As upstream, one that begins with `{` must be JSON.
@@ -72,9 +66,17 @@ export function decodeStrictFile<const S extends { readonly [field: string]: Sha
   forms: FileFormat<S>['forms'],
   shape: S,
 ): Decoded<S> {
-  const problems: string[] = [];
-  const fields = decodeTypedFile(parseTypedFile(source), { forms, shape }, (problem) => problems.push(problem));
-  if (problems.length > 0) throw new Error(`strict decoding error: ${problems.join(', ')}`);
+  return decodeStrictly(parseTypedFile(source), { forms, shape });
+}
+
+/** As `decodeTypedFile`, but unknown and repeated keys are errors. */
+export function decodeStrictly<const S extends { readonly [field: string]: Shape }>(
+  { value, repeatedKeys }: YamlDocument,
+  format: FileFormat<S>,
+): Decoded<S> {
+  const unknown: string[] = [];
+  const fields = decodeTypedFile({ value, repeatedKeys: undefined }, format, (problem) => unknown.push(problem));
+  checkStrictly(repeatedKeys, unknown);
   return fields;
 }
 
@@ -93,18 +95,4 @@ export function decodeFields<const S extends Shape>(
     problems.push(`unknown field ${JSON.stringify(path)}`);
   };
   return { fields: decodeStruct(value, shape, { onUnknownField, ignoresCase }), problems };
-}
-
-/** @throws WrongKindError; Error if the document is no object */
-export function checkKind(value: unknown, { forms, assumed }: Pick<FileFormat<Shape>, 'forms' | 'assumed'>): void {
-  const given = decodeStruct(value, typeMetaShape, { ignoresCase: true });
-  const apiVersion = given.apiVersion || assumed?.apiVersion;
-  const kind = given.kind || assumed?.kind;
-  if (forms.some((form) => form.apiVersion === apiVersion && form.kind === kind)) return;
-  const advice = `write apiVersion: ${forms[0].apiVersion} and kind: ${forms[0].kind}`;
-  if (!kind) throw new WrongKindError(`Object 'Kind' is missing: ${advice}`);
-  if (!apiVersion) throw new WrongKindError(`Object 'apiVersion' is missing: ${advice}`);
-  throw new WrongKindError(
-    `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)}: ${advice}`,
-  );
 }

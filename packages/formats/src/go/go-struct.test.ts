@@ -35,3 +35,35 @@ it('reports unknown fields, and matches names in any case only if asked to', () 
   expect(unknown).toEqual(['Name', 'items[0].constructor']);
   expect(decodeStruct(value, shape, { ignoresCase: true }).name).toBe('a');
 });
+
+it('gives a field that is marked with ! its zero value when it is absent or null', () => {
+  const marked = [{ 'name!': 'string', 'items!': ['int32'], count: 'int32' }] as const;
+  const zero = { name: '', items: [] };
+  expect(decodeStruct([null, { name: null }, { name: 'a' }], marked)).toStrictEqual([
+    zero,
+    zero,
+    { ...zero, name: 'a' },
+  ]);
+});
+
+const checked = {
+  valid: 'validDuration',
+  nullable: 'nullableDuration',
+  period: 'period',
+  sizes: ['quantity'],
+} as const;
+
+it('takes durations and quantities in each of their forms', () => {
+  const value = { valid: '1m', period: 5, sizes: ['1Mi', 0.5] };
+  expect(decodeStruct({ ...value, nullable: null }, checked)).toStrictEqual(value);
+});
+
+it.each([
+  [{ valid: null }, 'time: invalid duration "" in Kind.valid: write it as 10s or 1m30s'],
+  [{ nullable: '5' }, 'time: invalid duration "5" in Kind.nullable: write it as 10s or 1m30s'],
+  [{ period: true }, 'json: cannot unmarshal bool into Go struct field Kind.period of type period'],
+  [{ sizes: ['1MB'] }, 'invalid quantity "1MB" in Kind.sizes: write it as 100Mi'],
+  [{ sizes: {} }, 'json: cannot unmarshal object into Go struct field Kind.sizes of type []quantity'],
+])("refuses %j in Go's wording if it has the name of the struct", (value, message) => {
+  expect(() => decodeStruct(value, checked, { structName: 'Kind' })).toThrow(new Error(message));
+});

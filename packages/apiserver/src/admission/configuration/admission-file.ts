@@ -7,10 +7,9 @@ import {
   parseTypedFile,
   type Source,
   type Warn,
-  WrongKindError,
 } from '@wherry/client';
 import type { Logger } from '@wherry/daemon';
-import { explained, explaining, isObject, messageOf } from '@wherry/formats';
+import { explained, explaining, isObject, messageOf, WrongKindError } from '@wherry/formats';
 import { type CredentialsByHost, readOnce, readUsers, usersOf } from '../../webhook-client/credentials.ts';
 import type { PodSecurityOptions } from '../pod-security/plugin.ts';
 import { defaultPolicy } from '../pod-security/policy.ts';
