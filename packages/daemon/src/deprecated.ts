@@ -26,6 +26,10 @@ export {
   /** @deprecated Use `FaultRegistry`. */
   FaultRegistry as FaultBook,
 } from './faults/fault-registry.ts';
+export type {
+  /** @deprecated Use `Shape` of `@wherry/formats`. */
+  FieldType,
+} from './flags/field-types.ts';
 
 /** @deprecated Use `host.faults?.registry`. */
 export function faultBook(): FaultRegistry | undefined {

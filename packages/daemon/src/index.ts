@@ -36,7 +36,6 @@ export {
   featureGatesField,
   fixedLoggingFields,
 } from './flags/config-format.ts';
-export type { FieldType } from './flags/field-types.ts';
 export {
   type FixedFlags,
   fixedLimit,

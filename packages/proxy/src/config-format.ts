@@ -3,7 +3,7 @@ import { readYaml } from '@wherry/client';
 import { type ConfigFormat, type FixedField, featureGatesField, fixedLoggingFields } from '@wherry/daemon';
 import { fileProblems } from './plan/file-rules.ts';
 
-const period: FixedField = { always: '0s', type: 'duration', range: [0] };
+const period: FixedField = { always: '0s', shape: 'validDuration', range: [0] };
 const markBit: FixedField = { always: 14, range: [0, 31], keepsZero: true };
 
 export const proxyConfigFormat: ConfigFormat = {
@@ -51,14 +51,14 @@ export const proxyConfigFormat: ConfigFormat = {
     'conntrack.maxPerCore': { always: 0, range: [0] },
     'conntrack.min': { always: 0, range: [0] },
     'conntrack.tcpBeLiberal': { always: false },
-    'conntrack.tcpCloseWaitTimeout': { ...period, isNullable: true },
-    'conntrack.tcpEstablishedTimeout': { ...period, isNullable: true },
+    'conntrack.tcpCloseWaitTimeout': { ...period, shape: 'nullableDuration' },
+    'conntrack.tcpEstablishedTimeout': { ...period, shape: 'nullableDuration' },
     'conntrack.udpStreamTimeout': period,
     'conntrack.udpTimeout': period,
     'ipvs.tcpFinTimeout': period,
     'ipvs.tcpTimeout': period,
     'ipvs.udpTimeout': period,
-    'ipvs.excludeCIDRs': { always: null, type: { list: 'string' } },
+    'ipvs.excludeCIDRs': { always: null, shape: ['string'] },
     windowsRunAsService: { always: false },
     'winkernel.enableDSR': { always: false },
     'winkernel.forwardHealthCheckVip': { always: false },

@@ -1,7 +1,18 @@
 // Turns the fields of a configuration file into the texts of flags.
-import { isList, isObject, type Json, type JsonObject, jsonEqual, ownValue, parseDuration } from '@wherry/formats';
-import type { ConfigFormat, FixedField, FlagField } from './config-format.ts';
-import { checkType, type FieldType, unknownItemKeys } from './field-types.ts';
+import {
+  applyMergePatch,
+  decodeStruct,
+  isList,
+  isObject,
+  type Json,
+  type JsonObject,
+  jsonEqual,
+  ownValue,
+  parseDuration,
+  type Shape,
+} from '@wherry/formats';
+import { type ConfigFormat, type FixedField, type FlagField, nested } from './config-format.ts';
+import { shapeOfType } from './field-types.ts';
 import { whyRefused } from './fixed-flags.ts';
 import type { FlagSpec } from './flags.ts';
 
@@ -30,25 +41,17 @@ export function readFields(format: ConfigFormat, spec: FlagSpec, file: JsonObjec
   const problems: string[] = [];
   const visit = (path: string, value: Json): void => {
     const field = ownValue(format.fields, path);
-    const target = `${format.kind}.${path}`;
     if (field === undefined) {
-      if (Object.keys(format.fields).some((known) => known.startsWith(`${path}.`))) {
-        checkType(value, { struct: {} }, target);
-        visitAll(`${path}.`, (value ?? {}) as JsonObject);
-      } else {
-        warnings.push(unknownField(path));
-      }
+      for (const [key, inner] of Object.entries(value as JsonObject)) visit(`${path}.${key}`, inner);
       return;
     }
-    const type = typeOf(field, spec);
-    checkType(value ?? (type === 'duration' && !field.isNullable ? '' : null), type, target);
-    if (value === null) return;
     paths.push(path);
-    warnings.push(...unknownItemKeys(value, type).map((key) => unknownField(`${path}.${key}`)));
-    const isZero = value === '' || value === 0 || (type === 'duration' && parseDuration(String(value)) === 0);
+    const shape = shapeOf(field, spec);
+    const isDuration = shape === 'validDuration' || shape === 'nullableDuration';
+    const isZero = value === '' || value === 0 || (isDuration && parseDuration(String(value)) === 0);
     if (isZero && !field.keepsZero) return;
     if ('always' in field) {
-      if (isAsAlways(field, type, value)) return;
+      if (isAsAlways(field, isDuration, value)) return;
       const problem = fixedProblem(field, value);
       const reason = field.always === null ? 'it is not supported' : `it is always ${JSON.stringify(field.always)}`;
       if (problem === undefined) warnings.push(`field "${path}" has no effect: ${reason}`);
@@ -65,36 +68,42 @@ export function readFields(format: ConfigFormat, spec: FlagSpec, file: JsonObjec
       set.push({ path, field, texts });
     }
   };
-  const visitAll = (prefix: string, object: JsonObject): void => {
-    for (const [key, value = null] of Object.entries(object)) {
-      // A key with a dot is no path, although it looks like one.
-      if (key.includes('.')) visit(`${prefix}['${key}']`, value);
-      else visit(prefix + key, value);
-    }
-  };
-  const { apiVersion: _version, kind: _kind, ...fields } = file;
-  visitAll('', fields);
+  for (const [key, value] of Object.entries(decode(format, spec, file, warnings))) visit(key, value);
   return { set, paths, warnings, problems };
 }
 
-const unknownField = (path: string): string => `field "${path}" has no effect: it is unknown or not supported`;
-
-function typeOf(field: FlagField | FixedField, spec: FlagSpec): FieldType {
-  if (field.type !== undefined) return field.type;
-  if ('always' in field) {
-    if (typeof field.always === 'boolean') return 'bool';
-    return typeof field.always === 'number' ? 'int32' : 'string';
+/** Adds a warning for each unknown field. */
+function decode({ fields, kind }: ConfigFormat, spec: FlagSpec, file: JsonObject, warnings: string[]): JsonObject {
+  let shape: Json = {};
+  for (const [path, field] of Object.entries(fields)) {
+    shape = applyMergePatch(shape, nested(path.split('.'), shapeOf(field, spec)));
   }
-  if (field.isFloat) return 'float32';
-  const kind = field.isJoined ? 'string' : (spec[field.flag]?.kind ?? 'string');
-  if (kind === 'integer') return 'int32';
-  if (kind === 'boolean') return 'bool';
-  if (kind !== 'list') return kind;
-  return field.separator === undefined ? { list: 'string' } : { map: field.values ?? 'string' };
+  const onUnknownField = (path: string, key: string): void => {
+    // A key with a dot is no path, although it looks like one.
+    const shown = key.includes('.') ? `${path.slice(0, -key.length)}['${key}']` : path;
+    warnings.push(`field "${shown}" has no effect: it is unknown or not supported`);
+  };
+  const { apiVersion: _version, kind: _kind, ...content } = file;
+  return decodeStruct(content, shape as Record<string, 'any'>, { onUnknownField, structName: kind }) as JsonObject;
 }
 
-function isAsAlways({ always }: FixedField, type: FieldType, value: Json): boolean {
-  if (type === 'duration') return parseDuration(String(value)) === parseDuration(String(always));
+function shapeOf(field: FlagField | FixedField, spec: FlagSpec): Shape {
+  if (field.shape !== undefined) return field.shape;
+  if (field.type !== undefined) return shapeOfType(field.type, field.isNullable ?? false);
+  if ('always' in field) {
+    if (typeof field.always === 'boolean') return 'boolean';
+    return typeof field.always === 'number' ? 'int32' : 'string';
+  }
+  if (field.isFloat) return 'float';
+  const kind = field.isJoined ? 'string' : (spec[field.flag]?.kind ?? 'string');
+  if (kind === 'integer') return 'int32';
+  if (kind === 'duration') return shapeOfType(kind, field.isNullable ?? false);
+  if (kind !== 'list') return kind;
+  return field.separator === undefined ? ['string'] : { '*': shapeOfType(field.values ?? 'string') };
+}
+
+function isAsAlways({ always }: FixedField, isDuration: boolean, value: Json): boolean {
+  if (isDuration) return parseDuration(String(value)) === parseDuration(String(always));
   if (always === null) return typeof value === 'object' && Object.keys(value ?? {}).length === 0;
   return jsonEqual(value, always);
 }
@@ -112,9 +121,8 @@ function fixedProblem({ choices, range, isStricter, lacks }: FixedField, value: 
   return isStricter?.(String(value)) ? whyRefused(lacks) : undefined;
 }
 
-/** As in Go, null in a list or a map is the zero value. */
-function textsOf({ separator, item, values }: FlagField, value: Json): readonly string[] {
-  if (isList(value)) return value.map((each) => item?.toFlag((each ?? {}) as JsonObject) ?? String(each ?? ''));
+function textsOf({ separator, item }: FlagField, value: Json): readonly string[] {
+  if (isList(value)) return value.map((each) => item?.toFlag(each as JsonObject) ?? String(each));
   if (!isObject(value)) return [String(value)];
-  return Object.entries(value).map(([key, each]) => `${key}${separator}${each ?? (values === 'bool' ? false : '')}`);
+  return Object.entries(value).map(([key, each]) => `${key}${separator}${each}`);
 }

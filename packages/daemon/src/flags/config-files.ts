@@ -2,10 +2,21 @@
 // Upstream: cmd/kubelet/app/server.go, loadConfigFile and mergeKubeletConfigurations.
 import { readdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { applyMergePatch, byBytes, explaining, isObject, type Json, type JsonObject, messageOf } from '@wherry/formats';
+import {
+  applyMergePatch,
+  byBytes,
+  checkKind,
+  checkStrictly,
+  explaining,
+  isObject,
+  type Json,
+  type JsonObject,
+  messageOf,
+  pick,
+} from '@wherry/formats';
 import { CONFIG_BYTES_MAX } from '../files/limits.ts';
 import { type ReadFields, readFields } from './config-fields.ts';
-import type { ConfigFormat } from './config-format.ts';
+import { type ConfigFormat, nested } from './config-format.ts';
 import type { FlagSpec } from './flags.ts';
 import { foldKeyCase } from './key-case.ts';
 
@@ -81,16 +92,8 @@ function decode(format: ConfigFormat, path: string, isLenient: boolean, readByte
   if (/^\s*\{/.test(String(source))) JSON.parse(String(source));
   const { value, repeatedKeys } = format.parse(source);
   const fields = isObject(value as Json) ? (value as JsonObject) : {};
-  if (repeatedKeys !== undefined && !isLenient) throw new Error(`strict decoding error: ${repeatedKeys}`);
-  const inAnyCase = (name: string) =>
-    Object.entries(fields).findLast(([key]) => key.toLowerCase() === name.toLowerCase())?.[1];
-  const [apiVersion, kind] = ['apiVersion', 'kind'].map((name) => (isLenient ? inAnyCase(name) : fields[name]));
-  const wanted = `write apiVersion: ${format.apiVersion} and kind: ${format.kind}`;
-  if (!kind || !apiVersion) throw new Error(`Object '${kind ? 'apiVersion' : 'Kind'}' is missing: ${wanted}`);
-  if (apiVersion !== format.apiVersion || kind !== format.kind)
-    throw new Error(
-      `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)}: ${wanted}`,
-    );
+  if (!isLenient) checkStrictly(repeatedKeys);
+  checkKind(isLenient ? fields : pick(fields, 'apiVersion', 'kind'), { forms: [format] });
   return { fields, repeatedKeys };
 }
 
@@ -107,8 +110,7 @@ function withAbsolutePaths(format: ConfigFormat, spec: FlagSpec, fields: JsonObj
   let result: Json = fields;
   for (const { path, field, texts } of readFields(format, spec, fields).set) {
     if (!field.isPath || !texts[0]) continue;
-    const patch = path.split('.').reduceRight<Json>((inner, key) => ({ [key]: inner }), resolve(folder, texts[0]));
-    result = applyMergePatch(result, patch);
+    result = applyMergePatch(result, nested(path.split('.'), resolve(folder, texts[0])));
   }
   return result as JsonObject;
 }

@@ -1,14 +1,16 @@
 // How the fields of a daemon's configuration file correspond to its flags.
-import { applyMergePatch, formatDuration, type Gated, type Json, type JsonObject } from '@wherry/formats';
+import { applyMergePatch, formatDuration, type Gated, type Json, type JsonObject, type Shape } from '@wherry/formats';
 import type { FieldType } from './field-types.ts';
 import type { FlagSpec, FlagValue } from './flags.ts';
 
 interface Field {
   /** By default it follows from the flag's kind, or from `always`. */
+  readonly shape?: Shape;
+  /** @deprecated Use `shape`. */
   readonly type?: FieldType;
   /** 0 or "" is a value. Otherwise it means the default, as Go's zero values do. */
   readonly keepsZero?: true;
-  /** A duration that may be null. Go's decoder refuses that unless the field is a pointer. */
+  /** @deprecated Use the shape `nullableDuration`. */
   readonly isNullable?: true;
 }
 
@@ -71,7 +73,7 @@ export interface ConfigFormat {
 
 export const featureGatesField: FlagField = { flag: 'feature-gates', separator: '=', values: 'bool' };
 
-/** Logs are not buffered. kubeadm writes these fields into each configuration. */
+/** Logs are not buffered. kubeadm writes these fields into each configuration. Their released form has `type`. */
 export const fixedLoggingFields: Readonly<Record<string, FixedField>> = {
   'logging.flushFrequency': { always: 0, type: 'period' },
   'logging.options.json.infoBufferSize': { always: '0', type: 'quantity' },
@@ -90,10 +92,14 @@ export function configurationOf(
   let configuration: Json = {};
   for (const [path, field] of Object.entries(fields)) {
     const value = 'always' in field ? field.always : fieldValue(field, spec, values[field.flag]);
-    const nested = path.split('.').reduceRight<Json>((inner, key) => ({ [key]: inner }), value);
-    if (value !== null) configuration = applyMergePatch(configuration, nested);
+    if (value !== null) configuration = applyMergePatch(configuration, nested(path.split('.'), value));
   }
   return configuration as JsonObject;
+}
+
+/** An object that has only this value, below these keys. */
+export function nested(keys: readonly string[], value: Json): Json {
+  return keys.reduceRight<Json>((inner, key) => ({ [key]: inner }), value);
 }
 
 function fieldValue(field: FlagField, spec: FlagSpec, value: FlagValue | undefined): Json {

@@ -158,3 +158,21 @@ it("gives the format's rules the gates of both the file and the command line", (
     '[["NodeLogQuery",false],["WatchList",true]]',
   );
 });
+
+it('reads a format that has the field types of release 0.5.0', () => {
+  const item = { struct: { on: 'bool', share: 'float32', waits: { map: 'duration' } } };
+  const fields = {
+    items: { always: null, type: { list: item } },
+    wait: { always: '1s', type: 'duration' },
+    period: { flag: 'period', isNullable: true },
+  };
+  const own = { ...daemon, configFormat: { ...configFormat, fields } };
+  const read = (content) => configure(spec, givenFlags(spec, [file(content)], {}), own, readBytes);
+  const items = [{ on: true, share: 0.5, waits: { a: null }, off: true }];
+  expect(read({ items, wait: '1000ms', period: null }).warnings).toEqual([
+    'field "items[0].off" has no effect: it is unknown or not supported',
+    'field "items" has no effect: it is not supported',
+  ]);
+  expect(() => read({ items: [{ on: 1 }] })).toThrow('Example.items.on of type bool');
+  expect(() => read({ wait: null })).toThrow('invalid duration "" in Example.wait');
+});

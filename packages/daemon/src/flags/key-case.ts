@@ -1,7 +1,7 @@
 // Upstream decodes the merged drop-ins with Go's encoding/json, which matches keys in any case. It reads the keys in
 // the order of their bytes, so a key in another case loses to the right one if that comes later and has a value.
 import { applyMergePatch, isObject, type Json, type JsonObject, ownValue } from '@wherry/formats';
-import type { ConfigFormat } from './config-format.ts';
+import { type ConfigFormat, nested } from './config-format.ts';
 
 type Keys = readonly string[];
 
@@ -43,8 +43,4 @@ function leavesOf(value: Json, keys: Keys): readonly (readonly [Keys, Json])[] {
 
 function valueAt(object: Json, keys: Keys): Json {
   return keys.reduce<Json>((outer, key) => (isObject(outer) ? (ownValue(outer, key) ?? null) : null), object);
-}
-
-function nested(keys: Keys, value: Json): Json {
-  return keys.reduceRight<Json>((inner, key) => ({ [key]: inner }), value);
 }

@@ -1,12 +1,13 @@
 // The fields of KubeletConfiguration that this kubelet does not act on.
 // Upstream: k8s.io/kubelet/config/v1beta1/types.go, and pkg/kubelet/apis/config/validation.
-import { type FieldType, type FixedField, fixedLoggingFields } from '@wherry/daemon';
+import { type FixedField, fixedLoggingFields } from '@wherry/daemon';
+import type { Shape } from '@wherry/formats';
 import { oneWayFlags } from './fixed-flags.ts';
 
-const unsupported = (type: FieldType): FixedField => ({ always: null, type });
-const period = (always: string): FixedField => ({ always, type: 'duration' });
+const unsupported = (shape: Shape): FixedField => ({ always: null, shape });
+const period = (always: string): FixedField => ({ always, shape: 'validDuration' });
 
-const options: FieldType = { map: 'string' };
+const options: Shape = { '*': 'string' };
 
 export const fixedKubeletFields: Readonly<Record<string, FixedField>> = {
   ...fixedLoggingFields,
@@ -16,7 +17,7 @@ export const fixedKubeletFields: Readonly<Record<string, FixedField>> = {
   enableSystemLogQuery: { always: false },
   showHiddenMetricsForVersion: unsupported('string'),
   'tracing.endpoint': unsupported('string'),
-  'tracing.samplingRatePerMillion': { always: null, type: 'int32', range: [0, 1_000_000] },
+  'tracing.samplingRatePerMillion': { always: null, shape: 'int32', range: [0, 1_000_000] },
 
   syncFrequency: period('1m0s'),
   fileCheckFrequency: period('20s'),
@@ -34,7 +35,7 @@ export const fixedKubeletFields: Readonly<Record<string, FixedField>> = {
   enforceNodeAllocatable: {
     ...oneWayFlags['enforce-node-allocatable'],
     always: ['pods'],
-    type: { list: 'string' },
+    shape: ['string'],
     choices: [
       'pods',
       'none',
@@ -44,34 +45,32 @@ export const fixedKubeletFields: Readonly<Record<string, FixedField>> = {
       'system-reserved-compressible',
     ],
   },
-  reservedMemory: unsupported({ list: { struct: { numaNode: 'int32', limits: { map: 'quantity' } } } }),
+  reservedMemory: unsupported([{ numaNode: 'int32', limits: { '*': 'quantity' } }]),
   qosReserved: unsupported(options),
   cpuCFSQuota: { always: true },
-  cpuCFSQuotaPeriod: { ...period('100ms'), isNullable: true },
+  cpuCFSQuotaPeriod: { ...period('100ms'), shape: 'nullableDuration' },
   cpuManagerPolicy: oneWayFlags['cpu-manager-policy'],
   cpuManagerPolicyOptions: unsupported(options),
   memoryManagerPolicy: oneWayFlags['memory-manager-policy'],
-  memoryThrottlingFactor: { always: null, type: 'float32', range: [0, 1] },
+  memoryThrottlingFactor: { always: null, shape: 'float', range: [0, 1] },
   'memorySwap.swapBehavior': { always: 'NoSwap', choices: ['NoSwap', 'LimitedSwap'] },
   topologyManagerPolicy: oneWayFlags['topology-manager-policy'],
   topologyManagerPolicyOptions: unsupported(options),
   topologyManagerScope: { always: 'container', choices: ['container', 'pod'] },
-  singleProcessOOMKill: unsupported('bool'),
+  singleProcessOOMKill: unsupported('boolean'),
   kernelMemcgNotification: { always: false },
   evictionMinimumReclaim: unsupported(options),
   localStorageCapacityIsolation: { always: true },
-  maxOpenFiles: { ...oneWayFlags['max-open-files'], type: 'int64' },
+  maxOpenFiles: { ...oneWayFlags['max-open-files'], shape: 'int64' },
   oomScoreAdj: { always: 0, range: [-1000, 1000] },
-  'userNamespaces.idsPerPod': { always: null, type: 'int64', range: [65_536, 2 ** 32 - 1] },
+  'userNamespaces.idsPerPod': { always: null, shape: 'int64', range: [65_536, 2 ** 32 - 1] },
 
-  staticPodURLHeader: unsupported({ map: { list: 'string' } }),
+  staticPodURLHeader: unsupported({ '*': ['string'] }),
   runOnce: { always: false, isStricter: () => true },
   imageServiceEndpoint: unsupported('string'),
   containerLogMaxWorkers: { always: 1, range: [1], keepsZero: true },
   configMapAndSecretChangeDetectionStrategy: { always: null, choices: ['Get', 'Cache', 'Watch'] },
-  shutdownGracePeriodByPodPriority: unsupported({
-    list: { struct: { priority: 'int32', shutdownGracePeriodSeconds: 'int64' } },
-  }),
+  shutdownGracePeriodByPodPriority: unsupported([{ priority: 'int32', shutdownGracePeriodSeconds: 'int64' }]),
   enableControllerAttachDetach: { always: true },
   volumePluginDir: unsupported('string'),
   contentType: { always: 'application/json' },

@@ -133,6 +133,8 @@ const kubelet = ofNodeDaemon({
     'an unknown swap behaviour': 'memorySwap: { swapBehavior: Swap }',
     'an unknown hairpin mode': 'hairpinMode: hairpin',
     'an unknown cgroup driver': 'cgroupDriver: system',
+    'a number beyond 64 bits': 'podPidsLimit: -1e19',
+    'a second kind of another type': 'KIND: 7\nKind: KubeletConfiguration',
     'a single run': 'runOnce: true',
     'a gate as a string': 'featureGates: { ContextualLogging: "true" }',
     'a locked gate': 'featureGates: { SidecarContainers: false }',
