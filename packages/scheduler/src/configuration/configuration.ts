@@ -1,40 +1,5 @@
-import type { PluginArguments } from '../plugins/arguments.ts';
-
-/** The fields of upstream's KubeSchedulerConfiguration (kubescheduler.config.k8s.io/v1) that have an effect here. */
-export interface SchedulerConfiguration {
-  readonly apiVersion: 'kubescheduler.config.k8s.io/v1';
-  readonly kind: 'KubeSchedulerConfiguration';
-  readonly clientConnection?: { readonly kubeconfig?: string; readonly qps?: number; readonly burst?: number };
-  readonly leaderElection?: LeaderElectionConfiguration;
-  readonly enableProfiling?: boolean;
-  /** @default 1 */
-  readonly podInitialBackoffSeconds?: number;
-  /** @default 10 */
-  readonly podMaxBackoffSeconds?: number;
-  /**
-   * The search stops after this percentage of all nodes is found feasible.
-   * @default 0, which adapts to the cluster size
-   */
-  readonly percentageOfNodesToScore?: number;
-  readonly profiles?: readonly ProfileConfiguration[];
-  readonly extenders?: readonly ExtenderConfiguration[];
-}
-
-export interface LeaderElectionConfiguration {
-  readonly leaderElect?: boolean;
-  readonly leaseDuration?: string;
-  readonly renewDeadline?: string;
-  readonly retryPeriod?: string;
-  readonly resourceLock?: string;
-  readonly resourceName?: string;
-  readonly resourceNamespace?: string;
-}
-
-export interface PluginSet {
-  readonly enabled?: readonly { readonly name: string; readonly weight?: number }[];
-  /** `*` stands for all. */
-  readonly disabled?: readonly { readonly name: string }[];
-}
+// The fields of KubeSchedulerConfiguration. Upstream: k8s.io/kube-scheduler/config/v1/types.go.
+import type { Decoded } from '@wherry/formats';
 
 export const EXTENSION_POINTS = [
   'preEnqueue',
@@ -53,46 +18,83 @@ export const EXTENSION_POINTS = [
 
 export type ExtensionPoint = (typeof EXTENSION_POINTS)[number];
 
-export interface ProfileConfiguration {
-  /** @default 'default-scheduler' */
-  readonly schedulerName?: string;
-  readonly percentageOfNodesToScore?: number;
-  readonly plugins?: Readonly<Partial<Record<ExtensionPoint | 'multiPoint', PluginSet>>>;
-  readonly pluginConfig?: readonly {
-    readonly name: string;
-    readonly args?: PluginArguments[keyof PluginArguments];
-  }[];
-}
+const pluginList = [{ 'name!': 'string', weight: 'int32' }] as const;
+/** In `disabled`, the name `*` stands for all. */
+const pluginSet = { enabled: pluginList, disabled: pluginList } as const;
+type PluginSets = Record<ExtensionPoint | 'multiPoint', typeof pluginSet>;
+
+const profileShape = {
+  schedulerName: 'string',
+  percentageOfNodesToScore: 'int32',
+  plugins: Object.fromEntries(['multiPoint', ...EXTENSION_POINTS].map((point) => [point, pluginSet])) as PluginSets,
+  /** The shape of `args` depends on the plugin. */
+  pluginConfig: [{ 'name!': 'string', args: 'any' }],
+} as const;
 
 /** A scheduler extender: an HTTP service that filters, scores, preempts or binds. */
-export interface ExtenderConfiguration {
-  readonly urlPrefix: string;
-  readonly filterVerb?: string;
-  readonly preemptVerb?: string;
-  readonly prioritizeVerb?: string;
-  readonly bindVerb?: string;
+const extenderShape = {
+  'urlPrefix!': 'string',
+  filterVerb: 'string',
+  preemptVerb: 'string',
+  prioritizeVerb: 'string',
+  bindVerb: 'string',
   /** Multiplies the extender's scores (0…10). */
-  readonly weight?: number;
-  readonly enableHTTPS?: boolean;
-  readonly tlsConfig?: {
-    readonly insecure?: boolean;
-    readonly serverName?: string;
-    readonly certFile?: string;
-    readonly keyFile?: string;
-    readonly caFile?: string;
-    readonly certData?: string;
-    readonly keyData?: string;
-    readonly caData?: string;
-  };
+  weight: 'int64',
+  enableHTTPS: 'boolean',
+  tlsConfig: {
+    insecure: 'boolean',
+    serverName: 'string',
+    certFile: 'string',
+    keyFile: 'string',
+    caFile: 'string',
+    certData: 'string',
+    keyData: 'string',
+    caData: 'string',
+  },
   /** @default 5s */
-  readonly httpTimeout?: string;
+  httpTimeout: 'validDuration',
   /** The extender caches nodes, so it is sent only their names. */
-  readonly nodeCacheCapable?: boolean;
+  nodeCacheCapable: 'boolean',
   /** The extender is called only for pods that request one of these; for all pods if empty. */
-  readonly managedResources?: readonly { readonly name: string; readonly ignoredByScheduler?: boolean }[];
+  managedResources: [{ 'name!': 'string', ignoredByScheduler: 'boolean' }],
   /** Scheduling continues without the extender if it fails. */
-  readonly ignorable?: boolean;
-}
+  ignorable: 'boolean',
+} as const;
+
+export const configurationShape = {
+  clientConnection: {
+    kubeconfig: 'string',
+    acceptContentTypes: 'string',
+    contentType: 'string',
+    qps: 'float',
+    burst: 'int32',
+  },
+  leaderElection: {
+    leaderElect: 'boolean',
+    leaseDuration: 'validDuration',
+    renewDeadline: 'validDuration',
+    retryPeriod: 'validDuration',
+    resourceLock: 'string',
+    resourceName: 'string',
+    resourceNamespace: 'string',
+  },
+  enableProfiling: 'boolean',
+  podInitialBackoffSeconds: 'int64',
+  podMaxBackoffSeconds: 'int64',
+  /** The search stops after this percentage of all nodes is found feasible. The default, 0, adapts to their number. */
+  percentageOfNodesToScore: 'int32',
+  'profiles!': [profileShape],
+  'extenders!': [extenderShape],
+  // These three fields have no effect.
+  parallelism: 'int32',
+  enableContentionProfiling: 'boolean',
+  delayCacheUntilActive: 'boolean',
+} as const;
+
+export type SchedulerConfiguration = Decoded<typeof configurationShape>;
+export type ProfileConfiguration = Decoded<typeof profileShape>;
+export type PluginSet = Decoded<typeof pluginSet>;
+export type ExtenderConfiguration = Decoded<typeof extenderShape>;
 
 export const DEFAULT_SCHEDULER_NAME = 'default-scheduler';
 

@@ -1,55 +1,71 @@
 // Decodes the text of `--config`, as upstream's strict decoder does.
-import { checkKind, parseTypedFile, type Source } from '@wherry/client';
-import { isObject, messageOf } from '@wherry/formats';
-import { Ajv, type ErrorObject } from 'ajv';
-import { ConfigurationError, type SchedulerConfiguration } from './configuration.ts';
-import { API_VERSION, configurationSchema } from './schema.ts';
+// Upstream: k8s.io/kube-scheduler/config/v1/types_pluginargs.go has the plugins' arguments.
+import { decodeStrictFile, decodeStrictly, type Source } from '@wherry/client';
+import { explaining, messageOf, ownValue, type Shape } from '@wherry/formats';
+import { ConfigurationError, configurationShape, type SchedulerConfiguration } from './configuration.ts';
 
-const forms = [{ apiVersion: API_VERSION, kind: 'KubeSchedulerConfiguration' }] as const;
+const apiVersion = 'kubescheduler.config.k8s.io/v1';
 
-const ajv = new Ajv({ allErrors: true, allowUnionTypes: true, strictTypes: false, useDefaults: true });
-const validate = ajv.compile(configurationSchema);
+const resources = [{ 'name!': 'string', weight: 'int64' }] as const;
+const curve = [{ 'utilization!': 'int32', 'score!': 'int32' }] as const;
+const nodeRules = [{ 'key!': 'string', 'operator!': 'string', values: ['string'] }] as const;
+const nodeTerm = { matchExpressions: nodeRules, matchFields: nodeRules } as const;
 
-/** The other lists hold objects. */
-const STRING_LISTS = ['values', 'ignoredResources', 'ignoredResourceGroups', 'matchLabelKeys'];
+export const argumentShapes = {
+  DefaultPreemption: { minCandidateNodesPercentage: 'int32', minCandidateNodesAbsolute: 'int32' },
+  DynamicResources: { filterTimeout: 'nullableDuration', bindingTimeout: 'nullableDuration' },
+  InterPodAffinity: { hardPodAffinityWeight: 'int32', ignorePreferredTermsOfExistingPods: 'boolean' },
+  NodeAffinity: {
+    addedAffinity: {
+      requiredDuringSchedulingIgnoredDuringExecution: { 'nodeSelectorTerms!': [nodeTerm] },
+      preferredDuringSchedulingIgnoredDuringExecution: [{ 'weight!': 'int32', 'preference!': nodeTerm }],
+    },
+  },
+  NodeResourcesFit: {
+    ignoredResources: ['string'],
+    ignoredResourceGroups: ['string'],
+    scoringStrategy: { 'type!': 'string', resources, requestedToCapacityRatio: { 'shape!': curve } },
+  },
+  NodeResourcesBalancedAllocation: { resources },
+  PodTopologySpread: {
+    defaultConstraints: [
+      {
+        labelSelector: 'any',
+        'maxSkew!': 'int32',
+        'topologyKey!': 'string',
+        'whenUnsatisfiable!': 'string',
+        minDomains: 'int32',
+        nodeAffinityPolicy: 'string',
+        nodeTaintsPolicy: 'string',
+        matchLabelKeys: ['string'],
+      },
+    ],
+    defaultingType: 'string',
+  },
+  VolumeBinding: { bindTimeoutSeconds: 'int64', shape: curve },
+} as const;
 
-/** Upstream's durations refuse null. */
-const DURATIONS = ['leaseDuration', 'renewDeadline', 'retryPeriod', 'httpTimeout'];
-
-/** @throws ConfigurationError with all problems */
+/** @throws ConfigurationError for a value of a wrong type, or for unknown and repeated keys */
 export function decodeConfiguration(source: Source): SchedulerConfiguration {
-  const { value, repeatedKeys } = parse(source);
-  const configuration = withoutNulls(value);
-  validate(configuration);
-  const problems = (validate.errors ?? []).filter(({ keyword }) => keyword !== 'if').map(problemOf);
-  if (repeatedKeys !== undefined) problems.unshift(`strict decoding error: ${repeatedKeys.replace(/\s+/g, ' ')}`);
-  if (problems.length > 0) throw new ConfigurationError(problems);
-  return configuration as SchedulerConfiguration;
-}
-
-function parse(source: Source): ReturnType<typeof parseTypedFile> {
   try {
-    const document = parseTypedFile(source);
-    checkKind(document.value, { forms });
-    return document;
+    const file = decodeStrictFile(source, [{ apiVersion, kind: 'KubeSchedulerConfiguration' }], configurationShape);
+    const profiles = file.profiles.map((profile, index) => {
+      const pluginConfig = (profile.pluginConfig ?? []).map(({ name, args = null }, entry) => {
+        const path = `profiles[${index}].pluginConfig[${entry}].args`;
+        return { name, args: explaining(path, () => decodeArguments(name, args)) };
+      });
+      return { ...profile, pluginConfig };
+    });
+    return { ...file, profiles };
   } catch (error) {
     throw new ConfigurationError([messageOf(error)]);
   }
 }
 
-/** As in Go, a field that is null is absent, and an item that is null has its zero value. */
-function withoutNulls(value: unknown, field = ''): unknown {
-  if (Array.isArray(value)) {
-    const zero = STRING_LISTS.includes(field) ? '' : {};
-    return value.map((item) => withoutNulls(item ?? zero));
-  }
-  if (!isObject(value)) return value;
-  const present = Object.entries(value).filter(([name, child]) => child !== null || DURATIONS.includes(name));
-  return Object.fromEntries(present.map(([name, child]) => [name, withoutNulls(child, name)]));
-}
-
-function problemOf({ instancePath, message, params }: ErrorObject): string {
-  const unknown = (params as { additionalProperty?: string }).additionalProperty;
-  const path = instancePath === '' ? 'the file' : instancePath.slice(1).replaceAll('/', '.');
-  return unknown === undefined ? `${path} ${message}` : `${path}: strict decoding error: unknown field "${unknown}"`;
+/** As upstream, this does not read the arguments of a plugin that takes none or does not exist. */
+function decodeArguments(plugin: string, value: unknown): object {
+  const shape = ownValue<Readonly<Record<string, Shape>>>(argumentShapes, plugin);
+  if (shape === undefined) return {};
+  const form = { apiVersion, kind: `${plugin}Args` };
+  return decodeStrictly({ value, repeatedKeys: undefined }, { forms: [form], assumed: form, shape });
 }

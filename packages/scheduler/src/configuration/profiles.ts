@@ -12,7 +12,7 @@ import {
   type ProfileConfiguration,
 } from './configuration.ts';
 import { extendsPoint } from './extension-points.ts';
-import { validateArguments } from './validate-arguments.ts';
+import { outOfRange, validateArguments } from './validate-arguments.ts';
 
 interface Enabled {
   readonly name: string;
@@ -44,7 +44,7 @@ export function makeProfile(configuration: ProfileConfiguration = {}, common: Co
   const partsOf = (name: string): PluginParts => {
     const known = instances.get(name);
     if (known !== undefined) return known;
-    const given = pluginConfig.find((entry) => entry.name === name)?.args;
+    const given = pluginConfig.find((entry) => entry.name === name)?.args as object | undefined;
     const args = name === 'NodeResourcesFit' ? withIgnored(given, common.ignoredResources) : given;
     const isOff = name === 'DynamicResources' && !isGateOn(common, 'DynamicResourceAllocation');
     const parts = isOff ? {} : (registry.get(name)?.make(args) ?? {});
@@ -122,12 +122,13 @@ function validatePlugins({ plugins = {}, pluginConfig = [] }: ProfileConfigurati
   for (const point of ['multiPoint', ...EXTENSION_POINTS] as const) {
     const { enabled = [], disabled = [] } = plugins[point] ?? {};
     const seen = new Set<string>();
-    for (const [index, { name }] of enabled.entries()) {
+    for (const [index, { name, weight }] of enabled.entries()) {
       const plugin = `plugins.${point}.enabled[${index}].name: plugin "${name}"`;
       if (!registry.has(name)) problems.push(`${plugin} does not exist`);
       else if (!extendsPoint(name, point)) problems.push(`${plugin} does not extend ${point}`);
       if (seen.has(name)) problems.push(`${plugin} already registered`);
       seen.add(name);
+      problems.push(...outOfRange(`plugins.${point}.enabled[${index}].weight`, weight, 0));
     }
     for (const { name } of disabled) {
       if (registry.get(name)?.isFixed === true && !isReplaced(point, name, plugins)) {

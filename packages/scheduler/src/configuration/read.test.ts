@@ -8,6 +8,11 @@ const configOf = (name: string, args: string) => `profiles: [{ pluginConfig: [{ 
 const spread = '{ maxSkew: 1, topologyKey: zone, whenUnsatisfiable: ScheduleAnyway }';
 const curve = (from: number, to: number) =>
   `requestedToCapacityRatio: { shape: [{ utilization: ${from}, score: 0 }, { utilization: ${to}, score: 10 }] }`;
+const ratio = (value: string) =>
+  configOf(
+    'NodeResourcesFit',
+    `scoringStrategy: { type: RequestedToCapacityRatio, requestedToCapacityRatio: ${value} }`,
+  );
 
 describe('readConfiguration', () => {
   it('leaves out DynamicResources when its feature gate is off', () => {
@@ -53,26 +58,49 @@ profiles:
     expect(boundWithin(`profiles: [{ plugins: ${plugins} }]`)).toBeUndefined();
   });
 
-  it('reports all errors at once', () => {
+  it('reports all unknown and repeated keys at once', () => {
+    const text = `${head}shiny: null\nprofiles: []\nprofiles: [{ plugins: { filter: { enabled: [{ nam: x }] } } }]`;
+    const mistakes = [
+      'strict decoding error: yaml: unmarshal errors: line 5: key "profiles" already set in map',
+      'unknown field "shiny"',
+      'unknown field "profiles[0].plugins.filter.enabled[0].nam"',
+    ];
+    expect(() => readConfiguration(text)).toThrow(new ConfigurationError([mistakes.join(', ')]));
+  });
+
+  it('reports all invalid values at once', () => {
     const text = `${head}
 podMaxBackoffSeconds: 0
-shiny: true
 profiles:
-- plugins: { filter: { enabled: [{ nam: x }] } }
+- plugins: { filter: { enabled: [{}] } }
   pluginConfig: [{ name: InterPodAffinity, args: { hardPodAffinityWeight: 101 } }]
 `;
     const mistakes = [
-      'the file: strict decoding error: unknown field "shiny"',
-      'podMaxBackoffSeconds must be >= 1',
-      "profiles.0.plugins.filter.enabled.0 must have required property 'name'",
-      'profiles.0.plugins.filter.enabled.0: strict decoding error: unknown field "nam"',
-      'profiles.0.pluginConfig.0.args.hardPodAffinityWeight must be <= 100',
+      'podMaxBackoffSeconds must be at least podInitialBackoffSeconds',
+      'profiles[0].plugins.filter.enabled[0].name: plugin "" does not exist',
+      'profiles[0].pluginConfig: InterPodAffinity: hardPodAffinityWeight: Invalid value: 101: not in valid range [0-100]',
     ];
     expect(() => readConfiguration(text)).toThrow(new ConfigurationError(mistakes));
   });
 
   it.each([
     ['profiles: [{ plugins: { filter: { enabled: [{ name: Magic }] } } }]', 'plugin "Magic" does not exist'],
+    ['podInitialBackoffSeconds: 0', 'podInitialBackoffSeconds: Invalid value: 0: must be 1 or greater'],
+    ['percentageOfNodesToScore: 101', 'percentageOfNodesToScore: Invalid value: 101'],
+    ['extenders: [{ httpTimeout: -1s }]', 'extenders[0].httpTimeout: Invalid value: "-1s"'],
+    [configOf('NodeAffinity', 'a: b'), 'profiles[0].pluginConfig[0].args: strict decoding error: unknown field "a"'],
+    [configOf('DefaultPreemption', 'minCandidateNodesPercentage: 101'), 'Percentage: Invalid value: 101'],
+    [configOf('DefaultPreemption', 'minCandidateNodesAbsolute: -1'), 'Absolute: Invalid value: -1'],
+    [configOf('DynamicResources', 'bindingTimeout: 1s'), 'bindingTimeout: Forbidden'],
+    [configOf('PodTopologySpread', 'defaultingType: list'), 'defaultingType: Unsupported value: "list"'],
+    [configOf('PodTopologySpread', 'defaultConstraints: [{}]'), /maxSkew: Invalid.*topologyKey: Invalid.*Unsupported/],
+    [configOf('PodTopologySpread', 'defaultConstraints: [{ labelSelector: {} }]'), 'labelSelector: Forbidden'],
+    [configOf('NodeResourcesFit', 'scoringStrategy: { resources: [{ weight: 101 }] }'), 'weight: Invalid value: 101'],
+    [ratio('{}'), 'shape: Required value'],
+    [
+      ratio('{ shape: [{ utilization: 101, score: 11 }] }'),
+      /utilization: Invalid value: 101.*score: Invalid value: 11/,
+    ],
     ['profiles: [{}, {}]', 'Duplicate value: "default-scheduler"'],
     ['profiles: [{ plugins: { multiPoint: { disabled: [{ name: DefaultBinder }] } } }]', 'cannot be disabled'],
     ['extenders: [{ urlPrefix: "http://x", prioritizeVerb: p }]', 'must have a positive weight'],

@@ -6,6 +6,7 @@ import type { QueueLimits } from '../queue/scheduling-queue.ts';
 import { ConfigurationError, type SchedulerConfiguration } from './configuration.ts';
 import { decodeConfiguration } from './decode.ts';
 import { makeProfile } from './profiles.ts';
+import { negativeDuration, outOfRange } from './validate-arguments.ts';
 import { configurationWarnings } from './warnings.ts';
 
 export interface ReadConfiguration {
@@ -16,16 +17,22 @@ export interface ReadConfiguration {
   readonly warnings: readonly string[];
 }
 
+type Backoff = Readonly<Record<'podInitialBackoffSeconds' | 'podMaxBackoffSeconds', number>>;
+
 /**
- * Parses and validates the `--config` file.
- * @throws ConfigurationError with all problems
+ * Decodes the `--config` file, gives it its defaults and validates it.
+ * @throws ConfigurationError with the problems of decoding, or else with all those of validation
  */
 export function readConfiguration(source: Source, gates?: Gates): ReadConfiguration {
-  const configuration = decodeConfiguration(source);
-  const { podInitialBackoffSeconds: initial = 1, podMaxBackoffSeconds: max = 10 } = configuration;
+  const configuration = withDefaults(decodeConfiguration(source));
+  const { podInitialBackoffSeconds: initial, podMaxBackoffSeconds: max } = configuration;
   const problems = [
+    ...outOfRange('parallelism', configuration.parallelism, 1),
+    ...outOfRange('clientConnection.burst', configuration.clientConnection?.burst, 0),
+    ...outOfRange('percentageOfNodesToScore', configuration.percentageOfNodesToScore, 0, 100),
+    ...outOfRange('podInitialBackoffSeconds', initial, 1),
     ...(max < initial ? ['podMaxBackoffSeconds must be at least podInitialBackoffSeconds'] : []),
-    ...validateLock(configuration),
+    ...validateElection(configuration),
     ...validateExtenders(configuration),
   ];
   const profiles = buildProfiles(configuration, problems, gates);
@@ -34,22 +41,30 @@ export function readConfiguration(source: Source, gates?: Gates): ReadConfigurat
   return { configuration, profiles, limits, warnings: configurationWarnings(configuration) };
 }
 
+/** Each plugin has the defaults of its arguments, and the flags have those of the connection and the election. */
+function withDefaults(file: SchedulerConfiguration): SchedulerConfiguration & Backoff {
+  const profiles = file.profiles.length > 0 ? file.profiles : [{}];
+  return { podInitialBackoffSeconds: 1, podMaxBackoffSeconds: 10, ...file, profiles };
+}
+
 function buildProfiles(
   configuration: SchedulerConfiguration,
   problems: string[],
   gates: Gates | undefined,
 ): readonly Profile[] {
-  const profiles = configuration.profiles?.length ? configuration.profiles : [{}];
-  const { extenders = [], percentageOfNodesToScore } = configuration;
+  const { profiles, extenders, percentageOfNodesToScore } = configuration;
   // NodeResourcesFit ignores the resources that extenders mark ignoredByScheduler.
   const ignored = extenders.flatMap(({ managedResources = [] }) =>
     managedResources.filter(({ ignoredByScheduler }) => ignoredByScheduler === true).map(({ name }) => name),
   );
   const built: Profile[] = [];
   profiles.forEach((profile, index) => {
-    if (profiles.length > 1 && profile.schedulerName === undefined) {
+    if (profile.schedulerName === '' || (profiles.length > 1 && profile.schedulerName === undefined)) {
       problems.push(`profiles[${index}].schedulerName: Required value`);
     }
+    problems.push(
+      ...outOfRange(`profiles[${index}].percentageOfNodesToScore`, profile.percentageOfNodesToScore, 0, 100),
+    );
     try {
       built.push(makeProfile(profile, { percentageOfNodesToScore, ignoredResources: ignored, gates }));
     } catch (error) {
@@ -64,16 +79,21 @@ function buildProfiles(
   return built;
 }
 
-function validateLock({ leaderElection = {} }: SchedulerConfiguration): readonly string[] {
+function validateElection({ leaderElection = {} }: SchedulerConfiguration): readonly string[] {
   const { leaderElect = true, resourceLock } = leaderElection;
-  if (!leaderElect || !resourceLock || resourceLock === 'leases') return [];
-  return [`leaderElection.resourceLock: Invalid value: "${resourceLock}": resourceLock value must be "leases"`];
+  const durations = ['leaseDuration', 'renewDeadline', 'retryPeriod'] as const;
+  const problems = durations.flatMap((field) => negativeDuration(`leaderElection.${field}`, leaderElection[field]));
+  if (leaderElect && resourceLock && resourceLock !== 'leases') {
+    problems.push(`leaderElection.resourceLock: Invalid value: "${resourceLock}": resourceLock value must be "leases"`);
+  }
+  return problems;
 }
 
-function validateExtenders({ extenders = [] }: SchedulerConfiguration): readonly string[] {
+function validateExtenders({ extenders }: SchedulerConfiguration): readonly string[] {
   const problems: string[] = [];
   const managed = new Set<string>();
-  extenders.forEach(({ prioritizeVerb = '', weight = 0, managedResources = [] }, index) => {
+  extenders.forEach(({ prioritizeVerb = '', weight = 0, httpTimeout, managedResources = [] }, index) => {
+    problems.push(...negativeDuration(`extenders[${index}].httpTimeout`, httpTimeout));
     for (const { name } of managedResources) {
       const invalid = `extenders[${index}].managedResources: Invalid value: "${name}"`;
       if (!isExtendedResourceName(name)) problems.push(`${invalid}: is an invalid extended resource name`);

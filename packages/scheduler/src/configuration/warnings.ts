@@ -1,10 +1,10 @@
 import { registry } from '../plugins/registry.ts';
 import { EXTENSION_POINTS, type ProfileConfiguration, type SchedulerConfiguration } from './configuration.ts';
+import { argumentShapes } from './decode.ts';
 import { extendsPoint } from './extension-points.ts';
-import { pluginArguments } from './schema.ts';
 
 /** The entries of a valid configuration that cannot do what their author meant. */
-export function configurationWarnings({ profiles = [], extenders = [] }: SchedulerConfiguration): readonly string[] {
+export function configurationWarnings({ profiles, extenders }: SchedulerConfiguration): readonly string[] {
   const warnings = profiles.flatMap((profile, index) =>
     profileWarnings(profile).map((warning) => `profiles[${index}].${warning}`),
   );
@@ -25,7 +25,7 @@ function profileWarnings({ plugins = {}, pluginConfig = [] }: ProfileConfigurati
     }
   }
   for (const [index, { name }] of pluginConfig.entries()) {
-    if (Object.hasOwn(pluginArguments, name)) continue;
+    if (Object.hasOwn(argumentShapes, name)) continue;
     const reason = registry.has(name) ? 'takes no arguments' : 'does not exist';
     warnings.push(`pluginConfig[${index}] has no effect: plugin "${name}" ${reason}`);
   }

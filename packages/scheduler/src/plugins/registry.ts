@@ -34,7 +34,7 @@ export interface RegisteredPlugin {
   make(args: object | undefined): PluginParts;
 }
 
-/** Registers a plugin with arguments, which the configuration schema has validated. */
+/** Registers a plugin with arguments, which `validateArguments` has checked. */
 function withArguments<Name extends keyof PluginArguments>(
   _name: Name,
   weight: number,
