@@ -4,7 +4,8 @@ import { decodeStrictFile, decodeStrictly, type Source } from '@wherry/client';
 import { explaining, messageOf, ownValue, type Shape } from '@wherry/formats';
 import { ConfigurationError, configurationShape, type SchedulerConfiguration } from './configuration.ts';
 
-const apiVersion = 'kubescheduler.config.k8s.io/v1';
+const API_VERSION = 'kubescheduler.config.k8s.io/v1';
+const forms = [{ apiVersion: API_VERSION, kind: 'KubeSchedulerConfiguration' }] as const;
 
 const resources = [{ 'name!': 'string', weight: 'int64' }] as const;
 const curve = [{ 'utilization!': 'int32', 'score!': 'int32' }] as const;
@@ -48,7 +49,7 @@ export const argumentShapes = {
 /** @throws ConfigurationError for a value of a wrong type, or for unknown and repeated keys */
 export function decodeConfiguration(source: Source): SchedulerConfiguration {
   try {
-    const file = decodeStrictFile(source, [{ apiVersion, kind: 'KubeSchedulerConfiguration' }], configurationShape);
+    const file = decodeStrictFile(source, forms, configurationShape);
     const profiles = file.profiles.map((profile, index) => {
       const pluginConfig = (profile.pluginConfig ?? []).map(({ name, args = null }, entry) => {
         const path = `profiles[${index}].pluginConfig[${entry}].args`;
@@ -66,6 +67,6 @@ export function decodeConfiguration(source: Source): SchedulerConfiguration {
 function decodeArguments(plugin: string, value: unknown): object {
   const shape = ownValue<Readonly<Record<string, Shape>>>(argumentShapes, plugin);
   if (shape === undefined) return {};
-  const form = { apiVersion, kind: `${plugin}Args` };
+  const form = { apiVersion: API_VERSION, kind: `${plugin}Args` };
   return decodeStrictly({ value, repeatedKeys: undefined }, { forms: [form], assumed: form, shape });
 }
