@@ -170,9 +170,9 @@ function checkJob(pods: readonly Pod[], job: Job, say: Say): void {
   const { spec, status, metadata } = job;
   const isComplete = isConditionTrue(status?.conditions, 'Complete');
   if (!isComplete && !isConditionTrue(status?.conditions, 'Failed')) say('has not ended');
-  if (isComplete && status?.succeeded !== (spec?.completions ?? 1)) {
-    say(`succeeded ${status?.succeeded} times, not ${spec?.completions ?? 1}`);
-  }
+  // As upstream, more pods can succeed than are needed, for example after a lost response to a pod's creation.
+  const needed = spec?.successPolicy === undefined ? (spec?.completions ?? 1) : 1;
+  if (isComplete && (status?.succeeded ?? 0) < needed) say(`succeeded ${status?.succeeded ?? 0} times, not ${needed}`);
   compare(say, status ?? {}, { active: 0, ready: 0, terminating: 0 });
   const { succeeded = [], failed = [] } = status?.uncountedTerminatedPods ?? {};
   if (succeeded.length + failed.length > 0) say('has pods that it has not counted');
