@@ -108,7 +108,12 @@ export const securePortFlags = {
   profiling: { kind: 'boolean', default: false, help: 'serve profiles below /debug/pprof/' },
 } as const satisfies FlagSpec;
 
-export type SecurePortFlags = FlagValues<typeof securePortFlags> & {
+/** A program that was written for 0.5.0 does not give these. */
+type StandInOption = keyof typeof serverOptions | 'require-https' | 'authentication-lookup';
+
+export type SecurePortFlags = FlagValues<Omit<typeof securePortFlags, StandInOption>> & {
+  readonly [Name in StandInOption]?: boolean;
+} & {
   readonly 'bind-address': readonly string[];
   readonly 'secure-port': number;
 };

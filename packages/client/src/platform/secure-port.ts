@@ -2,21 +2,22 @@
 // Upstream: k8s.io/apiserver/pkg/server/options: serving.go, authentication.go and authorization.go.
 
 import type { Profiles } from '@wherry/daemon';
-import { type Host, type OpsServerOptions, tlsPolicyOf } from '@wherry/daemon';
+import { type Host, type OpsServerOptions, tlsPolicyOf, withOptionsOfHost } from '@wherry/daemon';
 import { messageOf, withoutUndefined } from '@wherry/formats';
 import { certificatesOf, type Platform } from './platform.ts';
 import { checkLookup, delegatedAuthorization, readAuthorities } from './secure-port-access.ts';
-import { checkHttp2Suites, type SecurePortFlags } from './secure-port-flags.ts';
+import { checkHttp2Suites, type SecurePortFlags, securePortFlags } from './secure-port-flags.ts';
 
 /** @param extra given the client CA, returns the handler of further paths */
 export async function serveSecurePort(
-  flags: SecurePortFlags,
+  given: SecurePortFlags,
   host: Host,
   platform: Platform,
   health: OpsServerOptions['health'],
   extra?: (clientCa: string | undefined) => OpsServerOptions['extra'],
 ): Promise<void> {
-  const { 'secure-port': port, 'require-https': requiresHttps } = flags;
+  const flags = withOptionsOfHost(securePortFlags, given, host);
+  const { 'secure-port': port, 'require-https': requiresHttps = false } = flags;
   if (requiresHttps && port === 0) return;
   if (flags['strict-flags']) checkHttp2Suites(flags);
   const pair = keyPair(flags, host, platform);

@@ -1,4 +1,4 @@
-import type { BooleanFlag, Flag, FlagSpec, FlagValue, FlagValues, GivenFlags } from './flags.ts';
+import type { BooleanFlag, Flag, FlagSpec, FlagValue, GivenFlags } from './flags.ts';
 
 /** How a daemon runs with `--stand-in`, in the place of one of upstream's programs. */
 export interface StandIn {
@@ -39,11 +39,11 @@ function standInOptionsOf(spec: FlagSpec): Readonly<Record<string, true>> {
 }
 
 /** For a program that starts a daemon with the deprecated `Host.standsIn`, and so not from a command line. */
-export function withOptionsOfHost<S extends FlagSpec>(
-  spec: S,
-  values: FlagValues<S>,
+export function withOptionsOfHost<Values extends object>(
+  spec: FlagSpec,
+  values: Values,
   host: { readonly standsIn?: boolean | undefined },
-): FlagValues<S> {
+): Values {
   return host.standsIn && !('stand-in' in values) ? { ...values, ...standInOptionsOf(spec) } : values;
 }
 
