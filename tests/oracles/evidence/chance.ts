@@ -54,10 +54,8 @@ const each = (appliesTo: Exception['appliesTo'], ...patterns: readonly RegExp[])
 export const exceptions: readonly Exception[] = [
   ...each(
     () => true,
-    // Gauges of what goes on at the moment of a scrape, and a histogram of one random scheduling cycle in ten.
+    // Gauges of what goes on at the moment of a scrape.
     /moves (workqueue_(depth|unfinished|longest)|apiserver_(flowcontrol_)?current_)/,
-    /moves scheduler_(goroutines|inflight|plugin_execution|pending_pods.queue=(active|backoff))/,
-    /^kubelet logs Housekeeping took longer/,
   ),
   ...each(
     isOfCluster,
@@ -68,8 +66,6 @@ export const exceptions: readonly Exception[] = [
     /^apiserver moves apiserver_request_total\{code=500/,
     // A new node is tainted if it is slow to become ready.
     /moves node_collector_evictions_total/,
-    // Two API servers that start at once race to create the same objects.
-    /Inconsistent ServiceCIDR|clusterip_allocator_allocation_errors/,
     // Work that comes every 30 s or 5 min, and may miss the fault.
     /logs (failed to discover preferred resources|etcd$)/,
   ),
