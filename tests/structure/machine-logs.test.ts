@@ -4,6 +4,7 @@ import { loggedErrors } from '../containers/machines/logged-errors.ts';
 
 const lines = [
   [40, 'proxy', 'Failed to watch', { message: 'connection refused' }],
+  [40, 'kube-apiserver', 'request failed', { message: 'the store cannot be reached' }],
   [50, 'kubelet', 'background work failed', { message: 'no space' }],
   [40, 'scheduler', 'Error scheduling pod; retrying', { type: 'TypeError', message: 'a is undefined', stack: 'at b' }],
   [50, 'store', 'request failed', { message: 'no space' }],

@@ -9,8 +9,9 @@ import { repository } from '../../harness/repository.ts';
 export const PRINT_SUSPECT_LINES = `{ journalctl -o cat -u kubelet; cat /var/log/pods/*/*/*.log; } 2>&1 |
   grep -aE 'E[0-9]{4} .* [a-z-]+:0\\] |"level":"error".*"caller":"store"' || [ $? = 1 ]`;
 
+/** Those of the daemons that write klog's form. The store's lines have their own level. */
 function errorMessages(): ReadonlySet<string> {
-  const files = globSync('packages/*/src/**/*.ts', { cwd: repository, exclude: ['**/*.test.ts'] });
+  const files = globSync('packages/*/src/**/*.ts', { cwd: repository, exclude: ['**/*.test.ts', 'packages/store/**'] });
   const source = files.map((file) => readFileSync(join(repository, file), 'utf8')).join('');
   return new Set([...source.matchAll(/ogger\??\.error\([^;']*?,\s+'([^']+)'/g)].map(([, message]) => message));
 }

@@ -28,7 +28,7 @@ export const withErrorResponses: Filter = async ({ logger }, { request, info, qu
     } else if (error.code === 500 && !error.status.reason) {
       // Without a reason it is a `genericError`, such as one of the store.
       logger.warn({ ...fields, err: `${NO_STATUS}: ${describeError(error)}` }, 'Unhandled Error');
-    } else if (error.code === 504 && error.message.includes('allotted timeout')) {
+    } else if (error.code === 504 && (signal.aborted || error.message.includes('allotted timeout'))) {
       const cause = signal.aborted ? 'context canceled' : 'context deadline exceeded';
       logger.warn({ ...fields, err: `${NO_STATUS}: ${cause}` }, 'Unhandled Error');
     } else if (error.code >= 500) {
