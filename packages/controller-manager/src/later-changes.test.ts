@@ -41,6 +41,16 @@ describe('a bound claim', () => {
     expect(phases()).toEqual(['Bound', 'Bound', 'Pending']);
   });
 
+  it('lets a deleted volume go when the claimRef is removed', async () => {
+    await bind();
+    await patch(volumes, 'v', { metadata: { finalizers: ['kubernetes.io/pv-protection'] } });
+    await remove(volumes, 'v');
+    await patch(volumes, 'v', { spec: { claimRef: null } });
+    expect(phases()).toEqual(['Available', 'Bound']);
+    await patch(volumes, 'v', { metadata: { finalizers: null } });
+    expect(phases()).toEqual(['Lost']);
+  });
+
   it('is lost when its volume is given to another claim', async () => {
     await bind();
     await patch(volumes, 'v', { spec: { claimRef: { name: 'b', uid: null } } });

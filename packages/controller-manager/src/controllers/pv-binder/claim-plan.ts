@@ -18,6 +18,7 @@ import {
   type StorageClass,
 } from '@wherry/api';
 import type { PlannedEvent } from '../../status/events.ts';
+import { VOLUME_FINALIZER } from '../pv-protection/plan.ts';
 
 export interface ClaimInput {
   readonly claim: PersistentVolumeClaim;
@@ -32,6 +33,7 @@ export interface ClaimInput {
 }
 
 export type ClaimPlan =
+  | { readonly kind: 'none' }
   | { readonly kind: 'bind'; readonly volume: Stored<PersistentVolume> }
   | { readonly kind: 'wait'; readonly event?: PlannedEvent }
   | { readonly kind: 'assign-class'; readonly storageClass: string }
@@ -58,6 +60,10 @@ function planBound({ claim, volume: find }: ClaimInput): ClaimPlan {
     return lost('ClaimLost', 'Bound claim has lost its PersistentVolume. Data on the volume is lost!');
   }
   const owner = volume.spec?.claimRef;
+  const { deletionTimestamp, finalizers = [] } = volume.metadata;
+  // Upstream takes a volume back only at its next resync. By then a deleted one has lost its protection, and is gone.
+  const isAboutToGo = deletionTimestamp !== undefined && finalizers.includes(VOLUME_FINALIZER);
+  if (owner === undefined && isAboutToGo) return { kind: 'none' };
   if (owner === undefined || owner.uid === claim.metadata?.uid) return { kind: 'bind', volume };
   return lost('ClaimMisbound', 'Two claims are bound to the same volume, this one is bound incorrectly');
 }

@@ -129,6 +129,8 @@ class PvBinder {
 
   async #actOnClaim(sync: Sync, claim: Stored<PersistentVolumeClaim>, plan: ClaimPlan): Promise<void> {
     switch (plan.kind) {
+      case 'none':
+        return;
       case 'bind':
         return this.#bind(sync, claim, plan.volume);
       case 'assign-class': {
