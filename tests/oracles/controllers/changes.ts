@@ -36,7 +36,7 @@ export interface Fixture {
 }
 
 const CHANGES_PER_SCENARIO = 6;
-/** An earlier change may have deleted the target, or made this one invalid. */
+/** An earlier change may have deleted the target or an object that the change names, or made this one invalid. */
 const REFUSED = [403, 404, 409, 422];
 
 /**
@@ -130,7 +130,9 @@ async function apply(p: Play, side: Side, change: Change, manifests: readonly It
   if (before.kind === 'Status') return undefined;
   if (patch !== undefined) {
     const to = subresource === undefined ? path : `${path}/${subresource}`;
-    const answer = await side.send('PATCH', to, await p.withUids(side, patch), tolerated);
+    const body = await p.withUids(side, patch, tolerated);
+    if (body === undefined) return undefined;
+    const answer = await side.send('PATCH', to, body, tolerated);
     return answer.kind === 'Status' ? undefined : () => side.send('PATCH', to, inverse(patch, before), REFUSED);
   }
   const finalizers = [...((before.metadata['finalizers'] as string[] | undefined) ?? []), ...held.finalizers];

@@ -77,7 +77,8 @@ export class Play {
 
   async createOn(side: Side, item: Item, tolerated: readonly number[] = []): Promise<void> {
     const path = pathOf(item.kind, item.metadata.namespace ?? this.name);
-    const body = await this.withUids(side, { apiVersion: rowOf(item.kind)[0], ...item });
+    const body = await this.withUids(side, { apiVersion: rowOf(item.kind)[0], ...item }, tolerated);
+    if (body === undefined) return;
     const { kind } = await side.send('POST', path, body, tolerated);
     if (item.status === undefined || kind === 'Node' || kind === 'Status') return;
     await side.send('PATCH', `${path}/${item.metadata.name}/status`, { status: item.status });
@@ -183,10 +184,13 @@ export class Play {
     return Object.fromEntries(entries.filter(([key]) => this.#comparesEvents || !key.startsWith('Event ')));
   }
 
-  async withUids(side: Side, value: object): Promise<object> {
+  /** @returns undefined if an object that it names is gone, and `tolerated` has 404 */
+  async withUids(side: Side, value: object, tolerated: readonly number[] = []): Promise<object | undefined> {
     let text = JSON.stringify(value);
     for (const [whole, target = ''] of text.matchAll(/"uid:([^"]+)"/g)) {
-      text = text.replace(whole, JSON.stringify((await side.send('GET', this.path(target))).metadata.uid));
+      const named = await side.send('GET', this.path(target), undefined, tolerated);
+      if (named.kind === 'Status') return undefined;
+      text = text.replace(whole, JSON.stringify(named.metadata.uid));
     }
     return JSON.parse(text);
   }
