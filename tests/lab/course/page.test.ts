@@ -37,7 +37,7 @@ const evidence = {
   'machine-cut-off': /Its controller-manager has exited.*another machine leads/,
   'leader-kill': /The API acknowledged no write for 7.*Raft leader of term 2/,
   'leader-cut-off': /^(?=.*steps down as the Raft leader).*wins the election/,
-  'follower-returns': /writes failed.*follows the leader of term 1\./,
+  'follower-returns': /\d writes? failed.*follows the leader of term 1\./,
   'apiserver-kill': /having lasted ([5-9]|1\d|2[0-5])(\.\d)?s.*No write failed/,
   'manager-kill': /detection · (1\d|2[0-4])\.\d scontroller-manager-\d finds the Lease/,
   'leader-frozen': /refuses a Binding for pod default\/lab-contested-\d+ with 409/,
