@@ -1,4 +1,13 @@
-import { controllerOf, type Deployment, getCondition, isPodReady, objectKey, type Pod, scaledValue } from '@wherry/api';
+import {
+  controllerOf,
+  type Deployment,
+  getCondition,
+  isPodReady,
+  objectKey,
+  type Pod,
+  type ReplicaSet,
+  scaledValue,
+} from '@wherry/api';
 import { GUARDED } from '../load/workloads.ts';
 import type { Check, CheckContext } from './invariants.ts';
 
@@ -14,9 +23,6 @@ export function checkAvailability({ stored, deletesPods }: CheckContext): Check 
     const deployment = deploymentOf(stored, now ?? before);
     const { uid = '', name } = deployment?.metadata ?? {};
     if (deployment === undefined || name === GUARDED) return;
-    if (isComplete(deployment)) held.add(uid);
-    if (isTaken(now, before)) held.delete(uid);
-    if (!held.has(uid)) return;
     const { app } = deployment.spec?.selector.matchLabels ?? {};
     const available = stored
       .list<Pod>('Pod')
@@ -24,6 +30,11 @@ export function checkAvailability({ stored, deletesPods }: CheckContext): Check 
         ({ metadata }) => metadata?.namespace === deployment.metadata?.namespace && metadata?.labels?.['app'] === app,
       )
       .filter((pod) => isPodReady(pod) && pod.metadata?.deletionTimestamp === undefined).length;
+    // The status can be older than a scaling that was undone at once, and whose deletions are still under way.
+    const isCurrent = available >= (deployment.spec?.replicas ?? 1) && areSetsSynced(stored, uid);
+    if (isComplete(deployment) && isCurrent) held.add(uid);
+    if (isTaken(now, before)) held.delete(uid);
+    if (!held.has(uid)) return;
     const promised = leastPods(deployment);
     if (available < promised) {
       throw new Error(`Deployment ${objectKey(deployment)} has ${available} pods available, ${promised} promised`);
@@ -49,6 +60,13 @@ function deploymentOf(stored: CheckContext['stored'], pod: Pod | undefined): Dep
     deployment?.metadata?.deletionTimestamp === undefined &&
     place?.metadata?.deletionTimestamp === undefined;
   return isLive ? deployment : undefined;
+}
+
+function areSetsSynced(stored: CheckContext['stored'], deploymentUid: string): boolean {
+  return stored
+    .list<ReplicaSet>('ReplicaSet')
+    .filter(({ metadata }) => controllerOf(metadata)?.uid === deploymentUid)
+    .every(({ metadata, status }) => status?.observedGeneration === metadata?.generation);
 }
 
 function isComplete({ metadata, spec, status }: Deployment): boolean {
