@@ -9,6 +9,8 @@ import type { Profile } from './profile.ts';
 interface Bug {
   readonly name: string;
   readonly plant: () => void;
+  /** The texts of `REVERTED_FILE` that `plant` replaces. */
+  readonly replaces?: readonly string[];
   /** Restricts the runs to those that can trigger it. */
   readonly profile?: Partial<Profile>;
 }
@@ -24,11 +26,13 @@ function wrong<T extends object, K extends keyof T>(
   };
 }
 
+export const REVERTED_FILE = 'packages/controller-manager/src/controllers/node-lifecycle/controller.ts';
+
 /** Changes the text of the node lifecycle controller as it is loaded, because its methods are private. */
-function reverted(edits: Readonly<Record<string, string>>): () => void {
+function reverted(edits: Readonly<Record<string, string>>): Pick<Bug, 'plant' | 'replaces'> {
   const load = (url, context, nextLoad) => {
     const loaded = nextLoad(url, context);
-    if (!url.endsWith('/node-lifecycle/controller.ts')) return loaded;
+    if (!url.endsWith(REVERTED_FILE)) return loaded;
     let source = String(loaded.source);
     for (const [fixed, before] of Object.entries(edits)) {
       if (!source.includes(fixed)) throw new Error(`Cannot plant the bug: ${url} no longer has "${fixed}"`);
@@ -36,7 +40,7 @@ function reverted(edits: Readonly<Record<string, string>>): () => void {
     }
     return { ...loaded, source };
   };
-  return () => void registerHooks({ load });
+  return { plant: () => void registerHooks({ load }), replaces: Object.keys(edits) };
 }
 
 export const bugs: readonly Bug[] = [
@@ -109,15 +113,15 @@ export const bugs: readonly Bug[] = [
   },
   {
     name: "an outage of the API counts against the nodes' grace period",
-    plant: reverted({
+    ...reverted({
       'await this.#discountOutage(signal);': '',
-      'monotonicMs: this.#monitoredMs,': 'monotonicMs,',
+      'monotonicMs: monitoredMs,': 'monotonicMs,',
     }),
     profile: { faults: { apiOutage: 1, touch: 3 }, leaderLeaseSeconds: 45 },
   },
   {
     name: 'a silent node is tainted under the zone states of the pass before',
-    plant: reverted({
+    ...reverted({
       "({ metadata }) => !unready.has(metadata?.name ?? '')":
         "({ status }) => isConditionTrue(status?.conditions, 'Ready')",
       'if (!this.#unready.has(node.metadata.name)) return taints;': '',
