@@ -43,10 +43,10 @@ async function main(): Promise<number> {
   const startMs = performance.now();
   const outcomes = await run({ ...choice, queues }, seed, record);
   const postponed = queues.flat().filter((suite) => !outcomes.some(({ name }) => name === suite.name));
-  const noTime = postponed.length === 0 ? [] : [`for lack of time: ${postponed.map(({ name }) => name).join(', ')}`];
+  const notRun = postponed.length === 0 ? [] : [`for the next run: ${postponed.map(({ name }) => name).join(', ')}`];
   const summary = summaryOf(outcomes, {
     seconds: (performance.now() - startMs) / 1000,
-    elsewhere: [...elsewhere(choice), ...noTime],
+    elsewhere: [...elsewhere(choice), ...notRun],
     seed: seed === GATE_SEED ? undefined : seed,
   });
   mkdirSync(resultsFolder, { recursive: true });
@@ -74,7 +74,8 @@ async function run(choice: Run, seed: number, record: SuiteRecord): Promise<read
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => interruption.abort());
   const signal = AbortSignal.any([interruption.signal, timeLimit]);
   // With a time limit most suites do not run, so packages are installed only as they are needed.
-  const machine = new Machine(Number.isFinite(minutes) ? [] : queues.flat());
+  // But suites that start together cannot each run apt-get.
+  const machine = new Machine(Number.isFinite(minutes) && !isForRelease ? [] : queues.flat());
 
   const runAndRecord = async (suite: Suite): Promise<Outcome> => {
     const isRecorded = !isGate(group) && outsideGate(sets).includes(suite);
@@ -106,6 +107,7 @@ async function run(choice: Run, seed: number, record: SuiteRecord): Promise<read
     return runAndRecord(suite);
   };
   const runIfTime = async (suite: Suite): Promise<readonly Outcome[]> => {
+    if (isForRelease && interruption.signal.aborted) return [];
     const secondsLeft = timeLimit.aborted ? 0 : (endMs - performance.now()) / 1000;
     return fitsInto(secondsLeft, record.get(suite.name)) ? [await runOne(suite)] : [];
   };
