@@ -31,6 +31,9 @@ async function startPlay(name) {
   return { type, check: () => cluster.run(check()) };
 }
 
+/** The first term is 1, and a split vote adds one. */
+const ELECTED = /leader +\d+ +[2-9] /;
+
 /** For each command of a lesson's exercises: the seconds that a student takes before it, and what the lesson says it shows. */
 const exercises = {
   'pod-deleted': [
@@ -53,11 +56,11 @@ const exercises = {
   'leader-kill': [
     [0, /pause/],
     [0, /^$/],
-    [0, /leader +\d+ +2 /],
+    [0, ELECTED],
   ],
   'leader-cut-off': [
     [0, /→/],
-    [5, /leader +\d+ +2 /],
+    [5, ELECTED],
   ],
   'follower-returns': [
     [0, /^/],

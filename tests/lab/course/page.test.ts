@@ -35,7 +35,7 @@ const evidence = {
   'retry-storm': /most informers get no list/,
   'retry-storm-with-fairness': /Every informer has had its turn/,
   'machine-cut-off': /Its controller-manager has exited.*another machine leads/,
-  'leader-kill': /The API acknowledged no write for 7.*Raft leader of term 2/,
+  'leader-kill': /The API acknowledged no write for 7.*Raft leader of term [2-9]/,
   'leader-cut-off': /^(?=.*steps down as the Raft leader).*wins the election/,
   'follower-returns': /\d writes? failed.*follows the leader of term 1\./,
   'apiserver-kill': /having lasted ([5-9]|1\d|2[0-5])(\.\d)?s.*No write failed/,
