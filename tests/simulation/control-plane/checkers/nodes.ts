@@ -28,9 +28,13 @@ export function checkNodes({ cluster, stored, requests, steadyMs, onLook }: Chec
       kubelet?.state === 'running' && network.isReachable(kubelet.machine) && !requests.refused.has(kubelet.machine)
     );
   };
+  const canRenewLeases = (): boolean => {
+    const namespace = stored.get('Namespace', 'kube-node-lease');
+    return namespace !== undefined && namespace.metadata?.deletionTimestamp === undefined;
+  };
   onLook(() => {
     for (const { metadata: { name = '' } = {} } of stored.list('Node'))
-      if (!isAlive(name)) suspectMs.set(name, Number.POSITIVE_INFINITY);
+      if (!isAlive(name) || !canRenewLeases()) suspectMs.set(name, Number.POSITIVE_INFINITY);
   });
 
   const sawNode = (name: string, now: Node, before: Node | undefined): void => {
