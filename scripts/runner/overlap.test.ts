@@ -15,6 +15,10 @@ it.each([
   ['one with an engine of its own', ['containers/hosts'], 'containers/tilt', true],
   ['a browser beside containers', ['containers/hosts'], 'lab/course', false],
   ['containers beside a browser', ['lab/course'], 'lab/drills/single', false],
+  ['two of one folder', ['oracles/apiserver/extremes'], 'oracles/apiserver/families', false],
+  ['a long one beside its short one', ['lab/challenges'], 'lab/challenges.long', false],
+  ['two with VMs', ['containers/vm/ufw'], 'containers/vm/root', false],
+  ["one that plays another's cases", ['oracles/controllers/changes'], 'oracles/evidence/oracles', false],
   ['a flood beside another', ['lab/drills/single'], 'lab/floods', false],
   ['another beside a flood', ['lab/floods'], 'lab/drills/single', false],
 ])('on two cores, %s: beside %j, %s starts: %s', (_, running, next, starts) => {

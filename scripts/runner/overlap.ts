@@ -3,14 +3,28 @@ import type { SuiteRecord } from './record.ts';
 import type { Queue, Suite } from './suite.ts';
 
 /** What only one suite at a time can use. */
-type Exclusive = 'VM disks' | 'machines' | 'routes for pods';
+type Exclusive = 'machines' | 'routes for pods';
 
 function exclusiveOf({ name, packages = [], inside }: Suite): Exclusive | undefined {
-  if (name.startsWith('containers/vm/')) return 'VM disks';
-  if (inside !== undefined) return undefined;
+  if (inside !== undefined || name.startsWith('containers/vm/')) return undefined;
   // Only the image of machines needs this package.
   if (packages.includes('debian-archive-keyring')) return 'machines';
   return packages.includes('iproute2') || name.endsWith('.long') ? 'routes for pods' : undefined;
+}
+
+/** Suites that start the clusters of other folders. */
+const borrowedFolders: Readonly<Record<string, readonly string[]>> = {
+  'oracles/evidence/oracles': ['oracles/apiserver', 'oracles/controllers', 'oracles/kubelet'],
+  'oracles/kubectl': ['oracles/apiserver'],
+};
+
+/** The suites of one folder, such as `oracles/apiserver`, share the names, ports and files of its clusters. */
+function foldersOf({ name }: Suite): readonly string[] {
+  const own = name
+    .replace(/\.long$/, '')
+    .split('/', 2)
+    .join('/');
+  return [own, ...(borrowedFolders[name] ?? [])];
 }
 
 /** A browser aborts its requests when an address of its host changes, as it does for each container. */
@@ -21,7 +35,8 @@ function disturbsBrowser(suite: Suite, other: Suite): boolean {
 
 function conflicts(a: Suite, b: Suite): boolean {
   const sharesExclusive = exclusiveOf(a) !== undefined && exclusiveOf(a) === exclusiveOf(b);
-  return sharesExclusive || disturbsBrowser(a, b) || disturbsBrowser(b, a);
+  const sharesFolder = foldersOf(a).some((folder) => foldersOf(b).includes(folder));
+  return sharesExclusive || sharesFolder || disturbsBrowser(a, b) || disturbsBrowser(b, a);
 }
 
 function coresOf({ load }: Suite, cores: number): number {
