@@ -28,6 +28,21 @@ export async function controllerCases(): Promise<Captures> {
 /** The other suites vary objects that are valid or invalid in the same ways. */
 const apiSuites = ['requests', 'stories', 'permissions', 'subresources', 'admission', 'limits'];
 
+/**
+ * Wherry removes the series of deleted webhooks, policies and kinds, so it is scraped while they exist.
+ * @returns the scrapes, which are added as the cases run
+ */
+function scrapeBeforeDeletions(api: ApiClient): readonly string[] {
+  const scrapes: string[] = [];
+  const send = api.send.bind(api);
+  api.send = async (request) => {
+    const endsSeries = /^\/apis\/(admissionregistration|apiextensions)\./.test(request.path);
+    if (request.method === 'DELETE' && endsSeries) scrapes.push(await get(api, '/metrics'));
+    return send(request);
+  };
+  return scrapes;
+}
+
 export async function apiCases(): Promise<Captures> {
   const { logFiles, startServers, stopServers } = await import('../../apiserver/servers.ts');
   const { compareServers, prepareServers } = await import('../../apiserver/compare-servers.ts');
@@ -36,10 +51,12 @@ export async function apiCases(): Promise<Captures> {
   const servers = await startServers(await officialApiServerProgram());
   for (const server of Object.values(servers)) cleanUp.defer(() => server.close());
   const material = await prepareServers(servers);
+  const earlier = { official: [], wherry: scrapeBeforeDeletions(servers.wherry) };
   for (const suite of apiSuites) await compareServers(servers, material, suite, {});
   const capture = async (side: SideName) => {
     const log = readFileSync(logFiles[side], 'utf8');
-    return { daemons: [{ daemon: 'apiserver', log, metrics: await get(servers[side], '/metrics') }], events: [] };
+    const last = { daemon: 'apiserver', log, metrics: await get(servers[side], '/metrics') };
+    return { daemons: [...earlier[side].map((metrics) => ({ ...last, log: '', metrics })), last], events: [] };
   };
   return { official: await capture('official'), wherry: await capture('wherry') };
 }
