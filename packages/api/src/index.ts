@@ -42,7 +42,7 @@ export * from './quota/evaluators.ts';
 export { scopeRequirements } from './quota/scopes.ts';
 export { resources, resourceTable } from './resources/generated/table.ts';
 export * from './schema/decode.ts';
-export { addNullFields, emptyValue, jsonKind } from './schema/go-values.ts';
+export { addNullFields, dropNullLists, emptyValue, jsonKind } from './schema/go-values.ts';
 export { withoutKeptSpellings, withPlainAmounts } from './schema/map-quantities.ts';
 export type * from './schema/nodes.ts';
 export { holdsSentEmpty, noteSentEmpty, sentEmptyFields, wasSent, withoutSentEmpty } from './schema/sent-empty.ts';

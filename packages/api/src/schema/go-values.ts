@@ -45,6 +45,24 @@ export function addNullFields(node: SchemaNode, value: unknown): void {
   }
 }
 
+/**
+ * Removes each `[]` that Wherry answers where Go writes null, so that it is not taken for a list that a client sent
+ * empty. It mutates the value.
+ */
+export function dropNullLists(node: SchemaNode, value: unknown): void {
+  if (node.type === 'array' && Array.isArray(value)) {
+    for (const item of value) dropNullLists(node.items, item);
+  } else if (node.type === 'object' && isObject(value)) {
+    const struct: Record<string, unknown> = value;
+    for (const name in struct) {
+      const field = node.fields.get(name);
+      const inner = struct[name];
+      if (field?.writesNull === true && Array.isArray(inner) && inner.length === 0) delete struct[name];
+      else if (field !== undefined) dropNullLists(field.node, inner);
+    }
+  }
+}
+
 /** Name of a JSON value's type in Go's messages. */
 export function jsonKind(value: unknown): string {
   if (Array.isArray(value)) return 'array';

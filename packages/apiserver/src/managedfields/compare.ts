@@ -141,7 +141,7 @@ function compareFields(
     const field = fieldOf(shape, name);
     if (field === undefined || field.untracked || skipped.has(name)) continue;
     if (field.writesNull) {
-      const change = compareNullable(field.shape, old, next);
+      const change = compareNullable(field.shape, old, next, sentEmptyFields(after).includes(name));
       if (change === undefined) continue;
       changes ??= new Changes();
       changes.below(field.element, change);
@@ -163,16 +163,18 @@ function compareFields(
     const field = fieldOf(shape, name);
     if (field === undefined || field.untracked || skipped.has(name)) continue;
     changes ??= new Changes();
-    if (field.writesNull) changes.below(field.element, compareNullable(field.shape, before[name], null));
+    if (field.writesNull) changes.below(field.element, compareNullable(field.shape, before[name], null, false));
     else changes.removed(field.element, subtreeOf(field.shape, before[name]));
   }
   return changes?.all;
 }
 
 /** Such a field is never added or removed. What is absent or `[]` in a stored object is null upstream. */
-function compareNullable(shape: Shape, before: unknown = null, after: unknown = null): Change | undefined {
-  if (after === null && Array.isArray(before) && before.length === 0) return undefined;
-  return compareValues(shape, before, after);
+function compareNullable(shape: Shape, before: unknown, after: unknown, isSentEmpty: boolean): Change | undefined {
+  const wasEmpty = Array.isArray(before) && before.length === 0;
+  if (wasEmpty && isSentEmpty) return modified;
+  if (wasEmpty && (after ?? null) === null) return undefined;
+  return compareValues(shape, before ?? null, after ?? null);
 }
 
 function compareEntries(values: Shape, before: Fields, after: Fields): Change | undefined {

@@ -2,6 +2,7 @@ import {
   type ApiObject,
   badRequest,
   decodeObject,
+  dropNullLists,
   type FieldValidation,
   facts,
   groupVersion,
@@ -79,6 +80,7 @@ export async function readObject(
     const version = JSON.stringify(parseGroupVersion(typeMeta.apiVersion)?.version ?? typeMeta.apiVersion);
     return badRequest(`${typeMeta.kind} in version ${version} cannot be handled as a ${expected.kind}: ${reason}`);
   };
+  if (wasRead(body.value)) dropNullLists(expected.node, body.value);
   const decoded = decodeValue(body.value ?? {}, expected, fieldValidation, toError, body.strictProblems);
   if (typeMeta.apiVersion !== groupVersion(expected)) {
     throw badRequest(
@@ -86,6 +88,11 @@ export async function readObject(
     );
   }
   return decoded;
+}
+
+/** Only an object that a client has read from an API server has a UID. */
+function wasRead(value: Json | undefined): boolean {
+  return isObject(value) && isObject(value.metadata) && Boolean(value.metadata.uid);
 }
 
 /**

@@ -1,12 +1,11 @@
 // Random sequences of all kinds of writes, whose bodies have blanks at any depth. Only what they do is compared: the
 // status code, the stored object and its owners. The other suites compare the wording of refusals.
 import { hash } from 'node:crypto';
-import { type Field, facts, parseGroupVersion, type SchemaNode } from '@wherry/api';
 import { type Random, seededRandom } from '@wherry/daemon';
 import { testSeed } from '../../../harness/seed.ts';
 import { Blanks, branchTo, pick } from '../blanks.ts';
 import { type Case, type Material, namespace, type PatientRequest, resourceOf, type Suite } from '../cases.ts';
-import { type Mutation, mutated } from '../mutations.ts';
+import { mutated } from '../mutations.ts';
 import { collectionPath } from '../resources.ts';
 import type { Sample } from '../samples.ts';
 import { removal } from './removal.ts';
@@ -83,17 +82,6 @@ function patch(path: string, type: string, body: object): PatientRequest {
   return { method: 'PATCH', path, body, headers: { 'content-type': `application/${type}` } };
 }
 
-function writesNull({ apiVersion, kind }: Sample, path: Mutation['path']): boolean {
-  const { group, version } = parseGroupVersion(apiVersion);
-  let node: SchemaNode | undefined = facts.ofKind(group, version, kind);
-  let field: Field | undefined;
-  for (const step of path) {
-    field = node?.type === 'object' ? node.fields.get(String(step)) : undefined;
-    node = node?.type === 'array' ? node.items : field?.node;
-  }
-  return field?.writesNull === true;
-}
-
 /** Draws the writes to one object. */
 class Writes {
   readonly #random: Random;
@@ -117,26 +105,16 @@ class Writes {
       return {
         method: 'PUT',
         path,
-        body: this.#blanks.scatter(this.#object, 2, this.#drawForUpdate),
+        body: this.#blanks.scatter(this.#object, 2),
         revisionOf: this.#path,
       };
     }
-    return patch(
-      path,
-      type === 'merge' ? 'merge-patch+json' : 'strategic-merge-patch+json',
-      this.#body(this.#drawForUpdate),
-    );
+    return patch(path, type === 'merge' ? 'merge-patch+json' : 'strategic-merge-patch+json', this.#body());
   }
-
-  /** Wherry answers `[]` where upstream answers null, and so must take an update's `[]` there for no change. */
-  readonly #drawForUpdate = (object: object): Mutation => {
-    const { path, value } = this.#blanks.draw(object);
-    return { path, value: Array.isArray(value) && writesNull(this.#object, path) ? null : value };
-  };
 
   #apply(): PatientRequest {
     const { apiVersion, kind, metadata } = this.#object;
-    const part = this.#body((object) => this.#blanks.draw(object));
+    const part = this.#body();
     const body = { apiVersion, kind, ...part, metadata: { ...part.metadata, name: metadata.name } };
     const manager = pick(this.#random, ['one', 'one', 'two', 'three']);
     const force = this.#random.next() < 0.6;
@@ -144,22 +122,20 @@ class Writes {
   }
 
   /** The whole object with some blanks, or only the branch that has one. */
-  #body(draw: (object: object) => Mutation): Partial<Sample> {
-    if (this.#random.next() < 0.5) return this.#blanks.scatter(this.#object, 3, draw);
-    const blank = draw(this.#object);
+  #body(): Partial<Sample> {
+    if (this.#random.next() < 0.5) return this.#blanks.scatter(this.#object, 3);
+    const blank = this.#blanks.draw(this.#object);
     return branchTo(mutated(this.#object, blank), blank.path) as object;
   }
 
   /** Sets a blank, or a value that holds one. */
   #operation(): object {
-    const blank = this.#drawForUpdate(this.#object);
+    const blank = this.#blanks.draw(this.#object);
     const depthMin = blank.path[0] === 'metadata' ? 2 : 1;
     const steps = blank.path.slice(0, Math.max(depthMin, blank.path.length - this.#random.integer(3)));
     const value = steps.reduce((parent, step) => parent?.[step], mutated(this.#object, blank));
     const path = steps.map((step) => `/${String(step).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
     const op = pick(this.#random, ['add', 'replace', 'replace']);
-    // Where upstream has null for an empty list, Wherry has `[]`, to which a first item can be added.
-    const addsFirst = op === 'add' && steps.at(-1) === 0;
-    return { op: value === undefined ? 'remove' : addsFirst ? 'replace' : op, path, value };
+    return { op: value === undefined ? 'remove' : op, path, value };
   }
 }

@@ -143,6 +143,23 @@ it('an applied empty list conflicts with the manager that has emptied it', async
   expect(applied.status).toBe(409);
 });
 
+it.each([
+  ['a merge patch with', true, () => patchOf('merge-patch+json', { rules: [] })],
+  ['a strategic patch with', true, () => patchOf('strategic-merge-patch+json', { rules: [] })],
+  ['a JSON patch with', true, () => patchOf('json-patch+json', [{ op: 'add', path: '/rules', value: [] }])],
+  ['an update from a file with', true, () => ({ body: { metadata, rules: [] } })],
+  ['a merge patch without', false, () => patchOf('merge-patch+json', { metadata })],
+  ['a JSON patch without', false, () => patchOf('json-patch+json', [])],
+  ['an update that sends back', false, (answer) => ({ body: answer })],
+])('%s the empty list of a role becomes its manager: %s', async (title, becomesManager, requestOf) => {
+  await using api = await startTestServer();
+  const path = '/apis/rbac.authorization.k8s.io/v1/clusterroles';
+  const created = await api.request('POST', `${path}?fieldManager=first`, { body: { metadata, rules: [] } });
+  const method = title.includes('patch') ? 'PATCH' : 'PUT';
+  const { json } = await api.request(method, `${path}/one?fieldManager=second`, requestOf(created.json));
+  expect(ownersOf(json)).toEqual([becomesManager ? 'second' : 'first']);
+});
+
 it('bytes may be a list of numbers', async () => {
   await using api = await startTestServer();
   const body = { metadata, data: { empty: [], text: [104, 105] } };

@@ -5,6 +5,7 @@ import {
   applyJsonPatch,
   applyStrategicMerge,
   badRequest,
+  dropNullLists,
   type FieldValidation,
   facts,
   invalid,
@@ -173,6 +174,7 @@ function applyPatch(
   { type, value }: Pick<ParsedPatch, 'type' | 'value'>,
   expected: ExpectedKind,
 ): Json {
+  dropNullLists(expected.node, document);
   try {
     switch (type) {
       case 'json':
