@@ -1,20 +1,9 @@
 import { mkdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { cachedFolder } from '../../harness/cached-folder.ts';
+import { pack } from '../../harness/npm-pack.ts';
 import { repository } from '../../harness/repository.ts';
 import { succeed } from '../../harness/run.ts';
-
-/**
- * `npm pack`.
- * @returns the tarball
- */
-export async function pack(checkout: string, destination: string): Promise<string> {
-  const printed = await succeed('npm', ['pack', '--pack-destination', destination], {
-    cwd: checkout,
-    timeoutMs: 900_000,
-  });
-  return join(destination, printed.trim().split('\n').at(-1) ?? '');
-}
 
 /** The tarball of a commit of this repository. It is packed once, with that commit's dependencies from the registry. */
 export async function tarballOf(commit: string): Promise<string> {

@@ -6,12 +6,12 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { LATEST_RELEASE } from '../../../scripts/release/readiness.ts';
 import { AcknowledgedWriter, clientOf } from '../../harness/acknowledged-writer.ts';
 import { eventually } from '../../harness/eventually.ts';
-import { repository } from '../../harness/repository.ts';
+import { packCheckout } from '../../harness/npm-pack.ts';
 import { deployEcho, echoPods, fetchInPod, rolledOut } from '../docker/echo-app.ts';
 import { Load } from '../docker/load.ts';
 import { defaultTimings, HostsCluster, joinArguments } from './hosts-cluster.ts';
 import { places } from './lan.ts';
-import { pack, tarballOf } from './releases.ts';
+import { tarballOf } from './releases.ts';
 
 const namespace = 'hosts';
 const cluster = new HostsCluster({ flags: defaultTimings });
@@ -34,7 +34,7 @@ async function readySince() {
 
 beforeAll(async () => {
   await cluster.build(await tarballOf(LATEST_RELEASE));
-  tarball = await pack(repository, cluster.home);
+  tarball = await packCheckout(cluster.home);
   await cluster.start();
   await cluster.allReady();
   await deployEcho(cluster, { namespace, replicas: 3, nodePort: 30_080 });

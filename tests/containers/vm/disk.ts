@@ -11,7 +11,7 @@ import {
   utimesSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { repository } from '../../harness/repository.ts';
+import { packCheckout } from '../../harness/npm-pack.ts';
 import { succeed } from '../../harness/run.ts';
 import { debianTree, guestPackages, vmCache } from './debian-tree.ts';
 import { addComposeFiles, addKubeadmFiles } from './disk-files.ts';
@@ -101,8 +101,7 @@ export async function pack(): Promise<string> {
   const folder = join(vmCache, 'package');
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
-  await succeed('npm', ['pack', '--pack-destination', folder], { ...slow, cwd: repository });
-  return join(folder, readdirSync(folder)[0] ?? '');
+  return packCheckout(folder);
 }
 
 async function build(debian: string, folder: string, fill: (tree: string) => Promise<void>): Promise<void> {

@@ -3,7 +3,7 @@ import { copyFile, mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { identify, signalProcess } from '../../../packages/cli/src/host/process-identity.ts';
 import { type ListedProcess, listProcesses } from '../../../packages/cli/src/host/process-list.ts';
-import { repository } from '../../harness/repository.ts';
+import { packCheckout } from '../../harness/npm-pack.ts';
 import { succeed } from '../../harness/run.ts';
 import { testFolder } from '../../harness/test-folder.ts';
 
@@ -38,11 +38,7 @@ export async function installPackage(suite: string): Promise<InstalledPackage> {
 }
 
 async function installInto(folder: string): Promise<InstalledPackage> {
-  const packed = await succeed('npm', ['pack', '--pack-destination', folder, ...offline(folder)], {
-    cwd: repository,
-    ...SLOW,
-  });
-  const tarball = join(folder, packed.trim().split('\n').at(-1) ?? '');
+  const tarball = await packCheckout(folder, { npm_config_offline: 'true' });
   const project = join(folder, 'project');
   await mkdir(project);
   await writeFile(join(project, 'package.json'), '{ "private": true }');

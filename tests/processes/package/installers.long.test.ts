@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { cachedFolder } from '../../harness/cached-folder.ts';
+import { packCheckout } from '../../harness/npm-pack.ts';
 import { repository } from '../../harness/repository.ts';
 import { run, succeed } from '../../harness/run.ts';
 
@@ -38,10 +39,7 @@ describe.each(["this machine's npm", NPM_12])('%s', { timeout: 900_000 }, (npm) 
     'installs %s globally, with Node.js and without a warning',
     async (source) => {
       const user = await newUser();
-      const pack = async () => {
-        const name = await succeed('npm', ['pack', `--pack-destination=${user.cwd}`], { ...user, cwd: repository });
-        return join(user.cwd, name.trim().split('\n').at(-1));
-      };
+      const pack = () => packCheckout(user.cwd, user.environment);
       const args = source === 'a git URL' ? [`--allow-scripts=${url}`, url] : [await pack()];
       const { code, stderr } = await run('npm', ['install', '--global', `--prefix=${user.cwd}`, ...args], user);
       expect(code, stderr).toBe(0);
