@@ -38,6 +38,8 @@ export class Front {
       if (stream !== undefined) return response.end(`log of ${stream.pod} ${stream.query.get('container')}\n`);
       const { host: _, ...headers } = headersDistinct;
       const onward = request(server, { method, path, headers, agent: this.#agent }, (answer) => {
+        // The program may have ended meanwhile.
+        if (response.destroyed) return answer.destroy();
         response.writeHead(answer.statusCode, answer.headers).flushHeaders();
         // On an error, pipeline destroys both streams, which tells the program.
         pipeline(answer, response, () => {});
