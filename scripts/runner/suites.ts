@@ -564,6 +564,7 @@ const full: Queue = [
     name: 'containers/faults',
     formerName: 'faults',
     what: 'the daemons of a cluster in use are killed and paused',
+    load: 'alone',
     inside: ['tests/containers/faults/inside.ts'],
     packages: nodes,
     needsKubectl: true,

@@ -38,6 +38,8 @@ export interface Outcome extends Injected {
 export interface ExperimentOptions {
   readonly profile: 'fast' | 'upstream';
   readonly log: (text: string) => void;
+  /** Further flags of `wherry up`. */
+  readonly moreFlags?: readonly string[];
 }
 
 const holdsUpWrites = (target: FaultTarget): boolean =>
@@ -75,10 +77,10 @@ export class Experiment {
   #admin: ApiClient | undefined;
   #writer: NumberedWriter | undefined;
 
-  constructor({ profile, log }: ExperimentOptions) {
+  constructor({ profile, log, moreFlags = [] }: ExperimentOptions) {
     if (process.env[INSIDE] !== 'true')
       throw new Error('The fault tests run in a place of their own: node tests/containers/faults/inside.ts <script>');
-    const profiled = ['--runtime', 'docker', '--profile', profile, ...flags];
+    const profiled = ['--runtime', 'docker', '--profile', profile, ...flags, ...moreFlags];
     this.cluster = new Cluster({ name: clusterName, nodes: 3, port: 36543, flags: profiled });
     this.#log = log;
     this.supervisor = new Supervisor(this.cluster, this.daemons, this.engine, log);

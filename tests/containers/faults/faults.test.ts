@@ -15,7 +15,12 @@ const KILL_MS = 1_000;
 /** How long a stopped daemon stays down: long enough to affect requests. */
 const AWAY_MS = 1_000;
 
-const experiment = new Experiment({ profile: 'fast', log: (text) => process.stdout.write(`faults: ${text}\n`) });
+const experiment = new Experiment({
+  profile: 'fast',
+  log: (text) => process.stdout.write(`faults: ${text}\n`),
+  // The watchers must resume after a restart, which a compaction prevents. Only a slow host would reach the first one.
+  moreFlags: ['--kube-apiserver-arg=etcd-compaction-interval=0s'],
+});
 
 /** The nodes and containers of all pods. Control plane faults must not change them. */
 async function placement(): Promise<Readonly<Record<string, string>>> {
