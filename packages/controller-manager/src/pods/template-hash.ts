@@ -36,17 +36,18 @@ function safeEncode(text: string): string {
  * empty lists and empty maps are omitted. Empty selectors stay.
  */
 export function canonicalJson(value: unknown): string {
-  return JSON.stringify(prune(value)) ?? 'null';
+  return JSON.stringify(canonicalValue(value)) ?? 'null';
 }
 
 /** An empty one of these selects everything, and an absent one does not. */
 const selectorFields = new Set(['labelSelector', 'namespaceSelector']);
 
-function prune(value: unknown): unknown {
-  if (Array.isArray(value)) return value.length === 0 ? undefined : value.map((entry) => prune(entry) ?? null);
+/** A copy in the form that `canonicalJson` writes. */
+export function canonicalValue(value: unknown): unknown {
+  if (Array.isArray(value)) return value.length === 0 ? undefined : value.map((entry) => canonicalValue(entry) ?? null);
   if (typeof value !== 'object' || value === null) return value ?? undefined;
   const entries = Object.entries(value)
-    .map(([key, entry]) => [key, prune(entry) ?? (entry && selectorFields.has(key) ? {} : undefined)] as const)
+    .map(([key, entry]) => [key, canonicalValue(entry) ?? (entry && selectorFields.has(key) ? {} : undefined)] as const)
     .filter(([, entry]) => entry !== undefined)
     .sort(([left], [right]) => (left < right ? -1 : 1));
   return entries.length === 0 ? undefined : Object.fromEntries(entries);

@@ -4,12 +4,12 @@ import {
   type ApiObject,
   applyDefaults,
   conflict,
+  equalByAmounts,
   type FieldError,
   holdsSentEmpty,
   invalid,
   type ObjectMeta,
   sentEmptyFields,
-  withPlainAmounts,
 } from '@wherry/api';
 import { jsonEqual } from '@wherry/formats';
 import { withErrorLimit } from '@wherry/kinds';
@@ -266,5 +266,5 @@ function sameSpecification(next: ApiObject, old: ApiObject, { hasStatus, node }:
   };
   const wanted = withoutMetadata(next);
   const stored = withoutMetadata(old);
-  return jsonEqual(wanted, stored) || jsonEqual(withPlainAmounts(node, wanted), withPlainAmounts(node, stored));
+  return jsonEqual(wanted, stored) || equalByAmounts(node, wanted, stored);
 }

@@ -1,8 +1,8 @@
 import type { Deployment, PodTemplateSpec, ReplicaSet } from '@wherry/api';
-import { withPlainAmounts } from '@wherry/api';
+import { equalByAmounts } from '@wherry/api';
 import { parseApiTime } from '@wherry/formats';
 import { controllerReference, type Owner } from '../../pods/ownership.ts';
-import { canonicalJson, hashedName, templateHash, templateSchema } from '../../pods/template-hash.ts';
+import { canonicalValue, hashedName, templateHash, templateSchema } from '../../pods/template-hash.ts';
 import { newestAnnotations, REVISION_HISTORY, revisionOf, sizeAnnotations } from './annotations.ts';
 import { desiredReplicas, maxSurge, newReplicaSetSize, specReplicas } from './arithmetic.ts';
 
@@ -25,9 +25,7 @@ export function byRevision(left: ReplicaSet, right: ReplicaSet): number {
 
 /** Whether two templates are equal, ignoring the hash label and how quantities are spelt. */
 export function sameTemplate(left: PodTemplateSpec | undefined, right: PodTemplateSpec | undefined): boolean {
-  const textOf = (template: PodTemplateSpec | undefined) =>
-    canonicalJson(withPlainAmounts(templateSchema(), withoutHash(template)));
-  return textOf(left) === textOf(right);
+  return equalByAmounts(templateSchema(), canonicalValue(withoutHash(left)), canonicalValue(withoutHash(right)));
 }
 
 export function withoutHash(template: PodTemplateSpec | undefined): PodTemplateSpec | undefined {
