@@ -3,6 +3,7 @@ import { stallFreeClock } from '@wherry/daemon/testing';
 import { afterEach, describe, expect, it } from 'vitest';
 import { EtcdConnection } from '../etcd/client/etcd-connection.ts';
 import { REQUEST_BYTES_MAX } from '../schema/limits.ts';
+import { STORE_VERSION } from '../service/requests.ts';
 import { all, type StoreUnderTest, storeContract, take } from '../testing/contract.ts';
 import { Member } from '../testing/member.ts';
 import type { Dialed } from './connector.ts';
@@ -145,7 +146,7 @@ describe('the framed protocol', () => {
     stranger.write(frame(5, 99, Buffer.alloc(0)));
     stranger.write(frame(5 + REQUEST_BYTES_MAX + 1, 2, Buffer.alloc(REQUEST_BYTES_MAX + 1)));
     stranger.write(frame(5, 10, Buffer.alloc(0)));
-    for (const answer of ['invalidArgument', 'unknown request 99', 'requestTooLarge', '0.5.0'])
+    for (const answer of ['invalidArgument', 'unknown request 99', 'requestTooLarge', STORE_VERSION])
       await expect.poll(() => Buffer.concat(heard).toString('latin1')).toContain(answer);
     expect(member.replica?.mvcc.revision).toBe(1);
   });
