@@ -180,6 +180,20 @@ describe('update', () => {
     expect((await api.request('PUT', target, { body })).json.message).toContain('must be specified for an update');
   });
 
+  it('increments the generation for another amount, but not for another spelling', async () => {
+    const labels = { app: 'spelt' };
+    const target = '/apis/apps/v1/namespaces/default/deployments';
+    const write = async (method, path, memory) => {
+      const containers = [{ name: 'c', image: 'i', resources: { limits: { memory } } }];
+      const spec = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: { containers } } };
+      const { json } = await api.request(method, path, { body: { metadata: { name: 'spelt' }, spec } });
+      return json.metadata?.generation;
+    };
+    expect(await write('POST', target, '1Ki')).toBe(1);
+    expect(await write('PUT', `${target}/spelt`, '1024')).toBe(1);
+    expect(await write('PUT', `${target}/spelt`, '1k')).toBe(2);
+  });
+
   it('increments the generation only for spec changes, and keeps status and spec apart', async () => {
     const labels = { app: 'g' };
     const template = { metadata: { labels }, spec: { containers: [{ name: 'c', image: 'i' }] } };
