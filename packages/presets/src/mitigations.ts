@@ -146,6 +146,12 @@ export const mitigations: readonly MitigationRow[] = [
     experiment: 'slow-reconnect',
     what: 'an API outage does not count against nodes',
   },
+  {
+    name: 'prompt-controllers',
+    daemons: ['apiserver', 'scheduler', 'controller-manager'],
+    experiment: 'namespace-deleted',
+    what: 'controllers act at once where upstream batches or polls',
+  },
   // Nodes, Services and DNS.
   {
     name: 'drain-before-stop',
@@ -188,6 +194,12 @@ export const mitigations: readonly MitigationRow[] = [
     daemons: kubelets,
     experiment: 'kubelet-restarts',
     what: 'a kubelet creates its deleted Node again',
+  },
+  {
+    name: 'prompt-kubelet',
+    daemons: kubelets,
+    experiment: 'container-crashes',
+    what: 'a kubelet acts at once where upstream polls or waits for its next sync',
   },
   {
     name: 'dns-failover',

@@ -26,6 +26,7 @@ export const mitigationNames = [
   'release-lease',
   'step-down-at-once',
   'discount-outage',
+  'prompt-controllers',
   // Nodes, Services and DNS.
   'drain-before-stop',
   'immediate-rules',
@@ -34,6 +35,7 @@ export const mitigationNames = [
   'quick-status-retry',
   'admit-once',
   'register-again',
+  'prompt-kubelet',
   'dns-failover',
 ] as const;
 

@@ -1,0 +1,3 @@
+import type { UpstreamWait } from './upstream-wait.ts';
+
+export const tcpWaits: readonly UpstreamWait[] = [];
