@@ -8,6 +8,11 @@ export interface Connection<Server> {
   toClient(receive: () => void): void;
   /** The other side learns it after what was sent before. Nothing more reaches the side that closes. */
   close(by: 'client' | 'server'): void;
+  /**
+   * The handshake of TCP has completed, which needs only the server's kernel: a paused server's does too. Set it right
+   * after `connect`. It is not called if the connection is refused or closed before.
+   */
+  onConnected: () => void;
   /** The server closed or died, or nothing listens at the address. */
   onClientReset: (code: 'ECONNREFUSED' | 'ECONNRESET') => void;
   /** The client closed or died. */
@@ -45,6 +50,21 @@ export class SimulatedConnection<Server> implements Connection<Server> {
     // If nothing listens, the refusal takes one round trip.
     if (ends.server === undefined) this.#toServer.send(this.#closeServer);
     else open.add(ends.server.life, this.#closeServer);
+  }
+
+  set onConnected(listener: () => void) {
+    const { client, server, serverAddress, serverMachine } = this.#ends;
+    const attempt = (): void => {
+      if (this.#toClient.isClosed || server === undefined) {
+        return;
+      }
+      if (this.#medium.isBlocked(client.machine, serverMachine) || client.linkFaults?.isCut(serverAddress)) {
+        client.life.setTimer(HANDSHAKE_MS, attempt);
+      } else {
+        listener();
+      }
+    };
+    client.life.setTimer(0, attempt);
   }
 
   readonly toServer = (receive: (server: Server) => void): void => {
