@@ -23,11 +23,33 @@ export interface Played extends Summary {
  * @param keepIn a folder that gets the run's report and record
  * @throws Error if the run has no result, as when its cluster does not start
  */
-export async function playAlone(
-  { name }: Pick<Experiment, 'name'>,
+export function playAlone(
+  experiment: Pick<Experiment, 'name'>,
   flags: readonly string[],
   keepIn?: string,
 ): Promise<Played> {
+  return playAndLook(experiment, flags, async ({ summary, folder, cluster, machine }) => {
+    if (keepIn !== undefined) cpSync(folder, join(keepIn, basename(folder)), { recursive: true });
+    const file = join(folder, 'capture.json');
+    await machine.run(process.execPath, join(repository, 'tests/oracles/evidence/capture-cluster.ts'), cluster, file);
+    return { ...summary, capture: JSON.parse(readFileSync(file, 'utf8')) };
+  });
+}
+
+interface EndedRun {
+  readonly summary: Summary;
+  /** The folder of its report and record. */
+  readonly folder: string;
+  readonly cluster: string;
+  readonly machine: OwnMachine;
+}
+
+/** As `playAlone`, and calls `look` while the cluster still runs. */
+export async function playAndLook<T>(
+  { name }: Pick<Experiment, 'name'>,
+  flags: readonly string[],
+  look: (run: EndedRun) => Promise<T>,
+): Promise<T> {
   machines += 1;
   const machine = new OwnMachine(`measure-${process.pid}-${machines}`);
   const cluster = clusterNameFor(basename(name, '.yaml'));
@@ -39,11 +61,7 @@ export async function playAlone(
   const { stdout, stderr } = await machine.attempt(['lab', 'run', name, ...flags, '--keep', '-o', 'json'], RUN_MS_MAX);
   if (stdout === '') throw new Error(stderr.trim().slice(-2000));
   const summary: Summary & { readonly report: string } = JSON.parse(stdout);
-  const folder = dirname(summary.report);
-  if (keepIn !== undefined) cpSync(folder, join(keepIn, basename(folder)), { recursive: true });
-  const file = join(folder, 'capture.json');
-  await machine.run(process.execPath, join(repository, 'tests/oracles/evidence/capture-cluster.ts'), cluster, file);
-  return { ...summary, capture: JSON.parse(readFileSync(file, 'utf8')) };
+  return await look({ summary, folder: dirname(summary.report), cluster, machine });
 }
 
 /** Works through the jobs in their order, `atOnce` at a time. */

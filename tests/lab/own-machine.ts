@@ -96,9 +96,13 @@ export class OwnMachine {
     return this.run('sh', join(repository, 'wherry'), ...args);
   }
 
+  logsOf(cluster: string): string {
+    return join(this.#folder, cluster, 'logs');
+  }
+
   async remove(): Promise<void> {
     if (this.#holder === undefined) return;
-    reportDaemonLogs(this.clusterName, logsIn(join(this.#folder, this.clusterName, 'logs')), [ENGINE_IS_DOWN]);
+    reportDaemonLogs(this.clusterName, logsIn(this.logsOf(this.clusterName)), [ENGINE_IS_DOWN]);
     try {
       // Cgroups are shared with the real machine.
       await this.wherry('down', '--delete');

@@ -1,0 +1,62 @@
+// The oracle's experiments, and the runs that the command in each description asks for.
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { type Experiment, type GivenValues, parseSettings, readExperiment } from '@wherry/lab';
+import { combinationsOf } from '../../../packages/lab/src/study/settings.ts';
+
+const folder = join(import.meta.dirname, 'experiments');
+
+export interface TimesCase {
+  readonly name: string;
+  readonly file: string;
+  /** The value of `--official`. */
+  readonly official: string;
+  /** How often the official programs play each variant. */
+  readonly seeds: number;
+  readonly variants: readonly Variant[];
+}
+
+/** The experiment with one combination of values. */
+export interface Variant {
+  readonly values: GivenValues;
+  readonly experiment: Experiment;
+}
+
+export function caseNames(): readonly string[] {
+  const files = readdirSync(folder).filter((file) => file.endsWith('.yaml'));
+  return files.map((file) => basename(file, '.yaml')).sort();
+}
+
+/** @param name one of `caseNames`, or the path of a file of the same form */
+export function readCase(name: string): TimesCase {
+  const file = name.endsWith('.yaml') ? name : join(folder, `${name}.yaml`);
+  return caseOf(file, readFileSync(file, 'utf8'));
+}
+
+/** @throws Error if the experiment is mitigated, or its description does not end with its command */
+export function caseOf(file: string, text: string): TimesCase {
+  const name = basename(file, '.yaml');
+  const { learn, cluster } = readExperiment(name, text, true);
+  if (cluster.failures !== 'upstream') {
+    throw new Error(`The experiment ${name} needs "failures: upstream"`);
+  }
+  const start = `wherry lab run ${name}.yaml `;
+  const command = learn.split('\n').at(-1) ?? '';
+  if (!command.startsWith(start)) {
+    throw new Error(`The description of ${name} must end with a line such as "${start}--official all --set a=1,2"`);
+  }
+  const { values: flags } = parseArgs({
+    args: command.slice(start.length).split(/ +/),
+    options: {
+      official: { type: 'string', default: 'all' },
+      set: { type: 'string', multiple: true, default: [] },
+      seeds: { type: 'string', default: '1' },
+    },
+  });
+  const variants = combinationsOf(parseSettings(flags.set)).map((values) => ({
+    values,
+    experiment: readExperiment(name, text, true, values),
+  }));
+  return { name, file, official: flags.official, seeds: Number(flags.seeds), variants };
+}

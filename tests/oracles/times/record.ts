@@ -1,0 +1,59 @@
+// The official programs' times, in a file for each experiment.
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { GivenValues, RunResult } from '@wherry/lab';
+import type { TimesCase, Variant } from './cases.ts';
+
+/** By the measurement's name: milliseconds, or null if its step never passed. */
+export type Times = Readonly<Record<string, number | null>>;
+
+export interface RecordedRun {
+  readonly values: GivenValues;
+  /** A hash of what was played, so that a changed experiment is not compared with old times. */
+  readonly content: string;
+  readonly official: Readonly<Record<string, string>>;
+  readonly cores: number;
+  /** The mean number of threads that ran or waited for a core during the run. */
+  readonly load: number;
+  readonly timesMs: Times;
+}
+
+export function timesOf({ expectations }: Pick<RunResult, 'expectations'>): Times {
+  const times = expectations.filter(
+    ({ measure }) => measure !== 'errorRate' && measure !== 'value' && measure !== 'increase',
+  );
+  return Object.fromEntries(
+    times.map(({ what, observedMs }) => [what, observedMs === undefined ? null : Math.round(observedMs)]),
+  );
+}
+
+export function contentOf({ experiment }: Variant): string {
+  const played = JSON.stringify([experiment.cluster, experiment.steps, experiment.expect]);
+  return createHash('sha256').update(played).digest('hex').slice(0, 12);
+}
+
+function fileOf({ name, file }: TimesCase): string {
+  return join(dirname(file), '..', 'recorded', `${name}.jsonl`);
+}
+
+/** The runs of the experiment as it is now. */
+export function readRuns(timesCase: TimesCase): readonly RecordedRun[] {
+  const file = fileOf(timesCase);
+  if (!existsSync(file)) {
+    return [];
+  }
+  const lines = readFileSync(file, 'utf8').split('\n');
+  const runs: RecordedRun[] = lines.filter((line) => line !== '').map((line) => JSON.parse(line));
+  return timesCase.variants.flatMap((variant) => runsOf(variant, runs));
+}
+
+export function runsOf(variant: Variant, runs: readonly RecordedRun[]): readonly RecordedRun[] {
+  const content = contentOf(variant);
+  return runs.filter((run) => run.content === content);
+}
+
+export function writeRuns(timesCase: TimesCase, runs: readonly RecordedRun[]): void {
+  const ordered = timesCase.variants.flatMap((variant) => runsOf(variant, runs));
+  writeFileSync(fileOf(timesCase), ordered.map((run) => `${JSON.stringify(run)}\n`).join(''));
+}
