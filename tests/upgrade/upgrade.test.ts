@@ -185,6 +185,7 @@ describe.each([
   { fixture: '2e5bc7a8', formatVersion: 1, isEncrypted: false },
   { fixture: '2e5bc7a8-encrypted', formatVersion: 2, isEncrypted: true },
   { fixture: '44011726-encrypted', formatVersion: 2, isEncrypted: true },
+  { fixture: 'e2bffffb-encrypted', formatVersion: 2, isEncrypted: true },
 ])('what $fixture left when it was killed', ({ fixture, formatVersion, isEncrypted }) => {
   const storedVersion = () => JSON.parse(cluster.read('cluster.json')).formatVersion;
   beforeAll(async () => {
@@ -248,7 +249,7 @@ describe('the store of 2e5bc7a8', () => {
   });
 });
 
-it.each(['a9a5644c', '6a494236', '2e5bc7a8', '44011726'])(
+it.each(['a9a5644c', '6a494236', '2e5bc7a8', '44011726', 'e2bffffb'])(
   'a playground link of %s is played with its commands and files',
   async (release) => {
     const fragment = readFileSync(join(import.meta.dirname, 'release', `${release}.link`), 'utf8').trim();
