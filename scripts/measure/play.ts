@@ -3,7 +3,7 @@ import { basename, dirname, join } from 'node:path';
 import type { Experiment } from '@wherry/lab';
 import { clusterNameFor } from '../../packages/cli/src/lab/experiments.ts';
 import { repository } from '../../tests/harness/repository.ts';
-import { OwnMachine } from '../../tests/lab/own-machine.ts';
+import { inCheckout, OwnMachine } from '../../tests/lab/own-machine.ts';
 import type { Summary } from './records.ts';
 
 /** Far longer than the longest experiment, which waits several times for an eviction after five minutes. */
@@ -58,7 +58,8 @@ export async function playAndLook<T>(
   cleanUp.defer(() => machine.remove());
   cleanUp.defer(async () => void (await machine.wherry('down', '--delete', `--name=${cluster}`)));
 
-  const { stdout, stderr } = await machine.attempt(['lab', 'run', name, ...flags, '--keep', '-o', 'json'], RUN_MS_MAX);
+  const command = inCheckout(['sh', 'wherry', 'lab', 'run', name, ...flags, '--keep', '-o', 'json']);
+  const { stdout, stderr } = await machine.attemptCommand(command, { timeoutMs: RUN_MS_MAX });
   if (stdout === '') throw new Error(stderr.trim().slice(-2000));
   const summary: Summary & { readonly report: string } = JSON.parse(stdout);
   return await look({ summary, folder: dirname(summary.report), cluster, machine });

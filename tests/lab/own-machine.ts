@@ -21,6 +21,15 @@ echo ready
 cat
 exit`;
 
+/** A command that enters a mount namespace begins in its root folder. */
+export const inCheckout = (command: readonly string[]): readonly string[] => [
+  'sh',
+  '-c',
+  'cd "$0" && exec "$@"',
+  repository,
+  ...command,
+];
+
 /**
  * Separate network and PID namespaces, /run and /var/lib/docker, in which wherry can start and kill "the machine's"
  * engine.
@@ -81,9 +90,8 @@ export class OwnMachine {
    * @returns its exit code
    */
   async runAttached(...command: readonly string[]): Promise<number> {
-    const inCheckout = ['sh', '-c', 'cd "$0" && exec "$@"', repository, ...command];
     const env = { ...process.env, DOCKER_HOST: undefined };
-    const [code] = await once(spawn('nsenter', this.#inside(inCheckout), { stdio: 'inherit', env }), 'exit');
+    const [code] = await once(spawn('nsenter', this.#inside(inCheckout(command)), { stdio: 'inherit', env }), 'exit');
     return code ?? 1;
   }
 
