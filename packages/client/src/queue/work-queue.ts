@@ -106,6 +106,12 @@ export class WorkQueue {
     worker(entry.key);
   }
 
+  /** Whether `addAfter` would change nothing, because the key is delayed by at most `ms` already. */
+  isDueWithin(key: string, ms: number): boolean {
+    const waiting = this.#delayed.get(key);
+    return waiting !== undefined && waiting.atMs <= this.#clock.monotonicMs() + ms;
+  }
+
   /** Adds the key after `ms`. If the key is already delayed, the earlier time wins. */
   addAfter(key: string, ms: number): void {
     if (this.#closed) return;

@@ -1,12 +1,11 @@
 import { type ApiObject, groupVersion, type Resource } from '@wherry/api';
 import { EventRecorder, type Regarding } from '@wherry/client';
-import type { Mitigated } from '@wherry/daemon';
 import type { PlannedEvent } from '../status/events.ts';
 import type { Controller, RuntimeContext } from './controller.ts';
 import type { ServedResources } from './served-resources.ts';
 
 /** The dependencies of a controller. Its client, its loop and its recorders are its own, and the rest is shared. */
-export interface ControllerContext extends RuntimeContext, Mitigated {
+export interface ControllerContext extends RuntimeContext {
   /** The work queue and the workers that the controller's descriptor asks for. */
   readonly controller: Controller;
   readonly served: ServedResources;

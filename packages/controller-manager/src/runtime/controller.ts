@@ -28,7 +28,7 @@ import {
   runWorkers,
   WorkQueue,
 } from '@wherry/client';
-import { type Logger, logWait } from '@wherry/daemon';
+import { type Logger, logWait, logWaitFromNow, type WaitName } from '@wherry/daemon';
 import { RequeueWaits } from './requeue-waits.ts';
 import { type Action, Sync } from './sync.ts';
 import type { SyncContext } from './sync-context.ts';
@@ -80,6 +80,9 @@ export interface ControllerSettings {
   readonly describe?: (key: string) => string;
 }
 
+/** How long a key waits before it is queued. A delay with a name is logged, so that the lab can explain it. */
+export type Delay = number | (WaitName & { readonly ms: number });
+
 /** Classes that `--bug` replaces. */
 export interface ControllerParts {
   readonly OwnWrites?: typeof OwnWrites;
@@ -121,16 +124,16 @@ export class Controller {
 
   /**
    * Queues the keys that `keysOf` returns for each cached object and each later change (controller-runtime's Watches).
-   * @param delayMsOf how long a key waits for further changes
+   * @param delayOf how long a key waits for further changes
    */
   watch<T extends ApiObject>(
     informer: Informer<T>,
     keysOf: (change: Change<T>) => Iterable<string | undefined>,
-    delayMsOf?: (key: string, change: Change<T>) => number,
+    delayOf?: (key: string, change: Change<T>) => Delay,
   ): void {
     const stop = informer.onChange((change) => {
       for (const key of keysOf(change)) {
-        if (key !== undefined) this.enqueue(key, change.object, delayMsOf?.(key, change));
+        if (key !== undefined) this.enqueue(key, change.object, delayOf?.(key, change));
       }
     });
     this.#context.scope.onClose(stop);
@@ -142,11 +145,19 @@ export class Controller {
   }
 
   /** Queues a key, and remembers the changed object as the cause for the plan log. */
-  enqueue(key: string, changed: ApiObject | undefined, delayMs = 0): void {
+  enqueue(key: string, changed: ApiObject | undefined, delay: Delay = 0): void {
     const version = changed?.metadata?.resourceVersion;
     const causes = this.#queuedCauses.get(key) ?? [];
     if (version !== undefined && causes.length < LOGGED_CAUSES_MAX) this.#queuedCauses.set(key, [...causes, version]);
-    this.queue.addAfter(key, delayMs);
+    if (typeof delay === 'number') {
+      this.queue.addAfter(key, delay);
+      return;
+    }
+    if (delay.ms > 0 && !this.queue.isDueWithin(key, delay.ms)) {
+      const startedBy = version === undefined ? this.#active.get(key)?.causes : [version];
+      logWaitFromNow(this.logger, { ...delay, controller: this.name, key, causes: startedBy });
+    }
+    this.queue.addAfter(key, delay.ms);
   }
 
   /** Starts the workers once `informers` have synced: a plan made from a partial cache would undo what it cannot see. */

@@ -1,5 +1,5 @@
 import type { ApiClient, QueueMetrics } from '@wherry/client';
-import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
+import type { Clock, Logger, Metrics, Mitigated, Random, Scope } from '@wherry/daemon';
 import type { Caches } from './caches.ts';
 import type { Cryptography } from './cryptography.ts';
 import type { RunHostCommand } from './host-commands.ts';
@@ -7,7 +7,7 @@ import type { ListMachines } from './machines.ts';
 import type { Options } from './options.ts';
 
 /** What a reconcile can use. */
-export interface SyncContext {
+export interface SyncContext extends Mitigated {
   /** The controller's own, which may have no more rights than upstream's role for that controller. */
   readonly client: ApiClient;
   /** Acts as the manager, for what upstream's controllers do not do. */

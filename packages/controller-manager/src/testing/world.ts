@@ -4,11 +4,13 @@ import { ApiClient, ClientThrottle, type PlanRecord, type Transport } from '@whe
 import {
   createMetrics,
   type Logger,
+  type Mitigation,
   parseFlags,
   Scope,
   seededRandom,
   silentLogger,
   VirtualClock,
+  type Wait,
 } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import { chosenControllers } from '../controllers.ts';
@@ -39,6 +41,14 @@ export const testOptions: Options = parseOptions(testFlags, {
   clusterSigning: undefined,
 });
 
+/** How a world differs from a default cluster. */
+export interface WorldSettings {
+  readonly controllers: readonly string[];
+  /** The mitigations that are on; all by default. */
+  readonly mitigations?: readonly Mitigation[];
+  readonly options?: Partial<Options>;
+}
+
 /** Controllers on a fake API server and a virtual clock, with a minimal scheduler and kubelet. */
 export class World {
   readonly clock = new VirtualClock();
@@ -46,7 +56,7 @@ export class World {
   readonly client;
   readonly #random = seededRandom(7);
   #scope: Scope;
-  readonly #controllers: readonly string[];
+  readonly #settings: WorldSettings;
   #pods = 0;
   /** The state that a started pod reaches; Running and ready by default. */
   outcome: (pod: Pod) => { readonly phase: string; readonly ready: boolean } = () => ({
@@ -63,11 +73,15 @@ export class World {
   responseDelayMs = 0;
   /** The plans that the controllers have logged. */
   readonly plans: PlanRecord[] = [];
+  /** The waits that they have logged. */
+  readonly waits: Wait[] = [];
 
-  constructor(...controllers: readonly string[]) {
+  constructor(...given: readonly string[] | readonly [WorldSettings]) {
+    const [first] = given;
     this.api = new FakeApi(this.clock, this.#random);
     this.client = this.api.client;
-    this.#controllers = controllers;
+    this.#settings =
+      typeof first === 'object' ? first : { controllers: given.filter((each) => typeof each === 'string') };
     this.#scope = this.#start();
   }
 
@@ -97,12 +111,17 @@ export class World {
     });
     const logger: Logger = {
       ...silentLogger,
-      info: ({ plan }) => plan && this.plans.push(plan as PlanRecord),
+      info: ({ plan, wait }) => {
+        if (plan !== undefined) this.plans.push(plan as PlanRecord);
+        if (wait !== undefined) this.waits.push(wait as Wait);
+      },
       child: () => logger,
     };
     const client = new ApiClient(this.#crashingTransport());
     const throttle = new ClientThrottle({ clock: this.clock, logger });
+    const { controllers, mitigations, options } = this.#settings;
     startControllers({
+      mitigations: mitigations && new Set(mitigations),
       clients: new ControllerClients({ client, clock: this.clock, logger, scope, throttle, limit: undefined }),
       retryRate: undefined,
       discountsOutages: true,
@@ -111,8 +130,8 @@ export class World {
       logger,
       metrics: createMetrics(),
       scope,
-      options: testOptions,
-      controllers: chosenControllers(this.#controllers),
+      options: { ...testOptions, ...options },
+      controllers: chosenControllers(controllers),
       cryptography: nodeCryptography,
       listMachines: async () => this.machines(),
       runHostCommand: async (program, args, input) => this.hostCommand(program, args, input),
