@@ -1,8 +1,11 @@
 // Limits the official clusters of this machine, also those of other recorders, so that they do not slow each other.
 import { createServer } from 'node:net';
-import { availableParallelism, loadavg } from 'node:os';
+import { availableParallelism } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
+import { systemClock } from '@wherry/daemon';
 import { hasCode } from '@wherry/formats';
+import { measureLoad } from '@wherry/lab';
+import { hostCpus } from '../../../packages/cli/src/lab/host-cpus.ts';
 
 /** A cluster that waits needs about a fifth of a core. */
 export const CLUSTERS_MAX = 3 * availableParallelism();
@@ -10,18 +13,28 @@ export const CLUSTERS_MAX = 3 * availableParallelism();
 export const LOAD_MAX = 4 * availableParallelism();
 /** A cluster's start takes all cores for some seconds, so starts are this far apart. */
 const START_MS = 8_000;
+const SAMPLE_MS = 1_000;
 const POLL_MS = 500;
 
 /** Waits until another cluster may start. Dispose of the result when that cluster is gone. */
 export async function takeTurn(): Promise<Disposable> {
   const slots = Array.from({ length: CLUSTERS_MAX }, (_, index) => `cluster-${index}`);
-  const slot = await lockOneOf(slots);
+  // In this order a recorder that has just freed a slot has no better chance than the others.
   const start = await lockOneOf(['start']);
-  while ((loadavg()[0] ?? 0) > LOAD_MAX) {
-    await setTimeout(POLL_MS);
-  }
+  const slot = await lockOneOf(slots);
+  await untilQuiet();
   globalThis.setTimeout(() => start[Symbol.dispose](), START_MS);
   return slot;
+}
+
+/** The load average of a minute would still show the last start. */
+async function untilQuiet(): Promise<void> {
+  for (;;) {
+    const { load } = await measureLoad(hostCpus(), systemClock, AbortSignal.timeout(SAMPLE_MS));
+    if (load <= LOAD_MAX) {
+      return;
+    }
+  }
 }
 
 async function lockOneOf(names: readonly string[]): Promise<Disposable> {
