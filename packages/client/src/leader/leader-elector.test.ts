@@ -185,16 +185,39 @@ describe('LeaderElector', () => {
 
   const upstream = { mitigations: new Set() };
 
-  it.each(['down', 'silent'])(
-    'without step-down-at-once too, gives up after 12 s when the server is %s',
-    async (state) => {
-      candidate('a', silentLogger, upstream);
+  it.each([
+    ['down', true, 12],
+    ['silent', true, 17],
+    ['silent', false, 12],
+  ])(
+    'without step-down-at-once, when the server is %s and releasesLease is %s, gives up after %i s',
+    async (state, releasesLease, seconds) => {
+      candidate('a', silentLogger, { ...upstream, releasesLease });
       await clock.advance(1_000);
       server[state] = true;
       await clock.advance(30_000);
-      expect(log).toEqual(['a leads at 0', 'a lost at 12']);
+      expect(log).toEqual(['a leads at 0', `a lost at ${seconds}`]);
     },
   );
+
+  it('without step-down-at-once, releases a lease that it failed to renew, if the server is back by then', async () => {
+    candidate('a', silentLogger, upstream);
+    await clock.advance(1_000);
+    server.down = true;
+    await clock.advance(10_000);
+    server.down = false;
+    await clock.advance(5_000);
+    expect(log).toEqual(['a leads at 0', 'a lost at 12']);
+    expect(server.lease.spec.holderIdentity).toBeUndefined();
+  });
+
+  it('as upstream, always reads from the store', async () => {
+    server.lease = { metadata: named('0'), spec: { holderIdentity: 'dead' } };
+    candidate('b', silentLogger, upstream);
+    await clock.advance(12_000);
+    expect(server.reads).toBeGreaterThan(3);
+    expect(server.consistentReads).toBe(server.reads);
+  });
 
   it('without step-down-at-once, leads on beside another holder until the deadline, and leaves its lease alone', async () => {
     candidate('a', silentLogger, upstream);

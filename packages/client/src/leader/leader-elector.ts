@@ -3,9 +3,11 @@
 import { isAlreadyExists, isConflict, isNotFound, type Lease, resources } from '@wherry/api';
 import {
   type Clock,
+  failsAsUpstream,
   isMitigated,
   jitter,
   type Logger,
+  logWait,
   type Metrics,
   type Mitigated,
   pause,
@@ -17,7 +19,7 @@ import { rfc3339Micro } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 import type { EventRecorder } from '../events/event-recorder.ts';
 import { withTimeout } from '../transport/timeout.ts';
-import { type HeldLease, type RenewUntilLost, renewUntilDeadline, renewUntilInDoubt } from './renewal.ts';
+import { type HeldLease, renewUntilDeadline, renewUntilInDoubt } from './renewal.ts';
 import { StandbyWaits } from './standby-waits.ts';
 
 export interface LeaderElectionOptions extends Mitigated {
@@ -46,7 +48,8 @@ export interface LeaderElectionOptions extends Mitigated {
    */
   readonly retryPeriodMs?: number;
   /**
-   * Whether the leader gives up the lease when it stops, as client-go's ReleaseOnCancel.
+   * Whether the leader gives up the lease when it stops, as client-go's ReleaseOnCancel. Without the mitigation
+   * `step-down-at-once` it also tries that when it has failed to renew the lease, and works on meanwhile.
    * @default true
    */
   readonly releasesLease?: boolean;
@@ -59,6 +62,11 @@ export interface LeaderElectionOptions extends Mitigated {
 const UNHEALTHY_AFTER_MS = 20_000;
 const JITTER_FACTOR = 1.2;
 const REQUEST_TIMEOUT_MS_MIN = 1_000;
+const RELEASE = {
+  kind: 'delay',
+  reason: 'the leader tried to release its Lease',
+  setting: '--leader-elect-renew-deadline',
+} as const;
 
 /**
  * Leader election on a Lease. A lease counts as expired when its record has not changed for the duration in that record,
@@ -67,7 +75,8 @@ const REQUEST_TIMEOUT_MS_MIN = 1_000;
 export class LeaderElector {
   readonly #options: Required<Omit<LeaderElectionOptions, 'mitigations' | 'events' | 'metrics'>>;
   readonly #events: LeaderElectionOptions['events'];
-  readonly #renewUntilLost: RenewUntilLost;
+  readonly #stepsDownAtOnce: boolean;
+  readonly #readsFromCache: boolean;
   readonly #slowRenewals: ReturnType<Metrics['counter']> | undefined;
   #observed: { readonly record: string; readonly atMs: number } | undefined;
   #lease: Lease | undefined;
@@ -87,7 +96,8 @@ export class LeaderElector {
     this.#events = options.events;
     const help = 'Renewals for which the leader had to read its lease first';
     this.#slowRenewals = options.metrics?.counter('leader_election_slowpath_total', help, ['name']);
-    this.#renewUntilLost = isMitigated(options, 'step-down-at-once') ? renewUntilInDoubt : renewUntilDeadline;
+    this.#stepsDownAtOnce = isMitigated(options, 'step-down-at-once');
+    this.#readsFromCache = !failsAsUpstream(options);
   }
 
   get isLeader(): boolean {
@@ -123,12 +133,18 @@ export class LeaderElector {
         `${identity} became leader`,
       );
       lead();
-      const lost = await this.#renewUntilLost(this.#held(signal), signal);
+      const renewUntilLost = this.#stepsDownAtOnce ? renewUntilInDoubt : renewUntilDeadline;
+      const lost = await renewUntilLost(this.#held(signal), signal);
       this.#leading = false;
       if (lost !== undefined) {
         logger.info({ reason: `it ${lost}` }, `failed to renew lease ${this.#lock}: context deadline exceeded`);
+      }
+      if (this.#options.releasesLease && (lost === undefined || !this.#stepsDownAtOnce)) {
+        await this.#release();
+      }
+      if (lost !== undefined && !signal.aborted) {
         onLost(`lease ${name} ${lost}`);
-      } else if (this.#options.releasesLease) await this.#release();
+      }
     });
   }
 
@@ -241,10 +257,10 @@ export class LeaderElector {
 
   async #read(signal: AbortSignal): Promise<Lease | undefined> {
     const { client, namespace, name } = this.#options;
-    // A waiting candidate reads from the watch cache (resourceVersion 0), which spares the store. A stale result is
-    // harmless, because acquiring the lease is an update on its current resourceVersion.
-    const allowStale = !this.#leading && this.#observed !== undefined && !this.#isExpired();
-    const consistency = allowStale ? { resourceVersion: '0' } : {};
+    // By default a waiting candidate reads from the watch cache (resourceVersion 0), which spares the store. A stale
+    // result is harmless, because acquiring the lease is an update on its current resourceVersion.
+    const isWaiting = !this.#leading && this.#observed !== undefined && !this.#isExpired();
+    const consistency = this.#readsFromCache && isWaiting ? { resourceVersion: '0' } : {};
     try {
       const lease = await this.#request(signal, (signal) =>
         client.get(resources.leases, name, { namespace, signal, ...consistency }),
@@ -283,17 +299,29 @@ export class LeaderElector {
    * Releases the lease so that a candidate can take over at once. If that fails, the candidate waits for it to expire.
    */
   async #release(): Promise<void> {
-    const { client, clock, name, logger, retryPeriodMs } = this.#options;
-    if (this.#lease === undefined || !this.#isHolder()) return;
-    const now = rfc3339Micro(clock.now());
-    const { holderIdentity: _, ...rest } = this.#lease.spec ?? {};
-    const spec = { ...rest, leaseDurationSeconds: 1, renewTime: now, acquireTime: now };
-    const released = { ...this.#lease, spec };
+    const { clock, name, logger, retryPeriodMs, renewDeadlineMs } = this.#options;
+    const startedMs = clock.monotonicMs();
+    // With the mitigation, an unresponsive server does not delay a shutdown for long.
+    const timeoutMs = this.#stepsDownAtOnce ? retryPeriodMs : renewDeadlineMs;
     try {
-      // An unresponsive server must not delay shutdown.
-      await withTimeout(clock, retryPeriodMs, (signal) => client.update(resources.leases, released, { signal }));
+      await withTimeout(clock, timeoutMs, (signal) => this.#vacate(signal));
     } catch (error) {
       logger.warn({ err: error, lease: name }, 'Failed to release lock');
     }
+    logWait(logger, { ...RELEASE, ms: clock.monotonicMs() - startedMs });
+  }
+
+  /** Reads first, because a renewal that had no answer may have changed the lease. */
+  async #vacate(signal: AbortSignal): Promise<void> {
+    const { client, clock, namespace, name } = this.#options;
+    const lease = await this.#request(signal, (signal) => client.get(resources.leases, name, { namespace, signal }));
+    this.#observe(lease);
+    if (!this.#isHolder()) {
+      return;
+    }
+    const now = rfc3339Micro(clock.now());
+    const { holderIdentity: _, ...rest } = lease.spec ?? {};
+    const spec = { ...rest, leaseDurationSeconds: 1, renewTime: now, acquireTime: now };
+    await this.#update({ ...lease, spec }, signal);
   }
 }
