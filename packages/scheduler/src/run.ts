@@ -63,7 +63,7 @@ export async function runScheduler(given: Flags, host: Host, platform: Scheduler
   const events = new Map(
     settings.profiles.map(({ schedulerName: component }) => [
       component,
-      new SeriesRecorder({ client: eventClient, clock, logger, scope, component, host: platform.hostname, isBusy }),
+      new SeriesRecorder({ ...host, client: eventClient, component, host: platform.hostname, isBusy }),
     ]),
   );
   const attempts = new AttemptLog();

@@ -73,6 +73,15 @@ describe('EventRecorder', () => {
     expect(sent('PATCH').map(({ count }) => count)).toEqual([2, 3]);
   });
 
+  it('waits a random part of 10 s before the second attempt, and 10 s before the others', async () => {
+    const sentAtMs: number[] = [];
+    const client = new ApiClient(new ScriptedTransport(() => void sentAtMs.push(clock.monotonicMs())));
+    const options = { client, clock, random: { next: () => 0.25 }, logger: silentLogger, scope, component: 'c' };
+    new EventRecorder(options).event(pod, 'Normal', 'Told', 'in vain');
+    await clock.advance(25_000);
+    expect(sentAtMs).toEqual([0, 2_500, 12_500, 22_500]);
+  });
+
   it('avoids names that another component generates at the same time', async () => {
     const options = { client: new ApiClient(transport), clock, logger: silentLogger, scope };
     for (const component of ['deployment-controller', 'endpoint-slice-controller', 'kubelet'])

@@ -1,11 +1,12 @@
 // Upstream: k8s.io/client-go/tools/record/event.go.
-import { type Event, isAlreadyExists, isNotFound, resources, StatusError } from '@wherry/api';
-import type { Clock, Logger, Scope } from '@wherry/daemon';
+import { type Event, isAlreadyExists, isNotFound, resources } from '@wherry/api';
+import type { Clock, Logger, Random, Scope } from '@wherry/daemon';
 import { rfc3339, utf8Start, withoutUndefined } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 import { EventCorrelator } from './event-correlator.ts';
 import { EventNames, MESSAGE_BYTES_MAX } from './event-names.ts';
 import { EventQueue } from './event-queue.ts';
+import { isRetried, logRetry, RETRY_MS } from './event-retries.ts';
 import { type Regarding, referenceTo } from './reference.ts';
 
 export interface EventRecorderOptions {
@@ -16,11 +17,9 @@ export interface EventRecorderOptions {
   /** Upstream's component name, for example `deployment-controller`. */
   readonly component: string;
   readonly host?: string;
+  /** Spreads the retries of clients that lost the API server together. */
+  readonly random?: Random;
 }
-
-/** Upstream's maxTriesPerEvent and defaultSleepDuration. */
-const ATTEMPTS_MAX = 12;
-const RETRY_MS = 10_000;
 
 /** Writes core/v1 Events in the background. A repeated event increments `count`, and floods are rate-limited. */
 export class EventRecorder {
@@ -75,16 +74,17 @@ export class EventRecorder {
 
   /** Later events wait meanwhile. So what happened during a short outage of the API server shows after it. */
   async #writeUntilAnswered(write: () => Promise<void>): Promise<void> {
-    const { clock, logger, scope } = this.#options;
+    const { clock, logger, random, scope } = this.#options;
     for (let attempt = 1; ; attempt++) {
       try {
         return await write();
       } catch (error) {
         // An earlier attempt has arrived after all.
         if (attempt > 1 && isAlreadyExists(error)) return;
-        if (error instanceof StatusError || scope.signal.aborted || attempt === ATTEMPTS_MAX) throw error;
-        logger.warn({ err: error }, 'Unable to write event (may retry after sleeping)');
-        await clock.sleep(RETRY_MS, scope.signal);
+        if (!isRetried(error, attempt) || scope.signal.aborted) throw error;
+        const waitMs = attempt === 1 && random !== undefined ? RETRY_MS * random.next() : RETRY_MS;
+        logRetry(logger, error, waitMs);
+        await clock.sleep(waitMs, scope.signal);
       }
     }
   }

@@ -88,3 +88,21 @@ it('writes every event of a burst, several at once, and a series only after its 
   await clock.advance(60_000);
   expect([stored.size, sent('PATCH').length, runningMax > 1, early]).toEqual([1_100, 1_100, true, []]);
 });
+
+it('tries an event twelve times, 10 to 12.5 s apart, and lets later ones pass', async () => {
+  const sentAtMs: number[] = [];
+  transport = new ScriptedTransport(({ body }) => {
+    if (!String(body).includes('no room')) return json({});
+    sentAtMs.push(clock.monotonicMs());
+    return undefined;
+  });
+  const random = { next: () => 0.5 };
+  const client = new ApiClient(transport);
+  recorder = new SeriesRecorder({ client, clock, random, logger: silentLogger, scope, component: 's' });
+  recorder.event(pod, news);
+  recorder.event(pod, { ...news, message: 'later' });
+  await clock.advance(1);
+  expect(sent('POST')).toHaveLength(2);
+  await clock.advance(300_000);
+  expect(sentAtMs).toEqual(Array.from({ length: 12 }, (_, attempt) => attempt * 11_250));
+});

@@ -1,10 +1,11 @@
 // Upstream: k8s.io/client-go/tools/events/event_broadcaster.go.
-import { type Event, isNotFound, resources } from '@wherry/api';
-import { pause } from '@wherry/daemon';
+import { type Event, isAlreadyExists, isNotFound, resources } from '@wherry/api';
+import { jitter, pause, type Timer } from '@wherry/daemon';
 import { rfc3339Micro, utf8Start } from '@wherry/formats';
 import { EventNames, MESSAGE_BYTES_MAX } from './event-names.ts';
 import { type EventLimits, EventQueue } from './event-queue.ts';
 import type { EventRecorderOptions } from './event-recorder.ts';
+import { isRetried, logRetry, RETRY_MS } from './event-retries.ts';
 import { type Regarding, referenceTo } from './reference.ts';
 
 /** client-go's defaults: a series is finished after 6 idle minutes, and an active one is written every 30 minutes. */
@@ -14,6 +15,7 @@ const REFRESH_MS = 30 * 60_000;
 const SERIES_MAX = 4096;
 /** client-go starts a goroutine for each event, without a limit. */
 const LIMITS = { pendingMax: 150_000, writersMax: 32 };
+const RETRY_JITTER = 0.25;
 
 export interface EventDetails {
   readonly type: 'Normal' | 'Warning';
@@ -44,6 +46,8 @@ export class SeriesRecorder {
   readonly #names: EventNames;
   readonly #queue: EventQueue;
   readonly #series = new Map<string, Series>();
+  /** Writes that wait for their next attempt. They hold no writer, so later events pass them. */
+  readonly #retries = new Set<Timer>();
 
   constructor(options: EventRecorderOptions & Pick<EventLimits, 'isBusy'>) {
     this.#options = options;
@@ -51,6 +55,9 @@ export class SeriesRecorder {
     this.#queue = new EventQueue(options.scope, options.logger, { ...LIMITS, isBusy: options.isBusy });
     options.scope.run('finish event series', async (signal) => {
       while (await pause(options.clock, FINISHED_MS, signal)) this.#flush();
+      for (const timer of this.#retries) {
+        timer.cancel();
+      }
     });
   }
 
@@ -91,11 +98,30 @@ export class SeriesRecorder {
   }
 
   /** The writes of one series stay in order, whichever writers take them. */
-  #enqueue(series: Series, write: () => Promise<void>): void {
+  #enqueue(series: Series, write: () => Promise<void>, attempt = 1): void {
     this.#queue.add(() => {
       series.writing = series.writing?.then(write, write) ?? write();
-      return series.writing;
+      return series.writing.catch((error: unknown) => this.#retry(series, write, attempt, error));
     });
+  }
+
+  /** @throws the error, if it is final */
+  #retry(series: Series, write: () => Promise<void>, attempt: number, error: unknown): void {
+    const { clock, logger, random, scope } = this.#options;
+    // An earlier attempt has arrived after all, or a repetition has created the event.
+    if (attempt > 1 && isAlreadyExists(error)) {
+      return;
+    }
+    if (!isRetried(error, attempt) || scope.signal.aborted || this.#retries.size >= LIMITS.pendingMax) {
+      throw error;
+    }
+    const waitMs = random === undefined ? RETRY_MS : jitter(random, RETRY_MS, RETRY_JITTER);
+    logRetry(logger, error, waitMs);
+    const timer = clock.setTimer(waitMs, () => {
+      this.#retries.delete(timer);
+      this.#enqueue(series, write, attempt + 1);
+    });
+    this.#retries.add(timer);
   }
 
   #finishOldest(): void {

@@ -19,10 +19,11 @@ export interface ControllerContext extends RuntimeContext {
 export type StartController = (context: ControllerContext) => void;
 
 export function recorders(base: RuntimeContext): (component: string) => EventRecorder {
-  const { client, clock, logger, scope } = base;
+  const { client, clock, random, logger, scope } = base;
   const byComponent = new Map<string, EventRecorder>();
   return (component) => {
-    const recorder = byComponent.get(component) ?? new EventRecorder({ client, clock, logger, scope, component });
+    const recorder =
+      byComponent.get(component) ?? new EventRecorder({ client, clock, random, logger, scope, component });
     byComponent.set(component, recorder);
     return recorder;
   };
