@@ -70,9 +70,12 @@ export { type Outcome, runWorkers, TerminalError, type WorkersOptions } from './
 export { type BackoffLimits, WorkQueue } from './queue/work-queue.ts';
 export { commandTransport } from './transport/command-transport.ts';
 export { countedTransport } from './transport/counted-transport.ts';
+export { clientGoTransport, daemonTransport } from './transport/daemon-transport.ts';
 export { httpAgent } from './transport/http-agent.ts';
 export { proxyFromEnvironment } from './transport/proxy-rules.ts';
 export { withRetryAfter } from './transport/retry-after.ts';
+export type { Link, LinkEvents } from './transport/session.ts';
+export { SessionPool } from './transport/session-pool.ts';
 export { SwitchingTransport } from './transport/switching-transport.ts';
 export { withTimeout } from './transport/timeout.ts';
 export {

@@ -6,6 +6,7 @@ import { BackedOffReconnect, QuickReconnect } from './reconnect.ts';
 const noJitter = { next: () => 0 };
 const status = (code) => new StatusError({ code });
 const broken = (code) => connectionError(code, code);
+const lost = connectionError('ETIMEDOUT', 'http2: client connection lost');
 const ending = (during, error, rest = {}) => ({
   during,
   error,
@@ -23,10 +24,11 @@ const next = (reconnect, ended) => {
 describe('what a reflector does next', () => {
   it.each([
     ['a failed list', ending('list', status(429)), 'list in 800', 'list in 50'],
-    ['a list whose connection broke', ending('list', broken('ECONNRESET')), 'list in 1000', 'list in 50'],
+    ['a list whose connection broke', ending('list', broken('ECONNRESET')), 'list in 800', 'list in 50'],
     ['a refused connection', ending('open', broken('ECONNREFUSED')), 'watch in 800', 'watch in 50'],
     ['a connection that was closed at once', ending('open', broken('ECONNRESET')), 'watch in 1000', 'watch in 50'],
     ['a connection that timed out', ending('open', broken('ETIMEDOUT')), 'watch in 1000', 'watch in 50'],
+    ['a ping without an answer before the response', ending('open', lost), 'list in 800', 'watch in 50'],
     ['429', ending('open', status(429)), 'watch in 800', 'watch in 50'],
     ['429 as an event', ending('stream', status(429)), 'watch in 800', 'watch in 50'],
     ['403', ending('open', status(403)), 'list in 800', 'watch in 50'],
@@ -46,11 +48,5 @@ describe('what a reflector does next', () => {
     const waitAt = (endedMs) => reconnect.after(ending('open', broken('ECONNREFUSED'), { endedMs })).waitMs;
     const waits = [1, 2, 3, 4, 5, 6, 7, 120_007, 240_008].map(waitAt);
     expect(waits).toEqual([800, 1_600, 3_200, 6_400, 12_800, 25_600, 30_000, 30_000, 800]);
-  });
-
-  it('backs off after ten lists whose connection broke', () => {
-    const reconnect = new BackedOffReconnect(noJitter);
-    const waits = Array.from({ length: 12 }, () => reconnect.after(ending('list', broken('ECONNRESET'))).waitMs);
-    expect(waits.slice(9)).toEqual([1_000, 800, 1_000]);
   });
 });

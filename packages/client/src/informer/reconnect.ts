@@ -4,6 +4,8 @@
 import { isExpired, isTooManyRequests, StatusError } from '@wherry/api';
 import { jitter, type Random } from '@wherry/daemon';
 import { exponentialBackoffMs, hasCode } from '@wherry/formats';
+import { isConnectionLost, UNANSWERED_MS_MAX } from '../transport/session.ts';
+import { isBroken } from '../transport/transport.ts';
 
 /** How one attempt to list or to watch ended. */
 export interface Ending {
@@ -39,7 +41,6 @@ const BACKOFF_MS_MAX = 30_000;
 /** The back-off starts from the beginning only if it has not been needed for this long. */
 const BACKOFF_RESET_MS = 120_000;
 const BROKEN_RETRY_MS = 1_000;
-const BROKEN_LIST_RETRIES_MAX = 10;
 
 /** client-go's rules. The jitter doubles a wait at most, so after a long outage it is 30 to 60 s. */
 export class BackedOffReconnect implements Reconnect {
@@ -47,7 +48,6 @@ export class BackedOffReconnect implements Reconnect {
   readonly #random: Random;
   #backoffs = 0;
   #lastBackoffMs = -Infinity;
-  #brokenLists = 0;
 
   constructor(random: Random) {
     this.#random = random;
@@ -55,16 +55,15 @@ export class BackedOffReconnect implements Reconnect {
 
   after(ending: Ending): NextAttempt {
     const { during, error, endedMs } = ending;
-    // A balancer without a backend accepts a connection and closes it. client-go's REST client retries that
-    // by itself, so the reflector's back-off does not apply.
-    const retriesList = during === 'list' && isBroken(error) && this.#brokenLists < BROKEN_LIST_RETRIES_MAX;
-    this.#brokenLists = retriesList ? this.#brokenLists + 1 : 0;
-    if (retriesList) return { lists: true, waitMs: BROKEN_RETRY_MS };
     if (during === 'list') return { lists: true, waitMs: this.#backOff(endedMs) };
     if (isTooManyRequests(error) || hasCode(error, 'ECONNREFUSED')) {
       return { lists: false, waitMs: this.#backOff(endedMs) };
     }
-    if (during === 'open' && (isBroken(error) || isTimeout(error))) return { lists: false, waitMs: BROKEN_RETRY_MS };
+    // A balancer without a backend accepts a connection and closes it. client-go's REST client retries that and a
+    // dial's timeout by itself, so the reflector's back-off does not apply.
+    if (during === 'open' && (isBroken(error) || isTimeout(error)) && !isConnectionLost(error)) {
+      return { lists: false, waitMs: BROKEN_RETRY_MS };
+    }
     // Every other error leads to a list: 410, but also 403, 500, and a server that stopped answering pings.
     const hasFailed = during === 'open' || error instanceof StatusError || isTimeout(error);
     const isVeryShort = !ending.hadEvents && endedMs - ending.startedMs < SHORT_WATCH_MS;
@@ -109,19 +108,12 @@ export class QuickReconnect implements Reconnect {
   }
 }
 
-/** client-go pings a connection after 30 s of silence, and allows 15 s for the answer. */
-const PING_MS_MAX = 45_000;
-
 /** For how long a failed attempt has waited for the server. */
 export function unansweredMs({ during, error, startedMs, endedMs }: Ending): number {
   if (during === 'stream') {
-    return isTimeout(error) ? Math.min(endedMs - startedMs, PING_MS_MAX) : 0;
+    return isTimeout(error) ? Math.min(endedMs - startedMs, UNANSWERED_MS_MAX) : 0;
   }
   return error === undefined ? 0 : endedMs - startedMs;
 }
-
-/** The peer closed or reset the connection, in the words of Node.js, its HTTP/2 and undici. */
-const isBroken = (error: unknown): boolean =>
-  hasCode(error, 'ECONNRESET', 'EPIPE', 'ERR_HTTP2_STREAM_CANCEL', 'ERR_HTTP2_GOAWAY_SESSION', 'UND_ERR_SOCKET');
 
 const isTimeout = (error: unknown): boolean => hasCode(error, 'ETIMEDOUT', 'UND_ERR_CONNECT_TIMEOUT');

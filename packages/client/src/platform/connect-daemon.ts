@@ -20,7 +20,7 @@ export function connectDaemon(
   host: Host,
 ): DaemonClient {
   const connection = daemonConnection(kubeconfig, { environment }, host);
-  const client = createClient({ ...connection, userAgent, faults: host.faults });
+  const client = createClient({ ...connection, userAgent, faults: host.faults }, undefined, host);
   host.scope.onClose(() => client.close());
   return {
     client,

@@ -31,7 +31,7 @@ export function nodePlatform(host: Host, source: ConnectionSource = {}): Platfor
     connect(kubeconfig, { metrics, isAnonymous, ...options }) {
       const read = getOrInsert(connections, kubeconfig, () => daemonConnection(kubeconfig, source, host));
       const connection = isAnonymous === true ? omit(withoutCredentials(read), 'headers') : read;
-      const client = createClient({ ...connection, faults, ...options }, metrics);
+      const client = createClient({ ...connection, faults, ...options }, metrics, host);
       scope.onClose(() => client.close());
       return client;
     },

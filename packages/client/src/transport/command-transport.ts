@@ -5,6 +5,7 @@ import { HEADER_BYTES_MAX } from '@wherry/formats';
 import {
   type ApiRequest,
   type ApiResponse,
+  CONNECT_TIMEOUT_MS,
   connectionError,
   HEADERS_TIMEOUT_MS,
   readBody,
@@ -12,7 +13,6 @@ import {
   WholeBody,
 } from './transport.ts';
 import {
-  CONNECT_TIMEOUT_MS,
   CONNECTIONS_MAX,
   headersOf,
   KEEP_ALIVE_MS,

@@ -3,7 +3,8 @@ import type { Duplex } from 'node:stream';
 import { TlsAgent, TlsClient } from '@wherry/daemon';
 import { ProxyDialer } from './proxy.ts';
 import { addressOf } from './proxy-rules.ts';
-import { CONNECT_TIMEOUT_MS, type ServerConnection } from './undici-transport.ts';
+import { CONNECT_TIMEOUT_MS } from './transport.ts';
+import type { ServerConnection } from './undici-transport.ts';
 
 /** An agent for requests that a `Transport` cannot make, such as upgrades. It connects as a transport would. */
 export function httpAgent(connection: ServerConnection): Agent {

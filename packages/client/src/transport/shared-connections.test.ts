@@ -7,10 +7,10 @@ import {
   type ServerHttp2Stream,
 } from 'node:http2';
 import { createServer as createHttps } from 'node:https';
-import { type AddressInfo, connect, createServer, type Server, Socket } from 'node:net';
+import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTls } from 'node:tls';
-import { TlsClient } from '@wherry/daemon';
-import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { TlsClient, VirtualClock } from '@wherry/daemon';
+import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { selfSigned } from '../testing/self-signed.ts';
 import { SharedConnections } from './shared-connections.ts';
 import type { ApiResponse, Transport } from './transport.ts';
@@ -151,8 +151,8 @@ describe('multiplexed requests', () => {
 
   describe('to an unresponsive peer', () => {
     const trusting = () => new TlsClient({ ca: pair.cert });
-    /** None of these expires by itself during a test. */
-    const timeouts = { connectTimeoutMs: 60_000, headersTimeoutMs: 60_000, silentMsMax: 3_600_000 };
+    const clock = new VirtualClock();
+    const timeouts = { clock, headersTimeoutMs: 60_000 };
     let peers: Socket[];
     let relay: Server;
     let connections: SharedConnections;
@@ -181,23 +181,16 @@ describe('multiplexed requests', () => {
     };
 
     it('end, and the next one opens another connection', async () => {
-      const timers = vi.spyOn(Socket.prototype, 'setTimeout');
-      onTestFinished(() => timers.mockRestore());
       const { body } = (await connections.request(watch)) as ApiResponse;
-      const socket = timers.mock.contexts[timers.mock.calls.findIndex(([ms]) => ms === timeouts.silentMsMax)];
-      /** Shortens the timer that is running, and waits for it. */
-      const expire = () => {
-        expect([socket.destroyed, socket.timeout]).toEqual([false, timeouts.silentMsMax]);
-        return once(socket.setTimeout(1), 'timeout');
-      };
       for (let round = 0; round < 2; round++) {
-        await Promise.all([once(sessions[0], 'ping'), expire()]);
+        await Promise.all([once(sessions[0], 'ping'), clock.advance(30_000)]);
         // The client reads this PING after the acknowledgement of its own.
         await new Promise((answered) => sessions[0]?.ping(answered));
       }
       silence();
-      await expire();
-      await Promise.all([expect(text(body)).rejects.toThrow('No response to PING in 3600000 ms'), expire()]);
+      const ended = expect(text(body)).rejects.toThrow('http2: client connection lost');
+      await clock.advance(45_000);
+      await ended;
       const again = (await connections.request(watch)) as ApiResponse;
       expect(await first(again.body)).toBe('one\n');
     });
@@ -226,9 +219,11 @@ describe('multiplexed requests', () => {
         server: `https://127.0.0.1:${port}`,
         tls: trusting(),
         ...timeouts,
-        connectTimeoutMs: 100,
       });
-      await expect(nowhere.request(watch)).rejects.toThrow('No connection in 100 ms');
+      const failed = expect(nowhere.request(watch)).rejects.toThrow('net/http: TLS handshake timeout');
+      await once(mute, 'secureConnection');
+      await clock.advance(10_000);
+      await failed;
       mute.close();
     });
   });

@@ -1,4 +1,5 @@
 import { readAtMost } from '@wherry/daemon';
+import { hasCode } from '@wherry/formats';
 
 /** One request to the API server. */
 export interface ApiRequest {
@@ -11,6 +12,8 @@ export interface ApiRequest {
   readonly signal?: AbortSignal;
   /** The request may share an HTTP/2 connection with others. It pays for GETs that are numerous or long-lived. */
   readonly multiplexed?: boolean;
+  /** For a multiplexed request: a dial may take 30 s, and the response's headers any time. */
+  readonly hasClientGoTimeouts?: boolean;
   /** The body is not a stream, so a long pause in it means that the connection is broken. */
   readonly whole?: boolean;
   /** Set by `withRetryAfter` on a request that it sends again. */
@@ -38,12 +41,18 @@ export interface Transport {
 
 /** Timeout for response headers and for a pause in a body. The server itself responds with 504 after 60 s. */
 export const HEADERS_TIMEOUT_MS = 65_000;
-/** Interval between PINGs. A connection that has not acknowledged one by the next is closed. */
+export const CONNECT_TIMEOUT_MS = 10_000;
+/** A client pings an HTTP/2 connection this long after the last frame from it. */
 export const SILENT_MS_MAX = 30_000;
 
 /** A connection error that the transport detected itself, with the matching system error code. */
 export function connectionError(code: 'ETIMEDOUT' | 'ECONNRESET' | 'ECONNREFUSED', message: string): Error {
   return Object.assign(new Error(message), { code });
+}
+
+/** The peer closed or reset the connection, in the words of Node.js, its HTTP/2 and undici. */
+export function isBroken(error: unknown): boolean {
+  return hasCode(error, 'ECONNRESET', 'EPIPE', 'ERR_HTTP2_STREAM_CANCEL', 'ERR_HTTP2_GOAWAY_SESSION', 'UND_ERR_SOCKET');
 }
 
 /** Limit for a buffered body. The full list of a large cluster fits. */

@@ -1,9 +1,9 @@
-import { type CertificateSource, type FaultInjector, isClosedByPeer, TlsClient } from '@wherry/daemon';
+import { type CertificateSource, type FaultInjector, isClosedByPeer, systemClock, TlsClient } from '@wherry/daemon';
 import { omit } from '@wherry/formats';
 import type { Agent } from 'undici';
 import { ProxyDialer } from './proxy.ts';
 import type { SharedConnections } from './shared-connections.ts';
-import { type ApiResponse, HEADERS_TIMEOUT_MS, type Transport } from './transport.ts';
+import { type ApiResponse, CONNECT_TIMEOUT_MS, HEADERS_TIMEOUT_MS, type Transport } from './transport.ts';
 import { requestWhole } from './whole-request.ts';
 
 /** What a client proves its identity with. `followCredentials` gives the sources in the place of the fixed values. */
@@ -41,7 +41,6 @@ export interface ServerConnection extends ClientCredentials {
 
 /** A stream occupies a connection while it lasts: followed logs, and watches when HTTP/2 is unavailable. */
 export const CONNECTIONS_MAX = 512;
-export const CONNECT_TIMEOUT_MS = 10_000;
 /** Shorter than the server's keep-alive timeout, so that no request is sent on a connection that is being closed. */
 export const KEEP_ALIVE_MS = 30_000;
 
@@ -76,7 +75,7 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
     tls,
     proxy,
     faults,
-    connectTimeoutMs: CONNECT_TIMEOUT_MS,
+    clock: systemClock,
     headersTimeoutMs: responseTimeoutMs,
   };
   const proxyHeaders = isForwarded ? proxy.headers : undefined;
@@ -106,6 +105,7 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
       return send().catch((error: unknown) => (isClosedByPeer(error) && !isClosed ? send() : Promise.reject(error)));
     },
     closeIdleConnections() {
+      void shared?.then((connections) => connections.closeIdle());
       const old = agent;
       if (old === undefined || isClosed) return;
       agent = undefined;

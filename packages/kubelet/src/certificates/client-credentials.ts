@@ -8,6 +8,7 @@ import {
   ApiClient,
   countedTransport,
   createClient,
+  daemonTransport,
   decodeKubeconfig,
   followConnection,
   readConnection,
@@ -16,7 +17,6 @@ import {
   selectContext,
   type Transport,
   undiciTransport,
-  withRetryAfter,
 } from '@wherry/client';
 import {
   type Clock,
@@ -119,7 +119,7 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
 function connectionOn(transport: Transport, server: string, options: ClientCredentialsOptions): ApiConnection {
   const { clock, metrics, scope } = options;
   const counted = countedTransport(transport, server, metrics, clock);
-  const client = new ApiClient(withRetryAfter(counted, clock));
+  const client = new ApiClient(daemonTransport(counted, options));
   scope.onClose(() => client.close());
   return { client, closeIdleConnections: () => transport.closeIdleConnections?.() };
 }

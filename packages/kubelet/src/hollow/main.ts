@@ -1,6 +1,6 @@
 // Thousands of hollow nodes as one process.
 
-import { followConnection, undiciTransport, withRetryAfter } from '@wherry/client';
+import { daemonTransport, followConnection, undiciTransport } from '@wherry/client';
 import { type FlagValues, type Host, runDaemon } from '@wherry/daemon';
 import { followClientCa } from '../certificates/client-authority.ts';
 import { serveHealthz } from '../config/serve-healthz.ts';
@@ -24,9 +24,9 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const [first] = certificates.values();
   if (first === undefined) throw new Error('No certificate of --tls-cert-file names an address');
   const clientCa = followClientCa(flags['client-ca-file'], host);
-  const transport = withRetryAfter(
+  const transport = daemonTransport(
     undiciTransport({ ...connection, faults: host.faults, userAgent: 'kubelet' }),
-    host.clock,
+    host,
   );
   scope.onClose(() => transport.close());
   await runHollowNodes(flags, host, {

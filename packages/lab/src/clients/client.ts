@@ -2,9 +2,9 @@ import { StatusError } from '@wherry/api';
 import {
   type ApiRequest,
   type ApiResponse,
+  clientGoTransport,
   readBody,
   type Transport,
-  withRetryAfter,
   withTimeout,
 } from '@wherry/client';
 import { type Clock, pause, type Random, type WaitName } from '@wherry/daemon';
@@ -73,7 +73,7 @@ export class CrowdClient {
       },
       close: () => transport.close(),
     };
-    this.#transport = withRetryAfter(counted, crowd.clock);
+    this.#transport = clientGoTransport(counted, crowd.clock);
   }
 
   /**
@@ -112,7 +112,7 @@ export class CrowdClient {
   /** @throws StatusError unless the response is a success */
   async open(request: ApiRequest): Promise<ApiResponse> {
     const headers = { ...this.#headers, ...request.headers };
-    const response = await this.#transport.request({ ...request, headers, multiplexed: true });
+    const response = await this.#transport.request({ ...request, headers });
     if (response.status < 300) return response;
     throw new StatusError({ code: response.status, message: String(await readBody(response)) });
   }

@@ -42,7 +42,7 @@ async function run(args: readonly string[], host: SimulatedHost): Promise<void> 
       request.signal?.addEventListener('abort', () => ended.abort(request.signal?.reason), { once: true });
       try {
         const transport = transportOf(chosen.address.text);
-        const response = await transport.request({ ...request, signal: ended.signal }, caller);
+        const response = await transport.request({ ...request, multiplexed: false, signal: ended.signal }, caller);
         return untilEnd(response, leave);
       } catch (error) {
         leave();
@@ -55,7 +55,7 @@ async function run(args: readonly string[], host: SimulatedHost): Promise<void> 
     }
     throw connectionError('ECONNRESET', 'no backend is usable');
   };
-  for (const { text } of config.listen) network.listen(host, text, forward);
+  for (const { text } of config.listen) network.listen(host, text, Object.assign(forward, { isRelay: true }));
 }
 
 /** Calls `onEnd` when the body has ended. */

@@ -6,6 +6,7 @@ import { ChunkQueue, WINDOW_BYTES } from './chunk-queue.ts';
 import { HttpTransport } from './http.ts';
 
 const ADDRESS = '10.0.0.1:80';
+const AS_CLIENT_GO = { multiplexed: true, hasClientGoTimeouts: true };
 const cut = { kind: 'link', peers: [ADDRESS], directions: ['in', 'out'], effect: 'cut' };
 
 /** A server that answers `/stream` with a queue that the test writes to, and anything else with its path. */
@@ -13,8 +14,8 @@ async function setUp() {
   const world = createWorld({ seed: 1, nextTurn: setImmediate });
   const seen = [];
   const stream = new ChunkQueue(() => undefined);
-  const service = async ({ path, signal }) => {
-    seen.push({ path, signal });
+  const service = async ({ path, signal }, _, client) => {
+    seen.push({ path, signal, client });
     return { status: 200, headers: {}, body: path === '/stream' ? stream : new WholeBody(Buffer.from(path)) };
   };
   const started = (name, run) => {
@@ -22,11 +23,15 @@ async function setUp() {
     process.start();
     return process;
   };
-  const server = started('server', async (_, host) => void world.network.listen(host, ADDRESS, service));
+  let stopListening = () => undefined;
+  const server = started('server', async (_, host) => {
+    stopListening = world.network.listen(host, ADDRESS, service);
+  });
   const client = started('client', async () => undefined);
   await world.timeline.advance(1);
   const transport = new HttpTransport(world.network, client.host, ADDRESS);
   const request = (path, signal) => transport.request({ method: 'GET', path, signal });
+  const shared = (path, signal) => transport.request({ method: 'GET', path, signal, ...AS_CLIENT_GO });
   /** The body or the error's code, and the whole seconds that it took. */
   const outcome = async (response) => {
     const fromMs = world.timeline.nowMs;
@@ -34,7 +39,7 @@ async function setUp() {
     return [text, Math.round((world.timeline.nowMs - fromMs) / 1000)];
   };
   const advance = (ms) => world.timeline.advance(ms);
-  return { world, server, client, seen, stream, request, outcome, advance };
+  return { world, server, client, seen, stream, request, shared, outcome, advance, stopListening };
 }
 
 describe('a request', () => {
@@ -72,14 +77,48 @@ describe('a request', () => {
   });
 });
 
+describe('multiplexed requests', () => {
+  it('give a dial 30 s, and the handshake with a paused server 10 s', async () => {
+    const { world, server, shared, outcome } = await setUp();
+    server.pause();
+    expect(await outcome(shared('/a'))).toEqual(['ETIMEDOUT', 10]);
+    world.network.setReachable('server', false);
+    expect(await outcome(shared('/b'))).toEqual(['ETIMEDOUT', 30]);
+  });
+
+  it('share a connection, which outlives one that is aborted', async () => {
+    const { seen, shared, outcome, advance } = await setUp();
+    const giveUp = new AbortController();
+    const aborted = shared('/stream', giveUp.signal);
+    await advance(1_000);
+    giveUp.abort(Object.assign(new Error('enough'), { code: 'aborted' }));
+    expect(await outcome(aborted)).toEqual(['aborted', 0]);
+    expect(await outcome(shared('/a'))).toEqual(['/a', 0]);
+    expect(seen[0].signal.aborted).toBe(true);
+    expect(seen[1].client).toBe(seen[0].client);
+  });
+
+  it('are refused by a server that has stopped listening, while its streams go on', async () => {
+    const { stream, shared, outcome, advance, stopListening } = await setUp();
+    const response = shared('/stream');
+    await advance(1_000);
+    stopListening();
+    expect(await outcome(shared('/a'))).toEqual(['ECONNREFUSED', 0]);
+    await advance(100_000);
+    stream.write(Buffer.from('late'));
+    stream.end();
+    expect(await outcome(response)).toEqual(['late', 0]);
+  });
+});
+
 describe('a stream', () => {
-  it('breaks when its server dies, and within two pings when the server is silent', async () => {
+  it('breaks when its server dies, and 45 s after the last frame when the server is silent', async () => {
     for (const [fault, wanted] of [
       ['kill', ['ECONNRESET', 0]],
-      ['pause', ['ETIMEDOUT', 59]],
+      ['pause', ['ETIMEDOUT', 44]],
     ]) {
-      const { server, request, outcome, advance } = await setUp();
-      const response = request('/stream');
+      const { server, shared, outcome, advance } = await setUp();
+      const response = shared('/stream');
       await advance(1_000);
       server[fault]();
       expect(await outcome(response)).toEqual(wanted);

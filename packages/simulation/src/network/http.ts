@@ -1,41 +1,24 @@
-import {
-  type ApiRequest,
-  type ApiResponse,
-  connectionError,
-  HEADERS_TIMEOUT_MS,
-  SILENT_MS_MAX,
-  type Transport,
-  WholeBody,
-} from '@wherry/client';
-import type { Timer } from '@wherry/daemon';
+import { type ApiRequest, type ApiResponse, SessionPool, type Transport, WholeBody } from '@wherry/client';
 import type { Budget } from '../capacity/budget.ts';
-import { ChunkQueue, WINDOW_BYTES } from './chunk-queue.ts';
-import type { Connection, Network, NetworkHost } from './network.ts';
+import { HttpConnection, type HttpService, type Identity, REFUSED_STREAM } from './http-connection.ts';
+import type { Network, NetworkHost } from './network.ts';
 
-/** A client gets at most this much at a time, as from a socket. */
-const READ_BYTES_MAX = 64 << 10;
+export type { HttpService, Identity };
 
-/** The subject of a client certificate. The simulation has no TLS, and believes it. */
-export interface Identity {
-  readonly name: string;
-  readonly groups: readonly string[];
-}
+/** The default of kube-apiserver's --http2-max-streams-per-connection. */
+const STREAMS_MAX = 1_000;
 
 /**
- * A simulated HTTP server. The request's signal aborts when the client is gone. A rejection resets the connection.
- * @param client the same for all requests that would share a real connection
+ * Sends a process's requests to the `HttpService` at an address, with the timeouts of the real transport. Multiplexed
+ * requests share one connection, as with HTTP/2. Any other request has its own.
  */
-export type HttpService = (request: ApiRequest, caller: Identity | undefined, client: object) => Promise<ApiResponse>;
-
-/** Sends a process's requests to the `HttpService` at an address, with the timeouts of the real transport. */
 export class HttpTransport implements Transport {
   readonly #network: Network;
   readonly #host: NetworkHost;
   readonly #address: string;
   readonly #identity: Identity | undefined;
-  /** How to fail each exchange that is in progress. */
-  readonly #exchanges = new Set<(error: unknown) => void>();
-  #ping: Timer | undefined;
+  readonly #unshared = new Set<HttpConnection>();
+  #pool: SessionPool<HttpConnection> | undefined;
 
   constructor(network: Network, host: NetworkHost, address: string, identity?: Identity) {
     this.#network = network;
@@ -50,6 +33,17 @@ export class HttpTransport implements Transport {
     return budget?.isLimited ? this.#requestWithin(budget, request, caller) : this.#request(request, caller);
   }
 
+  closeIdleConnections(): void {
+    this.#pool?.closeIdle();
+  }
+
+  async close(): Promise<void> {
+    this.#pool?.close();
+    for (const connection of this.#unshared) {
+      connection.destroy(new Error('The client is closed'));
+    }
+  }
+
   async #requestWithin(budget: Budget, request: ApiRequest, caller: Identity | undefined): Promise<ApiResponse> {
     await budget.spend(budget.costs.requestMs, request.signal);
     const response = await this.#request(request, caller);
@@ -59,115 +53,34 @@ export class HttpTransport implements Transport {
   }
 
   #request(request: ApiRequest, caller: Identity | undefined): Promise<ApiResponse> {
-    const { signal } = request;
-    if (signal?.aborted === true) return Promise.reject(signal.reason);
-    return new Promise((resolve, reject) => {
-      const connection = this.#network.connect<HttpService>(this.#host, this.#address);
-      const finish = (): void => {
-        timeout.cancel();
-        signal?.removeEventListener('abort', onAbort);
-        this.#exchanges.delete(fail);
-        connection.close('client');
-      };
-      let body: ChunkQueue | undefined;
-      const fail = (error: unknown): void => {
-        finish();
-        reject(error);
-        body?.end(error);
-      };
-      const onAbort = (): void => fail(signal?.reason);
-      const timeout = this.#host.life.setTimer(HEADERS_TIMEOUT_MS, () =>
-        fail(connectionError('ETIMEDOUT', 'Headers Timeout Error')),
-      );
-      signal?.addEventListener('abort', onAbort, { once: true });
-      this.#exchanges.add(fail);
-      connection.onClientReset = (code) => fail(connectionError(code, `connect ${code} ${this.#address}`));
-      const whole = (response: ApiResponse): void => {
-        resolve(response);
-        finish();
-      };
-      const streamed = (response: ApiResponse): ChunkQueue => {
-        timeout.cancel();
-        this.#keepPinging();
-        body = new ChunkQueue(finish);
-        resolve({ ...response, body: this.#host.budget?.metered(body, 'receiver') ?? body });
-        return body;
-      };
-      connection.toServer((service) => {
-        const answer = (gone: AbortSignal) => service({ ...request, signal: gone }, caller, this);
-        void serve(answer, connection, { whole, streamed });
-      });
-    });
-  }
-
-  async close(): Promise<void> {
-    this.#ping?.cancel();
-    this.#failAll(new Error('The client is closed'));
-  }
-
-  #failAll(error: Error): void {
-    for (const fail of [...this.#exchanges]) fail(error);
-  }
-
-  /** Without pings, a watch would wait forever for a server that is cut off or paused. */
-  #keepPinging(): void {
-    if (this.#ping !== undefined) return;
-    const connection = this.#network.connect<HttpService>(this.#host, this.#address);
-    let isAnswered = false;
-    const answered = (): void => {
-      isAnswered = true;
-    };
-    connection.onClientReset = answered;
-    connection.toServer(() => connection.toClient(answered));
-    this.#ping = (this.#host.routine ?? this.#host.life).setTimer(SILENT_MS_MAX, () => {
-      this.#ping = undefined;
-      connection.close('client');
-      if (!isAnswered) this.#failAll(connectionError('ETIMEDOUT', `${this.#address} does not answer a ping`));
-      else if (this.#exchanges.size > 0) this.#keepPinging();
-    });
-  }
-}
-
-/** What the client does with a response when it arrives. */
-interface Receiver {
-  whole(response: ApiResponse): void;
-  streamed(response: ApiResponse): ChunkQueue;
-}
-
-/** The server's side of one exchange. */
-async function serve(
-  answer: (gone: AbortSignal) => Promise<ApiResponse>,
-  connection: Connection<HttpService>,
-  receiver: Receiver,
-): Promise<void> {
-  const gone = new AbortController();
-  connection.onServerReset = () => gone.abort(clientGone);
-  try {
-    const response = await answer(gone.signal);
-    if (response.body instanceof WholeBody) return connection.toClient(() => receiver.whole(response));
-    let body: ChunkQueue;
-    connection.toClient(() => {
-      body = receiver.streamed(response);
-    });
-    let unacknowledgedBytes = 0;
-    for await (const chunk of response.body) {
-      connection.toClient(() => {
-        for (let at = 0; at < chunk.length; at += READ_BYTES_MAX) body.write(chunk.subarray(at, at + READ_BYTES_MAX));
-      });
-      unacknowledgedBytes += chunk.length;
-      if (unacknowledgedBytes < WINDOW_BYTES) continue;
-      await new Promise((resolve) => connection.toClient(() => body.onDrain(() => connection.toServer(resolve))));
-      unacknowledgedBytes = 0;
+    if (request.signal?.aborted === true) {
+      return Promise.reject(request.signal.reason);
     }
-    connection.toClient(() => body.end());
-  } catch {
-    // As on a real connection, the client sees a reset and not the server's reason.
-  } finally {
-    connection.close('server');
-    // As on a real server, work that outlasts a 504 learns that the exchange is over.
-    gone.abort(clientGone);
+    return request.multiplexed === true ? this.#requestShared(request, caller) : this.#requestAlone(request, caller);
+  }
+
+  #requestAlone(request: ApiRequest, caller: Identity | undefined): Promise<ApiResponse> {
+    const connection = new HttpConnection(this.#network, this.#host, this.#address);
+    this.#unshared.add(connection);
+    return connection.exchange(request, caller, this, () => this.#unshared.delete(connection));
+  }
+
+  async #requestShared(request: ApiRequest, caller: Identity | undefined): Promise<ApiResponse> {
+    this.#pool ??= new SessionPool({
+      clock: this.#host.routine ?? this.#host.life,
+      streamsMax: STREAMS_MAX,
+      connect: (events) => new HttpConnection(this.#network, this.#host, this.#address, events),
+    });
+    for (;;) {
+      const session = await this.#pool.reserve(request);
+      try {
+        return await session.link.exchange(request, caller, session.link, () => session.release());
+      } catch (error) {
+        // That retires the session, so the next attempt dials.
+        if (error !== REFUSED_STREAM) {
+          throw error;
+        }
+      }
+    }
   }
 }
-
-/** One reason for all requests, because a stack trace for each is costly. */
-const clientGone = new Error('the client has closed the connection');

@@ -41,8 +41,9 @@ export function kubeletSpec(settings: ClusterSettings, node: SimulatedNode, rout
       for (const warning of checkFlags(flags)) host.logger.warn({}, warning);
       const config = configOf(flags, host);
       if (config.manifestPath !== undefined) throw new Error('A simulated kubelet has no files, and so no static pods');
-      const client = new ApiClient(simulatedTransport(host, apiAddress(settings), identity, 'kubelet'));
-      const clients = kubeletClients(client, flags, host);
+      const transport = simulatedTransport(host, apiAddress(settings), identity, 'kubelet');
+      const closeIdleConnections = () => transport.closeIdleConnections?.();
+      const clients = { ...kubeletClients(new ApiClient(transport), flags, host), closeIdleConnections };
       const adapters = { ...machineAdapters(host, clients.client, node, routes), ...clients };
       await runKubelet(flags, config, adapters, async (serving) =>
         serveKubeletPort(host, serving, [node.ip], flags.port),

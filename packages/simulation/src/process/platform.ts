@@ -3,9 +3,9 @@ import {
   type ApiRequest,
   type ApiResponse,
   countedTransport,
+  daemonTransport,
   type Platform,
   type Transport,
-  withRetryAfter,
 } from '@wherry/client';
 import { HttpTransport, type Identity } from '../network/http.ts';
 import type { SimulatedHost } from './process.ts';
@@ -48,7 +48,7 @@ export function simulatedTransport(
     host,
   );
   host.scope.onClose(() => transport.close());
-  return withRetryAfter(transport, host.clock);
+  return { ...daemonTransport(transport, host), closeIdleConnections: () => plain.closeIdleConnections() };
 }
 
 /** The observers are told beside the daemon and not before it, so that they do not change the order of its work. */
