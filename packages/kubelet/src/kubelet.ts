@@ -58,6 +58,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   const events = new EventRecorder({
     client: eventClient,
     clock,
+    random: adapters.random,
     logger,
     scope,
     component: 'kubelet',
@@ -106,6 +107,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     client: heartbeatClient,
     timeoutMs: heartbeatTimeoutMs(config.statusCheckMs, config.leaseSeconds),
     onRepeatedFailure: adapters.closeIdleConnections,
+    jitterFrom: choices.jittersHeartbeats ? adapters.random : undefined,
   };
   const nodeStatus = new NodeStatusManager({
     ...heartbeat,

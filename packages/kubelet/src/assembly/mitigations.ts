@@ -20,6 +20,8 @@ export interface FailureChoices {
   /** Whether a kubelet whose Node is deleted creates it again. */
   readonly registersAgain: boolean;
   readonly leaseRetry: LeaseRetry;
+  /** Whether the periods of the node's Lease and status have upstream's jitter. */
+  readonly jittersHeartbeats: boolean;
 }
 
 /** With the mitigation `drain-before-stop`, the time that proxies get to notice a terminating pod. */
@@ -39,5 +41,6 @@ export function failureChoices(host: Mitigated): FailureChoices {
     admitsAgain: !isMitigated(host, 'admit-once'),
     registersAgain: isMitigated(host, 'register-again'),
     leaseRetry: isMitigated(host, 'quick-reconnect') ? quickLeaseRetry : upstreamLeaseRetry,
+    jittersHeartbeats: !isMitigated(host, 'prompt-kubelet'),
   };
 }

@@ -3,12 +3,22 @@
 
 import { isConditionTrue, type Node, type NodeSystemInfo, podCidrsOf, quantityToNumber } from '@wherry/api';
 import type { ApiClient, Informer } from '@wherry/client';
-import { type Clock, jitter, type Logger, type Metrics, type Random, type Scope } from '@wherry/daemon';
+import {
+  type Clock,
+  isMitigated,
+  jitter,
+  type Logger,
+  type Metrics,
+  type Mitigated,
+  type Random,
+  type Scope,
+} from '@wherry/daemon';
 import { assemble, type SharedDependencies } from '../assembly/assemble.ts';
+import { failureChoices } from '../assembly/mitigations.ts';
 import type { Semaphore } from '../concurrency/semaphore.ts';
 import { describeNode, type KubeletConfig } from '../config/kubelet-config.ts';
 import { configz } from '../config/plan/configz.ts';
-import { keepNodeLease } from '../node/node-lease.ts';
+import { keepNodeLease, upstreamLeaseRetry } from '../node/node-lease.ts';
 import { NodeStatusManager } from '../node/node-status-manager.ts';
 import type { ServedNode } from '../server/routes.ts';
 import { nodeStats } from '../stats/node-stats.ts';
@@ -17,7 +27,7 @@ import type { HollowDefaults } from './plan/behaviour.ts';
 import { HollowRuntime } from './runtime/hollow-runtime.ts';
 import { simulateDevices } from './simulated-devices.ts';
 
-export interface HollowKubeletOptions {
+export interface HollowKubeletOptions extends Mitigated {
   readonly config: KubeletConfig;
   readonly defaults: HollowDefaults;
   /** Impersonates this node. */
@@ -48,7 +58,7 @@ export interface HollowKubelet {
 }
 
 const REPORT_MS = 300_000;
-/** Long, because thousands of nodes that retry every second would overload a recovering API server. */
+/** With `quick-reconnect`. Long, because thousands of nodes that retry every second would overload a recovering API server. */
 const RETRY_MS = 5_000;
 /**
  * The nodes renew their leases in this many groups, whose writes share fsyncs and wake-ups. An idle cluster of 5,000 nodes
@@ -92,8 +102,9 @@ export async function startHollowKubelet(options: HollowKubeletOptions): Promise
   const lease = { nodeName, durationSeconds: config.leaseSeconds, node: () => nodeStatus.node };
   scope.run('node lease', async (signal) => {
     await nodeStatus.registered;
-    const retry = () => Math.min(periodMs, RETRY_MS);
-    const timing = { firstWaitMs: random.next() * periodMs, retry, alignMs: periodMs / LEASE_GROUPS };
+    const retry = isMitigated(options, 'quick-reconnect') ? () => Math.min(periodMs, RETRY_MS) : upstreamLeaseRetry;
+    const jitterFrom = failureChoices(options).jittersHeartbeats ? random : undefined;
+    const timing = { firstWaitMs: random.next() * periodMs, retry, jitterFrom, alignMs: periodMs / LEASE_GROUPS };
     await keepNodeLease({ client: options.heartbeatClient, clock, logger, ...lease, ...timing }, signal);
   });
   cache.start();

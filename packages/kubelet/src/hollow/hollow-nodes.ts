@@ -103,7 +103,7 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
     interned: true,
   });
   const nodes = factory.informer(resources.nodes, { project: nodeProjection(isOurs), interned: true });
-  const recorder = new EventRecorder({ client: own, clock, logger, scope, component: 'kubelet' });
+  const recorder = new EventRecorder({ client: own, clock, random, logger, scope, component: 'kubelet' });
   const { status: statusChoices, registersAgain } = failureChoices(adapters);
   const writing = { ...statusChoices, writers: config.statusWriters };
   const status = new StatusManager({ client: statusClientOf, pods, clock, logger, scope, ...writing });
@@ -120,6 +120,7 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
     nodes,
     nodeWrites,
     registersAgain,
+    mitigations: adapters.mitigations,
     defaults,
     architecture,
     systemInfo,

@@ -96,3 +96,40 @@ it('as upstream, tries five times at once, then backs off, and reports each fail
   expect(sentAtMs).toEqual([0, 0, 0, 0, 0, 0, 200, 600, 1_400, 3_000, 6_200, 12_600, 19_600, 26_600]);
   expect(reports).toBe(sentAtMs.length - 1);
 });
+
+/** Runs the lease for that long. `isRefused` decides about each request after the lease has been created. */
+async function requestsWithin(ms, options, isRefused = (_method, _nowMs) => false) {
+  const api = new FakeApi();
+  const clock = new VirtualClock();
+  const stop = new AbortController();
+  const sent: string[] = [];
+  const client = new ApiClient({
+    close: () => api.close(),
+    async request(request) {
+      const nowMs = clock.monotonicMs();
+      if (nowMs > 0) sent.push(`${request.method} ${nowMs}`);
+      if (nowMs > 0 && isRefused(request.method, nowMs)) throw new Error('refused');
+      return api.request(request);
+    },
+  });
+  const lease = { nodeName: 'a', durationSeconds: 40, node: () => registered, retry: upstreamLeaseRetry };
+  const running = keepNodeLease({ client, clock, logger: silentLogger, ...lease, ...options }, stop.signal);
+  await clock.advance(ms);
+  stop.abort();
+  await running;
+  return sent;
+}
+
+it('with jitter, makes each period up to 4 % longer', async () => {
+  expect(await requestsWithin(25_000, { jitterFrom: { next: () => 0.5 } })).toEqual(['PUT 10200', 'PUT 20400']);
+});
+
+it('as upstream, reads after five failed updates, and renews when a read succeeds', async () => {
+  const sent = await requestsWithin(15_000, {}, (_, nowMs) => nowMs < 10_500);
+  expect(sent).toEqual([...Array(5).fill('PUT 10000'), 'GET 10000', 'GET 10200', 'GET 10600', 'PUT 10600']);
+});
+
+it('as upstream, waits a whole period if only its updates fail', async () => {
+  const round = (ms) => [...Array(5).fill(`PUT ${ms}`), `GET ${ms}`, ...Array(5).fill(`PUT ${ms}`)];
+  expect(await requestsWithin(25_000, {}, (method) => method === 'PUT')).toEqual([10_000, 20_000].flatMap(round));
+});

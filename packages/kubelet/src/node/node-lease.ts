@@ -1,9 +1,18 @@
 // The node's heartbeat: a Lease in kube-node-lease that is renewed four times in its duration (KEP-589).
 // Upstream: k8s.io/component-helpers/apimachinery/lease/controller.go.
 
-import { isConflict, isNotFound, type Lease, type Node, resources, StatusError } from '@wherry/api';
-import { type ApiClient, withoutManagedFields, withTimeout } from '@wherry/client';
-import { type Clock, type Logger, pause, routineClock } from '@wherry/daemon';
+import { isConflict, isNotFound, type Lease, type Node, resources } from '@wherry/api';
+import { type ApiClient, unlessNotFound, withoutManagedFields, withTimeout } from '@wherry/client';
+import {
+  type Clock,
+  jitter,
+  type Logger,
+  logWait,
+  logWaitFromNow,
+  pause,
+  type Random,
+  routineClock,
+} from '@wherry/daemon';
 import { exponentialBackoffMs, messageOf, rfc3339Micro } from '@wherry/formats';
 
 const NAMESPACE = 'kube-node-lease';
@@ -14,18 +23,32 @@ const ATTEMPTS_WITHOUT_BACKOFF = 5;
 const BACKOFF_MS_MIN = 200;
 const BACKOFF_MS_MAX = 7_000;
 const QUICK_RETRY_MS = 1_000;
+const JITTER_FACTOR = 0.04;
+
+const UNANSWERED = {
+  kind: 'timeout',
+  reason: "a renewal of the node's Lease had no answer",
+  setting: 'nodeStatusUpdateFrequency',
+} as const;
+const BACKED_OFF = { kind: 'retry', reason: "the kubelet backed off before it renewed the node's Lease" } as const;
 
 /** A write of the lease or of the node's status is given up after this time, so that one lost request costs no node. */
 export const heartbeatTimeoutMs = (statusCheckMs: number, leaseSeconds: number): number =>
   Math.min(statusCheckMs, leaseSeconds * 1000);
 
-/** The wait after a number of failures in a row. */
-export type LeaseRetry = (failures: number, periodMs: number) => number;
+/**
+ * The wait after a number of failures in a row.
+ * @param isGivenUp whether five updates have failed although the lease could be read before them
+ */
+export type LeaseRetry = (failures: number, periodMs: number, isGivenUp: boolean) => number;
 
-export const upstreamLeaseRetry: LeaseRetry = (failures) =>
-  failures <= ATTEMPTS_WITHOUT_BACKOFF
-    ? 0
-    : exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, failures - ATTEMPTS_WITHOUT_BACKOFF - 1);
+export const upstreamLeaseRetry: LeaseRetry = (failures, periodMs, isGivenUp) => {
+  if (isGivenUp) {
+    return periodMs;
+  }
+  const backoffs = failures - ATTEMPTS_WITHOUT_BACKOFF - 1;
+  return backoffs < 0 ? 0 : exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, backoffs);
+};
 
 /** With the mitigation `quick-reconnect`. */
 export const quickLeaseRetry: LeaseRetry = (_failures, periodMs) => Math.min(periodMs, QUICK_RETRY_MS);
@@ -36,6 +59,12 @@ export interface Heartbeat {
   readonly timeoutMs?: number;
   /** Called at each failure that follows another. */
   readonly onRepeatedFailure?: (() => void) | undefined;
+  /** If given, each period is up to 4 % longer, so that nodes which started together drift apart. */
+  readonly jitterFrom?: Random | undefined;
+}
+
+export function jitteredPeriodMs({ jitterFrom }: Heartbeat, periodMs: number): number {
+  return jitterFrom === undefined ? periodMs : jitter(jitterFrom, periodMs, JITTER_FACTOR);
 }
 
 export interface NodeLeaseOptions extends Heartbeat {
@@ -109,49 +138,100 @@ async function renew(
 
 const FALLBACK = 'failed to update lease using latest lease, fallback to ensure lease';
 
-/** After five failed updates upstream reads the lease. That fails too, unless only its writes are refused. */
-function logFailure(logger: Logger, error: unknown, failures: number, isHeld: boolean): void {
-  const isRefused = error instanceof StatusError && error.code === 403;
-  const isUpdate = isHeld && (failures <= ATTEMPTS_WITHOUT_BACKOFF || isRefused);
-  logger.warn({ err: error }, isUpdate ? 'Failed to update lease' : 'Failed to ensure lease exists, will retry');
-  if (!isUpdate || failures % ATTEMPTS_WITHOUT_BACKOFF !== 0) return;
-  const err = `failed ${ATTEMPTS_WITHOUT_BACKOFF} attempts to update lease`;
-  logger.warn({ err }, failures === ATTEMPTS_WITHOUT_BACKOFF ? FALLBACK : 'Will retry updating lease');
+/** @returns undefined if the lease is gone */
+async function read({ client, nodeName }: NodeLeaseOptions, signal: AbortSignal): Promise<Lease | undefined> {
+  const lease = await unlessNotFound(client.get(resources.leases, nodeName, { namespace: NAMESPACE, signal }));
+  return lease && withoutManagedFields(lease);
 }
 
 /** Renews until the signal aborts. */
 export async function keepNodeLease(options: NodeLeaseOptions, signal: AbortSignal): Promise<void> {
-  const periodMs = (options.durationSeconds * 1000) / RENEWALS_PER_DURATION;
-  const timeoutMs = options.timeoutMs ?? heartbeatTimeoutMs(STATUS_CHECK_MS_DEFAULT, options.durationSeconds);
-  const retry = options.retry ?? quickLeaseRetry;
   const clock = routineClock(options.clock);
-  let lease: Lease | undefined;
-  let isFirst = true;
-  let failures = 0;
+  const keeper = new LeaseKeeper(options);
   while (!signal.aborted) {
-    let waitMs = periodMs;
+    await pause(clock, await keeper.attempt(), signal);
+  }
+}
+
+/** A round is five updates, then reads until one succeeds, and five more updates. The first renewal ends it. */
+class LeaseKeeper {
+  readonly #options: NodeLeaseOptions;
+  readonly #periodMs: number;
+  readonly #timeoutMs: number;
+  #lease: Lease | undefined;
+  #hasRenewed = false;
+  /** Since the round began, or since its read. */
+  #failures = 0;
+  #hasRead = false;
+
+  constructor(options: NodeLeaseOptions) {
+    this.#options = options;
+    this.#periodMs = (options.durationSeconds * 1000) / RENEWALS_PER_DURATION;
+    this.#timeoutMs = options.timeoutMs ?? heartbeatTimeoutMs(STATUS_CHECK_MS_DEFAULT, options.durationSeconds);
+  }
+
+  /** @returns the wait until the next attempt */
+  async attempt(): Promise<number> {
+    const options = this.#options;
+    const { clock, logger, nodeName } = options;
+    const startedMs = clock.monotonicMs();
     try {
-      lease = await withTimeout(options.clock, timeoutMs, (timeout) => renew(options, lease, timeout));
-      failures = 0;
-      if (lease === undefined) waitMs = Math.min(periodMs, 200);
-      else if (isFirst) waitMs = options.firstWaitMs ?? periodMs;
-      if (lease !== undefined) isFirst = false;
-      if (lease !== undefined && options.alignMs !== undefined) {
-        waitMs = Math.max(0, waitMs - ((clock.monotonicMs() + waitMs) % options.alignMs));
+      if (this.#lease !== undefined && this.#failures >= ATTEMPTS_WITHOUT_BACKOFF) {
+        this.#lease = await withTimeout(clock, this.#timeoutMs, (signal) => read(options, signal));
+        this.#failures = 0;
+        this.#hasRead = true;
       }
+      this.#lease = await withTimeout(clock, this.#timeoutMs, (signal) => renew(options, this.#lease, signal));
+      this.#endRound();
+      return this.#lease === undefined ? 0 : this.#nextRenewalMs();
     } catch (error) {
       if (error instanceof MissingOwner) {
-        const fields = { err: error.message, node: options.nodeName };
-        options.logger.warn(fields, 'Failed to get node when trying to set owner ref to the node lease');
-        options.logger.warn(fields, 'Failed to prepare lease');
-        await pause(clock, periodMs, signal);
-        continue;
+        const fields = { err: error.message, node: nodeName };
+        logger.warn(fields, 'Failed to get node when trying to set owner ref to the node lease');
+        logger.warn(fields, 'Failed to prepare lease');
+        return this.#periodMs;
       }
-      failures++;
-      logFailure(options.logger, error, failures, lease !== undefined);
-      if (failures > 1) options.onRepeatedFailure?.();
-      waitMs = retry(failures, periodMs);
+      const waitMs = this.#failed(error);
+      const subject = { controller: 'node-lease', key: `${NAMESPACE}/${nodeName}` };
+      logWait(logger, { ...UNANSWERED, ...subject, ms: clock.monotonicMs() - startedMs });
+      logWaitFromNow(logger, { ...BACKED_OFF, ...subject, ms: waitMs });
+      return waitMs;
     }
-    if (!(await pause(clock, waitMs, signal))) return;
+  }
+
+  #nextRenewalMs(): number {
+    const { clock, firstWaitMs, alignMs } = this.#options;
+    const waitMs = (this.#hasRenewed ? undefined : firstWaitMs) ?? jitteredPeriodMs(this.#options, this.#periodMs);
+    this.#hasRenewed = true;
+    if (alignMs === undefined) {
+      return waitMs;
+    }
+    return Math.max(0, waitMs - ((routineClock(clock).monotonicMs() + waitMs) % alignMs));
+  }
+
+  /** @returns the wait until the next attempt */
+  #failed(error: unknown): number {
+    const { logger, retry = quickLeaseRetry, onRepeatedFailure } = this.#options;
+    const failures = ++this.#failures;
+    const isUpdate = this.#lease !== undefined && failures <= ATTEMPTS_WITHOUT_BACKOFF;
+    const isLastUpdate = isUpdate && failures === ATTEMPTS_WITHOUT_BACKOFF;
+    const isGivenUp = isLastUpdate && this.#hasRead;
+    logger.warn({ err: error }, isUpdate ? 'Failed to update lease' : 'Failed to ensure lease exists, will retry');
+    if (isLastUpdate) {
+      const err = `failed ${ATTEMPTS_WITHOUT_BACKOFF} attempts to update lease`;
+      logger.warn({ err }, isGivenUp ? 'Will retry updating lease' : FALLBACK);
+    }
+    if (failures > 1) {
+      onRepeatedFailure?.();
+    }
+    if (isGivenUp) {
+      this.#endRound();
+    }
+    return retry(failures, this.#periodMs, isGivenUp);
+  }
+
+  #endRound(): void {
+    this.#failures = 0;
+    this.#hasRead = false;
   }
 }

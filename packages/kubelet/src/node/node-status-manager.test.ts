@@ -70,3 +70,45 @@ it('NodeStatusManager reports that the engine is down, although listing images f
   expect(logged.get('Unable to update node status')).toEqual({ err: 'update node status exceeds retry count' });
   await scope.close();
 });
+
+it('with jitter, checks up to 4 % later, and moves the first unchanged report after a change by up to half', async () => {
+  const clock = new VirtualClock();
+  const api = new FakeApi();
+  await using scope = new Scope('test', silentLogger);
+  const problems: string[] = [];
+  const patchedAtMs: number[] = [];
+  const agent = new NodeStatusManager({
+    client: new ApiClient(api).intercepted((request, send) => {
+      if (request.method === 'PATCH' && clock.monotonicMs() > 0) patchedAtMs.push(clock.monotonicMs());
+      return send(request);
+    }),
+    nodes: { get: () => api.get('nodes', '', 'n1') },
+    runtime: { images: async () => [] },
+    clock,
+    logger: silentLogger,
+    events: { event: () => undefined },
+    description: {
+      name: 'n1',
+      ips: ['10.0.0.1'],
+      architecture: 'amd64',
+      labels: {},
+      taints: [],
+      cpuMillis: 1000,
+      memoryBytes: 1000,
+      ephemeralStorageBytes: 0,
+      podsMax: 1,
+      kubeletPort: 1,
+    },
+    register: true,
+    checkMs: 10_000,
+    jitterFrom: { next: () => 0.25 },
+    systemInfo: async () => ({}),
+    health: async () => ({ pressures: [], problems }),
+  });
+  scope.run('agent', (signal) => agent.run(signal));
+  await clock.advance(1_000);
+  problems.push('container runtime is down');
+  await clock.advance(600_000);
+  // The checks are 10.1 s apart. The reports are due 225 s after the change, and 300 s after that.
+  expect(patchedAtMs).toEqual([1, 24, 54].map((checks) => checks * 10_100));
+});

@@ -22,7 +22,7 @@ import { waitAtMost } from '../concurrency/deadline.ts';
 import type { Semaphore } from '../concurrency/semaphore.ts';
 import type { DeviceAmounts } from '../devices/device-manager.ts';
 import type { ImageInfo, Runtime } from '../runtime/runtime.ts';
-import { type Heartbeat, STATUS_CHECK_MS_DEFAULT } from './node-lease.ts';
+import { type Heartbeat, jitteredPeriodMs, STATUS_CHECK_MS_DEFAULT } from './node-lease.ts';
 import { withExtendedResources } from './plan/extended-resources.ts';
 import { conditionEvents, type NodeHealth, nodeConditions, sameConditions } from './plan/node-conditions.ts';
 import {
@@ -105,6 +105,8 @@ const NEXT_REGISTRATION = { kind: 'retry', reason: 'the kubelet backed off befor
 export class NodeStatusManager {
   readonly #options: NodeStatusManagerOptions;
   #reportedAtMs = Number.NEGATIVE_INFINITY;
+  /** Added to the time until the next report of an unchanged status, so that nodes which changed together drift apart. */
+  #reportDelayMs = 0;
   #conditions: readonly NodeCondition[] | undefined;
   #images: { readonly list: readonly ImageInfo[]; readonly atMs: number } | undefined;
   #registered: Node | undefined;
@@ -186,7 +188,7 @@ export class NodeStatusManager {
       }
       report.resolve();
       endedMs = clock.monotonicMs();
-      const tick = routineClock(clock).setTimer(waitMs, this.#wake.resolve);
+      const tick = routineClock(clock).setTimer(jitteredPeriodMs(this.#options, waitMs), this.#wake.resolve);
       await this.#wake.promise;
       tick.cancel();
     }
@@ -295,7 +297,7 @@ export class NodeStatusManager {
     const known = this.node;
     const { status: next, patch } = withExtendedResources(await this.#status(), known?.status);
     this.#recordChanges(known, next);
-    const due = clock.monotonicMs() - this.#reportedAtMs >= reportMs;
+    const due = clock.monotonicMs() - this.#reportedAtMs >= reportMs + this.#reportDelayMs;
     const conditions = next.conditions ?? [];
     // As upstream, these two are restored whenever they are removed or changed.
     const labels = { 'kubernetes.io/arch': description.architecture, 'kubernetes.io/os': 'linux' };
@@ -319,6 +321,8 @@ export class NodeStatusManager {
       jsonEqual(known?.status?.nodeInfo, next.nodeInfo) &&
       jsonEqual(known?.status?.features, next.features);
     if (unchanged && !due) return;
+    const random = unchanged && this.hasReported ? undefined : this.#options.jitterFrom;
+    this.#reportDelayMs = random === undefined ? 0 : reportMs * (random.next() - 0.5);
     // A strategic merge would merge addresses by type, and a node may have two of one type.
     const addresses = [...(next.addresses ?? []), { $patch: 'replace' }];
     try {
