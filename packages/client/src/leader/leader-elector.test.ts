@@ -247,6 +247,16 @@ describe('LeaderElector', () => {
     expect(server.lease?.spec?.holderIdentity).toBe('b');
   });
 
+  it('releases the lease although an aborted renewal arrives after its read', async () => {
+    const scope = candidate('a');
+    await clock.advance(1_000);
+    server.onRequest = (method) => {
+      if (method === 'PUT') server.lease = { ...server.lease, metadata: named('late') };
+    };
+    await scope.close();
+    expect(server.lease.spec.holderIdentity).toBeUndefined();
+  });
+
   it('stops without having released the lease when the server does not answer', async () => {
     const scope = candidate('a');
     await clock.advance(1_000);

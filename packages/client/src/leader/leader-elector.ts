@@ -304,7 +304,17 @@ export class LeaderElector {
     // With the mitigation, an unresponsive server does not delay a shutdown for long.
     const timeoutMs = this.#stepsDownAtOnce ? retryPeriodMs : renewDeadlineMs;
     try {
-      await withTimeout(clock, timeoutMs, (signal) => this.#vacate(signal));
+      await withTimeout(clock, timeoutMs, async (signal) => {
+        try {
+          await this.#vacate(signal);
+        } catch (error) {
+          // The shutdown has aborted a renewal, and that was written after the read.
+          if (!isConflict(error)) {
+            throw error;
+          }
+          await this.#vacate(signal);
+        }
+      });
     } catch (error) {
       logger.warn({ err: error, lease: name }, 'Failed to release lock');
     }
