@@ -10,6 +10,11 @@ export const flags = {
   master: { kind: 'string', optional: true, help: 'URL of the API server, in the place of that in the kubeconfig' },
   'config-hides-flags': standInOption('with --config, ignore --kubeconfig and --profiling'),
   ...requestLimitFlags(REQUEST_LIMIT),
+  'pod-max-in-unschedulable-pods-duration': {
+    kind: 'duration',
+    optional: true,
+    help: 'how long an unschedulable pod waits for an event before it is tried again (default 5m)',
+  },
   'bind-address': { kind: 'list', default: ['0.0.0.0'], help: 'addresses of /healthz, /livez, /readyz and /metrics' },
   'secure-port': {
     kind: 'integer',

@@ -8,7 +8,7 @@ runDaemon({
   name: NAME,
   standIn: { program: 'kube-scheduler', defaults: () => ({ kubeconfig: '', profiling: true }) },
   fixedFlags: {
-    ignored: { ...fixedLeaderFlags.ignored, 'pod-max-in-unschedulable-pods-duration': '5m' },
+    ignored: fixedLeaderFlags.ignored,
     refused: { ...fixedLeaderFlags.refused, 'write-config-to': '' },
   },
   flags,

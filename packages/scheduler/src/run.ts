@@ -22,8 +22,7 @@ import type { ReadConfiguration } from './configuration/read.ts';
 import { attemptsJson } from './explanation/attempt-json.ts';
 import { AttemptLog } from './explanation/attempt-log.ts';
 import { type Flags, flags as flagSpec } from './flags.ts';
-import { schedulerLimit, syncsBeforeElection } from './mitigations.ts';
-import { QUEUE_LIMITS } from './queue/scheduling-queue.ts';
+import { isPrompt, queueLimits, schedulerLimit, syncsBeforeElection } from './mitigations.ts';
 import type { attemptsEndpoint } from './serving/attempts-endpoint.ts';
 import { type SchedulingSettings, startScheduling } from './start-scheduling.ts';
 
@@ -169,7 +168,8 @@ async function settingsOf(
     profiling: read?.configuration.enableProfiling ?? (hidesFlags || flags.profiling),
     profiles: read?.profiles ?? [gates !== undefined ? makeProfile({}, { gates }) : defaultProfile],
     extenders: await platform.connectExtenders(extenders),
-    limits: { ...QUEUE_LIMITS, ...read?.limits },
+    limits: { ...queueLimits(flags, host), ...read?.limits },
+    isPrompt: isPrompt(host),
     election: {
       enabled: leaderElection.leaderElect ?? flags['leader-elect'],
       lease: {

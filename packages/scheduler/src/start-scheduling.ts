@@ -11,7 +11,8 @@ import type { AttemptLog } from './explanation/attempt-log.ts';
 import type { Extender } from './extenders/extender.ts';
 import { SchedulingCycle } from './framework/cycle.ts';
 import type { Profile } from './framework/plugin.ts';
-import { type QueueLimits, SchedulingQueue } from './queue/scheduling-queue.ts';
+import type { QueueLimits } from './queue/queue-times.ts';
+import { SchedulingQueue } from './queue/scheduling-queue.ts';
 import { Binder } from './scheduling/binder.ts';
 import { ClaimReserver } from './scheduling/claim-reserver.ts';
 import { FailureReporter } from './scheduling/failure-reporter.ts';
@@ -28,6 +29,8 @@ export interface SchedulingSettings {
   readonly profiles: readonly Profile[];
   readonly extenders: readonly Extender[];
   readonly limits: QueueLimits;
+  /** The mitigation `prompt-controllers`. */
+  readonly isPrompt: boolean;
 }
 
 export interface SchedulingOptions {
@@ -60,7 +63,7 @@ export interface Scheduling {
  */
 export function startScheduling(options: SchedulingOptions): Scheduling {
   const { client, informers, events, clock, random, logger, scope, attempts } = options;
-  const { profiles, extenders, limits } = options.settings;
+  const { profiles, extenders, limits, isPrompt } = options.settings;
   const metrics = createSchedulerMetrics(options.metrics, clock, () => cluster);
   // Extenders receive whole pods and nodes, so those are not projected.
   const hasExtenders = extenders.length > 0;
@@ -113,6 +116,7 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
     reservations,
     node: (name) => nodes.get(name),
     isPlaced: (pod) => cluster.isPlaced(pod),
+    isPrompt,
     clock,
   });
   const scheduler = new Scheduler({
@@ -120,6 +124,7 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
     queue,
     cycles,
     extenders,
+    isPrompt,
     reserve: (pod, nodeName, { volumes }) => volumes && reserver.reserve(pod, nodeName, volumes),
     claims: new ClaimReserver({ client, devices, cache, clock, logger, scope }),
     binder,
@@ -158,6 +163,7 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
       metrics.leading(true);
       scope.run('schedule', async (signal) => {
         await synced(signal);
+        queue.start(clock.monotonicMs());
         await scheduler.run(scope);
       });
     },

@@ -2,7 +2,7 @@ import { isExtendedResourceName } from '@wherry/api';
 import type { Source } from '@wherry/client';
 import type { Gates } from '@wherry/formats';
 import type { Profile } from '../framework/plugin.ts';
-import type { QueueLimits } from '../queue/scheduling-queue.ts';
+import type { QueueLimits } from '../queue/queue-times.ts';
 import { ConfigurationError, type SchedulerConfiguration } from './configuration.ts';
 import { decodeConfiguration } from './decode.ts';
 import { makeProfile } from './profiles.ts';

@@ -37,6 +37,14 @@ describe('SchedulingQueue', () => {
     }
   });
 
+  it('counts errors apart from the attempts in which a pod did not fit', () => {
+    const queue = newQueue();
+    queue.add(info('p'), 0);
+    for (const nowMs of [0, 300_000, 600_000]) queue.refused(popped(queue, nowMs), fit, nowMs);
+    queue.failed(popped(queue, 900_000), 900_000);
+    expect(queue.nextMoveMs).toBe(901_000);
+  });
+
   it('counts a pod that was held back as gated, until it is tried again or removed', () => {
     const queue = newQueue();
     const none = { active: 0, backoff: 0, unschedulable: 0, gated: 0 };

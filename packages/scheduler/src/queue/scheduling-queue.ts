@@ -1,26 +1,10 @@
 // Upstream: pkg/scheduler/backend/queue/scheduling_queue.go, PriorityQueue.
 
-import { exponentialBackoffMs, Heap } from '@wherry/formats';
+import { Heap } from '@wherry/formats';
 import type { ClusterEvent, FilterPlugin, Profile } from '../framework/plugin.ts';
 import type { PodInfo } from '../framework/pod-info.ts';
 import { labelOf } from './event-labels.ts';
-
-export interface QueueLimits {
-  /**
-   * Back-off after the first failed attempt; it doubles with each further one.
-   * @default 1000
-   */
-  readonly backoffMsMin: number;
-  /** @default 10,000 */
-  readonly backoffMsMax: number;
-  /**
-   * An unschedulable pod is retried after this long even without an event.
-   * @default 300,000
-   */
-  readonly unschedulableMsMax: number;
-}
-
-export const QUEUE_LIMITS: QueueLimits = { backoffMsMin: 1_000, backoffMsMax: 10_000, unschedulableMsMax: 300_000 };
+import { backoffEndMs, QUEUE_LIMITS, type QueueLimits, unschedulableEndMs } from './queue-times.ts';
 
 /** A pod in `backoff` is retried when its back-off ends, one in `unschedulable` after an event that may help it. */
 export type QueueState = 'active' | 'backoff' | 'unschedulable' | 'in-flight';
@@ -29,8 +13,13 @@ export interface QueuedPod {
   info: PodInfo;
   state: QueueState;
   attempts: number;
-  /** The number of unschedulable and failed attempts, which sets the back-off. */
+  /** The number of unschedulable and failed attempts. */
   failures: number;
+  /** The attempts in which it did not fit, and the errors since the last of them. Each count sets a back-off. */
+  refusals: number;
+  errors: number;
+  /** How long it was unschedulable, if no event but its timeout has led to this attempt. */
+  timedOutAfterMs?: number | undefined;
   /** When the pod was first ready for an attempt. */
   addedMs: number;
   /** When the pod entered its current state. */
@@ -66,6 +55,7 @@ export class SchedulingQueue {
   readonly #gated = new Set<QueuedPod>();
   readonly #onIncoming: OnIncoming;
   #eventCount = 0;
+  #firstFlushMs = 0;
 
   constructor(
     profiles: readonly Pick<Profile, 'schedulerName' | 'filters'>[],
@@ -82,6 +72,11 @@ export class SchedulingQueue {
     );
   }
 
+  /** Begins the period at which unschedulable pods are flushed. */
+  start(nowMs: number): void {
+    this.#firstFlushMs = nowMs;
+  }
+
   /** Adds a new pending pod. */
   add(info: PodInfo, nowMs: number, event = 'UnschedulablePodAdd'): void {
     const queued: QueuedPod = {
@@ -89,6 +84,8 @@ export class SchedulingQueue {
       state: 'active',
       attempts: 0,
       failures: 0,
+      refusals: 0,
+      errors: 0,
       addedMs: nowMs,
       sinceMs: nowMs,
       backoffUntilMs: nowMs,
@@ -172,7 +169,10 @@ export class SchedulingQueue {
    * @param plugins the plugins that rejected it
    */
   refused(queued: QueuedPod, plugins: ReadonlySet<string>, nowMs: number): void {
-    if (!this.#recordFailure(queued, nowMs)) return;
+    if (!this.isQueued(queued)) return;
+    queued.refusals++;
+    queued.errors = 0;
+    this.#backOff(queued, queued.refusals, nowMs);
     queued.refusedBy = plugins;
     queued.state = 'unschedulable';
     this.#unschedulable.add(queued);
@@ -189,7 +189,9 @@ export class SchedulingQueue {
 
   /** Backs off after an error, for example a failed binding. */
   failed(queued: QueuedPod, nowMs: number): void {
-    if (!this.#recordFailure(queued, nowMs)) return;
+    if (!this.isQueued(queued)) return;
+    queued.errors++;
+    this.#backOff(queued, queued.errors, nowMs);
     queued.refusedBy = new Set();
     queued.state = 'backoff';
     this.#errorBackoff.push(queued);
@@ -228,8 +230,8 @@ export class SchedulingQueue {
     }
     // The set is in order of insertion, so stop at the first pod that has not timed out.
     for (const queued of this.#unschedulable) {
-      // This is the sum of `nextMoveMs`. A difference could round the other way, and virtual time would then stand still.
-      if (nowMs < queued.sinceMs + this.#limits.unschedulableMsMax) break;
+      if (nowMs < this.#timeoutMs(queued)) break;
+      queued.timedOutAfterMs = nowMs - queued.sinceMs;
       this.#requeue(queued, nowMs, 'UnschedulableTimeout');
     }
   }
@@ -240,7 +242,7 @@ export class SchedulingQueue {
     const times = [
       this.#backoff.peek()?.backoffUntilMs,
       this.#errorBackoff.peek()?.backoffUntilMs,
-      oldest === undefined ? undefined : oldest.sinceMs + this.#limits.unschedulableMsMax,
+      oldest === undefined ? undefined : this.#timeoutMs(oldest),
     ].filter((time) => time !== undefined);
     return times.length === 0 ? undefined : Math.min(...times);
   }
@@ -259,14 +261,15 @@ export class SchedulingQueue {
     );
   }
 
-  /** @returns false if the pod was deleted or replaced meanwhile */
-  #recordFailure(queued: QueuedPod, nowMs: number): boolean {
-    if (!this.isQueued(queued)) return false;
+  #backOff(queued: QueuedPod, count: number, nowMs: number): void {
     queued.failures++;
-    const { backoffMsMin, backoffMsMax } = this.#limits;
+    queued.timedOutAfterMs = undefined;
     queued.sinceMs = nowMs;
-    queued.backoffUntilMs = nowMs + exponentialBackoffMs(backoffMsMin, backoffMsMax, queued.failures - 1);
-    return true;
+    queued.backoffUntilMs = backoffEndMs(this.#limits, nowMs, count);
+  }
+
+  #timeoutMs({ sinceMs }: QueuedPod): number {
+    return unschedulableEndMs(this.#limits, sinceMs, this.#firstFlushMs);
   }
 
   #mayHelp(event: ClusterEvent, queued: QueuedPod): boolean {

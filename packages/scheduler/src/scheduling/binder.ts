@@ -12,7 +12,7 @@ import {
   type Stored,
 } from '@wherry/api';
 import { type ApiClient, logPlan, type PlanRecord, type SeriesRecorder } from '@wherry/client';
-import { type Clock, type Logger, logWait, logWaitFromNow } from '@wherry/daemon';
+import { type Clock, type Logger, logWait } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Extender } from '../extenders/extender.ts';
@@ -21,6 +21,7 @@ import type { PodInfo } from '../framework/pod-info.ts';
 import type { QueuedPod, SchedulingQueue } from '../queue/scheduling-queue.ts';
 import { type FailureReporter, podReference } from './failure-reporter.ts';
 import type { SchedulerMetrics } from './scheduler-metrics.ts';
+import { logBackoff } from './waits.ts';
 
 /** Resources reserved for a pod on its node (upstream's Reserve), which must be ready before the pod is bound. */
 export interface Reservation {
@@ -40,11 +41,6 @@ export interface Reservation {
 /** Retry delay while the API server does not respond. */
 const LOOK_UP_RETRY_MS = 1_000;
 
-const BACKOFF = {
-  kind: 'retry',
-  reason: 'the scheduler backed off after a failed binding',
-  setting: 'podInitialBackoffSeconds',
-} as const;
 const PRE_BIND = { kind: 'delay', reason: "the scheduler waited for the pod's volumes or devices" } as const;
 
 export interface BinderOptions {
@@ -104,8 +100,7 @@ export class Binder {
       const level = isNotFound(error) || isConflict(error) ? 'debug' : 'warn';
       logger[level]({ err: error, pod: info.key, node: nodeName }, 'Error scheduling pod; retrying');
       queue.failed(queued, clock.monotonicMs());
-      const backoff = { ...BACKOFF, ms: queued.backoffUntilMs - clock.monotonicMs() };
-      logWaitFromNow(logger, { ...backoff, controller: 'scheduler', key: info.key });
+      if (queue.isQueued(queued)) logBackoff(logger, queued);
       metrics.attempted(info.schedulerName, 'error', clock.monotonicMs() - attempt.startMs);
       // A nomination that stayed would send the pod to the same node again.
       failures.report(info, 'SchedulerError', messageOf(error), [], '');

@@ -71,6 +71,11 @@ export class FailureReporter {
     scope.run('write pod conditions', (signal) => this.#write(signal));
   }
 
+  /** The write of the pod's latest report, if that has begun and not ended. */
+  writeOf(key: string): Promise<void> | undefined {
+    return this.#writing.get(key);
+  }
+
   /** Call it when the pod is bound or gone. */
   forget(key: string): void {
     this.#waiting.delete(key);

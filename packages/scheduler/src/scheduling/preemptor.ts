@@ -160,9 +160,9 @@ export class Preemptor {
     return true;
   }
 
+  /** The cache drops the nomination when its watch shows this write, and that has the pod tried again. */
   async #unnominate(pod: PodInfo, signal: AbortSignal): Promise<void> {
-    const { client, cluster } = this.#options;
-    cluster.nominations.delete(pod.key);
+    const { client } = this.#options;
     const patch = { metadata: { uid: pod.uid }, status: { nominatedNodeName: '' } };
     const name = pod.pod.metadata.name;
     const options = { namespace: pod.namespace, subresource: 'status', signal };

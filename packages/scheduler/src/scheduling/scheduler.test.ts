@@ -52,6 +52,7 @@ describe('Scheduler', () => {
   /** How long a patch takes to reach the API server. */
   let patchDelayMs: number;
   let bindingDelayMs: number;
+  let isPrompt: boolean;
 
   const answer = (request: ApiRequest): ApiResponse => {
     beforeResponse();
@@ -102,6 +103,7 @@ describe('Scheduler', () => {
     bindingsLost = 0;
     patchDelayMs = 0;
     bindingDelayMs = 0;
+    isPrompt = true;
     const request = async (sent: ApiRequest) => {
       if (sent.method === 'PATCH' && patchDelayMs > 0) await clock.sleep(patchDelayMs);
       if (sent.path.endsWith('/binding') && bindingDelayMs > 0) await clock.sleep(bindingDelayMs);
@@ -139,6 +141,9 @@ describe('Scheduler', () => {
       queue,
       cycles,
       extenders,
+      get isPrompt() {
+        return isPrompt;
+      },
       reserve: (...chosen) => reserve(...chosen),
       binder,
       failures,
@@ -547,6 +552,63 @@ describe('Scheduler', () => {
     pods.upsert(half('vip', { priority: 10 }));
     await clock.advance(10);
     expect(told.filter((line) => line.startsWith('delete'))).toEqual([`delete ${late}`]);
+  });
+
+  it('tries a preemptor again when a more important one has taken its nomination', async () => {
+    const cores = (name: string, cpu: string, priority: number) => pod(name, { requests: { cpu }, spec: { priority } });
+    const ending = (one: Stored<Pod>) => ({
+      ...one,
+      metadata: { ...one.metadata, deletionTimestamp: '2026-01-01T10:00:00Z' },
+    });
+    nodes.upsert(node('n', { allocatable: { cpu: '3' } }));
+    const lesser = [1, 2, 3].map((priority) => placed(cores(`low-${priority}`, '1', priority), 'n'));
+    for (const each of lesser) pods.upsert(each);
+    const middle = cores('middle', '1', 100);
+    pods.upsert(middle);
+    await clock.advance(10);
+    pods.upsert({ ...middle, status: { nominatedNodeName: 'n' } });
+    pods.upsert(ending(lesser[0]));
+    await clock.advance(20_000);
+    pods.upsert(cores('high', '2', 1_000));
+    await clock.advance(10);
+    expect(nominations).toContain('');
+    pods.upsert(ending(lesser[1]));
+    pods.upsert({ ...middle, status: {} });
+    await clock.advance(10);
+    expect(told.filter((line) => line.startsWith('delete'))).toEqual(['delete low-1', 'delete low-2', 'delete low-3']);
+  });
+
+  it.each([
+    [true, 0],
+    [false, 3_000],
+  ])('if prompt is %s, binds a pod %d ms after three that do not fit', async (prompt, waitMs) => {
+    isPrompt = prompt;
+    patchDelayMs = 1_000;
+    nodes.upsert(node('n'));
+    for (const name of ['a', 'b', 'c']) pods.upsert(pod(name, { requests: { cpu: '64' }, spec: { priority: 0 } }));
+    await clock.advance(1);
+    pods.upsert(pod('fit'));
+    let boundMs = 0;
+    beforeResponse = () => {
+      if (!told.includes('bind fit to n')) boundMs = clock.monotonicMs();
+    };
+    const startMs = clock.monotonicMs();
+    await clock.advance(5_000);
+    expect(boundMs - startMs).toBeCloseTo(waitMs, -2);
+  });
+
+  it.each([
+    [true, ['bind a to n']],
+    [false, []],
+  ])('if prompt is %s, the first node ends the back-off of a pod, or does not', async (prompt, bindings) => {
+    isPrompt = prompt;
+    pods.upsert(pod('a'));
+    await clock.advance(4_000);
+    nodes.upsert(node('n'));
+    await clock.advance(2_900);
+    expect(told.filter((line) => line.startsWith('bind'))).toEqual(bindings);
+    await clock.advance(200);
+    expect(told).toContain('bind a to n');
   });
 
   it('releases the resources of a nominated pod as soon as that pod is gone', async () => {

@@ -33,6 +33,7 @@ import { attemptWithExtenders } from './extender-attempt.ts';
 import type { FailureReporter } from './failure-reporter.ts';
 import type { Preemptor } from './preemptor.ts';
 import type { SchedulerMetrics } from './scheduler-metrics.ts';
+import { logBackoff, logTimeout } from './waits.ts';
 
 /** Most concurrent bindings. Further pods stay in the queue, where priority still orders them. */
 const BINDINGS_MAX = 128;
@@ -45,6 +46,11 @@ export interface SchedulerOptions {
   /** By scheduler name. */
   readonly cycles: ReadonlyMap<string, SchedulingCycle>;
   readonly extenders: readonly Extender[];
+  /**
+   * Upstream's scheduler writes why a pod does not fit before it takes the next one, and backs off in a cluster without
+   * nodes. A prompt one writes in the background, and waits for the first node.
+   */
+  readonly isPrompt: boolean;
   /** Reserves the pod's volumes on the node; undefined if it needs none. */
   readonly reserve: (pod: PodInfo, nodeName: string, profile: Profile) => Reservation | undefined;
   readonly claims?: ClaimReserver;
@@ -100,6 +106,8 @@ export class Scheduler {
         const extenders = this.#options.extenders.filter((extender) => extender.isInterested(info));
         if (extenders.length === 0) this.#schedule(state, scope);
         else await this.#scheduleWithExtenders(state, extenders, scope);
+        const reporting = this.#options.isPrompt ? undefined : this.#options.failures.writeOf(info.key);
+        if (reporting !== undefined) await reporting;
       }
 
       if (state !== undefined && this.#bindings < BINDINGS_MAX) await pause(clock, 0, signal);
@@ -185,6 +193,7 @@ export class Scheduler {
     const { queue, failures, metrics, clock, logger } = this.#options;
     logger.warn({ err: message, pod: queued.info.key }, 'Error scheduling pod; retrying');
     queue.failed(queued, clock.monotonicMs());
+    if (queue.isQueued(queued)) logBackoff(logger, queued);
     metrics.attempted(queued.info.schedulerName, 'error', clock.monotonicMs() - startMs);
     failures.report(queued.info, 'SchedulerError', message, []);
   }
@@ -195,8 +204,9 @@ export class Scheduler {
   }
 
   #place(state: CycleState, attempt: Placed, scope: Scope): void {
-    const { cluster, binder, claims, metrics, clock } = this.#options;
+    const { cluster, binder, claims, metrics, clock, logger } = this.#options;
     const { queued, startMs } = state;
+    logTimeout(logger, queued);
     this.#record(state, attempt, {});
     metrics.evaluated(clock.monotonicMs() - startMs);
 
@@ -222,7 +232,7 @@ export class Scheduler {
   }
 
   #refuse(state: CycleState, attempt: Refused, preempt: () => Preemption | FailedPreemption | undefined): void {
-    const { queue, failures, claims, metrics, clock } = this.#options;
+    const { queue, failures, claims, isPrompt, metrics, clock, logger } = this.#options;
     const { queued } = state;
     const { info } = queued;
 
@@ -235,7 +245,13 @@ export class Scheduler {
       return;
     }
 
-    queue.refused(queued, attempt.plugins, clock.monotonicMs());
+    // No plugin has refused the pod if there are no nodes.
+    if (attempt.plugins.size > 0 || isPrompt) {
+      queue.refused(queued, attempt.plugins, clock.monotonicMs());
+    } else {
+      queue.failed(queued, clock.monotonicMs());
+      logBackoff(logger, queued);
+    }
     const onPoint = metrics.timePoints(info.schedulerName);
     const preemption = preempt();
     onPoint('PostFilter', postFilterStatus(preemption));

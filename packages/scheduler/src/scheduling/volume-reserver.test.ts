@@ -14,6 +14,7 @@ let told: string[];
 let reserver: VolumeReserver;
 let isPlaced: boolean;
 let hasNode: boolean;
+let isPrompt: boolean;
 
 async function* text(body: unknown): AsyncGenerator<Uint8Array> {
   yield Buffer.from(JSON.stringify(body));
@@ -26,6 +27,7 @@ beforeEach(() => {
   told = [];
   isPlaced = true;
   hasNode = true;
+  isPrompt = true;
   const client = new ApiClient({
     request: async ({ path, body }) => {
       told.push(`${path.split('/').at(-1)} ${String(body)}`);
@@ -46,6 +48,9 @@ beforeEach(() => {
     reservations,
     node: (name) => (hasNode ? node(name) : undefined),
     isPlaced: () => isPlaced,
+    get isPrompt() {
+      return isPrompt;
+    },
     clock,
   });
 });
@@ -53,6 +58,26 @@ beforeEach(() => {
 const { signal } = new AbortController();
 const pod = newPodInfo(podWith('c'));
 const limits = { bindTimeoutMs: 60_000 };
+
+it('looks at the claims only once a second, and not at once, unless it is prompt', async () => {
+  isPrompt = false;
+  claims.upsert(claim('c'));
+  let settled = false;
+  const done = reserver
+    .reserve(pod, 'n', limits)
+    ?.preBind(signal)
+    .then(() => {
+      settled = true;
+    });
+  await clock.advance(1_200);
+  volumes.upsert(volume('v', 'n'));
+  claims.upsert(boundClaim('c', 'v'));
+  reserver.notify();
+  await clock.advance(799);
+  expect(settled).toBe(false);
+  await clock.advance(1);
+  await done;
+});
 
 it('has a volume provisioned on the node and waits for it', async () => {
   claims.upsert(claim('c'));

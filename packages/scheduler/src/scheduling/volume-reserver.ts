@@ -20,7 +20,7 @@ import { claimsOfPod, type VolumeChoice, volumesAt } from '../framework/pod-volu
 import type { ReservedVolumes, StorageView } from '../framework/storage-view.ts';
 import type { Reservation } from './binder.ts';
 
-/** How often to check that the pod still exists. Storage events wake the wait at once. */
+/** How often the claims are checked, and that the pod still exists. */
 const POLL_MS = 1_000;
 
 /** The volumes reserved for assumed pods, which other pods must not choose. */
@@ -67,6 +67,8 @@ export interface VolumeReserverOptions {
   readonly node: (name: string) => Stored<Node> | undefined;
   /** Whether the pod is still assumed on its node. */
   readonly isPlaced: (pod: PodInfo) => boolean;
+  /** Whether the claims are also checked at once, and after each storage event. */
+  readonly isPrompt: boolean;
   readonly clock: Clock;
 }
 
@@ -81,6 +83,7 @@ export class VolumeReserver {
 
   /** Call it when claims or volumes change. */
   notify(): void {
+    if (!this.#options.isPrompt) return;
     for (const wake of this.#waiting) wake();
   }
 
@@ -107,7 +110,7 @@ export class VolumeReserver {
     timeoutMs: number,
     signal: AbortSignal,
   ): Promise<void> {
-    const { clock, isPlaced, storage } = this.#options;
+    const { clock, isPlaced, isPrompt, storage } = this.#options;
     const nodeName = node.metadata.name;
     await Promise.all([
       ...choice.bindings.map(({ claim, volume }) => this.#bind(claim, volume, signal)),
@@ -117,6 +120,7 @@ export class VolumeReserver {
     const endMs = clock.monotonicMs() + timeoutMs;
     // The cache may not show these writes yet, so the absence of one is a failure only after it was seen.
     const seen = new Set<string>();
+    if (!isPrompt) await clock.sleep(POLL_MS, signal);
     for (;;) {
       const current = this.#options.node(nodeName);
       if (current === undefined) {
