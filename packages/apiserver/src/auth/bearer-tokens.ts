@@ -15,7 +15,20 @@ export interface TokenSources {
   readonly bootstrap: BootstrapTokens | undefined;
   /** JWT issuers and the token webhook, if any are configured. */
   readonly external?: ExternalTokens | undefined;
+  /** With it, a token that was accepted stays valid for 10 s, whatever happens to its account. */
+  readonly cache?: TokenCache | undefined;
 }
+
+export interface TokenCache {
+  get(
+    question: string,
+    ask: () => Promise<TokenResult>,
+    ttlMsOf: (result: TokenResult) => number,
+  ): TokenResult | Promise<TokenResult>;
+}
+
+/** Upstream: TokenSuccessCacheTTL in pkg/kubeapiserver/options/authentication.go. */
+const ACCEPTED_TTL_MS = 10_000;
 
 /** Tries each kind of bearer token: static, bound service account, legacy Secret-based, bootstrap, external. */
 export class BearerTokens {
@@ -32,6 +45,13 @@ export class BearerTokens {
 
   /** @param audiences the token must be valid for at least one of them */
   authenticate(token: string, audiences: readonly string[]): Promise<TokenResult> {
+    const { cache } = this.#sources;
+    if (cache === undefined) return this.#check(token, audiences);
+    const ttlMsOf = ({ kind }: TokenResult): number => (kind === 'user' ? ACCEPTED_TTL_MS : 0);
+    return Promise.resolve(cache.get(JSON.stringify([token, audiences]), () => this.#check(token, audiences), ttlMsOf));
+  }
+
+  #check(token: string, audiences: readonly string[]): Promise<TokenResult> {
     const { external } = this.#sources;
     const builtIn = this.#builtIn(token, audiences);
     if (external === undefined) return builtIn;

@@ -31,7 +31,7 @@ import { NodeAuthorizer } from '../auth/node-authorizer.ts';
 import { RbacAuthorizer } from '../auth/rbac.ts';
 import { RoleDelay } from '../auth/role-delay.ts';
 import { SecretTokens } from '../auth/secret-tokens.ts';
-import { ServiceAccountTokens, type TokenOptions } from '../auth/service-account-tokens.ts';
+import { ServiceAccountTokens, type TokenOptions, type TokenResult } from '../auth/service-account-tokens.ts';
 import { superuserAuthorizer } from '../auth/superuser.ts';
 import type { UserInfo } from '../auth/user.ts';
 import { ObjectReader } from '../cache/object-reader.ts';
@@ -68,6 +68,7 @@ import { WATCH_SECONDS_MIN } from '../request/timeouts.ts';
 import { ObjectStore } from '../resources/object-store.ts';
 import { KindTable, type KindTableOptions } from '../resources/served-kind.ts';
 import type { Storage } from '../storage/storage.ts';
+import { AnswerCache } from '../webhook-client/answer-cache.ts';
 import { WebhookClient } from '../webhook-client/webhook-client.ts';
 import { componentProbes } from './component-probes.ts';
 import type { Login } from './login-flags.ts';
@@ -152,6 +153,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     secrets: new SecretTokens(tokens, options.trustsLegacyTokens ? undefined : reader),
     bootstrap: options.bootstrapTokenAuth ? new BootstrapTokens(reader, clock) : undefined,
     external: options.externalTokens,
+    cache: parts.isPrompt ? undefined : new AnswerCache<TokenResult>(clock),
   });
   const rbac = new RbacAuthorizer(reader);
   const roleDelay = new RoleDelay(clock, parts.roleDelayMs, async (signal) => {
@@ -202,6 +204,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     ownWrites: parts.ownWrites,
     clientMetrics,
     needsWholeCache: parts.needsWholeCache,
+    isPrompt: parts.isPrompt,
     authorizer,
     allocation,
     endpoints: kinds.storedKind('', 'endpoints'),

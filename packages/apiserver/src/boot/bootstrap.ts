@@ -67,12 +67,14 @@ export function bootstrapHooks(
     {
       name: 'rbac/bootstrap-roles',
       retryMs: 1_000,
+      pausesFirst: true,
       deadline: { ms: 30_000, error: `unable to initialize roles: ${TIMED_OUT}` },
       run: () => runSteps(rbacSteps(server, options)),
     },
     {
       name: 'scheduling/bootstrap-system-priority-classes',
       retryMs: 1_000,
+      pausesFirst: true,
       deadline: { ms: 30_000, error: `unable to add default system priority classes: ${TIMED_OUT}` },
       run: () => createAll('scheduling.k8s.io', 'priorityclasses', systemPriorityClasses),
     },

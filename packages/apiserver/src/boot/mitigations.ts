@@ -13,10 +13,10 @@ import { gracefulShutdown, quickShutdown, type Shutdown } from '../transport/shu
 /** The history that `history-at-start` loads, so that the clients of a failed server can resume their watches. */
 const PAST_REVISIONS = 5_000;
 /**
- * kube-apiserver binds its port two to three seconds before it has read the roles, so the clients that come back in that
- * time get 403. This server would have read them before most clients notice that it listens.
+ * kube-apiserver starts the informers of its authorizers when it begins to serve, and they need two polls of 100 ms. So the
+ * clients that have waited at its port get 403.
  */
-const ROLE_DELAY_MS = 2_000;
+const ROLE_DELAY_MS = 200;
 
 /** The parts in which the server can fail as upstream's does, or be gentler. */
 export interface FailureParts {
@@ -33,6 +33,8 @@ export interface FailureParts {
   readonly gate: Gate;
   /** The time from listening until the server authorizes by roles. */
   readonly roleDelayMs: number;
+  /** See `Registry`. */
+  readonly isPrompt: boolean;
 }
 
 /** Picks upstream's part for each mitigation that is off; see docs/learn/lab/mitigations.md. */
@@ -57,6 +59,7 @@ export function failurePartsOf(host: Mitigated & { readonly clock: Clock }): Fai
     gate: hasGate ? new StartupGate(host.clock) : noGate,
     // A client whose watch gets 403 lists again, so the history would be of no use to it.
     roleDelayMs: hasGate || hasHistory ? 0 : ROLE_DELAY_MS,
+    isPrompt: isMitigated(host, 'prompt-controllers'),
   };
 }
 

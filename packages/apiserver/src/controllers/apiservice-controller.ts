@@ -16,6 +16,7 @@ import { Wakeups } from './wakeups.ts';
 const EVERY_MS = 30_000;
 /** The first retry delay; it doubles up to EVERY_MS. */
 const RETRY_MS = 250;
+const UPSTREAM_RETRY_MS = 5;
 
 export async function runApiServiceController(
   server: ControllerContext,
@@ -27,7 +28,8 @@ export async function runApiServiceController(
   server.aggregation.servers.onChange(() => wakeups.wake());
   server.kinds.onChange(() => wakeups.wake());
   const registration = new AutoRegistration(server);
-  let retryMs = RETRY_MS;
+  const firstRetryMs = server.registry.isPrompt ? RETRY_MS : UPSTREAM_RETRY_MS;
+  let retryMs = firstRetryMs;
   while (!signal.aborted) {
     let allAvailable = false;
     try {
@@ -37,7 +39,7 @@ export async function runApiServiceController(
       if (signal.aborted) return;
       logger.warn({ err: error }, 'cannot reconcile APIServices');
     }
-    retryMs = allAvailable ? RETRY_MS : Math.min(retryMs * 2, EVERY_MS);
+    retryMs = allAvailable ? firstRetryMs : Math.min(retryMs * 2, EVERY_MS);
     await wakeups.next(allAvailable ? EVERY_MS : retryMs, signal);
   }
 }

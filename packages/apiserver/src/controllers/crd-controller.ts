@@ -3,7 +3,7 @@
 // k8s.io/apiextensions-apiserver/pkg/controller/finalizer/crd_finalizer.go.
 
 import { type CustomResourceDefinition, isNotFound, resources, StatusError } from '@wherry/api';
-import type { Clock, Logger } from '@wherry/daemon';
+import { type Clock, type Logger, logWaitFromNow } from '@wherry/daemon';
 import { jsonEqual, rfc3339 } from '@wherry/formats';
 import {
   CLEANUP_FINALIZER,
@@ -28,6 +28,12 @@ const EVERY_MS = 60_000;
 /** The first retry delay while objects remain; it doubles up to the maximum. */
 const RETRY_MS = 50;
 const RETRY_MS_MAX = 1_000;
+/** Upstream looks this often whether the objects of a deleted definition have gone. */
+const POLL = {
+  kind: 'period',
+  reason: 'until the next check for the objects of a deleted CustomResourceDefinition',
+  ms: 5_000,
+} as const;
 
 export async function runCrdController(
   server: ControllerContext,
@@ -35,16 +41,32 @@ export async function runCrdController(
   logger: Logger,
   signal: AbortSignal,
 ): Promise<void> {
-  const { reader } = server.registry;
+  const { reader, isPrompt } = server.registry;
   const wakeups = new Wakeups(clock);
   reader.onChange(resources.customresourcedefinitions, () => wakeups.wake());
   let retryMs = RETRY_MS;
+  /** By UID, when each definition that waits for its objects is looked at again. */
+  let polls = new Map<string, number>();
   while (!signal.aborted) {
     let isDone = true;
+    const earlierPolls = polls;
+    polls = new Map();
     for (const definition of [...reader.all(resources.customresourcedefinitions)]) {
+      const { uid, name } = definition.metadata;
+      const dueMs = earlierPolls.get(uid) ?? 0;
+      if (dueMs > clock.monotonicMs()) {
+        polls.set(uid, dueMs);
+        continue;
+      }
       try {
         const isSettled = await reconcile(server, definition, rfc3339(clock.now()));
-        if (!isSettled) isDone = false;
+        if (isSettled) continue;
+        if (isPrompt) {
+          isDone = false;
+        } else {
+          polls.set(uid, clock.monotonicMs() + POLL.ms);
+          logWaitFromNow(logger, { ...POLL, controller: 'crd-finalizer', key: name });
+        }
       } catch (error) {
         if (signal.aborted) return;
         isDone = false;
@@ -52,7 +74,8 @@ export async function runCrdController(
       }
     }
     retryMs = isDone ? RETRY_MS : Math.min(retryMs * 2, RETRY_MS_MAX);
-    await wakeups.next(isDone ? EVERY_MS : retryMs, signal);
+    const untilPollMs = Math.max(0, Math.min(...polls.values()) - clock.monotonicMs());
+    await wakeups.next(Math.min(isDone ? EVERY_MS : retryMs, untilPollMs), signal);
   }
 }
 

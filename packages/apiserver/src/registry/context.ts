@@ -46,6 +46,8 @@ export interface Registry {
   readonly watchSecondsMin: number;
   /** Whether one object that cannot be read or converted keeps its whole resource's cache from serving. */
   readonly needsWholeCache: boolean;
+  /** Whether it acts at once where upstream polls or waits for other servers: the mitigation `prompt-controllers`. */
+  readonly isPrompt: boolean;
   /** --allow-privileged=false */
   readonly deniesPrivileged: boolean;
   readonly gates?: Gates | undefined;

@@ -67,6 +67,8 @@ export interface CustomVersion {
   readonly schema: JSONSchemaProps | undefined;
   /** The CustomResourceDefinition is being deleted, so creates are rejected. */
   readonly isTerminating: boolean;
+  /** When the definition was established, in whole seconds. */
+  readonly establishedMs: number | undefined;
   /** The warning for a deprecated version. */
   readonly deprecation: string | undefined;
   /** Undefined without a scale subresource. */

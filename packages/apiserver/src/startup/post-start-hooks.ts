@@ -44,6 +44,8 @@ export interface BootstrapHook {
   readonly name: BootstrapHookName;
   /** Upstream's pause between attempts. */
   readonly retryMs: number;
+  /** Upstream pauses before the first attempt too. */
+  readonly pausesFirst?: true;
   /** Upstream exits with this error if the hook still fails after this time. Other hooks do not delay its readiness. */
   readonly deadline?: { readonly ms: number; readonly error: string };
   run(): Promise<void>;

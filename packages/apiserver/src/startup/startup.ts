@@ -9,6 +9,11 @@ const DIAL_MS_MAX = 20_000;
 const LOAD_MS_MAX = 60_000;
 /** Pause between attempts to reach, load from or bootstrap the store. */
 const STORE_RETRY_MS = 100;
+/**
+ * How long kube-apiserver computes between reaching its store and serving, on an idle host. Its port is open meanwhile, so
+ * its clients wait. This server would be ready before most of them had noticed its return.
+ */
+const PREPARE_MS = 2_000;
 
 export const NO_STORAGE = 'Error creating leases: error creating storage factory';
 
@@ -60,8 +65,9 @@ export const exitOnFailure: Startup = {
     const dialed = retry(() => storage.status(), STORE_RETRY_MS, undefined, host);
     const message = `${NO_STORAGE}: context deadline exceeded`;
     await within(dialed, DIAL_MS_MAX, message, host);
+    logWaitFromNow(host.logger, { kind: 'queue', reason: 'the API server prepared to serve', ms: PREPARE_MS });
     // Once the server listens, all clients come back and compete with the load for the processor.
-    await waitAtMost(load.run(), HEAD_START_MS, host);
+    await Promise.all([waitAtMost(load.run(), HEAD_START_MS, host), host.clock.sleep(PREPARE_MS, host.scope.signal)]);
   },
 
   async afterListening(work, host) {
@@ -118,6 +124,10 @@ async function runHook(hook: BootstrapHook, startedMs: number, work: StartupWork
       throw error;
     }
   };
+  if (hook.pausesFirst) {
+    const leftMs = startedMs + hook.retryMs - host.clock.monotonicMs();
+    await host.clock.sleep(Math.max(0, leftMs), host.scope.signal);
+  }
   const succeeded = retry(attempt, hook.retryMs, `post-start hook ${name} has not succeeded yet`, host);
   await Promise.race([succeeded, failedOnce.promise]);
   work.finished(hook);

@@ -5,7 +5,7 @@ import { getOrInsert, SizedCache } from '@wherry/formats';
 /** Upstream's size for an authorization webhook. The oldest answer is evicted. */
 const ANSWERS_BYTES_MAX = 8 << 20;
 
-/** A webhook's answers, each until it expires. Keys are hashed, so that they are short and hold no token. */
+/** The answers of a webhook or an authenticator, each until it expires. Keys are hashed, so that they are short and hold no token. */
 export class AnswerCache<T extends object> {
   readonly #clock: Clock;
   readonly #answers = new SizedCache<{ readonly answer: T; readonly untilMs: number }>(ANSWERS_BYTES_MAX);

@@ -22,10 +22,18 @@ export async function awaitWatches(open: ReadonlySet<ChunkQueue>, shutdown: Shut
 /**
  * The API server's transport in the simulation.
  * @param open kept equal to the streams in progress
+ * @param opens until then the port is open, and requests wait
  */
-export function apiService(handle: Handle, open: Set<ChunkQueue>, budget: Budget): HttpService {
+export function apiService(
+  handle: Handle,
+  open: Set<ChunkQueue>,
+  budget: Budget,
+  opens: Promise<void> | undefined,
+): HttpService {
   return async (request, caller) => {
     const signal = request.signal ?? new AbortController().signal;
+    await opens;
+    signal.throwIfAborted();
     if (budget.isLimited) await budget.spend(budget.costs.arrivalMs ?? 0, signal);
     const response = await handle(serverRequest(request, caller), signal);
     const { status, headers } = response;

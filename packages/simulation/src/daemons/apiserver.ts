@@ -84,10 +84,9 @@ function platformOf(host: SimulatedHost): ApiserverPlatform {
     openCredentials: (user) => readCredentials(user, (path) => readFile(host, path)),
     storeConnector: () => simulatedConnector(host),
     async listen({ handle, host: ip, port, opens }) {
-      await opens;
       const watches = new Set<ChunkQueue>();
       host.budget.chargeForWatches(() => watches.size);
-      const service = apiService(handle, watches, host.budget);
+      const service = apiService(handle, watches, host.budget, opens);
       const stopListening = host.world.network.listen(host, `${ip}:${port}`, service);
       return {
         address: { port },

@@ -1,10 +1,12 @@
 import type { ReflectedCache } from '@wherry/client';
 import {
   FaultRegistry,
+  failsAsUpstream,
   failureFlags,
   faultyClock,
   type Health,
   type Host,
+  logWaitFromNow,
   type Mitigated,
   mitigationsOf,
   parseFlags,
@@ -145,8 +147,14 @@ export class SimulatedProcess {
     const { budget } = host;
     budget.setLimits(this.#limits);
     const begin = async (): Promise<void> => {
-      if (budget.isLimited) await budget.spend(budget.costs.startMs);
       host.mitigations = mitigationsOf(parseFlags(failureFlags, args.filter(isFailureFlag)));
+      if (budget.isLimited) {
+        await budget.spend(budget.costs.startMs);
+      } else if (failsAsUpstream(host) && this.spec.kind !== 'apiserver') {
+        // The API server waits for this itself, with its port open.
+        logWaitFromNow(host.logger, { kind: 'queue', reason: 'a daemon started', ms: budget.costs.startMs });
+        await host.life.sleep(budget.costs.startMs);
+      }
       const ownArgs = args.filter((arg) => !isFailureFlag(arg));
       await run(ownArgs, host);
       host.hasStarted = true;

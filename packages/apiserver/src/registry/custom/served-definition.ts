@@ -130,6 +130,7 @@ export function servedDefinition(definition: CustomResourceDefinition, convert: 
             decoder: customResourceDecoder(structure),
             schema: version.schema?.openAPIV3Schema,
             isTerminating: isCrdConditionTrue(definition, 'Terminating'),
+            establishedMs: establishedMs(definition),
             deprecation: deprecationOf(definition, version),
             scale: parseScaleFields(version),
             converter:
@@ -202,4 +203,10 @@ function deprecationOf(
     .sort(compareVersionPriority);
   const instead = replacement === undefined ? '' : `; use ${group}/${replacement} ${names.kind}`;
   return `${group}/${name} ${names.kind} is deprecated${instead}`;
+}
+
+function establishedMs({ status }: CustomResourceDefinition): number | undefined {
+  const established = status?.conditions?.find(({ type, status }) => type === 'Established' && status === 'True');
+  const time = established?.lastTransitionTime;
+  return time === undefined ? undefined : Date.parse(time);
 }

@@ -25,7 +25,7 @@ import {
   isAlreadyExists,
   type ObjectNode,
 } from '@wherry/api';
-import { randomSuffix } from '@wherry/daemon';
+import { logWaitFromNow, randomSuffix } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import { withErrorLimit } from '@wherry/kinds';
 import type { AdmissionContext } from '../../admission/chain.ts';
@@ -50,9 +50,13 @@ import { entryResponse } from '../responses/object-response.ts';
 
 /** Upstream's number of attempts to find a free name for `generateName`. */
 const GENERATED_NAME_ATTEMPTS = 8;
+/** How long a CustomResourceDefinition counts as new, and how long a create then waits. */
+const NEW_DEFINITION_MS = 2_000;
 
 export async function create(context: StoredContext): Promise<ApiResponse> {
   const { kind, storedKind, info, registry } = context;
+  const settling = waitForOtherServers(context);
+  if (settling !== undefined) await settling;
   const options = parseWriteOptions(context.query, 'CreateOptions');
   const body = await readObject(context.request, expectedOf(kind), options.fieldValidation);
   context.warnings.push(...body.warnings);
@@ -68,6 +72,21 @@ export async function create(context: StoredContext): Promise<ApiResponse> {
     context,
   });
   return entryResponse(context, 201, entry);
+}
+
+/**
+ * Another API server may not know yet that a definition is established, and would answer 404 for the new object.
+ * Upstream: serveResource in k8s.io/apiextensions-apiserver/pkg/apiserver/customresource_handler.go.
+ */
+function waitForOtherServers({ kind, registry }: StoredContext): Promise<void> | undefined {
+  const { clock, logger, isPrompt } = registry;
+  const establishedMs = kind.custom?.establishedMs;
+  if (isPrompt || establishedMs === undefined || clock.now() - establishedMs >= NEW_DEFINITION_MS) {
+    return undefined;
+  }
+  const reason = 'the API server held a create, because its CustomResourceDefinition was new';
+  logWaitFromNow(logger, { kind: 'queue', reason, ms: NEW_DEFINITION_MS });
+  return clock.sleep(NEW_DEFINITION_MS);
 }
 
 export interface Creation {
