@@ -125,6 +125,7 @@ const system: readonly Queue[] = [
       name: 'oracles/files',
       what: "a sample of mistaken configuration files, against the official programs' recorded answers",
     },
+    { name: 'oracles/times', what: "simulated waits take as long as the official programs' recorded ones" },
     { name: 'upgrade', what: 'the folders, backups and links of earlier releases open whole' },
     {
       name: 'lab/verdicts',
