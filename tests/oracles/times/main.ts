@@ -8,7 +8,7 @@ import { officialFolder } from '../../../scripts/measure/programs.ts';
 import { ensurePackages } from '../../harness/debian.ts';
 import { caseNames, readCase, type TimesCase } from './cases.ts';
 import { playOfficial } from './play-official.ts';
-import { readRuns, runsOf, writeRuns } from './record.ts';
+import { readRuns, runsOf, wasBusy, writeRuns } from './record.ts';
 import { simulateVariant } from './simulate.ts';
 import { CLUSTERS_MAX } from './turns.ts';
 import { describeComparison } from './verdict.ts';
@@ -22,6 +22,7 @@ const { values: flags, positionals } = parseArgs({
   options: {
     record: { type: 'boolean', default: false },
     again: { type: 'boolean', default: false },
+    quieter: { type: 'boolean', default: false },
     parts: { type: 'boolean', default: false },
   },
 });
@@ -60,8 +61,8 @@ async function recordMissingRuns(): Promise<void> {
 function missingRuns(timesCase: TimesCase) {
   const seeds = Array.from({ length: timesCase.seeds }, (_, index) => index + 1);
   return timesCase.variants.flatMap((variant) => {
-    const recorded = runsOf(variant, readRuns(timesCase)).length;
-    return seeds.slice(recorded).map((seed) => ({ timesCase, variant, seed }));
+    const recorded = runsOf(variant, readRuns(timesCase)).filter((run) => !flags.quieter || !wasBusy(run));
+    return seeds.slice(recorded.length).map((seed) => ({ timesCase, variant, seed }));
   });
 }
 

@@ -5,11 +5,11 @@ import { playAndLook } from '../../../scripts/measure/play.ts';
 import { repository } from '../../harness/repository.ts';
 import type { TimesCase, Variant } from './cases.ts';
 import { contentOf, type RecordedRun, timesOf } from './record.ts';
-import { LOAD_MAX, takeTurn } from './turns.ts';
+import { takeTurn } from './turns.ts';
 
 /**
  * Plays a variant once on the official programs. Its report and its daemons' logs stay in `.cache/times-oracle`.
- * @throws Error if a step failed, or the machine was busy
+ * @throws Error if a step failed
  */
 export async function playOfficial(
   { name, file, official }: TimesCase,
@@ -41,9 +41,6 @@ export async function playOfficial(
   const { host, official: versions } = summary;
   if (host === undefined || versions === undefined) {
     throw new Error('the run names no load, or no official program');
-  }
-  if (host.load > LOAD_MAX) {
-    throw new Error(`the load was ${host.load}, and may be ${LOAD_MAX}`);
   }
   const { cores, load } = host;
   return { values, content: contentOf(variant), official: versions, cores, load, timesMs: timesOf(summary) };

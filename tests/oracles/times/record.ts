@@ -19,6 +19,11 @@ export interface RecordedRun {
   readonly timesMs: Times;
 }
 
+const LOAD_PER_CORE_MAX = 5;
+
+/** Such a run stays in the record only until a quieter one replaces it, and the gate refuses it. */
+export const wasBusy = ({ load, cores }: RecordedRun): boolean => load > LOAD_PER_CORE_MAX * cores;
+
 export function timesOf({ expectations }: Pick<RunResult, 'expectations'>): Times {
   const times = expectations.filter(
     ({ measure }) => measure !== 'errorRate' && measure !== 'value' && measure !== 'increase',
@@ -53,7 +58,12 @@ export function runsOf(variant: Variant, runs: readonly RecordedRun[]): readonly
   return runs.filter((run) => run.content === content);
 }
 
+/** Of more runs than the experiment asks for, those with the lowest load stay. */
 export function writeRuns(timesCase: TimesCase, runs: readonly RecordedRun[]): void {
-  const ordered = timesCase.variants.flatMap((variant) => runsOf(variant, runs));
+  const quietest = (variant: Variant) =>
+    runsOf(variant, runs)
+      .toSorted((a, b) => a.load - b.load)
+      .slice(0, timesCase.seeds);
+  const ordered = timesCase.variants.flatMap(quietest);
   writeFileSync(fileOf(timesCase), ordered.map((run) => `${JSON.stringify(run)}\n`).join(''));
 }

@@ -2,7 +2,7 @@ import { describeValues } from '@wherry/lab';
 import { describe, expect, it } from 'vitest';
 import { upstreamWaits } from '../../../packages/lab/src/upstream-waits/upstream-waits.ts';
 import { caseNames, readCase } from './cases.ts';
-import { readRuns, runsOf } from './record.ts';
+import { readRuns, runsOf, wasBusy } from './record.ts';
 import { simulateVariant } from './simulate.ts';
 import { describeComparison } from './verdict.ts';
 
@@ -10,7 +10,8 @@ describe.each(caseNames().map(readCase))('$name', (timesCase) => {
   it.each(timesCase.variants.map((variant) => [describeValues(variant.values), variant]))(
     'takes as long as on the official programs with %s',
     async (_, variant) => {
-      expect(runsOf(variant, readRuns(timesCase)).length, 'recorded runs').toBeGreaterThanOrEqual(timesCase.seeds);
+      const runs = runsOf(variant, readRuns(timesCase)).filter((run) => !wasBusy(run));
+      expect(runs.length, 'runs that were recorded on a quiet machine').toBe(timesCase.seeds);
       const { comparisons, results } = await simulateVariant(timesCase, variant);
       expect(results.flatMap(({ steps }) => steps.flatMap(({ problem }) => problem ?? []))).toEqual([]);
       expect(comparisons).not.toEqual([]);

@@ -7,12 +7,12 @@ import { hasCode } from '@wherry/formats';
 import { measureLoad } from '@wherry/lab';
 import { hostCpus } from '../../../packages/cli/src/lab/host-cpus.ts';
 
-/** A cluster that waits needs about a fifth of a core. */
-export const CLUSTERS_MAX = 3 * availableParallelism();
-/** No run begins above this load, and a run whose own mean was higher is not recorded. */
-export const LOAD_MAX = 4 * availableParallelism();
+/** A cluster that waits needs about a quarter of a core. */
+export const CLUSTERS_MAX = 2 * availableParallelism();
+/** No run begins above this load. */
+const LOAD_MAX = 3 * availableParallelism();
 /** A cluster's start takes all cores for some seconds, so starts are this far apart. */
-const START_MS = 8_000;
+const START_MS = 12_000;
 const SAMPLE_MS = 1_000;
 const POLL_MS = 500;
 
