@@ -149,7 +149,7 @@ export const mitigations: readonly MitigationRow[] = [
   {
     name: 'prompt-controllers',
     daemons: ['apiserver', 'scheduler', 'controller-manager'],
-    experiment: 'namespace-deleted',
+    experiment: 'short-pods',
     what: 'controllers act at once where upstream batches or polls',
   },
   // Nodes, Services and DNS.

@@ -72,6 +72,7 @@ export const topics: Readonly<Record<string, readonly string[]>> = {
     'stale-cache',
     'slow-reconnect',
     'request-limit',
+    'short-pods',
     'endless-pods',
   ],
   Overload: [

@@ -12,6 +12,7 @@ import {
   resources,
   type Stored,
 } from '@wherry/api';
+import { isMitigated } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { adoptionPatch, type Claim, releasePatch } from '../pods/ownership.ts';
 import { type BatchResult, forEachConcurrently, slowStart } from '../runtime/batches.ts';
@@ -33,6 +34,17 @@ const DEFAULT_MESSAGES: PodEventMessages = {
   notDeleted: (_pod, _owner, error) => `Error deleting: ${error}`,
 };
 
+/** Upstream's BurstReplicas, which is the most pods that any of its controllers changes in one sync. */
+const BURST_PODS_MAX = 500;
+
+/**
+ * Upstream asks its request limit for the tokens of a whole batch at once, so the requests for the controller's other
+ * objects wait behind all of it. Without a limit, the default protects the API server.
+ */
+function podRequestsMax({ context }: Sync): number | undefined {
+  return isMitigated(context, 'no-request-limit') ? undefined : BURST_PODS_MAX;
+}
+
 /** Creates, deletes, adopts and releases pods, and records upstream's events. */
 export class PodControl {
   readonly #messages: PodEventMessages;
@@ -43,7 +55,12 @@ export class PodControl {
 
   /** Creates the pods in growing batches, and stops after a batch with a failure. */
   createAll(workload: Workload, pods: readonly Pod[]): Promise<BatchResult> {
-    return slowStart(pods.length, (index) => this.create(workload, pods[index] as Pod));
+    return slowStart(pods.length, (index) => this.create(workload, pods[index] as Pod), podRequestsMax(workload.sync));
+  }
+
+  /** Calls `act` for all pods side by side. Waits for all calls, then throws the first failure. */
+  forEach<T>(sync: Sync, pods: readonly T[], act: (pod: T) => Promise<unknown>): Promise<void> {
+    return forEachConcurrently(pods, act, podRequestsMax(sync));
   }
 
   async create(workload: Workload, pod: Pod): Promise<void> {
@@ -92,8 +109,11 @@ export class PodControl {
     );
   }
 
-  /** Applies a strategic merge patch. Does nothing if the pod is gone or was re-created. */
-  async patch(sync: Sync, pod: Stored<Pod>, verb: string, patch: object, subresource?: string): Promise<void> {
+  /**
+   * Applies a strategic merge patch.
+   * @returns false if the pod is gone or was re-created
+   */
+  async patch(sync: Sync, pod: Stored<Pod>, verb: string, patch: object, subresource?: string): Promise<boolean> {
     const options = { type: 'strategic', ...(subresource !== undefined && { subresource }) } as const;
     // A patch with a stale uid is rejected as Invalid or Conflict.
     const written = await sync
@@ -102,5 +122,6 @@ export class PodControl {
     // Otherwise a Job could see the pod once more with its finalizer, and count it as failed.
     if (written?.metadata.deletionGracePeriodSeconds === 0 && (written.metadata.finalizers ?? []).length === 0)
       sync.controller.ownWrites.removed(sync.key, sync.context.caches.pods, objectKey(pod), written.metadata.uid);
+    return written !== undefined;
   }
 }

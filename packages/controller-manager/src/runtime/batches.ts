@@ -28,13 +28,17 @@ export function batchMs(objects: number): number {
  * Calls `act` for 0 … count-1 in batches of 1, 2, 4, … and stops after a batch with a failure (upstream's
  * slowStartBatch). An exceeded quota or an invalid template then costs one request instead of hundreds.
  */
-export async function slowStart(count: number, act: (index: number) => Promise<void>): Promise<BatchResult> {
+export async function slowStart(
+  count: number,
+  act: (index: number) => Promise<void>,
+  parallelMax = PARALLEL_MAX,
+): Promise<BatchResult> {
   let done = 0;
   let succeeded = 0;
   for (let size = 1; done < count; size *= 2) {
     const first = done;
     const indexes = Array.from({ length: Math.min(size, count - done) }, (_, offset) => first + offset);
-    const results = await settleEach(indexes, act);
+    const results = await settleEach(indexes, act, parallelMax);
     done += indexes.length;
     succeeded += results.filter((result) => result.status === 'fulfilled').length;
     const failure = results.find((result) => result.status === 'rejected');
@@ -49,14 +53,19 @@ export function throwIfFailed({ failed, failure }: Pick<BatchResult, 'failed' | 
 }
 
 /** Calls `act` for every item with bounded concurrency. Waits for all calls, then throws the first failure. */
-export async function forEachConcurrently<T>(items: readonly T[], act: (item: T) => Promise<unknown>): Promise<void> {
-  const failure = (await settleEach(items, act)).find((result) => result.status === 'rejected');
+export async function forEachConcurrently<T>(
+  items: readonly T[],
+  act: (item: T) => Promise<unknown>,
+  parallelMax = PARALLEL_MAX,
+): Promise<void> {
+  const failure = (await settleEach(items, act, parallelMax)).find((result) => result.status === 'rejected');
   if (failure !== undefined) throw failure.reason;
 }
 
 async function settleEach<T>(
   items: readonly T[],
   act: (item: T) => Promise<unknown>,
+  parallelMax: number,
 ): Promise<readonly PromiseSettledResult<unknown>[]> {
   const results: PromiseSettledResult<unknown>[] = [];
   const left = items.values();
@@ -69,6 +78,6 @@ async function settleEach<T>(
       }
     }
   };
-  await Promise.all(Array.from({ length: Math.min(PARALLEL_MAX, items.length) }, worker));
+  await Promise.all(Array.from({ length: Math.min(parallelMax, items.length) }, worker));
   return results;
 }

@@ -6,12 +6,14 @@ import {
   isNotFound,
   isPodTerminal,
   type Job,
+  type JobStatus,
   type Pod,
   resources,
   type Stored,
 } from '@wherry/api';
 import type { Outcome } from '@wherry/client';
-import { rfc3339 } from '@wherry/formats';
+import { isMitigated } from '@wherry/daemon';
+import { getOrInsert, rfc3339 } from '@wherry/formats';
 import { PodControl } from '../../clients/pod-control.ts';
 import { hasSpec, Workload } from '../../clients/workload.ts';
 import { completionModeOf, type JobMetrics, jobMetrics } from '../../metrics/jobs.ts';
@@ -22,19 +24,28 @@ import type { ControllerContext } from '../../runtime/context.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { isFinished } from '../../status/job.ts';
+import type { Failure } from './failures.ts';
 import { parseIndexes } from './indexes.ts';
 import { TRACKING_FINALIZER } from './new-pods.ts';
 import { type JobPlan, planJob } from './plan.ts';
 import { matchedAction } from './policies.ts';
 import { isTracked } from './tracking.ts';
 
-/**
- * Upstream's SyncJobBatchPeriod. Here it applies only after a failed creation: the pod may exist nevertheless, and the
- * Job's own status must not cause another attempt before the cache could show it.
- */
-const STATUS_DELAY_MS = 1_000;
+/** Upstream's SyncJobBatchPeriod: how long a Job waits after a change of its pods or its status. */
+const BATCH = { kind: 'period', reason: 'the Job collected the changes of its pods', ms: 1_000 } as const;
 /** The value of spec.managedBy for this controller. */
 const MANAGED_BY = 'kubernetes.io/job-controller';
+
+/** What the controller keeps of a Job until it has finished. */
+interface JobMemory {
+  readonly uid: string;
+  failures: readonly Failure[];
+  /**
+   * The latest reconcile could not create a pod. The pod may exist nevertheless, so even with `prompt-controllers` the
+   * Job's own status must not cause another attempt before the cache could show it.
+   */
+  hasFailedToCreate: boolean;
+}
 
 const podControl = new PodControl();
 
@@ -43,21 +54,29 @@ export function startJobs(context: ControllerContext): void {
   const jobs = caches.of(resources.jobs);
   const recorder = context.recorder('job-controller');
   const metrics = jobMetrics(context);
-  /** The keys whose latest reconcile could not create a pod. */
-  const failedToCreate = new Set<string>();
+  const isPrompt = isMitigated(context, 'prompt-controllers');
+  const memories = new Map<string, JobMemory>();
+  const isLive = (job: Stored<Job> | undefined) => job !== undefined && !isFinished(job);
   controller.watch(
     jobs,
     ({ key }) => [key],
-    (key, { object, previous }) =>
-      failedToCreate.has(key) && object.metadata.generation === previous?.metadata.generation ? STATUS_DELAY_MS : 0,
+    (key, { kind, object, previous }) => {
+      const isSpecKnown = kind === 'updated' && object.metadata.generation === previous?.metadata.generation;
+      const waits = !isPrompt || memories.get(key)?.hasFailedToCreate === true;
+      return isSpecKnown && isLive(object) && waits ? BATCH : 0;
+    },
   );
-  controller.watch(caches.pods, (change) => {
-    const keys = ownerKeys(change, 'Job', jobs, (job) => job.spec?.selector);
-    const { metadata } = change.object;
-    // An orphan with the tracking finalizer is released under the key of its namespace.
-    const isTrackedOrphan = controllerOf(metadata) === undefined && isTracked(change.object);
-    return isTrackedOrphan ? [metadata.namespace ?? '', ...keys] : keys;
-  });
+  controller.watch(
+    caches.pods,
+    (change) => {
+      const keys = ownerKeys(change, 'Job', jobs, (job) => job.spec?.selector);
+      const { metadata } = change.object;
+      // An orphan with the tracking finalizer is released under the key of its namespace.
+      const isTrackedOrphan = controllerOf(metadata) === undefined && isTracked(change.object);
+      return isTrackedOrphan ? [metadata.namespace ?? '', ...keys] : keys;
+    },
+    (key) => (!isPrompt && isLive(jobs.get(key)) ? BATCH : 0),
+  );
   context.scope.onClose(
     caches.pods.onChange(({ kind, object, previous }) => {
       const was = awaitsCount(kind === 'deleted' ? (previous ?? object) : previous);
@@ -66,13 +85,19 @@ export function startJobs(context: ControllerContext): void {
     }),
   );
   controller.run([jobs, caches.pods], async (key, sync) => {
-    failedToCreate.delete(key);
     const job = jobs.get(key);
-    const live = job !== undefined && !isFinished(job);
+    const live = isLive(job);
     const isManaged = (job?.spec?.managedBy ?? MANAGED_BY) === MANAGED_BY;
+    if (!live || memories.get(key)?.uid !== job?.metadata.uid) memories.delete(key);
     await releaseOrphans(sync, live || !isManaged ? job : undefined);
     if (!hasSpec<Job>(job) || !live || !isManaged) return undefined;
-    return reconcile(new Workload<Job>(sync, recorder, resources.jobs, job), metrics, () => failedToCreate.add(key));
+    const memory = getOrInsert(memories, key, () => ({
+      uid: job.metadata.uid,
+      failures: [],
+      hasFailedToCreate: false,
+    }));
+    memory.hasFailedToCreate = false;
+    return reconcile(new Workload<Job>(sync, recorder, resources.jobs, job), metrics, memory);
   });
 }
 
@@ -82,7 +107,7 @@ const awaitsCount = (pod: Stored<Pod> | undefined): boolean =>
 async function reconcile(
   workload: Workload<Job>,
   metrics: JobMetrics,
-  onFailedCreate: () => void,
+  memory: JobMemory,
 ): Promise<Outcome | undefined> {
   const { sync, object: job, owner } = workload;
   const { caches, clock } = sync.context;
@@ -100,10 +125,12 @@ async function reconcile(
   }
   const endSync = metrics.startSync();
   const nowMs = clock.now();
-  const plan = planJob({ job, owner, pods: claimed.owned, nowMs, now: rfc3339(nowMs) });
+  const failures = knownFailures(sync, memory, claimed.owned);
+  const plan = planJob({ job, owner, pods: claimed.owned, failures, nowMs, now: rfc3339(nowMs) });
+  memory.failures = plan.failures;
   let result = 'error';
   try {
-    await act(workload, plan, metrics, onFailedCreate);
+    await act(workload, plan, metrics, memory);
     result = 'success';
   } finally {
     sync.logPlan([job, ...claimed.owned], plan.why);
@@ -112,45 +139,60 @@ async function reconcile(
   return { requeueAfterMs: plan.requeueAfterMs, waitsFor: plan.waitsFor };
 }
 
-async function act(
-  workload: Workload<Job>,
-  plan: JobPlan,
-  metrics: JobMetrics,
-  onFailedCreate: () => void,
-): Promise<void> {
-  await forEachConcurrently(plan.deleteCounted, (pod) => podControl.delete(workload, pod));
-  await forEachConcurrently(plan.deleteUncounted, async (pod) => {
-    await removeFinalizer(workload.sync, pod);
+/** With `prompt-controllers`, a pod that was deleted causes no back-off once it is counted. */
+function knownFailures({ context }: Sync, { failures }: JobMemory, pods: readonly Stored<Pod>[]): readonly Failure[] {
+  if (!isMitigated(context, 'prompt-controllers')) return failures;
+  const remains = (pod: Stored<Pod>) => pod.metadata.deletionTimestamp === undefined || isTracked(pod);
+  return failures.filter(({ uid }) => pods.some((pod) => pod.metadata.uid === uid && remains(pod)));
+}
+
+async function act(workload: Workload<Job>, plan: JobPlan, metrics: JobMetrics, memory: JobMemory): Promise<void> {
+  const { sync } = workload;
+  await podControl.forEach(sync, plan.deleteCounted, (pod) => podControl.delete(workload, pod));
+  await podControl.forEach(sync, plan.deleteUncounted, async (pod) => {
+    await removeFinalizer(sync, pod);
     await podControl.delete(workload, pod);
   });
   const created = await podControl.createAll(workload, plan.create);
-  if (created.succeeded < created.attempted) onFailedCreate();
-  const { status } = plan;
-  const job = workload.object;
-  const planned = status === undefined ? job : { ...job, status };
+  memory.hasFailedToCreate = created.succeeded < created.attempted;
+  let job: Stored<Job> = workload.object;
+  const planned = plan.status === undefined ? job : { ...job, status: plan.status };
   metrics.podsCreated(planned, 'succeeded', created.succeeded);
   metrics.podsCreated(planned, 'failed', created.attempted - created.succeeded);
-  if (status !== undefined) {
-    const missing = plan.create.length - created.succeeded;
-    await workload.writeStatus(missing === 0 ? status : { ...status, active: (status.active ?? 0) - missing });
-    metrics.statusWritten(job, status);
-    const count = (indexes: string | undefined): number => parseIndexes(indexes, job.spec.completions ?? 0).size;
-    metrics.indexesFinished(job, 'succeeded', count(status.completedIndexes) - count(job.status?.completedIndexes));
-    metrics.indexesFinished(job, 'failed', count(status.failedIndexes) - count(job.status?.failedIndexes));
-  }
+  const missing = plan.create.length - created.succeeded;
+  const asCreated = (status: JobStatus) =>
+    missing === 0 ? status : { ...status, active: (status.active ?? 0) - missing };
+  if (plan.status !== undefined) job = await writeStatus(sync, job, asCreated(plan.status), metrics);
   workload.events(plan.events);
-  await forEachConcurrently(plan.release, async (pod) => {
-    await removeFinalizer(workload.sync, pod);
+
+  let released = 0;
+  await podControl.forEach(sync, plan.release, async (pod) => {
+    if (await removeFinalizer(sync, pod)) released++;
     const action = pod.status?.phase === 'Failed' ? matchedAction(job, pod) : undefined;
     if (action !== undefined) metrics.failureHandled(action);
   });
+  // A pod that could not be patched is counted when the cache shows what became of it.
+  if (plan.counted !== undefined && released === plan.release.length) {
+    await writeStatus(sync, job, asCreated(plan.counted.status), metrics);
+    workload.events(plan.counted.events);
+  }
   throwIfFailed(created);
 }
 
-async function removeFinalizer(sync: Sync, pod: Stored<Pod>): Promise<void> {
-  if (!isTracked(pod)) return;
+async function writeStatus(sync: Sync, job: Stored<Job>, status: JobStatus, metrics: JobMetrics): Promise<Stored<Job>> {
+  const written = await sync.updateStatus(resources.jobs, { ...job, status });
+  metrics.statusWritten(job, status);
+  const count = (indexes: string | undefined): number => parseIndexes(indexes, job.spec?.completions ?? 0).size;
+  metrics.indexesFinished(job, 'succeeded', count(status.completedIndexes) - count(job.status?.completedIndexes));
+  metrics.indexesFinished(job, 'failed', count(status.failedIndexes) - count(job.status?.failedIndexes));
+  return written;
+}
+
+/** @returns false if the pod is gone */
+async function removeFinalizer(sync: Sync, pod: Stored<Pod>): Promise<boolean> {
+  if (!isTracked(pod)) return true;
   const patch = { metadata: { '$deleteFromPrimitiveList/finalizers': [TRACKING_FINALIZER] } };
-  await podControl.patch(sync, pod, 'release-finalizer', patch);
+  return podControl.patch(sync, pod, 'release-finalizer', patch);
 }
 
 /**

@@ -1,6 +1,6 @@
 // Upstream: pkg/controller/job/backoff_utils.go.
 
-import { isSidecar, type Job, type Pod } from '@wherry/api';
+import { isSidecar, type Job, type Pod, type Stored } from '@wherry/api';
 import { exponentialBackoffMs, parseApiTime } from '@wherry/formats';
 import { completionIndex } from './indexes.ts';
 import { matchFailurePolicy } from './policies.ts';
@@ -8,6 +8,8 @@ import { matchFailurePolicy } from './policies.ts';
 /** Back-off after the first failed pod; it doubles with each further failure up to the maximum. */
 const BACKOFF_MS_MIN = 10_000;
 const BACKOFF_MS_MAX = 600_000;
+/** So many failures lead to the longest back-off. */
+const FAILURES_MAX = 7;
 
 /** The number of failures of the pod's index before this pod was created. */
 export const INDEX_FAILURES = 'batch.kubernetes.io/job-index-failure-count';
@@ -24,29 +26,37 @@ export function isPodFailed(job: Job, pod: Pod): boolean {
   return pod.metadata?.deletionTimestamp !== undefined && pod.status?.phase !== 'Succeeded';
 }
 
-/**
- * The remaining back-off for the failures since the last success. It is computed from the pods, which stay until the
- * Job is deleted, so it survives a restart of the controller.
- */
-export function backoffLeftMs(job: Job, pods: readonly Pod[], nowMs: number): number {
-  let lastSuccessMs = 0;
-  const failures: number[] = [];
-  for (const pod of pods) {
-    const finished = finishedMs(pod) ?? nowMs;
-    if (pod.status?.phase === 'Succeeded') lastSuccessMs = Math.max(lastSuccessMs, finished);
-    else if (causesBackoff(job, pod)) failures.push(finished);
-  }
-  const since = failures.filter((failure) => failure > lastSuccessMs);
-  return since.length === 0 ? 0 : leftMs(since.length, Math.max(...since), nowMs);
+/** A failed pod that the controller remembers, also when the pod is gone. A new leader knows none. */
+export interface Failure {
+  readonly uid: string;
+  readonly finishedMs: number;
 }
 
 /**
- * Pods that the controller deleted without counting (excess, suspension) have lost their finalizer and cause no
- * back-off. Failures that the pod failure policy ignores do, or always-failing pods would be recreated in a tight loop.
+ * The failures since the last success, the latest last (upstream's newBackoffRecord). Those that the pod failure policy
+ * ignores count too, or always-failing pods would be recreated in a tight loop.
+ * @param ended the pods that have ended and are not counted yet
  */
-function causesBackoff(job: Job, pod: Pod): boolean {
-  if (!isPodFailed(job, pod)) return false;
-  return pod.metadata?.deletionTimestamp === undefined || pod.metadata.finalizers !== undefined;
+export function failuresSinceSuccess(
+  known: readonly Failure[],
+  ended: { readonly succeeded: readonly Pod[]; readonly failed: readonly Stored<Pod>[] },
+  nowMs: number,
+): readonly Failure[] {
+  const added = ended.failed
+    .map((pod) => ({ uid: pod.metadata.uid, finishedMs: finishedMs(pod) ?? nowMs }))
+    .sort((left, right) => left.finishedMs - right.finishedMs);
+  if (ended.succeeded.length > 0) {
+    const succeededMs = Math.max(...ended.succeeded.map((pod) => finishedMs(pod) ?? nowMs));
+    return added.filter((failure) => failure.finishedMs > succeededMs).slice(-FAILURES_MAX);
+  }
+  const earlier = known.filter(({ uid }) => !added.some((failure) => failure.uid === uid));
+  return [...earlier, ...added].slice(-FAILURES_MAX);
+}
+
+/** The remaining back-off after these failures. */
+export function backoffLeftMs(failures: readonly Failure[], nowMs: number): number {
+  const last = failures.at(-1);
+  return last === undefined ? 0 : leftMs(failures.length, last.finishedMs, nowMs);
 }
 
 /** The remaining back-off of one index under backoffLimitPerIndex, from its last failed pod. */

@@ -38,7 +38,7 @@ export function manage(view: JobView): Managed {
 function create(view: JobView, count: number): Managed {
   const { job, owner, nowMs } = view;
   const perIndex = job.spec?.backoffLimitPerIndex !== undefined;
-  const waitMs = perIndex ? 0 : backoffLeftMs(job, view.pods, nowMs);
+  const waitMs = perIndex ? 0 : backoffLeftMs(view.failures, nowMs);
   if (waitMs > 0) return { ...NOTHING, requeueAfterMs: waitMs };
   if (!view.indexed) {
     const pod = jobPod(job, owner, undefined, undefined);

@@ -2,6 +2,7 @@ import type { Job, JobSpec, JobStatus, Pod, Stored } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import type { Owner } from '../../pods/ownership.ts';
 import { asStored } from '../../testing/stored.ts';
+import type { Failure } from './failures.ts';
 import { formatIndexes, parseIndexes } from './indexes.ts';
 import { TRACKING_FINALIZER } from './new-pods.ts';
 import { type JobPlan, planJob } from './plan.ts';
@@ -74,8 +75,8 @@ const podOf = (name: string, phase: string, shape: Shape = {}) =>
     },
   });
 
-const plan = (job: Job, pods: readonly Stored<Pod>[]): JobPlan =>
-  planJob({ job, owner, pods, nowMs: NOW_MS, now: NOW });
+const plan = (job: Job, pods: readonly Stored<Pod>[], failures: readonly Failure[] = []): JobPlan =>
+  planJob({ job, owner, pods, failures, nowMs: NOW_MS, now: NOW });
 const names = (pods: readonly Stored<Pod>[]) => pods.map((pod) => pod.metadata?.name);
 const reasons = (result: JobPlan) => result.status?.conditions?.map(({ type, reason }) => `${type}:${reason}`);
 
@@ -121,14 +122,22 @@ describe('planJob, pods', () => {
   });
 
   it('waits 10 s, 20 s, … after failures', () => {
-    const failed = (name: string, finished: string) => podOf(name, 'Failed', { finished, tracked: false });
-    const once = plan(jobOf({}, { startTime: EARLIER, failed: 1 }), [failed('a', '2025-01-01T00:59:56Z')]);
+    const failed = (name: string, finished: string) => podOf(name, 'Failed', { finished });
+    const once = plan(jobOf({}), [failed('a', '2025-01-01T00:59:56Z')]);
     expect([once.create.length, once.requeueAfterMs]).toEqual([0, 6000]);
-    const twice = plan(jobOf({}, { startTime: EARLIER, failed: 2 }), [
-      failed('a', EARLIER),
-      failed('b', '2025-01-01T00:59:56Z'),
-    ]);
+    const twice = plan(
+      jobOf({}, { startTime: EARLIER, failed: 1 }),
+      [failed('b', '2025-01-01T00:59:56Z')],
+      once.failures,
+    );
     expect(twice.requeueAfterMs).toBe(16_000);
+    expect(plan(jobOf({}), [failed('b', '2025-01-01T00:59:56Z')], twice.failures).requeueAfterMs).toBe(16_000);
+  });
+
+  it('forgets the failures before a success', () => {
+    const { failures } = plan(jobOf({}), [podOf('a', 'Failed', { finished: NOW })]);
+    const result = plan(jobOf({ completions: 2 }), [podOf('b', 'Succeeded', { finished: NOW })], failures);
+    expect([result.create.length, result.failures]).toEqual([1, []]);
   });
 });
 
@@ -150,6 +159,7 @@ describe('planJob, counting', () => {
     });
     expect(reasons(second)).toEqual(['SuccessCriteriaMet:CompletionsReached', 'Complete:CompletionsReached']);
     expect(second.events).toEqual([{ type: 'Normal', reason: 'Completed', message: 'Job completed' }]);
+    expect(first.counted).toEqual({ status: second.status, events: second.events });
   });
 
   it('counts a pod that vanished after its uid was stored', () => {
@@ -159,7 +169,8 @@ describe('planJob, counting', () => {
 
   it('does not recount a pod whose finalizer is removed', () => {
     const status = { startTime: EARLIER, failed: 1, ready: 0, terminating: 0, uncountedTerminatedPods: {} };
-    const result = plan(jobOf({}, status), [podOf('a', 'Failed', { tracked: false, finished: NOW })]);
+    const failures = [{ uid: 'a', finishedMs: NOW_MS }];
+    const result = plan(jobOf({}, status), [podOf('a', 'Failed', { tracked: false, finished: NOW })], failures);
     expect(result.status).toBeUndefined();
   });
 

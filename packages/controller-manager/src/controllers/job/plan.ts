@@ -12,12 +12,19 @@ import { parseApiTime } from '@wherry/formats';
 import { isPodTerminating } from '../../pods/readiness.ts';
 import type { PlannedEvent } from '../../status/events.ts';
 import { omitZeros, sameStatus } from '../../status/zeros.ts';
-import { INDEX_FAILURES, INDEX_IGNORED_FAILURES, isIndexFailed, isPodFailed } from './failures.ts';
+import {
+  type Failure,
+  failuresSinceSuccess,
+  INDEX_FAILURES,
+  INDEX_IGNORED_FAILURES,
+  isIndexFailed,
+  isPodFailed,
+} from './failures.ts';
 import { findFinish, newCondition, withCondition } from './finish.ts';
 import { completionIndex, formatIndexes, parseIndexes } from './indexes.ts';
 import { manage } from './manage.ts';
 import { matchFailurePolicy } from './policies.ts';
-import { isSuccess, isTracked, type Tracking, track } from './tracking.ts';
+import { afterRelease, isSuccess, isTracked, type Tracking, track } from './tracking.ts';
 import type { JobInput, JobView } from './view.ts';
 
 const OPTIONAL_COUNTS = ['active', 'succeeded', 'failed'] as const;
@@ -33,6 +40,10 @@ export interface JobPlan {
   /** Their finalizer is removed after the status is stored. */
   readonly release: readonly Stored<Pod>[];
   readonly events: readonly PlannedEvent[];
+  /** The status that counts those pods, and its events, once they have lost the finalizer. */
+  readonly counted: { readonly status: JobStatus; readonly events: readonly PlannedEvent[] } | undefined;
+  /** For the next plan. */
+  readonly failures: readonly Failure[];
   readonly requeueAfterMs: number | undefined;
   readonly waitsFor?: WaitName & { readonly ms?: number };
   readonly why: string;
@@ -70,6 +81,10 @@ export function planJob(input: JobInput): JobPlan {
     startTime: suspension?.startTime ?? startTime,
   };
   const { status, events } = buildStatus(view, tracking, finished, counts, suspension?.conditions);
+  const counted =
+    tracking.release.length === 0
+      ? undefined
+      : buildStatus(view, afterRelease(tracking), finished, counts, suspension?.conditions);
   return {
     deleteCounted,
     deleteUncounted: managed?.remove ?? [],
@@ -78,6 +93,11 @@ export function planJob(input: JobInput): JobPlan {
     action: managed === undefined ? 'reconciling' : actionOf(managed),
     release: tracking.release,
     events: [...(suspension?.events ?? []), ...events],
+    counted:
+      counted === undefined || sameStatus(counted.status, status)
+        ? undefined
+        : { ...counted, status: omitZeros(counted.status, OPTIONAL_COUNTS) },
+    failures: view.failures,
     ...requeue(input.job, managed?.requeueAfterMs, deadlineLeftMs(input, counts.startTime)),
     why: `${view.succeeded} succeeded, ${view.failed} failed, ${view.active.length} active${finished ? `; ${finished.reason}` : ''}`,
   };
@@ -93,22 +113,22 @@ function buildView(input: JobInput): JobView {
   const tracked = pods.filter((pod) => isTracked(pod) && isValid(pod));
   const notIn = (uids: readonly string[] | undefined) => (pod: Stored<Pod>) => !uids?.includes(pod.metadata.uid);
   const newSucceeded = tracked.filter((pod) => pod.status?.phase === 'Succeeded').filter(notIn(stored.succeeded));
-  const newFailed = tracked
-    .filter((pod) => isPodFailed(job, pod) && matchFailurePolicy(job, pod).action !== 'Ignore')
-    .filter(notIn(stored.failed));
+  const newFailed = tracked.filter((pod) => isPodFailed(job, pod)).filter(notIn(stored.failed));
+  const notIgnored = newFailed.filter((pod) => matchFailurePolicy(job, pod).action !== 'Ignore');
   const succeededIndexes = parseIndexes(indexed ? status.completedIndexes : '', completions);
   if (indexed) for (const pod of newSucceeded) succeededIndexes.add(completionIndex(pod) ?? 0);
   const failedIndexes = job.spec?.backoffLimitPerIndex === undefined ? undefined : findFailedIndexes(input, tracked);
   const active = pods.filter(isPodActive);
   return {
     ...input,
+    failures: failuresSinceSuccess(input.failures, { succeeded: newSucceeded, failed: newFailed }, input.nowMs),
     indexed,
     active,
     terminating: pods.filter(isPodTerminating).length,
     succeeded: indexed
       ? succeededIndexes.size
       : (status.succeeded ?? 0) + newSucceeded.length + (stored.succeeded ?? []).length,
-    failed: (status.failed ?? 0) + newFailed.length + (stored.failed ?? []).length,
+    failed: (status.failed ?? 0) + notIgnored.length + (stored.failed ?? []).length,
     succeededIndexes,
     failedIndexes,
     lastFailed:

@@ -77,6 +77,20 @@ export function track(input: TrackingInput): Tracking {
   };
 }
 
+/** What is counted once the finalizers of `release` are removed. */
+export function afterRelease(tracking: Tracking): Tracking {
+  const released = new Set(tracking.release.map((pod) => pod.metadata.uid));
+  const succeeded = tracking.uncounted.succeeded.filter((uid) => !released.has(uid));
+  const failed = tracking.uncounted.failed.filter((uid) => !released.has(uid));
+  return {
+    ...tracking,
+    succeeded: tracking.succeeded + tracking.uncounted.succeeded.length - succeeded.length,
+    failed: tracking.failed + tracking.uncounted.failed.length - failed.length,
+    uncounted: { succeeded, failed },
+    release: [],
+  };
+}
+
 function mayRelease({ job, finished, lastFailed }: TrackingInput, pod: Stored<Pod>): boolean {
   if (job.metadata?.deletionTimestamp !== undefined || finished !== undefined) return true;
   if (pod.status?.phase === 'Succeeded') return true;

@@ -35,7 +35,7 @@ import { PodControl } from '../../clients/pod-control.ts';
 import { type Workload, type WorkloadObject, workloadReconciler } from '../../clients/workload.ts';
 import { availabilityWait } from '../../pods/readiness.ts';
 import { podFromTemplate } from '../../pods/template.ts';
-import { batchMs, forEachConcurrently, slowStart } from '../../runtime/batches.ts';
+import { batchMs } from '../../runtime/batches.ts';
 import { BY_CONTROLLER } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
@@ -143,10 +143,13 @@ async function act(workload: Workload, target: ReplicaTarget, plan: ReplicaPlan)
     return { error };
   }
   const pod = podFromTemplate(target.template, target.owner);
-  const created = await slowStart(plan.create, () => podControl.create(workload, pod));
+  const created = await podControl.createAll(
+    workload,
+    Array.from({ length: plan.create }, () => pod),
+  );
   if (created.failed) return { error: created.failure, reason: 'FailedCreate' };
   try {
-    await forEachConcurrently(plan.delete, (surplus) => podControl.delete(workload, surplus));
+    await podControl.forEach(workload.sync, plan.delete, (surplus) => podControl.delete(workload, surplus));
   } catch (error) {
     return { error, reason: 'FailedDelete' };
   }

@@ -89,7 +89,7 @@ async function act(workload: Workload<StatefulSet>, plan: StatefulSetPlan): Prom
     workload.event('Warning', 'FailedCreate', POD_EVENT_MESSAGES.notCreated(pod, owner.name, error));
   }
   const created = await createClaimsAndPods(workload, plan);
-  await forEachConcurrently(plan.delete, (pod) => podControl.delete(workload, pod));
+  await podControl.forEach(sync, plan.delete, (pod) => podControl.delete(workload, pod));
   if (plan.status !== undefined) await workload.writeStatus(plan.status);
   await pruneRevisions(sync, plan.deleteRevisions);
   throwIfFailed(created);

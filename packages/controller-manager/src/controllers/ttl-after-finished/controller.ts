@@ -1,6 +1,6 @@
 // Upstream: pkg/controller/ttlafterfinished/ttlafterfinished_controller.go.
 
-import { isConflict, isNotFound, resources } from '@wherry/api';
+import { ignoreErrors, isConflict, isNotFound, resources } from '@wherry/api';
 import { pick } from '@wherry/formats';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { timeToLiveMs } from './plan.ts';
@@ -11,7 +11,10 @@ export function startTtlAfterFinished(context: ControllerContext): void {
   const jobs = caches.of(resources.jobs);
   controller.watchPrimary(jobs);
   controller.run([jobs], async (key, sync) => {
-    const job = jobs.get(key);
+    const cached = jobs.get(key);
+    const isExpired = cached !== undefined && timeToLiveMs(cached, clock.now()) === 0;
+    // Upstream reads an expired Job again, so a deletion costs two requests of its limit.
+    const job = isExpired ? await sync.get(resources.jobs, key).catch(ignoreErrors(isNotFound)) : cached;
     const leftMs = job === undefined ? undefined : timeToLiveMs(job, clock.now());
     if (job === undefined || leftMs === undefined) return undefined;
     if (leftMs > 0) {
