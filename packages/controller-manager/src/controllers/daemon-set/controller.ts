@@ -9,13 +9,14 @@ import {
   resources,
   type Stored,
 } from '@wherry/api';
-import type { Outcome } from '@wherry/client';
+import { isMitigated } from '@wherry/daemon';
 import { PodControl } from '../../clients/pod-control.ts';
 import { claimPodsAndRevisions, ensureRevision, pruneRevisions } from '../../clients/revision-control.ts';
 import { type Workload, workloadReconciler } from '../../clients/workload.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
-import { batchMs, forEachConcurrently, throwIfFailed } from '../../runtime/batches.ts';
+import { batchMs, throwIfFailed } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
+import type { Controller } from '../../runtime/controller.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
 import { Backoffs } from './backoffs.ts';
 import { type DaemonSetPlan, planDaemonSet } from './plan.ts';
@@ -28,7 +29,7 @@ export function startDaemonSets(context: ControllerContext): void {
   const nodes = caches.of(resources.nodes);
   const revisions = caches.of(resources.controllerrevisions);
   const recorder = context.recorder('daemonset-controller');
-  const backoffs = new Backoffs();
+  const backoffs = new Backoffs(isMitigated(context, 'prompt-controllers'));
   // Each reconcile reads all nodes. Pods that must be replaced, and changes of the spec, do not wait.
   controller.watch(
     sets,
@@ -50,11 +51,17 @@ export function startDaemonSets(context: ControllerContext): void {
         : sets.list().map(objectKey),
     () => batchMs(nodes.size),
   );
-  const reconciler = workloadReconciler(resources.daemonsets, recorder, (workload) => reconcile(workload, backoffs));
+  const reconciler = workloadReconciler(resources.daemonsets, recorder, (workload) =>
+    reconcile(workload, backoffs, controller),
+  );
   controller.run([sets, caches.pods, nodes, revisions], reconciler);
 }
 
-async function reconcile(workload: Workload<DaemonSet>, backoffs: Backoffs): Promise<Outcome | undefined> {
+async function reconcile(
+  workload: Workload<DaemonSet>,
+  backoffs: Backoffs,
+  controller: Controller,
+): Promise<undefined> {
   const { sync, object: set, owner } = workload;
   const { caches, clock } = sync.context;
   const owned = await claimPodsAndRevisions(workload, set.spec.selector, workload.candidates(resources.pods));
@@ -65,10 +72,13 @@ async function reconcile(workload: Workload<DaemonSet>, backoffs: Backoffs): Pro
     ...owned,
     nodes: caches.of(resources.nodes).list(),
     backoffLeftMs: (node) => backoffs.leftMs(set, node, clock.monotonicMs()),
+    isPrompt: isMitigated(sync.context, 'prompt-controllers'),
     nowMs: clock.now(),
   });
   await act(workload, plan, backoffs).finally(() => sync.logPlan([set, ...owned.pods], plan.why));
-  return { requeueAfterMs: plan.requeueAfterMs, waitsFor: plan.waitsFor };
+  // The first deadline holds, however many syncs follow before it.
+  if (plan.requeue !== undefined) controller.enqueue(sync.key, undefined, plan.requeue);
+  return undefined;
 }
 
 async function act(workload: Workload<DaemonSet>, plan: DaemonSetPlan, backoffs: Backoffs): Promise<void> {
@@ -78,7 +88,7 @@ async function act(workload: Workload<DaemonSet>, plan: DaemonSetPlan, backoffs:
     return workload.writeStatus({ ...status, collisionCount: (status.collisionCount ?? 0) + 1 });
   }
   const created = await podControl.createAll(workload, plan.create);
-  await forEachConcurrently(plan.delete, ({ pod, backoffNode, event }) => {
+  await podControl.forEach(sync, plan.delete, ({ pod, backoffNode, event }) => {
     if (backoffNode !== undefined) backoffs.extend(set, backoffNode, sync.context.clock.monotonicMs());
     if (event !== undefined) workload.events([event]);
     return podControl.delete(workload, pod);

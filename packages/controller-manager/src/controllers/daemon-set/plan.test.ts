@@ -34,7 +34,7 @@ const plan = (
   pods: readonly Stored<Pod>[] = [],
   revisions: readonly Stored<ControllerRevision>[] = [],
   backoffLeftMs = (_node: string) => 0,
-): DaemonSetPlan => planDaemonSet({ set, owner, nodes, pods, revisions, backoffLeftMs, nowMs: 0 });
+): DaemonSetPlan => planDaemonSet({ set, owner, nodes, pods, revisions, backoffLeftMs, isPrompt: true, nowMs: 0 });
 const v1 = asStored(plan(setOf(), []).revision.of);
 const v2 = asStored({ ...plan(setOf('v2'), []).revision.of, revision: 2 });
 
@@ -163,7 +163,7 @@ describe('planDaemonSet, update', () => {
   ])('during the back-off of a node, %s', (_, set, pod, expected) => {
     const result = plan(set, three, [pod, podOf('b'), podOf('c')], [v1, v2], (node) => (node === 'a' ? 8_000 : 0));
     expect(told(result)).toEqual(expected);
-    expect(result.requeueAfterMs).toBe(pod.status.phase === 'Failed' ? 8_000 : undefined);
+    expect(result.requeue?.ms).toBe(pod.status.phase === 'Failed' ? 8_000 : undefined);
   });
   it('with surge, keeps an old pod on a tainted node until enough others are available', () => {
     const nodes = [nodeOf('a', [{ key: 'x', effect: 'NoSchedule' }]), nodeOf('b')];
@@ -207,7 +207,15 @@ it('tolerates a node that is not ready for ever, regardless of the template', ()
 });
 
 it('cuts a long name to fit the hash of a revision', () => {
-  const input = { set: setOf(), nodes: three, pods: [], revisions: [], backoffLeftMs: () => 0, nowMs: 0 };
+  const input = {
+    set: setOf(),
+    nodes: three,
+    pods: [],
+    revisions: [],
+    backoffLeftMs: () => 0,
+    isPrompt: true,
+    nowMs: 0,
+  };
   const { revision, create } = planDaemonSet({ ...input, owner: { ...owner, name: 'a'.repeat(253) } });
   expect(revision.of.metadata?.name).toHaveLength(253);
   expect(create[0]?.metadata?.generateName).toBe(`${'a'.repeat(253)}-`);

@@ -41,6 +41,8 @@ export interface DaemonSetInput {
   readonly revisions: readonly Stored<ControllerRevision>[];
   /** How long a failed pod on this node must still be kept. */
   readonly backoffLeftMs: (node: string) => number;
+  /** Whether the mitigation `prompt-controllers` is on. */
+  readonly isPrompt: boolean;
   readonly nowMs: number;
 }
 
@@ -57,8 +59,7 @@ export interface DaemonSetPlan {
   readonly create: readonly Pod[];
   readonly delete: readonly DaemonDeletion[];
   readonly status: DaemonSetStatus | undefined;
-  readonly requeueAfterMs: number | undefined;
-  readonly waitsFor: WaitName | undefined;
+  readonly requeue: (WaitName & { readonly ms: number }) | undefined;
   readonly why: string;
 }
 
@@ -99,7 +100,7 @@ export function planDaemonSet(input: DaemonSetInput): DaemonSetPlan {
     create: create.map((node) => daemonPod(set, owner, hash, node)),
     delete: [...managed.delete, ...updated.delete].slice(0, BURST_PODS_MAX),
     status: owner.deleting || sameStatus(status, set.status) ? undefined : omitZeros(status, OPTIONAL_COUNTS),
-    ...requeue(view),
+    requeue: requeue(view, status),
     why: `${view.nodePods.filter(({ shouldRun }) => shouldRun).length} nodes are eligible, ${input.pods.length} pods exist`,
   };
 }
@@ -116,17 +117,25 @@ function revisionsToDelete(
   return surplusRevisions(old, isLive, Math.max(0, limit - old.filter(isLive).length));
 }
 
-/** The time until a pod becomes available, or the back-off of a failed one ends. */
-function requeue(view: View): Pick<DaemonSetPlan, 'requeueAfterMs' | 'waitsFor'> {
+/** The first of the next check of available pods, and the ends of the failed pods' back-offs. */
+function requeue(view: View, status: DaemonSetStatus): DaemonSetPlan['requeue'] {
+  const reason = 'the DaemonSet backed off after a failed pod';
   const backoffs = view.nodePods
     .filter(({ pods }) => pods.some((pod) => pod.status?.phase === 'Failed'))
-    .map(({ node }) => view.backoffLeftMs(node));
-  const available = nextAvailabilityMs(view.pods, view.minReadySeconds, view.nowMs) ?? 0;
-  const waits = [...backoffs, available].filter((ms) => ms > 0);
-  if (waits.length === 0) return { requeueAfterMs: undefined, waitsFor: undefined };
-  const requeueAfterMs = Math.min(...waits);
-  const backoff = { kind: 'delay', reason: 'the DaemonSet backed off after a failed pod' } as const;
-  return { requeueAfterMs, waitsFor: requeueAfterMs === available ? availabilityWait(view.minReadySeconds) : backoff };
+    .map(({ node }) => ({ kind: 'delay', reason, ms: view.backoffLeftMs(node) }) as const);
+  const availability = { ...availabilityWait(), ms: availabilityCheckMs(view, status) };
+  return [availability, ...backoffs].filter(({ ms }) => ms > 0).sort((left, right) => left.ms - right.ms)[0];
+}
+
+/**
+ * Upstream does not compute when the next pod becomes available. It checks again after the whole of minReadySeconds, and
+ * a second later for a pod that the status does not count, as the new one of a surge.
+ * @returns 0 if no pod waits
+ */
+function availabilityCheckMs(view: View, { numberReady, numberAvailable }: DaemonSetStatus): number {
+  const nextMs = nextAvailabilityMs(view.pods, view.minReadySeconds, view.nowMs) ?? 0;
+  if (nextMs === 0 || view.isPrompt) return nextMs;
+  return (view.minReadySeconds + (numberReady === numberAvailable ? 1 : 0)) * 1000;
 }
 
 interface Changes {

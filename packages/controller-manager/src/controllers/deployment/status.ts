@@ -204,6 +204,6 @@ export function deadlineCheckMs(deployment: Deployment, status: DeploymentStatus
   if (isComplete(deployment, status) || progressing.reason === 'ProgressDeadlineExceeded') return undefined;
   const since = parseApiTime(progressing.lastUpdateTime) ?? nowMs;
   const left = since + (deployment.spec?.progressDeadlineSeconds ?? 0) * 1000 - nowMs;
-  // Add a second, because API timestamps are truncated to seconds.
-  return Math.max(0, left) + 1000;
+  // Upstream's requeueStuckDeployment checks a second late. Within the last second it checks every 5 ms instead.
+  return left < 1000 ? Math.max(0, left) + 5 : left + 1000;
 }

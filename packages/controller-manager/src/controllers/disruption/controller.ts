@@ -24,6 +24,12 @@ import { failSafe, needsScales, planDisruption, protectedPods, staleTargetInMs, 
 /** Polling interval after a scale lookup fails: custom owner kinds are not watched. */
 const UNKNOWN_SCALE_RETRY_MS = 30_000;
 
+const NOT_DELETED = { kind: 'delay', reason: 'the budget waited for the deletion of an evicted pod' } as const;
+const STALE_TARGET = {
+  kind: 'delay',
+  reason: 'the pod stayed the target of a disruption that did not happen',
+} as const;
+
 /** Maintains the status of PodDisruptionBudgets, which the API server uses to allow or deny evictions. */
 export function startDisruption(context: ControllerContext): void {
   const { caches, controller } = context;
@@ -73,7 +79,7 @@ function startStaleTargets(context: ControllerContext): void {
     const pod = caches.pods.get(key);
     if (pod === undefined) return undefined;
     const leftMs = staleTargetInMs(pod, clock.now());
-    if (leftMs !== 0) return { requeueAfterMs: leftMs };
+    if (leftMs !== 0) return { requeueAfterMs: leftMs, waitsFor: STALE_TARGET };
     const conditions = withoutTarget(pod, rfc3339(clock.now()));
     const patch = { metadata: { resourceVersion: pod.metadata.resourceVersion }, status: { conditions } };
     await sync.patch(resources.pods, pod, 'update', patch, { subresource: 'status' }).catch(ignoreErrors(isNotFound));
@@ -111,7 +117,7 @@ async function reconcile(
       recorder.event(referenceTo(resources.pods, pod), 'Warning', 'NotDeleted', message);
     }
     if (plan.status !== undefined) await write(plan.status);
-    return { requeueAfterMs: plan.requeueAfterMs };
+    return { requeueAfterMs: plan.requeueAfterMs, waitsFor: NOT_DELETED };
   } catch (error) {
     if (!(error instanceof UnknownScale)) throw error;
     const message = `Failed to calculate the number of expected pods: ${error.message}`;
