@@ -161,6 +161,21 @@ export const flags = {
     help: 'CIDRs for Services of type LoadBalancer, routed from this host to the nodes; leave empty to use another provider',
   },
   ...workersFlags(),
+  'endpoint-updates-batch-period': {
+    kind: 'duration',
+    default: 0,
+    help: 'how long changes of pods are collected before Endpoints are updated',
+  },
+  'endpointslice-updates-batch-period': {
+    kind: 'duration',
+    default: 0,
+    help: 'how long changes of pods are collected before EndpointSlices are updated',
+  },
+  'mirroring-endpointslice-updates-batch-period': {
+    kind: 'duration',
+    default: 0,
+    help: 'delay before a mirrored EndpointSlice that another client has changed is restored',
+  },
   'horizontal-pod-autoscaler-sync-period': {
     kind: 'duration',
     default: 15_000,
@@ -281,6 +296,11 @@ export function parseOptions(values: Flags, files: Files, gated: Gated = {}): Op
     localMachines: isLocal && machines !== '' ? machines : undefined,
     loadBalancerCidrs: isLocal ? values['load-balancer-cidrs'] : [],
     hasMaxUnavailableStatefulSet: isGateOn(gated, 'MaxUnavailableStatefulSet'),
+    batchPeriodsMs: {
+      endpoints: values['endpoint-updates-batch-period'],
+      slices: values['endpointslice-updates-batch-period'],
+      mirroredSlices: values['mirroring-endpointslice-updates-batch-period'],
+    },
     autoscaling: {
       syncPeriodMs: values['horizontal-pod-autoscaler-sync-period'],
       downscaleStabilizationMs: values['horizontal-pod-autoscaler-downscale-stabilization'],

@@ -36,6 +36,8 @@ export interface Options {
   readonly loadBalancerCidrs: readonly string[];
   /** The feature gate MaxUnavailableStatefulSet is on. */
   readonly hasMaxUnavailableStatefulSet: boolean;
+  /** Upstream's --*-updates-batch-period. */
+  readonly batchPeriodsMs: { readonly endpoints: number; readonly slices: number; readonly mirroredSlices: number };
   readonly autoscaling: Autoscaling;
   /** The number of workers by the name of each controller, where its descriptor states one. */
   readonly concurrent: Readonly<Record<string, number | undefined>>;

@@ -1,6 +1,6 @@
 // Upstream: pkg/controller/endpointslicemirroring/endpointslicemirroring_controller.go.
 import { type EndpointSlice, ignoreErrors, isNamespaceTerminating, resources } from '@wherry/api';
-import { writeSlices } from '../../clients/slice-control.ts';
+import { SliceControl } from '../../clients/slice-control.ts';
 import { BY_SERVICE } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { serviceKeyOf } from '../endpoint-slice/controller.ts';
@@ -16,7 +16,12 @@ export function startEndpointSliceMirroring(context: ControllerContext): void {
   const keyOf = (slice: EndpointSlice | undefined) => serviceKeyOf(slice, MIRROR_MANAGED_BY);
   controller.watchPrimary(endpoints);
   controller.watchPrimary(services);
-  controller.watch(slices, ({ object, previous }) => [object, previous].map(keyOf));
+  const sliceControl = new SliceControl(context, keyOf, {
+    kind: 'delay',
+    reason: 'the controller waited before it restored a mirrored EndpointSlice',
+    setting: '--mirroring-endpointslice-updates-batch-period',
+    ms: context.options.batchPeriodsMs.mirroredSlices,
+  });
   const needed = [endpoints, services, slices];
   controller.run(needed, async (key, sync) => {
     const source = endpoints.get(key);
@@ -29,7 +34,8 @@ export function startEndpointSliceMirroring(context: ControllerContext): void {
       recorder.event(referenceTo(resources.endpoints, source), 'Warning', 'TooManyAddressesToMirror', message);
     }
     const plan = mirrored ? planMirror(source, present) : { create: [], update: [], delete: present };
-    await writeSlices(sync, plan)
+    await sliceControl
+      .write(sync, plan)
       .catch(ignoreErrors(isNamespaceTerminating))
       .finally(() => sync.logPlan(source === undefined ? present : [source, ...present], 'mirroring custom Endpoints'));
     return undefined;

@@ -10,14 +10,18 @@ import {
   type Service,
   type Stored,
 } from '@wherry/api';
+import { isMitigated } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
-import { writeSlices } from '../../clients/slice-control.ts';
+import { SliceControl } from '../../clients/slice-control.ts';
 import { BY_LABEL, BY_NAMESPACE, BY_NODE, BY_SERVICE, type Caches, labelKey } from '../../runtime/caches.ts';
 import { type ControllerContext, recordEvents, referenceTo } from '../../runtime/context.ts';
-import type { Controller } from '../../runtime/controller.ts';
 import { MANAGED_BY, MANAGED_BY_LABEL, planSlices, SERVICE_NAME_LABEL } from './plan.ts';
 import { affectsEndpoints, isSelecting, selects } from './selection.ts';
 import { isTopologyAware, ZONE_LABEL, zoneCapacity, zoneShares } from './zone-hints.ts';
+
+/** Upstream's endpointSliceChangeMinSyncDelay. */
+const RESTORE_MS_MIN = 1_000;
+const BATCH_FLAG = '--endpointslice-updates-batch-period';
 
 export function startEndpointSlices(context: ControllerContext): void {
   const { caches, controller } = context;
@@ -26,10 +30,14 @@ export function startEndpointSlices(context: ControllerContext): void {
   const nodes = caches.of(resources.nodes);
   const recorder = context.recorder('endpoint-slice-controller');
   controller.watchPrimary(services);
-  watchSelectedPods(controller, caches);
-  controller.watch(slices, ({ object, previous }) =>
-    [object, previous].map((slice) => serviceKeyOf(slice, MANAGED_BY)),
-  );
+  const batchMs = context.options.batchPeriodsMs.slices;
+  watchSelectedPods(context, BATCH_FLAG, batchMs);
+  const sliceControl = new SliceControl(context, (slice) => serviceKeyOf(slice, MANAGED_BY), {
+    kind: 'delay',
+    reason: 'the controller waited before it restored an EndpointSlice',
+    setting: BATCH_FLAG,
+    ms: Math.max(batchMs, isMitigated(context, 'prompt-controllers') ? 0 : RESTORE_MS_MIN),
+  });
   controller.watch(nodes, ({ kind, object, previous }) => {
     const zone = (node: Stored<Node> | undefined) => node?.metadata.labels?.[ZONE_LABEL];
     const moved = kind !== 'updated' || zone(object) !== zone(previous);
@@ -56,7 +64,7 @@ export function startEndpointSlices(context: ControllerContext): void {
     const regarding = referenceTo(resources.services, service);
     recordEvents(recorder, regarding, plan.events);
     try {
-      await writeSlices(sync, plan);
+      await sliceControl.write(sync, plan);
       syncs.inc({ result: 'success' });
     } catch (error) {
       if (isNamespaceTerminating(error)) return undefined;
@@ -71,12 +79,25 @@ export function startEndpointSlices(context: ControllerContext): void {
   });
 }
 
-/** Queues the Services that select a pod before or after a change that can affect endpoints. */
-export function watchSelectedPods(controller: Controller, caches: Caches): void {
-  controller.watch(caches.pods, ({ object, previous, kind }) => {
-    if (kind === 'updated' && !affectsEndpoints(object, previous)) return [];
-    return serviceKeys(caches, previous === undefined ? [object] : [object, previous]);
-  });
+/**
+ * Queues the Services that select a pod before or after a change that can affect endpoints.
+ * @param setting the flag that sets `batchMs`, for which such changes are collected
+ */
+export function watchSelectedPods({ controller, caches }: ControllerContext, setting: string, batchMs: number): void {
+  const batch = {
+    kind: 'period',
+    reason: "the changes of the Service's pods were collected",
+    setting,
+    ms: batchMs,
+  } as const;
+  controller.watch(
+    caches.pods,
+    ({ object, previous, kind }) => {
+      if (kind === 'updated' && !affectsEndpoints(object, previous)) return [];
+      return serviceKeys(caches, previous === undefined ? [object] : [object, previous]);
+    },
+    () => batch,
+  );
 }
 
 export function selectedPods(caches: Caches, service: Stored<Service>): readonly Stored<Pod>[] {

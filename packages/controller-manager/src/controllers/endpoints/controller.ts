@@ -1,6 +1,7 @@
 // Upstream: pkg/controller/endpoint/endpoints_controller.go, syncService.
 
 import { type Endpoints, ignoreErrors, isNamespaceTerminating, isNotFound, resources, type Stored } from '@wherry/api';
+import { isMitigated } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import type { Sync } from '../../runtime/sync.ts';
@@ -15,8 +16,12 @@ export function startEndpoints(context: ControllerContext): void {
   const endpoints = caches.of(resources.endpoints);
   const recorder = context.recorder('endpoint-controller');
   controller.watchPrimary(services);
-  controller.watch(endpoints, ({ key }) => (services.get(key) === undefined ? [] : [key]));
-  watchSelectedPods(controller, caches);
+  // Upstream leaves Endpoints that another client has edited until their Service or one of its pods changes.
+  const undoesEdits = isMitigated(context, 'prompt-controllers');
+  controller.watch(endpoints, ({ key, kind }) =>
+    services.get(key) !== undefined && (undoesEdits || kind === 'deleted') ? [key] : [],
+  );
+  watchSelectedPods(context, '--endpoint-updates-batch-period', context.options.batchPeriodsMs.endpoints);
   controller.run([services, caches.pods, endpoints], async (key, sync) => {
     const service = services.get(key);
     const existing = endpoints.get(key);
