@@ -14,6 +14,7 @@ import {
   type Stored,
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
+import { isMitigated, logWait } from '@wherry/daemon';
 import { messageOf, ownValue, rfc3339 } from '@wherry/formats';
 import { MetricsApi } from '../../clients/metrics-api.ts';
 import { type AutoscalerMonitor, actionOf, autoscalerMonitor } from '../../metrics/autoscalers.ts';
@@ -23,6 +24,7 @@ import type { Controller } from '../../runtime/controller.ts';
 import { discover, resourceOfKind } from '../../runtime/discovery.ts';
 import type { PlannedEvent } from '../../status/events.ts';
 import type { History } from './history.ts';
+import { endedHold } from './holds.ts';
 import { selectorText } from './metric-proposals.ts';
 import {
   type AutoscalerPlan,
@@ -74,12 +76,19 @@ class HorizontalPodAutoscalerReconciler {
   }
 
   start(): void {
-    const { caches } = this.#context;
-    this.#controller.watch(this.#autoscalers, ({ key, kind, object, previous }) => {
-      // Ignore status updates: this controller writes them.
-      const specChanged = kind === 'deleted' || JSON.stringify(object.spec) !== JSON.stringify(previous?.spec);
-      return specChanged ? [key] : [];
-    });
+    const { caches, options } = this.#context;
+    // Upstream queues an autoscaler a period after each change, so a new one waits, and a changed one keeps its turn.
+    const isPrompt = isMitigated(this.#context, 'prompt-controllers');
+    const delay = { ...NEXT_SYNC, ms: isPrompt ? 0 : options.autoscaling.syncPeriodMs };
+    this.#controller.watch(
+      this.#autoscalers,
+      ({ key, kind, object, previous }) => {
+        // Ignore status updates: this controller writes them.
+        const specChanged = kind === 'deleted' || JSON.stringify(object.spec) !== JSON.stringify(previous?.spec);
+        return specChanged ? [key] : [];
+      },
+      (_, { kind }) => (kind === 'deleted' ? 0 : delay),
+    );
     const needed = [this.#autoscalers, caches.pods];
     this.#controller.run(needed, (key, { signal }) => this.#reconcile(key, signal));
   }
@@ -290,6 +299,8 @@ class HorizontalPodAutoscalerReconciler {
       const written = await this.#context.client.update(resource, wanted, { subresource: 'scale', signal });
       const { resourceVersion } = written.metadata;
       const actions = [{ verb: 'scale', key: `${resource.resource}/${objectKey(scale)}`, resourceVersion }];
+      const hold = endedHold(input, replicas);
+      if (hold !== undefined) logWait(this.#controller.logger, { ...hold, controller: this.#controller.name, key });
       this.#controller.logPlan(key, [autoscaler], `${scale.spec?.replicas ?? 0} to ${replicas}: ${reason}`, actions);
     } catch (error) {
       const why = messageOf(error);
