@@ -8,7 +8,7 @@ import type { Listener } from '../transport/listen.ts';
 import { writeClusterDescription } from './joining.ts';
 import { CLUSTER_MISMATCH, type Hello, type Rejection } from './peer-frames.ts';
 import { PeerInbox } from './peer-inbox.ts';
-import { PeerLink } from './peer-link.ts';
+import { PeerLink, type PeerLinkParts } from './peer-link.ts';
 
 /** Time that a member's existing connection has to answer a ping before another process may claim its ID. */
 const DUPLICATE_CHECK_MS = 500;
@@ -24,7 +24,7 @@ export interface PeerNetwork {
   listen(address: Address, accept: (stream: ByteStream, remote: string) => void): Promise<Listener>;
 }
 
-export interface PeerHubOptions {
+export interface PeerHubOptions extends Pick<PeerLinkParts, 'dialTimeoutMs' | 'redialsAsEtcd'> {
   readonly clusterId: number;
   readonly self: NodeId;
   /** Random per process start. */
@@ -134,8 +134,10 @@ export class PeerHub implements Peers {
   }
 
   #link(id: NodeId, events: PeerEvents): void {
-    const { clock, logger } = this.#options;
+    const { clock, logger, dialTimeoutMs, redialsAsEtcd } = this.#options;
     const link = new PeerLink({
+      dialTimeoutMs,
+      redialsAsEtcd,
       hello: () => this.#hello(id),
       addresses: () => this.#addressesOf(id),
       listed: () => {

@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events';
-import { silentLogger } from '@wherry/daemon';
+import { silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it, vi } from 'vitest';
 import { peerFrame, peerFrames } from './peer-frames.ts';
 import { PeerLink } from './peer-link.ts';
@@ -38,3 +38,24 @@ it('gives up a snapshot when the main connection breaks, since its own may never
   sockets[0].destroy();
   expect(await sent).toBe(false);
 }, 5_000);
+
+it.each([
+  ['refuses', false, [0, 50, 150, 350, 750]],
+  ['refuses', true, [0, 100, 200, 300, 400]],
+  ['is silent', false, [0, 3_050, 6_150, 9_350, 12_750]],
+  ['is silent', true, [0, 3_000, 6_000, 9_000, 12_000]],
+])('dials a peer that %s, with redialsAsEtcd %s, at %j', async (peer, redialsAsEtcd, wanted) => {
+  const clock = new VirtualClock();
+  const dialedAtMs: number[] = [];
+  const open = () => {
+    const socket = Object.assign(new EventEmitter(), { destroy: () => socket.emit('close') });
+    dialedAtMs.push(clock.monotonicMs());
+    if (peer === 'refuses') clock.setTimer(0, socket.destroy);
+    return socket;
+  };
+  const addresses = () => [{ host: 'peer', port: 2380 }];
+  const timing = { dialTimeoutMs: 3_000, redialsAsEtcd };
+  new PeerLink({ addresses, open, clock, logger: silentLogger, onChange() {}, ...timing }).start();
+  await clock.advance(13_000);
+  expect(dialedAtMs.slice(0, 5)).toEqual(wanted);
+});

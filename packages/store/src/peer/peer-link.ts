@@ -24,8 +24,8 @@ import { PeerRequests } from './peer-requests.ts';
 const OUT_BYTES_MAX = 64 << 20;
 const RECONNECT_MS_MIN = 50;
 const RECONNECT_MS_MAX = 1_000;
-/** Timeout of the TCP connect. */
-const CONNECT_MS_MAX = 2_000;
+/** etcd's DialRetryFrequency: from the start of one dial to the start of the next. */
+const ETCD_REDIAL_MS = 100;
 /**
  * Timeout of the TLS and hello handshakes. Generous, because members that start together on a busy machine are slow,
  * and retries add load.
@@ -38,6 +38,10 @@ export interface PeerLinkParts {
   readonly addresses: () => readonly Address[];
   /** The addresses in the list of members, if probes are to go there. */
   readonly listed?: () => readonly Address[];
+  /** Timeout of the TCP connect. */
+  readonly dialTimeoutMs: number;
+  /** Whether a peer that cannot be reached is dialled as often as by etcd, without a back-off. */
+  readonly redialsAsEtcd: boolean;
   readonly open: (address: Address) => ByteStream;
   /** Whether to reject a peer that has accepted the connection, given whether its log is empty. */
   readonly refuse: (isEmpty: boolean) => Rejection | undefined;
@@ -65,6 +69,9 @@ export class PeerLink {
   /** Whether it was last logged as active. */
   #isActive = false;
   #failures = 0;
+  #dialedMs = 0;
+  /** Whether the last connection came as far as the hello frame. */
+  #wasAnswered = false;
   /** Index of the current or last address tried. */
   #address = 0;
   /** That address, for messages. */
@@ -107,7 +114,7 @@ export class PeerLink {
     const { promise, resolve } = Promise.withResolvers<Error | undefined>();
     const socket = this.#parts.open(address);
     const timeout = new Error(`dial tcp ${formatHostPort(address.host, address.port)}: i/o timeout`);
-    const timer = this.#parts.clock.setTimer(CONNECT_MS_MAX, () => resolve(timeout));
+    const timer = this.#parts.clock.setTimer(this.#parts.dialTimeoutMs, () => resolve(timeout));
     socket.on('secureConnect', () => resolve(undefined));
     socket.on('error', resolve);
     const error = await promise;
@@ -214,7 +221,9 @@ export class PeerLink {
     const setDeadline = (timeoutMs: number) => {
       this.#timer = clock.setTimer(timeoutMs, () => socket.destroy(new Error(`dial tcp ${this.#target}: i/o timeout`)));
     };
-    setDeadline(CONNECT_MS_MAX);
+    this.#dialedMs = clock.monotonicMs();
+    this.#wasAnswered = false;
+    setDeadline(this.#parts.dialTimeoutMs);
     socket.on('connect', () => {
       this.#timer?.cancel();
       setDeadline(WELCOME_MS_MAX);
@@ -227,6 +236,7 @@ export class PeerLink {
     });
     socket.on('secureConnect', () => {
       this.#error = undefined;
+      this.#wasAnswered = true;
     });
     socket.on('error', (error) => {
       this.#error = error;
@@ -296,9 +306,18 @@ export class PeerLink {
     }
     if (this.#failures === 0) this.#parts.onChange(false);
     this.#address++;
-    const waitMs = exponentialBackoffMs(RECONNECT_MS_MIN, RECONNECT_MS_MAX, this.#failures);
+    const waitMs = this.#redialWaitMs();
     this.#failures++;
     this.#timer = this.#parts.clock.setTimer(waitMs, () => this.#connect());
+  }
+
+  /** A peer that answers and refuses always gets a back-off, because both sides log each refusal. */
+  #redialWaitMs(): number {
+    const { clock, redialsAsEtcd } = this.#parts;
+    if (redialsAsEtcd && !this.#wasAnswered) {
+      return Math.max(0, this.#dialedMs + ETCD_REDIAL_MS - clock.monotonicMs());
+    }
+    return exponentialBackoffMs(RECONNECT_MS_MIN, RECONNECT_MS_MAX, this.#failures);
   }
 
   /** Reads the snapshot receiver's replies. Both promises resolve to false if the connection ends first. */

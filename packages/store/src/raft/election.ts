@@ -33,7 +33,12 @@ export const timedElections: Elections = {
     state.electionElapsed++;
     // Learners never campaign. A candidate that has not won within its timeout starts over.
     if (!isVoter(state) || state.electionElapsed < state.electionTimeout) return;
+    const { electionTimeout } = state;
     campaign(state, state.config.preVote ? 'preVote' : 'election');
+    // A PreVote draws no new timeout, so a member that is cut off repeats it at a fixed interval.
+    if (state.role === 'preCandidate') {
+      state.electionTimeout = electionTimeout;
+    }
   },
   connectionChanged(state) {
     if (!state.coldStart || state.connected.size < 2) return;
@@ -182,7 +187,8 @@ function becomeLeader(state: RaftState): void {
   for (const id of membersOf(state.configuration)) {
     if (id === state.config.id) continue;
     const progress = new Progress(state.config, state.log.lastIndex);
-    progress.active = true;
+    // In etcd a voter counts for the first CheckQuorum only if it answers the new leader.
+    progress.active = state.config.earlyElection;
     state.progress.set(id, progress);
   }
   // The uncommitted tail may hold a configuration change, so allow no new one until all of it is applied.

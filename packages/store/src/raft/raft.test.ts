@@ -34,6 +34,27 @@ describe('one member', () => {
 });
 
 describe('election', () => {
+  it.each([
+    [false, 12],
+    [true, 15],
+  ])('with earlyElection %s, a PreVote is repeated after %i ticks', (earlyElection, ticks) => {
+    const cluster = new TestCluster([1, 2, 3], [12], { earlyElection });
+    cluster.member(1).inspect.config.random = () => 0.5;
+    cluster.tick(1, 12);
+    expect(cluster.member(1).inspect).toMatchObject({ role: 'preCandidate', electionTimeout: ticks });
+  });
+
+  it.each([
+    [false, 'follower'],
+    [true, 'leader'],
+  ])('with earlyElection %s, a new leader that nobody answers is a %s after one timeout', (earlyElection, role) => {
+    const cluster = new TestCluster([1, 2, 3], [], { earlyElection });
+    cluster.tick(1, 11);
+    while (cluster.member(1).role !== 'leader') cluster.deliver();
+    cluster.tick(1, 10);
+    expect(cluster.member(1).role).toBe(role);
+  });
+
   it('rejects a PreVote for an old term with the current one', () => {
     const cluster = new TestCluster([1, 2, 3]);
     cluster.disk(2).hardState = { term: 5 as Term, vote: NO_MEMBER, commit: 0 as LogIndex };

@@ -1,5 +1,6 @@
 import type { Clock } from '@wherry/daemon';
 import type { LeaseId } from '../schema/messages.ts';
+import type { ReplicaOptions } from './options.ts';
 
 /** etcd's upper bound of a TTL: 285 years. */
 export const LEASE_TTL_SECONDS_MAX = 9_000_000_000;
@@ -7,6 +8,8 @@ export const LEASE_TTL_SECONDS_MAX = 9_000_000_000;
 const EXPIRED_BATCH_MAX = 500;
 /** Leases scanned per tick. With more leases, one may expire a few ticks late. */
 const SCANNED_MAX = 10_000;
+/** etcd looks for expired leases this often. */
+const ETCD_EXPIRY_PERIOD_MS = 500;
 
 /**
  * Tracks lease expiry on the leader's monotonic clock. A new leader restarts every TTL, so no lease expires early.
@@ -14,14 +17,19 @@ const SCANNED_MAX = 10_000;
  */
 export class LeaseTimer {
   readonly #clock: Clock;
+  readonly #extensionMs: number;
+  readonly #periodMs: number;
   readonly #deadlines = new Map<LeaseId, number>();
   /** For each proposed revocation, the time at which to retry it. */
   readonly #revoking = new Map<LeaseId, number>();
   /** Where the last scan stopped. New leases are appended, so the scan reaches them. */
   #scan: Iterator<[LeaseId, number]> | undefined;
 
-  constructor(clock: Clock) {
+  /** Without `earlyElection` it is as late as etcd, whose new leader adds an election timeout to each TTL. */
+  constructor(clock: Clock, { earlyElection, electionMs }: Pick<ReplicaOptions, 'earlyElection' | 'electionMs'>) {
     this.#clock = clock;
+    this.#extensionMs = earlyElection ? 0 : electionMs;
+    this.#periodMs = earlyElection ? 0 : ETCD_EXPIRY_PERIOD_MS;
   }
 
   /** Starts or restarts a lease's TTL. */
@@ -40,7 +48,7 @@ export class LeaseTimer {
     this.#deadlines.clear();
     this.#revoking.clear();
     this.#scan = undefined;
-    for (const { id, ttlSeconds } of leases) this.renew(id, ttlSeconds);
+    for (const { id, ttlSeconds } of leases) this.renew(id, ttlSeconds + this.#extensionMs / 1000);
   }
 
   /** Remaining seconds, negative once expired; undefined for an unknown lease. */
@@ -52,6 +60,7 @@ export class LeaseTimer {
   /** Expired leases whose revocation should be proposed now. */
   takeExpired(retryMs: number): LeaseId[] {
     const now = this.#clock.monotonicMs();
+    const checkedMs = this.#periodMs === 0 ? now : now - (now % this.#periodMs);
     const expired: LeaseId[] = [];
     this.#scan ??= this.#deadlines.entries();
     for (let scanned = 0; scanned < SCANNED_MAX && expired.length < EXPIRED_BATCH_MAX; scanned++) {
@@ -61,7 +70,7 @@ export class LeaseTimer {
         break;
       }
       const [id, deadline] = value;
-      if (deadline > now || (this.#revoking.get(id) ?? 0) > now) continue;
+      if (deadline > checkedMs || (this.#revoking.get(id) ?? 0) > now) continue;
       this.#revoking.set(id, now + retryMs);
       expired.push(id);
     }

@@ -86,6 +86,9 @@ export interface ReplicaParts {
 /** etcd's request timeout, which allows for two elections. */
 export const requestTimeoutMs = (electionMs: number): number => 5000 + 2 * electionMs;
 
+/** etcd's PeerDialTimeout. */
+export const peerDialTimeoutMs = (electionMs: number): number => 1000 + electionMs;
+
 /** Entry bytes that the Raft core hands out for applying per output. */
 const APPLY_BYTES_MAX = 32 << 10;
 

@@ -105,7 +105,7 @@ export class Replica {
     this.options = options;
     this.#parts = parts;
     this.#wal = recovered.wal;
-    this.leases = new LeaseTimer(clock);
+    this.leases = new LeaseTimer(clock, options);
     this.tasks = new TaskQueue(clock);
     this.#electionLog = new ElectionLog(parts.logger, routineClock(clock), options);
     this.#leaderWaiters = new LeaderWaiters(clock);

@@ -22,7 +22,7 @@ import { PeerHub } from '../peer/peer-hub.ts';
 import { NO_MEMBER, type NodeId } from '../raft/types.ts';
 import { type Address, addressOf, bootstrapFromFlags, type ClusterFlags, checkDirectory } from '../replica/identity.ts';
 import { Ticker } from '../replica/loop/ticker.ts';
-import { type ReplicaOptions, replicaDefaults, requestTimeoutMs } from '../replica/options.ts';
+import { peerDialTimeoutMs, type ReplicaOptions, replicaDefaults, requestTimeoutMs } from '../replica/options.ts';
 import { type Bootstrap, type RecoveredMember, recoverMember } from '../replica/recovery.ts';
 import { Replica } from '../replica/replica.ts';
 import { handleLeaseRequest } from '../service/forwarded-leases.ts';
@@ -303,7 +303,7 @@ async function replaceState(
 function openPeers(
   options: StoreServerOptions,
   { identity }: RecoveredMember,
-  { clock, random, logger, platform }: StoreServerParts,
+  { clock, random, logger, platform, failures = failureParts({}) }: StoreServerParts,
 ): Promise<PeerHub> {
   return PeerHub.open({
     clusterId: identity.clusterId,
@@ -313,6 +313,8 @@ function openPeers(
     hidesEmptyLog: options.startsAsEtcd,
     probesListedUrls: options.startsAsEtcd,
     flagUrls: new Map(options.startsAsEtcd ? [] : options.initialCluster.map(({ name, peerUrl }) => [name, peerUrl])),
+    dialTimeoutMs: peerDialTimeoutMs(options.electionMs),
+    redialsAsEtcd: !failures.options.earlyElection,
     listen: addressOf(options.listenPeerUrl),
     network: platform.peers,
     clock,
