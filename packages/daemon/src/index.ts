@@ -3,6 +3,7 @@ export { TokenBucket, type TokenRate } from './clock/token-bucket.ts';
 export { VirtualClock } from './clock/virtual-clock.ts';
 export * from './deprecated.ts';
 export { bugFlag, bugParts } from './faults/bugs.ts';
+export { DelayLine } from './faults/delay-line.ts';
 export { DelayQueue } from './faults/delay-queue.ts';
 export {
   type ActiveFault,
@@ -144,6 +145,9 @@ export { keepReloading } from './scope/keep-reloading.ts';
 export { KeyedMutex } from './scope/keyed-mutex.ts';
 export { type OnFailure, Scope, ScopeClosed, SHUTDOWN_MS_MAX } from './scope/scope.ts';
 export { readAtMost } from './streams/read-at-most.ts';
+export { goSockets } from './tcp/go-sockets.ts';
+export type { TcpError, TcpOptions, TcpPath, TcpSide } from './tcp/path.ts';
+export { TcpConnection } from './tcp/tcp-connection.ts';
 export { refusePlainHttp, type TlsAlert, TlsAlerts } from './tls/alert.ts';
 export { checkSignature, loadKeyPair, loadPrivateKey, newPrivateKey, signerOf } from './tls/keys.ts';
 export { contextOptions, serverOptions, tlsDefaults } from './tls/options.ts';

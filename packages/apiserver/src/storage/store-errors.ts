@@ -1,3 +1,4 @@
+import { hasCode } from '@wherry/formats';
 import { MemberSilent, StoreError, type StoreErrorKind } from '@wherry/store/client';
 import { StorageError, type StorageErrorKind } from './storage.ts';
 
@@ -26,7 +27,8 @@ export function isUnknownOutcome(error: unknown): boolean {
 function goMessage({ kind, message, cause }: StoreError): string {
   if (kind === 'proposalDropped') return `rpc error: code = Unknown desc = ${message}`;
   if (kind !== 'connectionLost') return message;
-  const reason = cause instanceof MemberSilent ? cause.message : 'error reading from server: EOF';
+  const problem = hasCode(cause, 'ETIMEDOUT') ? 'read: connection timed out' : 'EOF';
+  const reason = cause instanceof MemberSilent ? cause.message : `error reading from server: ${problem}`;
   return `rpc error: code = Unavailable desc = ${reason}`;
 }
 

@@ -46,7 +46,10 @@ export const CONNECT_TIMEOUT_MS = 10_000;
 export const SILENT_MS_MAX = 30_000;
 
 /** A connection error that the transport detected itself, with the matching system error code. */
-export function connectionError(code: 'ETIMEDOUT' | 'ECONNRESET' | 'ECONNREFUSED', message: string): Error {
+export function connectionError(
+  code: 'ETIMEDOUT' | 'ECONNRESET' | 'ECONNREFUSED' | 'EHOSTUNREACH',
+  message: string,
+): Error {
   return Object.assign(new Error(message), { code });
 }
 

@@ -1,79 +1,59 @@
-import type { Clock, Timer } from '../clock/clock.ts';
+import type { Clock } from '../clock/clock.ts';
 import type { Random } from '../random/random.ts';
+import { TcpConnection } from '../tcp/tcp-connection.ts';
+import { DelayLine } from './delay-line.ts';
 import type { Direction } from './fault.ts';
 import type { FaultRegistry } from './fault-registry.ts';
 
-/** The minimum cost of a lost packet on TCP (Linux's TCP_RTO_MIN). */
-const RETRANSMIT_MS = 200;
-
-interface Waiting {
-  readonly dueMs: number;
-  readonly sizeBytes: number;
-  readonly run: () => void;
-}
-
-/** One direction of a relayed connection. It keeps the order of events and delays them as the link faults require. */
+/**
+ * One direction of a link that never breaks, such as the Unix socket of a container engine. A cut is a peer that hangs,
+ * so data goes on as soon as it ends. Lost packets cost what they cost on TCP. Events keep their order.
+ */
 export class DelayQueue {
-  readonly #registry: FaultRegistry;
-  readonly #peer: string;
-  readonly #direction: Direction;
-  readonly #clock: Clock;
-  readonly #random: Random;
-  readonly #stop: () => void;
-  #queue: Waiting[] = [];
-  #timer: Timer | undefined;
+  readonly #line: DelayLine;
+  readonly #tcp: TcpConnection;
+  readonly #isLossy: () => boolean;
+  /** Events that have passed the line, and wait for TCP. */
+  #travelling = 0;
   /** Total size of the queued data. */
   sizeBytes = 0;
 
   constructor(registry: FaultRegistry, peer: string, direction: Direction, clock: Clock, random: Random) {
-    this.#registry = registry;
-    this.#peer = peer;
-    this.#direction = direction;
-    this.#clock = clock;
-    this.#random = random;
-    this.#stop = registry.onChange(() => this.#pump());
+    this.#line = new DelayLine({ registry, peer, direction, clock, random, obeysCuts: true });
+    this.#isLossy = () => registry.on(peer, direction).some(({ effect }) => effect === 'drop');
+    this.#tcp = new TcpConnection(
+      {
+        clock,
+        isClear: () => !this.#isLossy(),
+        loses: (from) => from === 'client' && registry.loses(peer, direction),
+        carry: (_, arrive) => queueMicrotask(arrive),
+        // Neither can happen to a sender without a timeout, and nobody logs its waits.
+        onError: () => undefined,
+        onWait: () => undefined,
+      },
+      { client: { userTimeoutMs: Number.POSITIVE_INFINITY }, server: {} },
+    );
   }
 
   pass(sizeBytes: number, run: () => void): void {
-    const dueMs = this.#clock.monotonicMs() + this.#delayMs();
+    const arrive = (): void => {
+      this.#travelling--;
+      this.sizeBytes -= sizeBytes;
+      run();
+    };
     this.sizeBytes += sizeBytes;
-    this.#queue.push({ dueMs, sizeBytes, run });
-    this.#pump();
+    this.#line.pass(() => {
+      this.#travelling++;
+      if (this.#travelling > 1 || this.#isLossy()) {
+        this.#tcp.send('client', arrive);
+      } else {
+        arrive();
+      }
+    });
   }
 
   close(): void {
-    this.#stop();
-    this.#timer?.cancel();
-    this.#queue = [];
-  }
-
-  #delayMs(): number {
-    let sumMs = 0;
-    for (const fault of this.#registry.on(this.#peer, this.#direction)) {
-      const beforeMs = sumMs;
-      if (fault.effect === 'delay') sumMs += fault.delayMs + Math.round(this.#random.next() * fault.jitterMs);
-      if (fault.effect === 'drop')
-        while (this.#random.next() * 100 < fault.percent && sumMs < 60_000) sumMs += RETRANSMIT_MS;
-      if (fault.effect === 'cut' || sumMs > beforeMs) this.#registry.countHit(fault);
-    }
-    return sumMs;
-  }
-
-  #pump(): void {
-    this.#timer?.cancel();
-    this.#timer = undefined;
-    while (this.#queue[0] !== undefined) {
-      const faults = this.#registry.on(this.#peer, this.#direction);
-      if (faults.some(({ effect }) => effect === 'cut')) return;
-      const waitMs = this.#queue[0].dueMs - this.#clock.monotonicMs();
-      // Clearing the faults releases delayed data at once.
-      if (waitMs > 0 && faults.length > 0) {
-        this.#timer = this.#clock.setTimer(waitMs, () => this.#pump());
-        return;
-      }
-      const next = this.#queue.shift();
-      this.sizeBytes -= next?.sizeBytes ?? 0;
-      next?.run();
-    }
+    this.#line.close();
+    this.#tcp.stop();
   }
 }

@@ -1,40 +1,37 @@
 import type { Socket } from 'node:net';
-import type { Clock } from '../clock/clock.ts';
 import { shortSocketPath } from '../ops/socket-path.ts';
-import type { Random } from '../random/random.ts';
-import { DelayQueue } from './delay-queue.ts';
-import type { Direction } from './fault.ts';
+import { goSockets } from '../tcp/go-sockets.ts';
+import type { TcpOptions } from '../tcp/path.ts';
 import type { FaultRegistry } from './fault-registry.ts';
+import { type LinkParts, tcpLink, unixLink } from './link.ts';
 import { relay, type Target } from './relay.ts';
 
 /** A daemon's fault hooks. They exist only with `--enable-fault-injection`; see `Host.faults`. */
 export interface FaultInjector {
   readonly registry: FaultRegistry;
-  /** Connects to `target` through a relay that applies link faults. Pass the result to `tls.connect` as `socket`. */
-  connect(target: Target): Socket;
+  /**
+   * Connects to `target` through a relay that applies link faults. Pass the result to `tls.connect` as `socket`.
+   * @param options when the connection gives up under a fault; by default as one to the API server
+   */
+  connect(target: Target, options?: TcpOptions): Socket;
 }
 
 /** @param socketPrefix each peer's relay listens on the Unix socket `<socketPrefix>.<n>` */
-export function createFaultInjector(
-  registry: FaultRegistry,
-  socketPrefix: string,
-  clock: Clock,
-  random: Random,
-): FaultInjector {
-  const relays = new Map<string, () => Socket>();
+export function createFaultInjector(socketPrefix: string, parts: Omit<LinkParts, 'peer'>): FaultInjector {
+  const relays = new Map<string, ReturnType<typeof relay>>();
   return {
-    registry,
-    connect(target) {
+    registry: parts.registry,
+    connect(target, options = goSockets.api) {
       const peer = 'path' in target ? target.path : `${target.host}:${target.port}`;
       let connect = relays.get(peer);
       if (connect === undefined) {
         // A relay lasts as long as the process.
-        const { path } = shortSocketPath(`${socketPrefix}.${relays.size}`);
-        const queue = (direction: Direction) => new DelayQueue(registry, peer, direction, clock, random);
-        connect = relay(path, target, () => ({ in: queue('in'), out: queue('out') }));
+        connect = relay(shortSocketPath(`${socketPrefix}.${relays.size}`).path, target);
         relays.set(peer, connect);
       }
-      return connect();
+      return connect((onError) =>
+        'path' in target ? unixLink({ ...parts, peer }) : tcpLink({ ...parts, peer }, options, onError),
+      );
     },
   };
 }

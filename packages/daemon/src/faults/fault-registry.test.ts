@@ -95,12 +95,14 @@ test.each([
   const id = registry.add({ ...cut, ...effect }, 'a test', 3_600_000);
   const times = await tookMs(clock, lane);
   expect(Math.abs(times.filter((ms) => ms > 100).length / times.length - share)).toBeLessThan(0.1);
-  expect(registry.list()[0].hits).toBe(times.filter((ms) => ms > 0).length);
+  // A lost packet is a hit, and so is each of its retransmissions that is lost.
+  const hits = times.filter((ms) => ms > 0).length / (effect.effect === 'drop' ? 1 - share : 1);
+  expect(Math.abs(registry.list()[0].hits - hits)).toBeLessThanOrEqual(effect.effect === 'drop' ? 10 : 0);
   registry.clear(id);
   expect(new Set(await tookMs(clock, lane))).toEqual(new Set([0]));
 });
 
-test('data held by a fault is released when it ends, and delays no later data', () => {
+test('data that a fault has lost is sent again when later data arrives, and does not delay that', async () => {
   const { clock, registry } = world();
   const lane = new DelayQueue(registry, 'a:1', 'out', clock, seededRandom(2));
   const seen: string[] = [];
@@ -109,6 +111,7 @@ test('data held by a fault is released when it ends, and delays no later data', 
   expect(seen).toEqual([]);
   registry.clear(id);
   lane.pass(1, () => seen.push('later'));
+  await clock.advance(0);
   expect(seen).toEqual(['lost', 'later']);
 });
 

@@ -100,6 +100,22 @@ export class FaultRegistry {
     return [...this.on(peer, 'in'), ...this.on(peer, 'out')].some(({ effect }) => effect === 'cut');
   }
 
+  /** Whether packets to or from the peer can be lost. */
+  isLossy(peer: string): boolean {
+    return !this.isEmpty && this.all('link').some(({ peers, effect }) => effect !== 'delay' && peers.includes(peer));
+  }
+
+  /** Decides whether one packet is lost, and counts that as a hit. */
+  loses(peer: string, direction: Direction): boolean {
+    const fault = this.on(peer, direction).find(
+      (each) => each.effect === 'cut' || (each.effect === 'drop' && this.#random.next() * 100 < each.percent),
+    );
+    if (fault !== undefined) {
+      this.countHit(fault);
+    }
+    return fault !== undefined;
+  }
+
   /** The link faults for one peer and direction. */
   on(peer: string, direction: Direction): readonly OfKind<'link'>[] {
     return this.all('link').filter(({ peers, directions }) => peers.includes(peer) && directions.includes(direction));

@@ -72,7 +72,12 @@ test('unsupported faults and faults without an end are refused', async () => {
 
 test('a connection stalls while its link is cut, and loses no data afterwards', async () => {
   const { registry, socket: sockets } = await startServer();
-  const faults = createFaultInjector(registry, sockets, systemClock, seededRandom(1));
+  const faults = createFaultInjector(sockets, {
+    registry,
+    clock: systemClock,
+    random: seededRandom(1),
+    logger: silentLogger,
+  });
   const accepted: Socket[] = [];
   const echo = createServer((socket) => {
     accepted.push(socket);

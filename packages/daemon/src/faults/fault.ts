@@ -4,7 +4,7 @@ export type LinkEffect =
   /** A partition: connections stay open, but nothing arrives and no error is reported. */
   | { readonly effect: 'cut' }
   | { readonly effect: 'delay'; readonly delayMs: number; readonly jitterMs: number }
-  /** Packet loss. TCP retransmits, so it appears as delay. */
+  /** Packet loss. TCP retransmits, so it appears as delay; `../tcp` has the model. */
   | { readonly effect: 'drop'; readonly percent: number };
 
 export type Direction = 'in' | 'out';

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
 import { expect, onTestFinished, test } from 'vitest';
 import { systemClock } from '../host/system-clock.ts';
+import { silentLogger } from '../logging/logger.ts';
 import { seededRandom } from '../random/random.ts';
 import { testAuthority } from '../testing/certificates.ts';
 import { stallFreeClock } from '../testing/stall-free-clock.ts';
@@ -17,7 +18,12 @@ test('an HTTP/2 session ends when its link heals after the server has reset the 
   const folder = await mkdtemp(join(tmpdir(), 'wherry-relay-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const registry = new FaultRegistry(systemClock, seededRandom(1));
-  const faults = createFaultInjector(registry, join(folder, 'relay'), systemClock, seededRandom(1));
+  const faults = createFaultInjector(join(folder, 'relay'), {
+    registry,
+    clock: systemClock,
+    random: seededRandom(1),
+    logger: silentLogger,
+  });
   const authority = await testAuthority();
   const server = createSecureServer(await authority.issue('server')).listen(0, '127.0.0.1');
   onTestFinished(() => server.close());
@@ -48,7 +54,12 @@ test('a connection that the peer refuses is refused for each caller', async () =
   const folder = await mkdtemp(join(tmpdir(), 'wherry-relay-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const registry = new FaultRegistry(systemClock, seededRandom(1));
-  const faults = createFaultInjector(registry, join(folder, 'relay'), systemClock, seededRandom(1));
+  const faults = createFaultInjector(join(folder, 'relay'), {
+    registry,
+    clock: systemClock,
+    random: seededRandom(1),
+    logger: silentLogger,
+  });
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const target = { host: '127.0.0.1', port: server.address().port };

@@ -180,5 +180,5 @@ function enableFaultInjection(
     scope.onClose(close);
   });
   logger.warn({ socket }, 'fault injection is enabled');
-  return createFaultInjector(registry, socket, systemClock, systemRandom);
+  return createFaultInjector(socket, { registry, clock: systemClock, random: systemRandom, logger });
 }

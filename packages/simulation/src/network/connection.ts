@@ -1,75 +1,74 @@
+import { TcpConnection, type TcpError, type TcpOptions, type TcpSide } from '@wherry/daemon';
 import { getOrInsert } from '@wherry/formats';
 import type { Life } from '../time/life.ts';
-import { type Ends, Lane, type Medium } from './lane.ts';
+import type { NetworkHost } from './host.ts';
+import { Lane } from './lane.ts';
+import { type Medium, Route } from './route.ts';
 
 /** A TCP connection. Instead of bytes it carries functions, which run in the receiving process, in order. */
 export interface Connection<Server> {
   toServer(receive: (server: Server) => void): void;
   toClient(receive: () => void): void;
   /** The other side learns it after what was sent before. Nothing more reaches the side that closes. */
-  close(by: 'client' | 'server'): void;
+  close(by: TcpSide): void;
   /**
    * The handshake of TCP has completed, which needs only the server's kernel: a paused server's does too. Set it right
    * after `connect`. It is not called if the connection is refused or closed before.
    */
   onConnected: () => void;
-  /** The server closed or died, or nothing listens at the address. */
-  onClientReset: (code: 'ECONNREFUSED' | 'ECONNRESET') => void;
-  /** The client closed or died. */
+  /** The server closed or died, nothing listens at the address, or TCP has given up. */
+  onClientReset: (code: 'ECONNREFUSED' | TcpError) => void;
+  /** The client closed or died, or TCP has given up. */
   onServerReset: () => void;
 }
 
-/**
- * Connections have no handshake here. If a client gives up after this long and nothing has arrived, a real handshake
- * would not have completed, so what it sent is dropped.
- */
-const HANDSHAKE_MS = 1_000;
+export interface Listener {
+  readonly host: NetworkHost;
+  readonly server: unknown;
+}
+
+export interface Dialing {
+  readonly client: NetworkHost;
+  readonly address: string;
+  readonly options: TcpOptions;
+  /** Asked when the handshake completes. */
+  readonly listeners: ReadonlyMap<string, Listener>;
+}
 
 /** A connection between two simulated processes: one lane in each direction. */
 export class SimulatedConnection<Server> implements Connection<Server> {
   onClientReset: Connection<Server>['onClientReset'] = () => undefined;
   onServerReset: () => void = () => undefined;
-  readonly #medium: Medium;
   readonly #open: OpenConnections;
-  readonly #ends: Ends;
-  readonly #server: Server;
+  readonly #route: Route;
+  readonly #tcp: TcpConnection;
   readonly #toServer: Lane;
   readonly #toClient: Lane;
-  readonly #openedMs: number;
+  #listener: Listener | undefined;
+  #onConnected: (() => void) | undefined;
 
-  /** @param server what listens at the address; not used if `ends` has no server */
-  constructor(medium: Medium, open: OpenConnections, ends: Ends, server: Server) {
-    this.#medium = medium;
+  constructor(medium: Medium, open: OpenConnections, { client, address, options, listeners }: Dialing) {
     this.#open = open;
-    this.#ends = ends;
-    this.#server = server;
-    this.#toServer = new Lane(medium, ends, 'out');
-    this.#toClient = new Lane(medium, ends, 'in');
-    this.#openedMs = medium.timeline.nowMs;
-    open.add(ends.client.life, this.#closeClient);
-    // If nothing listens, the refusal takes one round trip.
-    if (ends.server === undefined) this.#toServer.send(this.#closeServer);
-    else open.add(ends.server.life, this.#closeServer);
+    this.#route = new Route(medium, client, address, (side, code) => this.#fail(side, code));
+    this.#tcp = new TcpConnection(this.#route, options);
+    this.#toServer = new Lane(this.#route, this.#tcp, 'client');
+    this.#toClient = new Lane(this.#route, this.#tcp, 'server');
+    this.#toClient.receiver = client;
+    open.add(client.life, this);
+    this.#tcp.dial(() => this.#accept(listeners.get(address)));
   }
 
+  /** Most clients do not ask, and then it costs no event. */
   set onConnected(listener: () => void) {
-    const { client, server, serverAddress, serverMachine } = this.#ends;
-    const attempt = (): void => {
-      if (this.#toClient.isClosed || server === undefined) {
-        return;
-      }
-      if (this.#medium.isBlocked(client.machine, serverMachine) || client.linkFaults?.isCut(serverAddress)) {
-        client.life.setTimer(HANDSHAKE_MS, attempt);
-      } else {
-        listener();
-      }
-    };
-    client.life.setTimer(0, attempt);
+    this.#onConnected = listener;
+    this.#tellConnected();
   }
 
   readonly toServer = (receive: (server: Server) => void): void => {
-    if (this.#toClient.isClosed || this.#ends.server === undefined) return;
-    this.#toServer.send(() => receive(this.#server));
+    if (this.#toClient.isClosed) return;
+    this.#toServer.send(() => {
+      if (this.#listener !== undefined) receive(this.#listener.server as Server);
+    });
   };
 
   readonly toClient = (receive: () => void): void => {
@@ -77,23 +76,81 @@ export class SimulatedConnection<Server> implements Connection<Server> {
     this.#toClient.send(receive);
   };
 
-  close(by: 'client' | 'server'): void {
-    if (by === 'client') this.#closeClient();
-    else this.#closeServer();
+  close(by: TcpSide): void {
+    if (by === 'server') {
+      this.#closeSide(this.#toServer, this.#toClient, () => this.onClientReset('ECONNRESET'));
+    } else if (this.#tcp.isDialing) {
+      this.#toClient.close();
+      this.#toServer.close();
+      this.#forget();
+    } else {
+      this.#closeSide(this.#toClient, this.#toServer, () => this.onServerReset());
+    }
   }
 
-  readonly #closeClient = (): void => {
-    // The delay queues are in the client's process, and die with it.
-    if (this.#ends.client.life.isDead) this.#toServer.dropDelayed();
-    const isHandshakeOverdue = this.#medium.timeline.nowMs > this.#openedMs + HANDSHAKE_MS;
-    if (isHandshakeOverdue && !this.#toServer.hasDelivered) this.#toServer.close();
-    this.#closeSide(this.#toClient, this.#toServer, () => this.onServerReset());
-  };
+  /** See `TcpConnection.checkPath`. */
+  checkPath(): void {
+    this.#tcp.checkPath();
+  }
 
-  readonly #closeServer = (): void => {
-    const code = this.#ends.server === undefined ? 'ECONNREFUSED' : 'ECONNRESET';
-    this.#closeSide(this.#toServer, this.#toClient, () => this.onClientReset(code));
-  };
+  /** Closes the sides of a process that has died. A machine without power sends nothing, and RST once it has rebooted. */
+  ended(life: Life): void {
+    if (this.#route.client.life === life) {
+      // Its link faults die with it, and so must what they have held back.
+      this.#toServer.dropDelayed();
+      this.#end('client', this.#tcp.isDisturbed || this.#route.isUnplugged('client'));
+    }
+    if (this.#listener?.host.life === life) {
+      this.#end('server', this.#route.isUnplugged('server'));
+    }
+  }
+
+  #end(side: TcpSide, isAborted: boolean): void {
+    if (!isAborted || this.#tcp.isDialing) {
+      this.close(side);
+      return;
+    }
+    this.#tcp.abort(side);
+    this.#incoming(side).close();
+    this.#forgetIfClosed();
+  }
+
+  #incoming(side: TcpSide): Lane {
+    return side === 'client' ? this.#toClient : this.#toServer;
+  }
+
+  #accept(listener: Listener | undefined): void {
+    this.#listener = listener;
+    if (listener === undefined) {
+      // The refusal takes one round trip.
+      this.#toServer.send(() =>
+        this.#closeSide(this.#toServer, this.#toClient, () => this.onClientReset('ECONNREFUSED')),
+      );
+      return;
+    }
+    this.#toServer.receiver = listener.host;
+    this.#open.add(listener.host.life, this);
+    this.#tellConnected();
+  }
+
+  #tellConnected(): void {
+    const onConnected = this.#onConnected;
+    if (onConnected !== undefined && this.#listener !== undefined) {
+      this.#route.client.life.setTimer(0, () => {
+        if (!this.#toClient.isClosed) onConnected();
+      });
+    }
+  }
+
+  #fail(side: TcpSide, code: TcpError): void {
+    const incoming = this.#incoming(side);
+    incoming.interrupt(() => {
+      incoming.close();
+      this.#forgetIfClosed();
+      if (side === 'client') this.onClientReset(code);
+      else this.onServerReset();
+    });
+  }
 
   /** Closes the lane on which a side receives, and tells its peer with a last message on the other lane. */
   #closeSide(incoming: Lane, outgoing: Lane, notifyPeer: () => void): void {
@@ -104,33 +161,45 @@ export class SimulatedConnection<Server> implements Connection<Server> {
       this.#forget();
       notifyPeer();
     });
-    // In these cases the last message never arrives.
-    if (outgoing.isClosed || !outgoing.hasLiveReceiver) this.#forget();
+    this.#forgetIfClosed();
+  }
+
+  #forgetIfClosed(): void {
+    const receives = (lane: Lane): boolean => !lane.isClosed && lane.hasLiveReceiver;
+    if (!receives(this.#toClient) && !receives(this.#toServer)) this.#forget();
   }
 
   #forget(): void {
-    const { client, server } = this.#ends;
-    this.#open.delete(client.life, this.#closeClient);
-    if (server !== undefined) this.#open.delete(server.life, this.#closeServer);
+    this.#tcp.stop();
+    this.#open.delete(this.#route.client.life, this);
+    if (this.#listener !== undefined) this.#open.delete(this.#listener.host.life, this);
   }
 }
 
-/** For each process, the functions that close its side of its open connections. */
+type Open = Pick<SimulatedConnection<unknown>, 'checkPath' | 'ended'>;
+
+/** The open connections of each process. */
 export class OpenConnections {
-  readonly #closers = new Map<Life, Set<() => void>>();
+  readonly #connections = new Map<Life, Set<Open>>();
 
-  add(life: Life, close: () => void): void {
+  add(life: Life, connection: Open): void {
     if (life.isDead) return;
-    getOrInsert(this.#closers, life, () => new Set()).add(close);
+    getOrInsert(this.#connections, life, () => new Set()).add(connection);
   }
 
-  delete(life: Life, close: () => void): void {
-    this.#closers.get(life)?.delete(close);
+  delete(life: Life, connection: Open): void {
+    this.#connections.get(life)?.delete(connection);
   }
 
-  closeAll(life: Life): void {
-    const closers = [...(this.#closers.get(life) ?? [])];
-    for (const close of closers) close();
-    this.#closers.delete(life);
+  /** @param life by default all */
+  checkPaths(life?: Life): void {
+    for (const connections of life === undefined ? this.#connections.values() : [this.#connections.get(life)]) {
+      for (const connection of connections ?? []) connection.checkPath();
+    }
+  }
+
+  ended(life: Life): void {
+    for (const connection of [...(this.#connections.get(life) ?? [])]) connection.ended(life);
+    this.#connections.delete(life);
   }
 }

@@ -1,4 +1,4 @@
-import type { Clock, FaultRegistry } from '@wherry/daemon';
+import type { Clock, FaultRegistry, Logger } from '@wherry/daemon';
 import type { Budget } from '../capacity/budget.ts';
 import type { Life } from '../time/life.ts';
 
@@ -9,6 +9,8 @@ export interface NetworkHost {
   readonly machine: string;
   /** Its link faults apply to the connections that it opens, as in a real daemon. */
   readonly linkFaults?: FaultRegistry;
+  /** For the waits of those connections. */
+  readonly logger?: Logger;
   /** See `routineClock`. */
   readonly routine?: Clock | undefined;
   /** Only daemons have one. */

@@ -54,7 +54,7 @@ describe('a request', () => {
     expect(await outcome(request('/d'))).toEqual(['ETIMEDOUT', 65]);
   });
 
-  it('arrives when a partition ends, unless its client has given up', async () => {
+  it('arrives with the first SYN after a partition, unless its client has given up', async () => {
     const { client, seen, request, outcome, advance } = await setUp();
     client.host.linkFaults.add(cut, 'test', 20_000);
     const giveUp = new AbortController();
@@ -62,7 +62,7 @@ describe('a request', () => {
     await advance(10_000);
     giveUp.abort();
     expect(await abandoned).toBe('aborted');
-    expect(await outcome(request('/patient'))).toEqual(['/patient', 10]);
+    expect(await outcome(request('/patient'))).toEqual(['/patient', 11]);
     expect(seen.map(({ path }) => path)).toEqual(['/patient']);
   });
 

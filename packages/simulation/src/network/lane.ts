@@ -1,49 +1,29 @@
-import { type Clock, DelayQueue, type Direction, type Random } from '@wherry/daemon';
-import type { Timeline } from '../time/timeline.ts';
+import { DelayLine, type TcpConnection, type TcpSide } from '@wherry/daemon';
 import type { NetworkHost } from './host.ts';
-
-/** The two ends of a connection. */
-export interface Ends {
-  readonly client: NetworkHost;
-  /** Undefined if nothing listens at the address. */
-  readonly server: NetworkHost | undefined;
-  readonly serverAddress: string;
-  readonly serverMachine: string;
-}
-
-/** What a connection needs of its network. */
-export interface Medium {
-  readonly timeline: Timeline;
-  readonly random: Random;
-  /** The clock of the delay queues, which no pause or skew affects. */
-  readonly clock: Clock;
-  drawLatencyMs(): number;
-  isBlocked(one: string, other: string): boolean;
-  /** Calls `arrive` when a machine becomes reachable again. */
-  retransmitLater(arrive: () => void): void;
-}
+import type { Route } from './route.ts';
 
 /**
- * One direction of a connection. A message passes the client's link faults, travels for the network's latency, waits
- * while a machine is unreachable, and waits while the receiving process is paused. Messages arrive in order.
+ * One direction of a connection. A message passes the client's faults that delay, travels over TCP, and waits while the
+ * receiving process is paused. Messages arrive in order.
  */
 export class Lane {
-  readonly #medium: Medium;
-  readonly #ends: Ends;
-  /** As the client sees it. */
-  readonly #direction: Direction;
-  /** The messages that have passed the link faults and are not yet received, the oldest first. */
+  /** Undefined while no server has accepted the connection. */
+  receiver: NetworkHost | undefined;
+  readonly #route: Route;
+  readonly #tcp: TcpConnection;
+  readonly #from: TcpSide;
+  /** The messages that have passed the delays and are not yet received, the oldest first. */
   readonly #inFlight: (() => void)[] = [];
-  /** Made when the client first has a link fault. */
-  #delayQueue: DelayQueue | undefined;
-  #lastArrivalMs = 0;
-  #hasDelivered = false;
+  /** How many of them wait for a paused process. */
+  #arrived = 0;
+  /** Made when the client first has a fault. */
+  #delayLine: DelayLine | undefined;
   #isClosed = false;
 
-  constructor(medium: Medium, ends: Ends, direction: Direction) {
-    this.#medium = medium;
-    this.#ends = ends;
-    this.#direction = direction;
+  constructor(route: Route, tcp: TcpConnection, from: TcpSide) {
+    this.#route = route;
+    this.#tcp = tcp;
+    this.#from = from;
   }
 
   /** Whether the receiving side has closed, or knows that the other side has. */
@@ -51,26 +31,28 @@ export class Lane {
     return this.#isClosed;
   }
 
-  get hasDelivered(): boolean {
-    return this.#hasDelivered;
-  }
-
   get hasLiveReceiver(): boolean {
-    const receiver = this.#receiver;
-    return receiver !== undefined && !receiver.life.isDead;
+    return this.receiver !== undefined && !this.receiver.life.isDead;
   }
 
   /** @param receive runs in the receiving process, unless the lane is closed before */
   send(receive: () => void): void {
-    if (this.#isClosed) return;
-    const { client, serverAddress } = this.#ends;
-    const faults = client.linkFaults;
-    if (faults !== undefined && !faults.isEmpty && !client.life.isDead) {
-      const { clock, random } = this.#medium;
-      this.#delayQueue ??= new DelayQueue(faults, serverAddress, this.#direction, clock, random);
+    // A receiver that has forgotten the connection must get a packet, to answer it with RST.
+    if (this.#isClosed && !this.#tcp.isDisturbed) return;
+    const { faults, address, clock, random } = this.#route;
+    if (faults !== undefined) {
+      const direction = this.#from === 'client' ? 'out' : 'in';
+      this.#delayLine ??= new DelayLine({ registry: faults, peer: address, direction, clock, random });
     }
-    if (this.#delayQueue === undefined) this.#transmit(receive);
-    else this.#delayQueue.pass(0, () => this.#transmit(receive));
+    if (this.#delayLine === undefined) this.#transmit(receive);
+    else this.#delayLine.pass(() => this.#transmit(receive));
+  }
+
+  /** Runs `receive` in the receiving process after all that has arrived, and in the place of all that has not. */
+  interrupt(receive: () => void): void {
+    this.dropDelayed();
+    this.#inFlight.splice(this.#arrived, Number.POSITIVE_INFINITY, receive);
+    this.#arrive();
   }
 
   /** Nothing more is received, not even what is on its way. */
@@ -79,39 +61,27 @@ export class Lane {
     this.dropDelayed();
   }
 
-  /** Drops the messages that a link fault holds back. */
+  /** Drops the messages that a fault delays. */
   dropDelayed(): void {
-    this.#delayQueue?.close();
-    this.#delayQueue = undefined;
-  }
-
-  get #receiver(): NetworkHost | undefined {
-    return this.#direction === 'out' ? this.#ends.server : this.#ends.client;
+    this.#delayLine?.close();
+    this.#delayLine = undefined;
   }
 
   #transmit(receive: () => void): void {
-    const { timeline } = this.#medium;
-    const { nowMs } = timeline;
     this.#inFlight.push(receive);
-    this.#lastArrivalMs = Math.max(this.#lastArrivalMs, nowMs + this.#medium.drawLatencyMs());
-    timeline.after(this.#lastArrivalMs - nowMs, () => this.#arrive());
+    this.#tcp.send(this.#from, this.#arrive);
   }
 
-  #arrive(): void {
-    const { client, serverMachine } = this.#ends;
-    if (!this.#isClosed && this.#medium.isBlocked(client.machine, serverMachine)) {
-      this.#medium.retransmitLater(() => this.#arrive());
-      return;
-    }
-    const receiver = this.#receiver;
-    if (receiver === undefined) this.#deliverOldest();
-    else receiver.life.happen(() => this.#deliverOldest());
-  }
+  readonly #arrive = (): void => {
+    this.#arrived++;
+    if (this.receiver === undefined) this.#deliverOldest();
+    else this.receiver.life.happen(this.#deliverOldest);
+  };
 
-  /** An arrival is not tied to one message, so an arrival that was held up cannot change their order. */
-  #deliverOldest(): void {
+  /** An arrival is not tied to one message, so an arrival that a pause has held up cannot change their order. */
+  readonly #deliverOldest = (): void => {
     const receive = this.#inFlight.shift();
-    this.#hasDelivered = true;
+    this.#arrived--;
     if (!this.#isClosed) receive?.();
-  }
+  };
 }

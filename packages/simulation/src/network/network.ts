@@ -1,20 +1,15 @@
-import type { Random } from '@wherry/daemon';
+import { goSockets, type Random, type TcpOptions } from '@wherry/daemon';
 import { Life } from '../time/life.ts';
 import type { Timeline } from '../time/timeline.ts';
-import { type Connection, OpenConnections, SimulatedConnection } from './connection.ts';
+import { type Connection, type Listener, OpenConnections, SimulatedConnection } from './connection.ts';
 import type { NetworkHost } from './host.ts';
-import type { Medium } from './lane.ts';
+import type { Medium } from './route.ts';
 
 export type { Connection, NetworkHost };
 
 /** A message on a local network takes this long, and up to the jitter longer. */
 const LATENCY_MS_MIN = 0.05;
 const JITTER_MS = 0.1;
-
-interface Listener {
-  readonly host: NetworkHost;
-  readonly server: unknown;
-}
 
 /** Which process listens at which address, and which machines can reach each other. */
 export class Network {
@@ -26,8 +21,6 @@ export class Network {
   readonly #machines = new Map<string, string>();
   readonly #open = new OpenConnections();
   readonly #unreachable = new Set<string>();
-  /** Arrivals that wait until a machine is reachable again, as TCP would retransmit them. */
-  readonly #held: (() => void)[] = [];
 
   constructor(timeline: Timeline, random: Random) {
     this.latencyMs = () => LATENCY_MS_MIN + JITTER_MS * random.next();
@@ -36,10 +29,9 @@ export class Network {
       random,
       clock: new Life(timeline),
       drawLatencyMs: () => this.latencyMs(),
+      isReachable: (machine) => this.isReachable(machine),
       isBlocked: (one, other) => this.isBlocked(one, other),
-      retransmitLater: (arrive) => {
-        this.#held.push(arrive);
-      },
+      machineAt: (address) => this.#machineAt(address),
     };
   }
 
@@ -62,7 +54,7 @@ export class Network {
     for (const [address, { host }] of this.#listeners) {
       if (host.life === life) this.#listeners.delete(address);
     }
-    this.#open.closeAll(life);
+    this.#open.ended(life);
   }
 
   isReachable(machine: string): boolean {
@@ -76,15 +68,14 @@ export class Network {
 
   /** An unreachable machine, unplugged or without power, is silent: its peers learn nothing. */
   setReachable(machine: string, isReachable: boolean): void {
-    if (!isReachable) {
-      this.#unreachable.add(machine);
-      return;
-    }
-    if (this.isReachable(machine)) return;
-    this.#unreachable.delete(machine);
-    // Arrivals that another machine still blocks are held again.
-    const held = this.#held.splice(0);
-    for (const arrive of held) arrive();
+    if (isReachable) this.#unreachable.delete(machine);
+    else this.#unreachable.add(machine);
+    this.#open.checkPaths();
+  }
+
+  /** Call it when the link faults of a process have changed. */
+  faultsChanged(life: Life): void {
+    this.#open.checkPaths(life);
   }
 
   /** Whether the kernel at the address would answer the client. That of a paused or dead process does. */
@@ -93,10 +84,9 @@ export class Network {
     return client.linkFaults?.isCut(address) !== true;
   }
 
-  connect<Server>(client: NetworkHost, address: string): Connection<Server> {
-    const listener = this.#listeners.get(address);
-    const ends = { client, server: listener?.host, serverAddress: address, serverMachine: this.#machineAt(address) };
-    return new SimulatedConnection(this.#medium, this.#open, ends, listener?.server as Server);
+  /** @param options when each side gives up; by default as on a connection to the API server */
+  connect<Server>(client: NetworkHost, address: string, options: TcpOptions = goSockets.api): Connection<Server> {
+    return new SimulatedConnection(this.#medium, this.#open, { client, address, options, listeners: this.#listeners });
   }
 
   #machineAt(address: string): string {

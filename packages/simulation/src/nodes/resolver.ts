@@ -81,6 +81,10 @@ export function exchange(
   query: Buffer,
   timeoutMs: number,
 ): Promise<Buffer | undefined> {
+  if (!network.acknowledges(client, udpAddress(address))) {
+    // Nothing sends a lost datagram again.
+    return client.life.sleep(timeoutMs).then(() => undefined);
+  }
   return new Promise((resolve) => {
     const connection = network.connect<DnsService>(client, udpAddress(address));
     const end = (response?: Buffer): void => {

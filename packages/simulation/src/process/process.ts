@@ -58,6 +58,7 @@ export interface DaemonSpec {
 export interface SimulatedHost extends Host, NetworkHost {
   readonly name: string;
   readonly world: World;
+  readonly logger: Host['logger'];
   readonly linkFaults: FaultRegistry;
   readonly budget: Budget;
   /** The caches that its reflectors fill now. */
@@ -255,6 +256,7 @@ export class SimulatedProcess {
       world.onCrash(name, error);
     };
     const registry = new FaultRegistry(world.clock, random);
+    registry.onChange(() => world.network.faultsChanged(life));
     const routine = world.idle?.clockOf(life);
     const caches = new Set<ReflectedCache>();
     const host: SimulatedHost = {

@@ -1,3 +1,4 @@
+import { goSockets } from '@wherry/daemon';
 import type { StoreConnector } from '@wherry/store/client';
 import type { Network, NetworkHost } from '../network/network.ts';
 import { openStream } from './stream.ts';
@@ -15,7 +16,7 @@ export function simulatedConnector(
 ): StoreConnector {
   const connect: StoreConnector = (endpoint, signal) =>
     new Promise((resolve, reject) => {
-      const stream = openStream(host.world.network, host, new URL(endpoint).host);
+      const stream = openStream(host.world.network, host, new URL(endpoint).host, goSockets.storeClient);
       const abort = () => stream.destroy(signal.reason instanceof Error ? signal.reason : undefined);
       signal.addEventListener('abort', abort, { once: true });
       const fail = (problem: string, cause?: Error): void => {

@@ -1,4 +1,4 @@
-import { Health, parseFlags } from '@wherry/daemon';
+import { goSockets, Health, parseFlags } from '@wherry/daemon';
 import {
   type Address,
   flags,
@@ -106,7 +106,7 @@ export class SimulatedMember {
       onFatal: (error) => host.crash(error, 'cannot go on'),
       openData: async () => ({ disk: this.disk.mount({ delay }), mayBlock: false, close: async () => undefined }),
       peers: {
-        connect: (address) => openStream(network, host, `${address.host}:${address.port}`),
+        connect: (address) => openStream(network, host, `${address.host}:${address.port}`, goSockets.storePeer),
         listen: (address, accept) => listen(address, { accept }),
       },
       wrapPeers: (peers) => this.#messages.wrap(peers, this, host.life),

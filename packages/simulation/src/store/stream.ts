@@ -1,4 +1,5 @@
 import { connectionError } from '@wherry/client';
+import type { TcpOptions } from '@wherry/daemon';
 import type { ByteStream } from '@wherry/store/member';
 import type { Budget } from '../capacity/budget.ts';
 import { WINDOW_BYTES } from '../network/chunk-queue.ts';
@@ -12,16 +13,16 @@ export interface StreamServer {
 }
 
 /** Connects like `tls.connect`. The handshake takes one round trip, and needs a server that is not paused. */
-export function openStream(network: Network, host: NetworkHost, address: string): ByteStream {
-  const connection = network.connect<StreamServer>(host, address);
+export function openStream(network: Network, host: NetworkHost, address: string, options: TcpOptions): ByteStream {
+  const connection = network.connect<StreamServer>(host, address, options);
   const client = new SimulatedStream(connection.toServer, () => connection.close('client'));
   const server = new SimulatedStream(connection.toClient, () => connection.close('server'));
   client.other = server;
   server.other = client;
   connection.onServerReset = () => server.otherClosed();
   connection.onClientReset = (code) => {
-    if (code === 'ECONNREFUSED') client.destroy(connectionError(code, `connect ${code} ${address}`));
-    else client.otherClosed();
+    if (code === 'ECONNRESET') client.otherClosed();
+    else client.destroy(connectionError(code, `connect ${code} ${address}`));
   };
   connection.toServer((listener) => {
     connection.toClient(() => {

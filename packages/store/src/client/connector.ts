@@ -1,6 +1,6 @@
 import { connect as connectPlain } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { type FaultInjector, TlsClient } from '@wherry/daemon';
+import { type FaultInjector, goSockets, TlsClient } from '@wherry/daemon';
 import { hasCode, hostWithoutBrackets } from '@wherry/formats';
 import { EtcdConnection } from '../etcd/client/etcd-connection.ts';
 import { CLIENT_PROTOCOL, GRPC_PROTOCOL } from '../schema/limits.ts';
@@ -44,7 +44,7 @@ export function networkConnector(tls: StoreTls, faults?: FaultInjector): StoreCo
       const socket = isSecure
         ? client().connect({
             ...address,
-            socket: faults?.connect(address) ?? connectPlain(address),
+            socket: faults?.connect(address, goSockets.storeClient) ?? connectPlain(address),
             ALPNProtocols: [CLIENT_PROTOCOL, GRPC_PROTOCOL],
           })
         : connectPlain(address);

@@ -1,5 +1,5 @@
 import { connect, createServer, Socket } from 'node:net';
-import { type FaultInjector, nodeProfiles, TlsClient } from '@wherry/daemon';
+import { type FaultInjector, goSockets, nodeProfiles, TlsClient } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import type { PeerNetwork } from '../peer/peer-hub.ts';
 import { PEER_PROTOCOL } from '../schema/limits.ts';
@@ -70,7 +70,11 @@ function peerNetwork(parts: NodePlatformParts): PeerNetwork {
       }
       try {
         return client()
-          .connect({ ...address, socket: faults?.connect(address) ?? connect(address), ...protocols })
+          .connect({
+            ...address,
+            socket: faults?.connect(address, goSockets.storePeer) ?? connect(address),
+            ...protocols,
+          })
           .setNoDelay(true);
       } catch (error) {
         logger.warn({ err: error }, 'failed to create client certificate');
