@@ -126,6 +126,7 @@ const system: readonly Queue[] = [
       what: "a sample of mistaken configuration files, against the official programs' recorded answers",
     },
     { name: 'oracles/times', what: "simulated waits take as long as the official programs' recorded ones" },
+    { name: 'oracles/tcp', what: "the model of TCP under cuts and losses, against the kernel's recorded times" },
     { name: 'upgrade', what: 'the folders, backups and links of earlier releases open whole' },
     {
       name: 'lab/verdicts',
