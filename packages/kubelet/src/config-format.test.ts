@@ -38,7 +38,7 @@ it('the kubelet takes a required flag from its file, and names what has no effec
     'serializeImagePulls: false',
     'authentication: { x509: { clientCAFile: ca.crt }, anonymous: { enabled: true } }',
     'authorization: { mode: AlwaysAllow }',
-    'syncFrequency: 5s',
+    'volumeStatsAggPeriod: 5s',
     'registerWithTaints: [{ key: a, effect: NoSchedule }]',
     'crashLoopBackOff: { maxContainerRestartPeriod: 5s }',
     'imageMaximumGCAge: 1h',
@@ -55,7 +55,7 @@ it('the kubelet takes a required flag from its file, and names what has no effec
     ...[`--config=${folder}/config.yaml`, '--config-overrides=cluster-domain', '--check-flags'],
   ]);
   expect(stdout.trim().split('\n')).toEqual([
-    'kubelet: field "syncFrequency" has no effect: it is always "1m0s"',
+    'kubelet: field "volumeStatsAggPeriod" has no effect: it is always "1m0s"',
     'kubelet: field "port" has no effect: --port=10250 overrides it',
     'kubelet: with anonymous requests and AlwaysAllow, anyone who reaches the kubelet controls its pods',
     'kubelet: the eviction threshold for containerfs.available has no effect: that of nodefs applies',

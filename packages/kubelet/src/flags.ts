@@ -176,6 +176,11 @@ export const kubeletFlags = {
     default: false,
     help: 'keep the iptables chains KUBE-FIREWALL and KUBE-IPTABLES-HINT',
   },
+  'sync-frequency': {
+    kind: 'duration',
+    default: 60_000,
+    help: 'how often a pod is synced without a change, which also refreshes its ConfigMaps and Secrets',
+  },
   'node-status-update-frequency': {
     kind: 'duration',
     default: 10_000,
@@ -205,6 +210,12 @@ export const kubeletFlags = {
     help: 'file or folder with manifests of static pods, which run without the API server',
   },
   'manifest-url': { kind: 'string', optional: true, help: 'URL of a Pod or PodList of further static pods' },
+  'file-check-frequency': {
+    kind: 'duration',
+    default: 20_000,
+    help: 'how often the manifests of static pods are read, besides after each change that inotify reports',
+  },
+  'http-check-frequency': { kind: 'duration', default: 20_000, help: 'how often --manifest-url is read' },
   'suggest-image-load': {
     kind: 'boolean',
     default: false,

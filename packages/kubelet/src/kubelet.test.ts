@@ -158,12 +158,12 @@ describe('kubelet', () => {
     expect(state?.waiting?.message).toMatch(/^back-off 10s restarting failed container=c pod=a_default\(.*\)$/);
     expect(lastState?.terminated).toMatchObject({ exitCode: 4, reason: 'Error' });
     expect(statusOf(api, 'a').phase).toBe('Running');
-    // A restarted kubelet continues the back-off.
+    // A restarted kubelet has forgotten the back-off.
     await running[0]?.stop();
     await start({ runtime, api });
-    await hollowClock.sleep(300);
-    expect((await onlyContainer(runtime)).attempt).toBe(1);
-    expect(containerOf(api, 'a')?.state?.waiting?.reason).toBe('CrashLoopBackOff');
+    await until('it was restarted again', () => containerOf(api, 'a')?.restartCount === 2);
+    const [latest, before] = (await runtime.list())[0].containers;
+    expect(latest.createdAtMs - before.finishedAtMs).toBeLessThan(10_000);
   });
 
   it('gives a container that fails its liveness probe the probe’s grace period, not the pod’s', async () => {

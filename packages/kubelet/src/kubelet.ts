@@ -4,7 +4,7 @@
 
 import { type BoundPod, podCidrsOf, resources } from '@wherry/api';
 import { EventRecorder, InformerFactory } from '@wherry/client';
-import { Health } from '@wherry/daemon';
+import { Health, logWaitFromNow } from '@wherry/daemon';
 import { nodeReference } from './apiclient/pod-events.ts';
 import { boundPods } from './apiclient/pod-source.ts';
 import type { KubeletAdapters } from './assembly/adapters.ts';
@@ -34,6 +34,9 @@ export interface Kubelet {
   readonly stats: NodeStats;
 }
 
+/** Upstream looks this often whether it has its Node, and only then reads its pods: pkg/kubelet/config/apiserver.go. */
+const NODE_SYNC_POLL_MS = 1_000;
+
 /** Returns without waiting for the API server, which may come up later. */
 export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapters): Promise<Kubelet> {
   const { client, runtime, machine, statics, clock, logger, metrics } = adapters;
@@ -44,6 +47,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   );
   const nameGauge = metrics.gauge('kubelet_node_name', "The node's name. The count is always 1.", ['node']);
   nameGauge.set({ node: config.nodeName }, 1);
+  const startedAtMs = clock.monotonicMs();
   const choices = failureChoices(adapters);
   const description = describeNode(config, machine);
   const factory = new InformerFactory({ ...adapters, clock: retryClock, scope });
@@ -80,10 +84,16 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     pods,
     statics,
     Pleg: choices.Pleg,
+    isPrompt: choices.isPrompt,
     // Service environment variables need the list of Services, and admission needs the Node.
     async apiReady(signal: AbortSignal) {
-      await informers.services.synced(signal);
       await informers.nodes.synced(signal);
+      if (!choices.isPrompt) {
+        const ms = NODE_SYNC_POLL_MS - ((clock.monotonicMs() - startedAtMs) % NODE_SYNC_POLL_MS);
+        logWaitFromNow(logger, { kind: 'delay', reason: 'the kubelet had not begun to read its pods', ms });
+        await clock.sleep(ms, signal);
+      }
+      await informers.services.synced(signal);
     },
     services: () => informers.services.list(),
     events,

@@ -203,7 +203,8 @@ async function start(flags: Flags, host: Host): Promise<void> {
   await prepareHost(flags, host);
   const { manifestPath: path, nodeName } = config;
   const url = flags['manifest-url'] || undefined;
-  const statics = (path ?? url) === undefined ? undefined : new StaticPods({ ...host, path, url, nodeName });
+  const checks = { pathCheckMs: flags['file-check-frequency'], urlCheckMs: flags['http-check-frequency'] };
+  const statics = (path ?? url) === undefined ? undefined : new StaticPods({ ...host, ...checks, path, url, nodeName });
   const connection = await connectToApi({
     ...host,
     nodeName: config.nodeName,

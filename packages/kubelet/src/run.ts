@@ -160,6 +160,7 @@ export function configOf(flags: Flags, host: Mitigated & Gated = {}): KubeletCon
       policy: verificationPolicyOf(flags['image-pull-credentials-verification-policy']),
       allowlist: flags['preloaded-images-verification-allowlist'],
     },
+    syncFrequencyMs: flags['sync-frequency'],
     restartBackoffMsMax: flags['max-container-restart-period'],
     hasSeccompDefault: flags['seccomp-default'],
     ignoresStopSignals: !isGateOn(host, 'ContainerStopSignals'),

@@ -198,7 +198,7 @@ export const mitigations: readonly MitigationRow[] = [
   {
     name: 'prompt-kubelet',
     daemons: kubelets,
-    experiment: 'container-crashes',
+    experiment: 'first-probe',
     what: 'a kubelet acts at once where upstream polls or waits for its next sync',
   },
   {

@@ -3,6 +3,7 @@ export const topics: Readonly<Record<string, readonly string[]>> = {
   'First steps': ['pod-deleted', 'container-crashes', 'rollout-stuck', 'node-dies', 'leader-kill'],
   'Pods and workloads': [
     'crash-loop',
+    'first-probe',
     'bad-rollout',
     'rollout-loses-requests',
     'label-lost',

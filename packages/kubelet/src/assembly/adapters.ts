@@ -89,6 +89,7 @@ export interface ContainerServices
     | 'makeSpec'
     | 'httpGet'
     | 'resyncMs'
+    | 'needsResync'
   > {
   /** The relist period of `EventedPleg`. Absent for a runtime that never loses an event. */
   readonly relistMs?: number;

@@ -15,6 +15,7 @@ import type { RunningCounts } from '../pods/pleg/running-counts.ts';
 import type { PodAdmission } from '../pods/pod-admission.ts';
 import type { PodEnvironment } from '../pods/pod-environment.ts';
 import { PodWorkers } from '../pods/pod-workers.ts';
+import { SyncPacing } from '../pods/queue/sync-pacing.ts';
 import type { StaticPods } from '../pods/static-pods.ts';
 import type { StatusManager } from '../pods/status-manager.ts';
 import { ProbeManager } from '../probes/probe-manager.ts';
@@ -26,6 +27,7 @@ import type { FailureChoices } from './mitigations.ts';
 /** Dependencies that all nodes of one process share. */
 export interface SharedDependencies {
   readonly Pleg: FailureChoices['Pleg'];
+  readonly isPrompt: boolean;
   readonly pods: PodSource;
   readonly services: () => readonly Service[];
   readonly events: EventSink;
@@ -59,7 +61,7 @@ export async function assemble(
   scope: Scope,
 ): Promise<Parts> {
   const { runtime, clock, random, logger, networkPlugin, cni } = adapters;
-  const { services, pods, status, counts, timings } = shared;
+  const { services, pods, status, counts, timings, isPrompt } = shared;
   const events = podEvents(shared.events);
   const isOver = (podUid: string): boolean => workers.isOver(podUid) && cache.get(podUid) === undefined;
   const wake = (uid: string): void => workers.wake(uid);
@@ -99,8 +101,9 @@ export async function assemble(
     random,
     logger,
     scope,
+    isPrompt,
     probesOnSync: config.probesOnSync,
-    onStatusChange: wake,
+    onStatusChange: (uid) => workers.probeChanged(uid),
   });
   const environment: PodEnvironment = {
     runtime,
@@ -115,6 +118,7 @@ export async function assemble(
     clock,
     logger,
     dns: { nameservers: config.clusterDns, domain: config.clusterDomain },
+    pacing: new SyncPacing({ isPrompt, clock, random }),
     drainMs: config.drainMs,
     restartBackoffMsMax: config.restartBackoffMsMax,
     admission: shared.admission,

@@ -19,6 +19,8 @@ export interface FailureChoices {
   readonly admitsAgain: boolean;
   /** Whether a kubelet whose Node is deleted creates it again. */
   readonly registersAgain: boolean;
+  /** Whether pod workers and probes act at once, and not at upstream's ticks. */
+  readonly isPrompt: boolean;
   readonly leaseRetry: LeaseRetry;
   /** Whether the periods of the node's Lease and status have upstream's jitter. */
   readonly jittersHeartbeats: boolean;
@@ -40,6 +42,7 @@ export function failureChoices(host: Mitigated): FailureChoices {
       : { Retries: PeriodicRetries, writers: 1 },
     admitsAgain: !isMitigated(host, 'admit-once'),
     registersAgain: isMitigated(host, 'register-again'),
+    isPrompt: isMitigated(host, 'prompt-kubelet'),
     leaseRetry: isMitigated(host, 'quick-reconnect') ? quickLeaseRetry : upstreamLeaseRetry,
     jittersHeartbeats: !isMitigated(host, 'prompt-kubelet'),
   };

@@ -6,7 +6,7 @@ import { claimedDevices } from '../claims/cdi.ts';
 import { claimCheckpoint } from '../claims/checkpoint.ts';
 import { ClaimManager } from '../claims/claim-manager.ts';
 import { DraDrivers } from '../claims/dra-drivers.ts';
-import type { KubeletConfig } from '../config/kubelet-config.ts';
+import { type KubeletConfig, SYNC_FREQUENCY_MS_DEFAULT } from '../config/kubelet-config.ts';
 import { DeviceManager } from '../devices/device-manager.ts';
 import type { RunCommand } from '../host/commands.ts';
 import { stateFile } from '../host/files.ts';
@@ -37,7 +37,6 @@ type Base = Pick<NodeAdapters, 'client' | 'runtime' | 'clock' | 'random' | 'logg
   readonly run: RunCommand;
 };
 
-const RESYNC_MS = 60_000;
 const RELIST_MS = 30_000;
 
 export function realMachine(
@@ -100,7 +99,7 @@ async function startServices(config: KubeletConfig, base: Base, parts: ServicePa
     files: diskPodFiles(rootDirectory, config.resolvConf),
     lastAddress: stateFile(join(rootDirectory, 'last-pod-address'), (path, text) => writeFile(path, text)),
     httpGet: nodeSockets.httpGet,
-    resyncMs: RESYNC_MS,
+    resyncMs: config.syncFrequencyMs ?? SYNC_FREQUENCY_MS_DEFAULT,
     relistMs: RELIST_MS,
   };
 }

@@ -19,9 +19,6 @@ export const fixedKubeletFields: Readonly<Record<string, FixedField>> = {
   'tracing.endpoint': unsupported('string'),
   'tracing.samplingRatePerMillion': { always: null, shape: 'int32', range: [0, 1_000_000] },
 
-  syncFrequency: period('1m0s'),
-  fileCheckFrequency: period('20s'),
-  httpCheckFrequency: period('20s'),
   nodeStatusReportFrequency: period('5m0s'),
   volumeStatsAggPeriod: period('1m0s'),
   cpuManagerReconcilePeriod: period('10s'),

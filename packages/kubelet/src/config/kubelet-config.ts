@@ -13,6 +13,8 @@ import type { NodeDescription } from '../node/plan/node-object.ts';
 import type { ShutdownGrace } from '../shutdown/plan/shutdown-order.ts';
 import { allocatableOf, type ReservedAmounts } from './reservation.ts';
 
+export const SYNC_FREQUENCY_MS_DEFAULT = 60_000;
+
 export interface KubeletConfig extends Pick<NodeDescription, 'hasCloudProvider' | 'providerId'> {
   readonly nodeName: string;
   /** One address, or one for each IP family with the primary first. */
@@ -56,6 +58,8 @@ export interface KubeletConfig extends Pick<NodeDescription, 'hasCloudProvider' 
   readonly pullVerification?: PullVerification;
   /** Where the node's own registry credentials may be. Absent on a node without a disk. */
   readonly credentialPlaces?: CredentialPlaces;
+  /** The period of a pod's sync; by default upstream's. */
+  readonly syncFrequencyMs?: number;
   /** The longest crash back-off; by default upstream's. */
   readonly restartBackoffMsMax?: number;
   /** See `ProbeManagerOptions`. */

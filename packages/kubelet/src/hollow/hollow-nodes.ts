@@ -132,6 +132,7 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
   const shared = {
     // A hollow runtime is in this process. Polling it would only cost a timer for each idle node.
     Pleg: EventedPleg,
+    isPrompt: true,
     services: () => [],
     status,
     counts: new RunningCounts(metrics),

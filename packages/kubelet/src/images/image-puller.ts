@@ -25,6 +25,11 @@ export interface ImageRequest {
   readonly container: string | undefined;
   /** The container has run with this image before, so it may restart even when its pull secrets cannot be read. */
   readonly hasRun?: boolean;
+  /**
+   * Whether a failed pull is reported as such for a moment, before its back-off is.
+   * @default true
+   */
+  readonly showsFailure?: boolean;
 }
 
 export type ImageOutcome =
@@ -114,12 +119,12 @@ export class ImagePuller {
     signal: AbortSignal,
   ): Promise<ImageOutcome> {
     const { runtime, clock } = this.#options;
-    const { image: name, container } = request;
+    const { image: name, container, showsFailure = true } = request;
     const key = `${pod.metadata.uid} ${reference.text}`;
     const failed = this.#failures.get(key);
     const leftMs = failed === undefined ? 0 : backoffLeftMs(failed.entry, failed.failedAtMs, clock.now());
     const shownMs = failed === undefined ? 0 : FAILURE_SHOWN_MS - (clock.now() - failed.failedAtMs);
-    if (failed !== undefined && shownMs > 0) {
+    if (failed !== undefined && showsFailure && shownMs > 0) {
       return { kind: 'failed', failure: { reason: 'ErrImagePull', message: failed.message }, retryAfterMs: shownMs };
     }
     if (failed !== undefined && leftMs > 0) {

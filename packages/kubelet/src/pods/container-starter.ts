@@ -9,7 +9,7 @@ import type { ContainerType } from '../metrics/pod-counters.ts';
 import { isHashOf } from '../podspec/container-hash.ts';
 import { ContainerConfigError } from '../podspec/environment.ts';
 import { everyStatus } from '../podspec/pod-containers.ts';
-import { type BackoffEntry, backoffLeftMs, nextBackoff } from '../runtime/plan/backoff.ts';
+import { type BackoffEntry, backoffLeftMs, defaultBackoff, nextBackoff } from '../runtime/plan/backoff.ts';
 import {
   latestContainer,
   type RuntimeContainer,
@@ -24,6 +24,7 @@ import { podGraceSeconds } from './plan/termination.ts';
 import { orAborted, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { killContainer } from './pod-termination.ts';
 import { logPodWait, STARTING, startPodWait } from './pod-waits.ts';
+import { ERROR_BACKOFF_MS } from './queue/sync-pacing.ts';
 import { ensureResolvConf, writeHostsFile } from './sandbox.ts';
 import { logSyncError } from './sync-error.ts';
 
@@ -42,8 +43,6 @@ export interface StartInputs {
 
 export type StartOutcome = { readonly kind: 'started' } | { readonly kind: 'failed'; readonly retryAfterMs: number };
 
-/** Delay before a failed creation is retried (upstream's backOffPeriod). */
-const RETRY_MS = 10_000;
 /** A failed start counts as a crash, so the crash back-off takes over at the next sync. */
 const START_RETRY_MS = 1_000;
 /** Upstream gives a postStart hook no limit of its own. */
@@ -52,9 +51,10 @@ const POST_START_MS_MAX = 3_600_000;
 const CRASH_BACKOFF = {
   kind: 'delay',
   reason: 'the kubelet backed off before it restarted the container',
-  setting: 'crashLoopBackOff.maxContainerRestartPeriod',
   countdown: { beside: 'pod', outcome: 'restarts' },
 } as const;
+/** It is only a limit. Nothing sets the first back-off, or its doubling. */
+const CRASH_BACKOFF_LIMIT = 'crashLoopBackOff.maxContainerRestartPeriod';
 const PULL_BACKOFF = {
   kind: 'retry',
   reason: 'the kubelet backed off before it pulled the image again',
@@ -63,11 +63,10 @@ const PULL_BACKOFF = {
 const NEXT_SYNC = { kind: 'period', reason: "until the kubelet's next sync of the pod" } as const;
 const NEXT_CREATION = { kind: 'retry', reason: 'until the next attempt to create the container' } as const;
 
-/** The back-off of the last run, from its label. A changed spec resets it, and so does the repair of its resolv.conf. */
-function crashEntry(previous: RuntimeContainer, container: Container): BackoffEntry | undefined {
-  if (previous.lacksResolvConf === true) return undefined;
-  if (previous.backoffMs === 0 || !isHashOf(previous.specHash, container)) return undefined;
-  return { backoffMs: previous.backoffMs, updatedAtMs: previous.createdAtMs };
+/** The back-off of the last run. A changed spec resets it, and so does the repair of its resolv.conf. */
+function crashEntry(state: PodState, previous: RuntimeContainer, container: Container): BackoffEntry | undefined {
+  if (previous.lacksResolvConf === true || !isHashOf(previous.specHash, container)) return undefined;
+  return state.backoffs?.get(container.name);
 }
 
 function fail(state: PodState, name: string, failure: StartFailure, retryAfterMs: number): StartOutcome {
@@ -108,20 +107,23 @@ export async function startContainer(
 ): Promise<StartOutcome> {
   const { pod, container } = inputs;
   const { name } = container;
-  const { clock, events, puller } = environment;
+  const { clock, events, puller, pacing, restartBackoffMsMax = defaultBackoff.maxMs } = environment;
   const previous = latestContainer(inputs.runtime, name);
   // After a kill this is the run before the killed one: a container that ran longer than its back-off restarts at once.
   const exited = inputs.planned.containers.find((candidate) => candidate.name === name && candidate.phase === 'exited');
   const nowMs = clock.now();
   const failedAtMs = exited?.finishedAtMs ?? nowMs;
-  const entry = exited && previous && !state.resized.has(name) ? crashEntry(previous, container) : undefined;
+  const entry = exited && previous && !state.resized.has(name) ? crashEntry(state, previous, container) : undefined;
   const leftMs = backoffLeftMs(entry, failedAtMs, nowMs);
   if (entry !== undefined && leftMs > 0) {
     const podName = podDescription(pod);
     events.container(pod, name, 'Warning', 'BackOff', `Back-off restarting failed container ${name} in pod ${podName}`);
     const message = `back-off ${formatDuration(entry.backoffMs)} restarting failed container=${name} pod=${podName}`;
-    logPodWait(state, environment, { ...CRASH_BACKOFF, ms: entry.backoffMs, leftMs });
-    return fail(state, name, { reason: 'CrashLoopBackOff', message }, leftMs);
+    const setting = entry.backoffMs === restartBackoffMsMax ? CRASH_BACKOFF_LIMIT : undefined;
+    logPodWait(state, environment, { ...CRASH_BACKOFF, setting, ms: entry.backoffMs, leftMs });
+    // A limit below the back-off of a failed sync shortens that too.
+    const retryMs = pacing.afterError(leftMs, Math.min(ERROR_BACKOFF_MS, entry.backoffMs));
+    return fail(state, name, { reason: 'CrashLoopBackOff', message }, retryMs);
   }
   if (entry !== undefined && state.startFailures.get(name)?.reason === 'CrashLoopBackOff') {
     logPodWait(state, environment, { ...NEXT_SYNC, ms: nowMs - failedAtMs - entry.backoffMs });
@@ -130,8 +132,9 @@ export async function startContainer(
     if (state.startFailures.get(name)?.reason !== failure.reason) {
       events.container(pod, name, 'Warning', 'Failed', `Error: ${failure.reason}`);
     }
-    logPodWait(state, environment, { ...PULL_BACKOFF, ms: retryAfterMs, leftMs: retryAfterMs });
-    return fail(state, name, failure, retryAfterMs);
+    const retryMs = pacing.afterError(retryAfterMs);
+    logPodWait(state, environment, { ...PULL_BACKOFF, ms: retryMs, leftMs: retryMs });
+    return fail(state, name, failure, retryMs);
   };
   let volumes: ImageVolumesOutcome;
   try {
@@ -143,11 +146,10 @@ export async function startContainer(
   const hasRun = isHashOf(previous?.specHash, container);
   const request = { image: container.image ?? '', pullPolicy: container.imagePullPolicy, container: name, hasRun };
   const pulled = startPodWait(state, environment);
-  const image = await puller.ensure(pod, request, signal);
+  const image = await puller.ensure(pod, { ...request, showsFailure: pacing.isPrompt }, signal);
   pulled({ kind: 'delay', reason: 'the image was pulled, or waited for the pulls before it', setting: 'image' });
   if (image.kind === 'failed') return imageFailed(image);
-  const backoffMs =
-    exited === undefined ? 0 : nextBackoff(entry, failedAtMs, nowMs, environment.restartBackoffMsMax).backoffMs;
+  const backoffMs = exited === undefined ? 0 : nextBackoff(entry, failedAtMs, nowMs, restartBackoffMsMax).backoffMs;
   const attempt = nextAttempt(pod, name, previous);
   const resolved = { volumes: volumes.volumes, image: image.image, imageReference: image.reference };
   const started = startPodWait(state, environment);
@@ -163,9 +165,13 @@ export async function startContainer(
     return creationFailed(state, inputs, error, environment, signal);
   }
   state.resized.delete(name);
+  if (backoffMs > 0) {
+    state.backoffs ??= new Map();
+    state.backoffs.set(name, { backoffMs, updatedAtMs: clock.now() });
+  }
   if (!(await inputs.sandboxRuns)) {
     await environment.runtime.remove(created);
-    return { kind: 'failed', retryAfterMs: START_RETRY_MS };
+    return { kind: 'failed', retryAfterMs: pacing.afterError(START_RETRY_MS) };
   }
   events.container(pod, name, 'Normal', 'Created', 'Container created');
   try {
@@ -174,7 +180,12 @@ export async function startContainer(
     if (signal.aborted) await environment.runtime.remove(created);
     if (!(error instanceof RuntimeError)) throw error;
     events.container(pod, name, 'Warning', 'Failed', `Error: ${error.message.replaceAll(created, name)}`);
-    return fail(state, name, { reason: 'RunContainerError', message: error.message }, START_RETRY_MS);
+    return fail(
+      state,
+      name,
+      { reason: 'RunContainerError', message: error.message },
+      pacing.afterError(START_RETRY_MS),
+    );
   }
   started(STARTING);
   events.container(pod, name, 'Normal', 'Started', 'Container started');
@@ -206,8 +217,9 @@ function creationFailed(
   const refused = error instanceof RuntimeError;
   if (!refused && !(error instanceof ContainerConfigError)) throw error;
   const reason = refused ? 'CreateContainerError' : 'CreateContainerConfigError';
-  logPodWait(state, environment, { ...NEXT_CREATION, ms: RETRY_MS, leftMs: RETRY_MS });
-  return fail(state, container.name, { reason, message }, RETRY_MS);
+  const retryMs = environment.pacing.afterError(ERROR_BACKOFF_MS);
+  logPodWait(state, environment, { ...NEXT_CREATION, ms: retryMs, leftMs: retryMs });
+  return fail(state, container.name, { reason, message }, retryMs);
 }
 
 async function postStart(
@@ -240,6 +252,7 @@ async function postStart(
     // The preStop hook needs the address of a sandbox that may be newer than the cache.
     await environment.cache.refresh(state.identity);
     await killContainer(state, pod, kill, environment, signal);
-    return fail(state, container.name, { reason: 'PostStartHookError', message }, START_RETRY_MS);
+    const retryMs = environment.pacing.afterError(START_RETRY_MS);
+    return fail(state, container.name, { reason: 'PostStartHookError', message }, retryMs);
   }
 }

@@ -12,6 +12,7 @@ import type { ClusterDns, ResolverConfig } from '../network/plan/dns.ts';
 import type { PodNetwork } from '../network/pod-network.ts';
 import type { ProbeManager } from '../probes/probe-manager.ts';
 import type { ProbeSockets } from '../probes/prober.ts';
+import type { BackoffEntry } from '../runtime/plan/backoff.ts';
 import type { RuntimeContainer, RuntimePod, StartFailure } from '../runtime/plan/runtime-state.ts';
 import type { ContainerSpec, PodIdentity, Runtime } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
@@ -23,6 +24,7 @@ import { type PodStatusInputs, podStatus, type TerminationReason, withReported }
 import type { Allocation, PendingResize, ResizeInProgress } from './plan/resize.ts';
 import type { PodCache } from './pleg/pod-cache.ts';
 import type { PodAdmission } from './pod-admission.ts';
+import type { SyncPacing } from './queue/sync-pacing.ts';
 import type { RuntimeHandlerOf } from './runtime-handlers.ts';
 import type { StatusManager } from './status-manager.ts';
 
@@ -57,6 +59,9 @@ export interface PodEnvironment {
   readonly dns: ClusterDns;
   /** Interval of the periodic sync, which also refreshes volumes. Infinity disables it. */
   readonly resyncMs: number;
+  /** Whether a periodic sync could change anything of the pod. By default it could. */
+  readonly needsResync?: (pod: BoundPod) => boolean;
+  readonly pacing: SyncPacing;
   /** Undefined on hollow nodes, which accept every pod that is bound to them. */
   readonly admission: PodAdmission | undefined;
   /** How long SIGTERM may be delayed for pods behind a Service. */
@@ -85,6 +90,14 @@ export interface PodState {
   readonly identity: PodIdentity;
   /** By container name, the last run whose end the log has, or that the kubelet has ended itself. */
   knownExits?: Map<string, string>;
+  /** By container name, the crash back-off of its last run. As upstream, a restart of the kubelet ends it. */
+  backoffs?: Map<string, BackoffEntry>;
+  /** The PLEG's first list after the last sync, which the next sync waits for. Absent with `prompt-kubelet`. */
+  nextList?: { readonly sinceMs: number; readonly endedAtMs: Promise<number> } | undefined;
+  /** What the last sync has made the status of. Absent with `prompt-kubelet`. */
+  reported?: { readonly pod: BoundPod; readonly runtime: RuntimePod };
+  /** When the volumes that have failed may be tried again, on the monotonic clock. Absent with `prompt-kubelet`. */
+  volumeRetryAtMs?: number;
   /** What the pod occupies on the node; undefined until it is admitted. */
   reservation: Reservation | undefined;
   /** The resources allocated to its containers. */

@@ -183,7 +183,7 @@ export async function syncTerminatingPod(
     'terminating pod',
   );
   await stopAllContainers(state, before, { graceMs: state.graceMs, drain: deleted }, environment, signal);
-  probes.stop(uid);
+  probes.removePod(uid);
   const after = await readRuntimeState(state, environment);
   await network?.detachByCni(uid).catch((error: Error) => {
     const why = `failed to "KillPodSandbox" for "${uid}" with KillPodSandboxError: ${JSON.stringify(error.message)}`;

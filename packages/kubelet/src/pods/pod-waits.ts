@@ -1,7 +1,7 @@
-// The log's record of what a pod has waited for on this node.
+// The log's record of what a pod has waited for on this node, and its wait for the PLEG.
 import { logWait, type Wait, type WaitName } from '@wherry/daemon';
 import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
-import type { PodEnvironment, PodState } from './pod-environment.ts';
+import { orAborted, type PodEnvironment, type PodState } from './pod-environment.ts';
 
 type Host = Pick<PodEnvironment, 'clock' | 'logger'>;
 
@@ -9,6 +9,8 @@ export const STARTING: WaitName = { kind: 'delay', reason: 'the runtime started 
 export const NEXT_RELIST: WaitName = { kind: 'period', reason: "until the kubelet's next list of its containers" };
 /** The PLEG's period, and some time for its list. */
 const RELIST_MS_MAX = 1_500;
+/** A list that ended longer ago has not held up the sync. */
+const JUST_LISTED_MS = 100;
 
 export function logPodWait({ identity }: PodState, { logger }: Host, wait: Wait): void {
   logWait(logger, { ...wait, controller: 'kubelet', key: `${identity.namespace}/${identity.name}` });
@@ -43,4 +45,28 @@ export function logExits(state: PodState, host: Host, { containers }: RuntimePod
 export function noteExit(state: PodState, name: string, id: string): void {
   state.knownExits ??= new Map();
   state.knownExits.set(name, id);
+}
+
+/**
+ * Notes that a sync has ended. Upstream's worker reads the runtime's state from the PLEG's cache, so its next sync waits
+ * for a list that has begun since, which shows what this one has done.
+ * Upstream: pkg/kubelet/pod_workers.go, podWorkerLoop; pkg/kubelet/container/cache.go, GetNewerThan.
+ */
+export function expectNextList(state: PodState, { cache, clock, pacing }: PodEnvironment): void {
+  if (!pacing.isPrompt) {
+    state.nextList = { sinceMs: clock.monotonicMs(), endedAtMs: cache.noticed().then(() => clock.monotonicMs()) };
+  }
+}
+
+/** @throws the signal's reason */
+export async function waitForNextList(state: PodState, environment: PodEnvironment, stop: AbortSignal): Promise<void> {
+  const { nextList } = state;
+  if (nextList === undefined) {
+    return;
+  }
+  const endedAtMs = await orAborted(nextList.endedAtMs, stop);
+  state.nextList = undefined;
+  if (environment.clock.monotonicMs() - endedAtMs < JUST_LISTED_MS) {
+    logPodWait(state, environment, { ...NEXT_RELIST, kind: 'delay', ms: endedAtMs - nextList.sinceMs });
+  }
 }

@@ -36,9 +36,10 @@ import {
   reportTerminating,
   syncTerminatingPod,
 } from './pod-termination.ts';
+import { expectNextList, waitForNextList } from './pod-waits.ts';
+import { SyncQueue } from './queue/sync-queue.ts';
 import type { StaticPods } from './static-pods.ts';
-import { syncPod } from './sync-pod.ts';
-import { SyncQueue } from './sync-queue.ts';
+import { reportProbes, syncPod } from './sync-pod.ts';
 
 export interface PodWorkersOptions {
   readonly pods: PodSource;
@@ -87,6 +88,7 @@ export class PodWorkers {
       logger,
       scope: options.scope,
       concurrencyMax: options.podsMax * 2,
+      retryMs: (backoffMs) => environment.pacing.afterError(backoffMs),
       sync: (uid, stop) => this.#sync(uid, stop),
     });
   }
@@ -97,6 +99,15 @@ export class PodWorkers {
     // The worker of a terminating pod is busy until the last container stops, so the status is updated separately.
     if (state?.phase === 'terminating' && !state.isReporting) this.#report(state);
     this.#queue.wake(podUid);
+  }
+
+  /** The status of one of the pod's probes has changed. */
+  probeChanged(podUid: string): void {
+    const state = this.#states.get(podUid);
+    if (state?.phase === 'running') {
+      reportProbes(state, this.#environment);
+    }
+    this.wake(podUid);
   }
 
   #report(state: PodState): void {
@@ -275,6 +286,7 @@ export class PodWorkers {
     const state = this.#states.get(uid) ?? this.#orphan(uid);
     if (state === undefined) return undefined;
     if (state.phase === 'running') {
+      if (state.nextList !== undefined) await waitForNextList(state, this.#environment, stop);
       const outcome = await this.#run(state, stop);
       if (outcome !== undefined && outcome !== 'rejected') return outcome;
       state.phase = outcome === 'rejected' ? 'terminated' : 'terminating';
@@ -282,9 +294,12 @@ export class PodWorkers {
     if (state.phase === 'terminating') {
       // Reports the new observedGeneration, unless the final status comes first.
       if (!state.isReporting) this.#report(state);
+      if (state.nextList !== undefined) await waitForNextList(state, this.#environment, stop);
       await syncTerminatingPod(state, this.#environment, stop);
       state.phase = 'terminated';
+      expectNextList(state, this.#environment);
     }
+    if (state.nextList !== undefined) await waitForNextList(state, this.#environment, stop);
     await this.#syncTerminatedPod(state);
     return undefined;
   }
@@ -327,6 +342,8 @@ export class PodWorkers {
       throw error;
     } finally {
       record();
+      // Upstream waits for the volumes within one sync.
+      if (state.volumePaths !== undefined || state.volumeFailures === 0) expectNextList(state, this.#environment);
     }
   }
 

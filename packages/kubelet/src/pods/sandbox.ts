@@ -74,6 +74,11 @@ function sandboxSpec(
   };
 }
 
+/** Why the node cannot connect this pod yet. */
+export function networkProblemOf(pod: BoundPod, { network, runtime }: PodEnvironment): string | undefined {
+  return pod.spec?.hostNetwork === true ? undefined : (network?.problem ?? runtime.networkProblem);
+}
+
 /**
  * Creates a sandbox, then starts it and attaches its network in the background.
  * @param onRunning called with its ID and addresses before any container starts
@@ -86,7 +91,7 @@ export async function beginSandbox(
   onRunning: (id: string, ips: readonly string[]) => void,
   signal: AbortSignal,
 ): Promise<SandboxInUse | undefined> {
-  const { events, logger, network, counters } = environment;
+  const { events, logger, counters } = environment;
   const reportFailure = (error: unknown): void => {
     if (signal.aborted && error === signal.reason) return;
     counters.sandboxFailed();
@@ -97,8 +102,8 @@ export async function beginSandbox(
     logSyncError(logger, identityOf(pod), failure);
     events.pod(pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${message}`);
   };
-  const problem = network?.problem ?? environment.runtime.networkProblem;
-  if (problem !== undefined && pod.spec?.hostNetwork !== true) {
+  const problem = networkProblemOf(pod, environment);
+  if (problem !== undefined) {
     events.pod(pod, 'Warning', 'NetworkNotReady', `network is not ready: ${problem}`);
     logSyncError(logger, identityOf(pod), `network is not ready: ${problem}`);
     return undefined;

@@ -16,6 +16,10 @@ export interface StaticPodsOptions {
   /** Need not exist yet. */
   readonly path: string | undefined;
   readonly url?: string | undefined;
+  /** How often the path is read. Changes that inotify reports are seen at once. By default 20 s. */
+  readonly pathCheckMs?: number;
+  /** How often the URL is read. By default 20 s. */
+  readonly urlCheckMs?: number;
   readonly nodeName: string;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -26,8 +30,8 @@ export interface StaticPodChange {
   readonly object: BoundPod;
 }
 
-/** Upstream's --file-check-frequency and --http-check-frequency. Changes that inotify reports are seen at once. */
 const CHECK_MS = 20_000;
+const CHECK_MS_MIN = 1_000;
 const MISSING_CHECK_MS = 1_000;
 /** Editors write a file in several steps. */
 const SETTLE_MS = 100;
@@ -82,7 +86,7 @@ export class StaticPods {
 
   /** While the URL cannot be read, or has an invalid pod, its earlier pods stay. */
   async #followUrl(url: string, signal: AbortSignal): Promise<void> {
-    const { clock, logger, nodeName } = this.#options;
+    const { clock, logger, nodeName, urlCheckMs = CHECK_MS } = this.#options;
     do {
       try {
         const origin = { file: url, isUrl: true, nodeName, nowMs: clock.now() };
@@ -92,16 +96,19 @@ export class StaticPods {
         if (!signal.aborted) logger.warn({ err: error }, 'Failed to read pods from URL');
         if (this.#ofFiles !== undefined) this.#firstAttempt.resolve();
       }
-    } while (await pause(clock, CHECK_MS, signal));
+    } while (await pause(clock, Math.max(CHECK_MS_MIN, urlCheckMs), signal));
   }
 
   async #followPath(path: string, signal: AbortSignal): Promise<void> {
-    const { clock, logger } = this.#options;
+    const { clock, logger, pathCheckMs = CHECK_MS } = this.#options;
     while (!signal.aborted) {
       const round = new AbortController();
       const either = AbortSignal.any([signal, round.signal]);
       // The watch begins first, so that a change during the read is not missed.
-      const due = Promise.race([pause(clock, CHECK_MS, either), this.#changed(path, either)]);
+      const due = Promise.race([
+        pause(clock, Math.max(CHECK_MS_MIN, pathCheckMs), either),
+        this.#changed(path, either),
+      ]);
       try {
         await this.read();
       } catch (error) {

@@ -25,7 +25,6 @@ import { probeOf } from '../probes/plan/probe-state.ts';
 import { type RuntimePod, readySandbox } from '../runtime/plan/runtime-state.ts';
 import { type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
-import { AttachLimitExceeded, VolumeInProgress, VolumePending } from '../volumes/plan/volume-payload.ts';
 import { reportStart, type StartInputs, startContainer } from './container-starter.ts';
 import { computePodActions, type PodActions } from './plan/pod-actions.ts';
 import { withReported } from './plan/pod-status.ts';
@@ -34,33 +33,30 @@ import { podGraceSeconds, probeGraceSeconds } from './plan/termination.ts';
 import { computeStatus, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { killContainer, readRuntimeState, stopAllContainers } from './pod-termination.ts';
 import { logPodWait, NEXT_RELIST, STARTING, startPodWait } from './pod-waits.ts';
-import { beginSandbox, type SandboxInUse } from './sandbox.ts';
-import { logUnmountedVolumes, logVolumeFailure } from './sync-error.ts';
+import { beginSandbox, networkProblemOf, type SandboxInUse } from './sandbox.ts';
+import { syncVolumes, volumeRetryMs } from './sync-volumes.ts';
 
 export type SyncOutcome =
   /** The pod has reached a terminal phase, exceeded its deadline, or has no room for its volumes. */
   { readonly kind: 'terminated' } | { readonly kind: 'again'; readonly afterMs: number };
 
+/** Nothing is left for a later sync to do. */
+const NEVER = Number.POSITIVE_INFINITY;
 const SANDBOX_RETRY_MS = 2_000;
+/** Upstream's backOffOnTransientErrorPeriod. */
+const NETWORK_RETRY_MS = 1_000;
 const CLAIM_RETRY_MS_MIN = 1_000;
 const CLAIM_RETRY_MS_MAX = 30_000;
 const RESIZE_RETRY_MS = 10_000;
-const VOLUME_RETRY_MS_MIN = 500;
-const VOLUME_RETRY_MS_MAX = 122_000;
-/** A pending volume is retried more often, and causes an event only after several attempts. */
-const VOLUME_PENDING_MS_MAX = 2_000;
-const SILENT_PENDING_ATTEMPTS = 8;
 /** Exited containers kept for each name: the newest for its status, and one more for `logs --previous`. */
 const KEPT_PER_NAME = 2;
-/** Pods that refresh their volumes together may share API responses up to this age. */
-const SHARE_MS = 5_000;
 
 const ACTIVE_DEADLINE = {
   kind: 'delay',
   reason: 'the pod was active until its deadline',
   setting: 'activeDeadlineSeconds',
 } as const;
-const VOLUME_BACKOFF = { kind: 'retry', reason: 'the kubelet backed off before it mounted the volumes again' } as const;
+const NEXT_SANDBOX = { kind: 'retry', reason: "until the next attempt to create the pod's sandbox" } as const;
 
 export async function syncPod(
   state: PodState,
@@ -90,11 +86,22 @@ export async function syncPod(
   // Step 3: Compute the sandbox and container changes.
   const reported = withReported(pod, environment.status.get(state.identity.uid));
   const actions = computePodActions(reported, runtime, environment.probes);
-  const waits: number[] = [environment.resyncMs, ...(deadlineMs === undefined ? [] : [deadlineMs])];
   if (!isEmpty(actions)) logActions(state, pod, actions, environment);
-  waits.push(await executeActions(state, pod, runtime, actions, environment, signal));
+  const retryMs = await executeActions(state, pod, runtime, actions, environment, signal);
   if (state.termination !== undefined) return { kind: 'terminated' };
-  return { kind: 'again', afterMs: Math.min(...waits) };
+
+  const { pacing, resyncMs, needsResync } = environment;
+  const periodMs = needsResync?.(pod) === false ? NEVER : pacing.afterPeriod(resyncMs);
+  const leftMs = untilDeadline(pod, environment);
+  const afterMs = Math.min(retryMs, periodMs, leftMs === undefined ? NEVER : pacing.atDeadline(leftMs));
+  return { kind: 'again', afterMs };
+}
+
+/** Reports a probe's new status without waiting for the pod's next sync. Upstream: SetContainerReadiness. */
+export function reportProbes(state: PodState, environment: PodEnvironment): void {
+  if (state.reported !== undefined) {
+    reportStatus(state, state.reported.pod, state.reported.runtime, environment);
+  }
 }
 
 function podIpsOf(pod: BoundPod, runtime: RuntimePod, environment: PodEnvironment): readonly string[] {
@@ -116,7 +123,14 @@ function reportStatus(
   const next = computeStatus(pod, runtime, environment, { startFailures, pendingResize, resizeInProgress });
   // A terminal phase releases the pod's claims, so it is reported only after they are unprepared.
   const holdsClaims = pod.spec?.resourceClaims !== undefined && isPodTerminal({ status: next });
-  if (!holdsClaims) environment.status.set(pod, next);
+  if (environment.pacing.isPrompt) {
+    if (!holdsClaims) environment.status.set(pod, next);
+    return next.phase;
+  }
+  // Upstream keeps the previous phase until the pod's worker has stopped the sandbox: mergePodStatus.
+  const { phase: previous = 'Pending' } = environment.status.get(state.identity.uid) ?? pod.status ?? {};
+  environment.status.set(pod, isPodTerminal({ status: next }) ? { ...next, phase: previous } : next);
+  state.reported = { pod, runtime };
   return next.phase;
 }
 
@@ -208,19 +222,17 @@ async function executeActions(
     await environment.network?.release(state.identity.uid, runtime.sandboxes);
     // If there was nothing to kill, as for a damaged pod without containers, the next sync would plan the same.
     const hasChanged = runtime.sandboxes.length + runtime.containers.length > 0;
-    if (!actions.createSandbox) return hasChanged ? 0 : environment.resyncMs;
+    if (!actions.createSandbox) return hasChanged ? 0 : NEVER;
   }
   const now = await killContainers(state, pod, runtime, actions, environment, signal);
 
   // Step 5: Set up or refresh the volumes. A container that starts later than the pod gets current ConfigMaps and Secrets.
   const isLater = runtime.containers.length > 0 || state.startFailures.size > 0;
   if (isLater && containersToStart(actions).length > 0) state.changedAtMs = environment.clock.monotonicMs();
-  const volumes = await setUpVolumes(state, pod, environment);
-  if (volumes === undefined) {
-    const ms = volumeRetryMs(state);
-    logPodWait(state, environment, { ...VOLUME_BACKOFF, ms, leftMs: ms });
-    return ms;
-  }
+  const mounted = await syncVolumes(state, pod, environment, signal);
+  if (mounted.kind === 'waiting') return mounted.retryAfterMs;
+  const { volumes } = mounted;
+  environment.probes.addPod(pod);
 
   // Step 6: Resize the pod and its running containers.
   const isResizing = state.resizeInProgress !== undefined || actions.update.length > 0;
@@ -247,13 +259,18 @@ async function executeActions(
     ? await beginSandbox(pod, attempt, environment, onSandboxRunning, signal)
     : { id: actions.sandboxId ?? '', podIps: podIpsOf(pod, runtime, environment), runs: Promise.resolve(true) };
   begun(STARTING);
-  if (sandbox === undefined) return SANDBOX_RETRY_MS;
+  if (sandbox === undefined) return sandboxRetryMs(state, pod, environment);
 
   try {
     // Step 8: Start the ephemeral, init and regular containers, in this order.
     const inputs = { runtime: now, planned: runtime, volumes, sandbox };
     const waitMs = await startContainers(state, pod, actions, inputs, environment, signal);
-    if (!(await sandbox.runs)) return SANDBOX_RETRY_MS;
+    if (!(await sandbox.runs)) return sandboxRetryMs(state, pod, environment);
+    if (!environment.pacing.isPrompt) {
+      // Upstream leaves the new state, and the reason of a failed start, to the next sync.
+      await pruneContainers(now, environment);
+      return Math.min(waitMs, resizeWaitMs);
+    }
 
     // Step 9: Once the PLEG has seen the new state, report it and remove old containers.
     const noticed = startPodWait(state, environment);
@@ -270,6 +287,13 @@ async function executeActions(
   }
 }
 
+function sandboxRetryMs(state: PodState, pod: BoundPod, environment: PodEnvironment): number {
+  const backoffMs = networkProblemOf(pod, environment) === undefined ? undefined : NETWORK_RETRY_MS;
+  const ms = environment.pacing.afterError(SANDBOX_RETRY_MS, backoffMs);
+  logPodWait(state, environment, { ...NEXT_SANDBOX, ms, leftMs: ms });
+  return ms;
+}
+
 interface StartsInputs extends Pick<StartInputs, 'runtime' | 'planned' | 'volumes'> {
   readonly sandbox: SandboxInUse;
 }
@@ -283,7 +307,7 @@ async function startContainers(
   environment: PodEnvironment,
   signal: AbortSignal,
 ): Promise<number> {
-  const waits = [environment.resyncMs];
+  const waits = [NEVER];
   for (const name of containersToStart(actions)) {
     signal.throwIfAborted();
     const container = containerNamed(pod, name);
@@ -302,7 +326,7 @@ async function startContainers(
     reportStart(state, pod, name, environment);
     if (outcome.kind === 'failed') {
       waits.push(outcome.retryAfterMs);
-    } else if (actions.startInit.includes(name)) {
+    } else if (actions.startInit.includes(name) && environment.pacing.isPrompt) {
       // Sync again at once, to plan what follows the init container.
       waits.push(0);
     }
@@ -347,7 +371,7 @@ async function resize(
   actions: PodActions,
   environment: PodEnvironment,
 ): Promise<number> {
-  const { events, resyncMs } = environment;
+  const { events, pacing } = environment;
   // A resize that was allocated since this sync began is left to the next.
   const isCurrent = () => state.allocation === undefined || allocatedPod(pod, state.allocation) === pod;
 
@@ -361,7 +385,7 @@ async function resize(
     if (known?.error !== error.message) {
       events.pod(pod, 'Warning', 'ResizeError', resizeMessage('error', pod, state.resizeInProgress));
     }
-    return RESIZE_RETRY_MS;
+    return pacing.afterError(RESIZE_RETRY_MS);
   }
 
   if (state.resizeInProgress !== undefined && isCurrent()) {
@@ -369,7 +393,7 @@ async function resize(
     events.pod(pod, 'Normal', 'ResizeCompleted', resizeMessage('completed', pod, { generation }));
     state.resizeInProgress = undefined;
   }
-  return resyncMs;
+  return NEVER;
 }
 
 /** Grows the pod's cgroup before the containers' and shrinks it after them, so it is never the smaller one. */
@@ -398,42 +422,6 @@ async function resizeInOrder(actions: PodActions, runtime: Runtime): Promise<voi
   if (podResize !== undefined) await runtime.resizePod(sandboxId, podResize.after);
 }
 
-/** Sets up or refreshes the pod's volumes. Undefined while they are not ready. */
-async function setUpVolumes(
-  state: PodState,
-  pod: BoundPod,
-  environment: PodEnvironment,
-): Promise<HostVolumes | undefined> {
-  const { clock, volumes, events, logger } = environment;
-  const isFirst = state.volumePaths === undefined && state.volumeFailures === 0;
-  const notOlderThanMs = Math.max(state.changedAtMs, isFirst ? 0 : clock.monotonicMs() - SHARE_MS);
-  const { ready, failures } = await volumes.setUp(pod, notOlderThanMs);
-
-  const overLimit = failures.find(({ cause }) => cause instanceof AttachLimitExceeded);
-  if (overLimit !== undefined) {
-    const reason = 'VolumeAttachmentLimitExceeded';
-    const message = `Node has reached its volume attachment limit, rejecting pod. ${overLimit.message}`;
-    events.pod(pod, 'Warning', reason, message);
-    environment.counters.rejected(reason);
-    state.termination ??= { reason, message: `Pod was rejected: ${message}` };
-    return undefined;
-  }
-
-  for (const error of failures) {
-    if (error.cause instanceof VolumeInProgress) continue;
-    const isEventDue = !(error instanceof VolumePending) || state.volumeFailures >= SILENT_PENDING_ATTEMPTS;
-    logVolumeFailure(logger, state.identity, error, isEventDue);
-    if (isEventDue) events.pod(pod, 'Warning', 'FailedMount', error.message);
-  }
-
-  state.volumesPending = failures.every((error) => error instanceof VolumePending);
-  state.volumeFailures = failures.length === 0 ? 0 : state.volumeFailures + 1;
-  if (state.volumePaths === undefined && hasWaitedForVolumes(state)) logUnmountedVolumes(logger, pod, ready);
-  if (failures.length === 0) state.volumePaths = ready;
-  else if (state.volumePaths !== undefined) state.volumePaths = new Map([...state.volumePaths, ...ready]);
-  return state.volumePaths;
-}
-
 /** @returns whether the claims are prepared */
 async function prepareClaims(
   state: PodState,
@@ -452,17 +440,6 @@ async function prepareClaims(
     events.pod(pod, 'Warning', 'FailedPrepareDynamicResources', message);
     return false;
   }
-}
-
-/** True about every two minutes, which is how long upstream's sync waits for volumes before it fails. */
-function hasWaitedForVolumes(state: PodState): boolean {
-  const attempts = Math.ceil(VOLUME_RETRY_MS_MAX / volumeRetryMs(state));
-  return state.volumeFailures > SILENT_PENDING_ATTEMPTS && state.volumeFailures % attempts === 0;
-}
-
-function volumeRetryMs(state: PodState): number {
-  const maxMs = state.volumesPending ? VOLUME_PENDING_MS_MAX : VOLUME_RETRY_MS_MAX;
-  return exponentialBackoffMs(VOLUME_RETRY_MS_MIN, maxMs, state.volumeFailures - 1);
 }
 
 /** Removes old exited containers and dead sandboxes. */

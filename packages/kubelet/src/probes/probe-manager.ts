@@ -2,7 +2,7 @@
 // Upstream: pkg/kubelet/prober/prober_manager.go.
 
 import { allContainers, type BoundPod, type Container, isConditionTrue, objectKey, type Probe } from '@wherry/api';
-import { type Clock, type Logger, logWait, pause, type Random, type Scope } from '@wherry/daemon';
+import { type Clock, type Logger, logWait, type Random, type Scope } from '@wherry/daemon';
 import type { PodEvents } from '../apiclient/pod-events.ts';
 import { everyStatus } from '../podspec/pod-containers.ts';
 import type { Family } from '../prometheus/exposition.ts';
@@ -18,8 +18,10 @@ import {
   probeOf,
   probeTiming,
 } from './plan/probe-state.ts';
-import type { ProbeKind, ProbeStatus, ProbeStatuses } from './plan/probe-status.ts';
+import { type ProbeKind, type ProbeStatus, type ProbeStatuses, probeKinds } from './plan/probe-status.ts';
 import { type ProbeTimes, probeWaits, withRun } from './plan/probe-waits.ts';
+import { ProbeSchedule } from './probe-schedule.ts';
+import { ProbeTickers } from './probe-tickers.ts';
 import type { RunProbe } from './prober.ts';
 
 export interface ProbeManagerOptions {
@@ -29,7 +31,9 @@ export interface ProbeManagerOptions {
   readonly random: Random;
   readonly logger: Logger;
   readonly scope: Scope;
-  /** As upstream, each sync of a pod also runs the readiness probes of its containers that are not ready. */
+  /** The mitigation `prompt-kubelet`: a container's first probe runs as soon as its initial delay is over. */
+  readonly isPrompt: boolean;
+  /** Each sync of a pod also runs the readiness probes of its containers that are not ready. Without `isPrompt` it always does. */
   readonly probesOnSync?: boolean | undefined;
   /** Called when a probe's status changes, so that the pod is synced. */
   readonly onStatusChange: (podUid: string) => void;
@@ -45,15 +49,13 @@ interface Worker {
   podIp: string;
   state: ProbeState;
   times: ProbeTimes;
-  /** Whether the pod was synced since a sync last caused a probe. */
-  wasSynced?: boolean;
+  readonly schedule: ProbeSchedule;
   /** Number of results, by upstream's `result` label. */
   readonly resultCounts: Map<string, number>;
   /** Stops the worker's loop. Undefined while no loop runs, because the result cannot change. */
   controller: AbortController | undefined;
 }
 
-const kinds: readonly ProbeKind[] = ['startup', 'readiness', 'liveness'];
 const labels: Readonly<Record<ProbeKind, string>> = {
   startup: 'Startup',
   readiness: 'Readiness',
@@ -66,18 +68,20 @@ const resultLabels: Readonly<Record<ProbeResult['kind'], string>> = {
 };
 /** A kubelet younger than this may have adopted running containers, and spreads their first probes. */
 const FRESH_KUBELET_MS = 10_000;
-/** Upstream's syncs of one pod are at least one relist apart. */
-const SYNC_GAP_MS = 1_000;
+/** With `isPrompt`, how often a probe looks whether the startup probe of its container has passed. */
+const STARTUP_CHECK_MS = 200;
 
 export class ProbeManager implements ProbeStatuses {
   readonly #options: ProbeManagerOptions;
   readonly #bornAtMs: number;
+  readonly #tickers: ProbeTickers | undefined;
   readonly #workers = new Map<string, Worker>();
   readonly #byPod = new Map<string, Set<string>>();
 
   constructor(options: ProbeManagerOptions) {
     this.#options = options;
     this.#bornAtMs = options.clock.now();
+    this.#tickers = options.isPrompt ? undefined : new ProbeTickers(options.clock, options.random);
     options.scope.signal.addEventListener('abort', () => {
       for (const { controller } of this.#workers.values()) controller?.abort(options.scope.signal.reason);
     });
@@ -112,6 +116,17 @@ export class ProbeManager implements ProbeStatuses {
     return [{ name: 'prober_probe_total', help, type: 'counter', samples }];
   }
 
+  /** Starts the timers of the pod's probes. */
+  addPod(pod: BoundPod): void {
+    this.#tickers?.add(pod);
+  }
+
+  /** Stops the pod's probes and their timers. */
+  removePod(podUid: string): void {
+    this.stop(podUid);
+    this.#tickers?.remove(podUid);
+  }
+
   /** Starts workers for running containers and stops all others. */
   sync(pod: BoundPod, runtime: RuntimePod, podIp: string): void {
     const uid = runtime.uid;
@@ -119,7 +134,7 @@ export class ProbeManager implements ProbeStatuses {
     for (const container of allContainers(pod.spec)) {
       const latest = latestContainer(runtime, container.name);
       if (latest?.phase !== 'running') continue;
-      for (const kind of kinds) {
+      for (const kind of probeKinds) {
         const probe = probeOf(container, kind);
         if (probe === undefined) continue;
         const key = `${kind} ${latest.id}`;
@@ -153,29 +168,46 @@ export class ProbeManager implements ProbeStatuses {
     latest: RuntimeContainer,
   ): void {
     const { kind, probe, pod } = target;
-    const { clock, random } = this.#options;
-    const runningForMs = clock.now() - (latest.startedAtMs ?? latest.createdAtMs);
+    const { clock, random, isPrompt } = this.#options;
+    const startedAtMs = latest.startedAtMs ?? latest.createdAtMs;
+    const runningForMs = clock.now() - startedAtMs;
+    const timing = probeTiming(probe);
+    const isAdopted = isPrompt && clock.now() - this.#bornAtMs < FRESH_KUBELET_MS && runningForMs > FRESH_KUBELET_MS;
+    // Upstream reads the start from the pod's status, which has whole seconds.
+    const roundedOffMs = isPrompt ? 0 : startedAtMs % 1000;
+    const firstDelayMs = firstProbeDelayMs(timing, runningForMs + roundedOffMs, isAdopted, random.next());
+    const ticker = this.#tickers?.of(latest.podUid, kind, target.container.name, timing.periodMs);
+    const schedule = new ProbeSchedule({
+      clock,
+      periodMs: timing.periodMs,
+      firstAtMs: clock.monotonicMs() + firstDelayMs,
+      ticker,
+      hasTriggers: this.#runsOnSync(kind),
+    });
     const worker: Worker = {
       ...target,
       podUid: latest.podUid,
       containerId: latest.id,
       state: initialProbeState(kind, reportedStatus(pod, kind, latest.id)),
-      times: { containerStartedMs: clock.monotonicMs() - runningForMs },
+      times: { containerStartedMs: clock.monotonicMs() - runningForMs, firstTickFromMs: ticker && clock.monotonicMs() },
+      schedule,
       resultCounts: new Map(),
       controller: undefined,
     };
     this.#workers.set(key, worker);
     const keys = this.#byPod.get(latest.podUid) ?? new Set<string>();
     this.#byPod.set(latest.podUid, keys.add(key));
-    const timing = probeTiming(probe);
-    const isAdopted = clock.now() - this.#bornAtMs < FRESH_KUBELET_MS && runningForMs > FRESH_KUBELET_MS;
-    this.#run(worker, firstProbeDelayMs(timing, runningForMs, isAdopted, random.next()));
+    this.#run(worker, firstDelayMs);
+    if (ticker !== undefined) {
+      this.#runOnSync(worker);
+    }
   }
 
   /** The pod's annotations may have changed a simulated result, so an idle worker probes again. */
   #continue(worker: Worker, pod: BoundPod, podIp: string): void {
     const changed = worker.pod !== pod;
-    Object.assign(worker, { pod, podIp, wasSynced: true });
+    Object.assign(worker, { pod, podIp });
+    this.#runOnSync(worker);
     if (changed && worker.controller === undefined && !worker.state.stopped) this.#run(worker, 0);
   }
 
@@ -200,27 +232,24 @@ export class ProbeManager implements ProbeStatuses {
 
   async #loop(worker: Worker, firstDelayMs: number, signal: AbortSignal): Promise<void> {
     const timing = probeTiming(worker.probe);
+    const heldMs = this.#options.isPrompt ? Math.min(timing.periodMs, STARTUP_CHECK_MS) : timing.periodMs;
     let waitMs = firstDelayMs;
-    while (!worker.state.stopped && Number.isFinite(waitMs) && (await this.#waitForTurn(worker, waitMs, signal))) {
+    while (!worker.state.stopped && Number.isFinite(waitMs) && (await worker.schedule.turn(waitMs, signal))) {
       const held = worker.kind !== 'startup' && !this.#hasStarted(worker);
-      // A container that has just started up should not wait a whole period for its readiness.
-      waitMs = held ? Math.min(timing.periodMs, 200) : await this.#probeOnce(timing, worker, signal);
+      waitMs = held ? heldMs : await this.#probeOnce(timing, worker, signal);
     }
   }
 
-  /** @returns false if the signal has aborted */
-  async #waitForTurn(worker: Worker, waitMs: number, signal: AbortSignal): Promise<boolean> {
-    const { clock, probesOnSync } = this.#options;
-    const hasFailed = worker.resultCounts.size > 0 && worker.state.status !== 'success';
-    const isEager = probesOnSync === true && worker.kind === 'readiness' && hasFailed;
-    let leftMs = waitMs;
-    for (; isEager && leftMs > SYNC_GAP_MS; leftMs -= SYNC_GAP_MS) {
-      if (!(await pause(clock, SYNC_GAP_MS, signal))) return false;
-      if (!worker.wasSynced) continue;
-      worker.wasSynced = false;
-      return true;
+  #runsOnSync(kind: ProbeKind): boolean {
+    const { isPrompt, probesOnSync } = this.#options;
+    return kind === 'readiness' && (!isPrompt || probesOnSync === true);
+  }
+
+  /** Upstream: UpdatePodStatus. */
+  #runOnSync(worker: Worker): void {
+    if (this.#runsOnSync(worker.kind) && worker.state.status !== 'success' && this.#hasStarted(worker)) {
+      worker.schedule.trigger();
     }
-    return pause(clock, leftMs, signal);
   }
 
   #hasStarted(worker: Worker): boolean {

@@ -44,7 +44,7 @@ export function kubeletSpec(settings: ClusterSettings, node: SimulatedNode, rout
       const transport = simulatedTransport(host, apiAddress(settings), identity, 'kubelet');
       const closeIdleConnections = () => transport.closeIdleConnections?.();
       const clients = { ...kubeletClients(new ApiClient(transport), flags, host), closeIdleConnections };
-      const adapters = { ...machineAdapters(host, clients.client, node, routes), ...clients };
+      const adapters = { ...machineAdapters(host, clients.client, node, routes, flags['sync-frequency']), ...clients };
       await runKubelet(flags, config, adapters, async (serving) =>
         serveKubeletPort(host, serving, [node.ip], flags.port),
       );

@@ -24,7 +24,7 @@ import type { SimulatedHost } from '../process/process.ts';
 import type { SimulatedNode } from './node.ts';
 import type { Origin, Routes } from './routes.ts';
 import { NODE_CPU_MILLIS, NODE_MEMORY_BYTES } from './sandbox.ts';
-import { fileValues, mountsOf, simulatedVolumes } from './volumes.ts';
+import { fileValues, hasChangingVolume, mountsOf, simulatedVolumes } from './volumes.ts';
 
 export const machine: MachineInfo = {
   cpuMillis: NODE_CPU_MILLIS,
@@ -51,6 +51,7 @@ export function machineAdapters(
   client: ApiClient,
   node: SimulatedNode,
   routes: Routes,
+  syncFrequencyMs: number,
 ): KubeletAdapters {
   const runtime = seenBy(host, node.runtime);
   const base = { ...host, client, runtime };
@@ -101,6 +102,8 @@ export function machineAdapters(
         ...hollowServices,
         ...services,
         relistMs: RELIST_MS,
+        resyncMs: syncFrequencyMs,
+        needsResync: hasChangingVolume,
         // A hook of a container without a program succeeds, as on a hollow node.
         httpGet: (request, signal) =>
           (node.runtime.notSimulatedAt(request.host) === undefined ? sockets : hollowServices).httpGet(request, signal),

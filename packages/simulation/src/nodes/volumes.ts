@@ -1,7 +1,6 @@
 // The volumes of a simulated node: the counterpart of the kubelet's `DiskVolumes` and `volumeMounts`.
 import { type BoundPod, resources, type Volume as VolumeSpec } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import type { Clock, Logger } from '@wherry/daemon';
 import { getOrInsert } from '@wherry/formats';
 import {
   ContainerConfigError,
@@ -17,9 +16,6 @@ import {
 import type { VolumeMount } from '../containers/container-files.ts';
 import { directory, file, Volume } from '../containers/volume.ts';
 import { resolvePath } from '../sh/files.ts';
-
-/** The kubelet's `--sync-frequency`, at which it brings ConfigMaps and Secrets up to date. */
-const REFRESH_MS = 60_000;
 
 /** A node's volumes, which outlive its kubelet. */
 export class NodeDisk {
@@ -89,25 +85,13 @@ interface VolumeSources {
   readonly disk: NodeDisk;
   readonly payloads: Parameters<typeof volumePayload>[2];
   readonly client: ApiClient;
-  readonly clock: Clock;
-  readonly logger: Logger;
 }
 
 export function simulatedVolumes(sources: VolumeSources, onTearDown: (podUid: string) => void): typeof hollowVolumes {
-  const { disk, clock, logger } = sources;
-  const timers = new Map<string, ReturnType<Clock['setTimer']>>();
+  const { disk } = sources;
   const setUp = async (pod: BoundPod, notOlderThanMs: number) => {
-    const { uid } = pod.metadata;
     const { asFiles } = volumeUse(pod);
     const volumes = (pod.spec?.volumes ?? []).filter(({ name }) => asFiles.has(name));
-    timers.get(uid)?.cancel();
-    // Only these can change unnoticed, so the other pods need no periodic sync.
-    if (volumes.some((volume) => !isTokenVolume(volume) && hasPayload(volume))) {
-      const timer = clock.setTimer(REFRESH_MS, () => {
-        void refresh(pod);
-      });
-      timers.set(uid, timer);
-    }
     const failures: ReturnType<typeof setUpFailure>[] = [];
     for (const volume of volumes) {
       await setUpVolume(pod, volume, sources, notOlderThanMs).catch((cause) =>
@@ -116,24 +100,19 @@ export function simulatedVolumes(sources: VolumeSources, onTearDown: (podUid: st
     }
     return { ready: new Map(), failures };
   };
-  const refresh = async (pod: BoundPod): Promise<void> => {
-    const { failures } = await setUp(pod, clock.monotonicMs());
-    for (const err of failures) logger.warn({ err, pod: pod.metadata.name }, 'Operation for volume failed');
-  };
-  const release = async (podUid: string): Promise<void> => {
-    timers.get(podUid)?.cancel();
-    timers.delete(podUid);
-  };
   return {
     ...hollowVolumes,
     setUp,
-    release,
     async tearDown(podUid) {
-      await release(podUid);
       disk.removePod(podUid);
       onTearDown(podUid);
     },
   };
+}
+
+/** Only such a volume can change unnoticed, so the other pods need no periodic sync. */
+export function hasChangingVolume(pod: BoundPod): boolean {
+  return (pod.spec?.volumes ?? []).some((volume) => !isTokenVolume(volume) && hasPayload(volume));
 }
 
 /** The volume that admission gives every pod. */

@@ -58,8 +58,8 @@ describe('recoveredPod', () => {
       }),
     );
     expect(pod?.containers).toMatchObject([
-      { id: 'new', attempt: 2, backoffMs: 20_000, phase: 'running' },
-      { id: 'old', attempt: 1, backoffMs: 10_000, phase: 'exited', exitCode: 3, finishedAtMs: ms(4) },
+      { id: 'new', attempt: 2, phase: 'running' },
+      { id: 'old', attempt: 1, phase: 'exited', exitCode: 3, finishedAtMs: ms(4) },
     ]);
   });
 
@@ -68,7 +68,7 @@ describe('recoveredPod', () => {
     const waiting = { reason: 'CrashLoopBackOff' };
     const status = { containerID: 'hollow://x', restartCount: 3, state: { waiting }, lastState: { terminated } };
     expect(recoveredPod(podOf(status))?.containers).toMatchObject([
-      { id: 'x', attempt: 3, backoffMs: 40_000, phase: 'exited', exitCode: 1 },
+      { id: 'x', attempt: 3, phase: 'exited', exitCode: 1 },
     ]);
   });
 

@@ -6,21 +6,14 @@ import {
   type ContainerStatus,
   isPodTerminal,
 } from '@wherry/api';
-import { exponentialBackoffMs, parseApiTime, withoutUndefined } from '@wherry/formats';
+import { parseApiTime, withoutUndefined } from '@wherry/formats';
 import { podGraceSeconds } from '../../pods/plan/termination.ts';
 import { containerHash } from '../../podspec/container-hash.ts';
 import { everyContainer, everyStatus } from '../../podspec/pod-containers.ts';
-import { defaultBackoff } from '../../runtime/plan/backoff.ts';
 import type { RuntimeContainer, RuntimePod } from '../../runtime/plan/runtime-state.ts';
 
 function bareId(containerId: string): string {
   return containerId.slice(containerId.indexOf('://') + 3);
-}
-
-/** The back-off that was in force when this attempt began. */
-function backoffBefore(attempt: number): number {
-  if (attempt === 0) return 0;
-  return exponentialBackoffMs(defaultBackoff.initialMs, defaultBackoff.maxMs, attempt - 1);
 }
 
 function ended(base: RuntimeContainer, terminated: ContainerStateTerminated): RuntimeContainer {
@@ -56,11 +49,11 @@ function recoveredContainers(
     image: status.image,
     imageId: status.imageID,
     sandboxId,
-    backoffMs: backoffBefore(restartCount),
+    backoffMs: 0,
     graceSeconds: podGraceSeconds(pod),
   };
   const before = lastState?.terminated;
-  const previous = { ...base, attempt: restartCount - 1, backoffMs: backoffBefore(restartCount - 1) };
+  const previous = { ...base, attempt: restartCount - 1 };
   if (state?.running !== undefined) {
     const startedAtMs = parseApiTime(state.running.startedAt) ?? base.createdAtMs;
     const now: RuntimeContainer = { ...base, phase: 'running', createdAtMs: startedAtMs, startedAtMs };

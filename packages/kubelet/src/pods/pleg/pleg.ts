@@ -64,16 +64,16 @@ export class Pleg extends PodCache {
   }
 
   /** Waits for the end of a relist that begins after this call. */
-  noticed(signal: AbortSignal): Promise<void> {
+  noticed(signal?: AbortSignal): Promise<void> {
     return new Promise((resolve) => {
       const proceed = () => {
         this.#waiting.delete(proceed);
-        signal.removeEventListener('abort', proceed);
+        signal?.removeEventListener('abort', proceed);
         resolve();
       };
       this.#waiting.add(proceed);
-      signal.addEventListener('abort', proceed);
-      if (signal.aborted) proceed();
+      signal?.addEventListener('abort', proceed);
+      if (signal?.aborted) proceed();
     });
   }
 
@@ -85,12 +85,16 @@ export class Pleg extends PodCache {
     this.#listedAtMs = startedAtMs;
     for (const [uid, pod] of new Map([...this.#records, ...listed])) {
       const current = listed.get(uid);
-      if (fingerprint(current) === fingerprint(this.#records.get(uid))) continue;
+      const previous = this.#records.get(uid);
+      if (fingerprint(current) === fingerprint(previous)) continue;
       // The record stays as it is if the inspection fails, so the next relist tries again.
       if (!(await this.#inspect(pod))) continue;
       if (current === undefined) this.#records.delete(uid);
       else this.#records.set(uid, current);
-      this.options.onChange(uid);
+      // A wake during a sync causes another, so a pod that starts is synced twice, a list apart.
+      for (let events = eventCount(previous, current); events > 0; events--) {
+        this.options.onChange(uid);
+      }
     }
     for (const proceed of waiting) proceed();
   }
@@ -115,4 +119,29 @@ export class Pleg extends PodCache {
       logger.warn({ err: error }, 'Container runtime sanity check failed');
     }
   }
+}
+
+/**
+ * How many sandboxes and containers have started or died between two lists. The removal of a dead one is no reason for a
+ * sync, unless nothing is left of the pod.
+ * Upstream: pkg/kubelet/pleg/generic.go, generateEvents; pkg/kubelet/kubelet.go, isSyncPodWorthy.
+ */
+function eventCount(previous: RuntimePod | undefined, current: RuntimePod | undefined): number {
+  const before = phasesOf(previous);
+  const after = phasesOf(current);
+  const changed = [...after].filter(([id, phase]) => phase !== 'created' && phase !== before.get(id));
+  const lost = [...before].filter(([id, phase]) => phase !== 'exited' && !after.has(id));
+  const count = changed.length + lost.length;
+  return previous === undefined || current === undefined ? Math.max(1, count) : count;
+}
+
+function phasesOf(pod: RuntimePod | undefined): ReadonlyMap<string, string> {
+  const phases = new Map<string, string>();
+  for (const { id, ready } of pod?.sandboxes ?? []) {
+    phases.set(id, ready ? 'running' : 'exited');
+  }
+  for (const { id, phase } of pod?.containers ?? []) {
+    phases.set(id, phase);
+  }
+  return phases;
 }

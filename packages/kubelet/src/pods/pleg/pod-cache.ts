@@ -43,7 +43,7 @@ export abstract class PodCache {
   /** Follows the runtime until the scope closes. */
   abstract start(): void;
   /** Resolves when the kubelet may know of what it has just done in the runtime. */
-  abstract noticed(signal: AbortSignal): Promise<void>;
+  abstract noticed(signal?: AbortSignal): Promise<void>;
 
   get(uid: string): RuntimePod | undefined {
     return this.#pods.get(uid);

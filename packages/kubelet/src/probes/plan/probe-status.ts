@@ -2,6 +2,7 @@
 // Upstream: pkg/kubelet/prober/results/results_manager.go.
 
 export type ProbeKind = 'startup' | 'readiness' | 'liveness';
+export const probeKinds: readonly ProbeKind[] = ['startup', 'readiness', 'liveness'];
 export type ProbeStatus = 'success' | 'failure';
 
 /** Each method returns undefined if the container has no such probe, or its status is not known yet. */

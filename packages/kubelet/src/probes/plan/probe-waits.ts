@@ -3,10 +3,32 @@ import type { Wait } from '@wherry/daemon';
 import type { ProbeTiming } from './probe-state.ts';
 import type { ProbeKind } from './probe-status.ts';
 
+/** They are written out, since the table of upstream's waits names them. */
+const reasons = {
+  startup: {
+    delay: 'the first startup probe was delayed',
+    period: 'until the next startup probe',
+    run: 'the startup probe ran',
+  },
+  readiness: {
+    delay: 'the first readiness probe was delayed',
+    period: 'until the next readiness probe',
+    run: 'the readiness probe ran',
+  },
+  liveness: {
+    delay: 'the first liveness probe was delayed',
+    period: 'until the next liveness probe',
+    run: 'the liveness probe ran',
+  },
+} as const;
+const FIRST_TICK = "until the first tick of the probe's timer";
+
 /** When a probe ran, on the monotonic clock. */
 export interface ProbeTimes {
   /** The container's start, until the status has changed once. */
   readonly containerStartedMs?: number | undefined;
+  /** When the kubelet learned of that start, if the first run had to wait for a tick. */
+  readonly firstTickFromMs?: number | undefined;
   /** The first run, or the last change of the status. */
   readonly sinceMs?: number | undefined;
   /** The last run that had another result than the latest. */
@@ -35,14 +57,19 @@ export function probeWaits(
   const field = `${kind}Probe`;
   const waits: Wait[] = [];
   if (containerStartedMs !== undefined) {
-    const reason = `the first ${kind} probe was delayed`;
-    const period = between(containerStartedMs, Math.min(sinceMs, containerStartedMs + timing.initialDelayMs));
-    waits.push({ kind: 'delay', reason, setting: `${field}.initialDelaySeconds`, ...period });
+    const reason = reasons[kind].delay;
+    const allowedMs = Math.min(sinceMs, containerStartedMs + timing.initialDelayMs);
+    const delay = between(containerStartedMs, allowedMs);
+    waits.push({ kind: 'delay', reason, setting: `${field}.initialDelaySeconds`, ...delay });
+    if (times.firstTickFromMs !== undefined) {
+      const period = between(Math.max(allowedMs, times.firstTickFromMs), sinceMs);
+      waits.push({ kind: 'period', reason: FIRST_TICK, setting: `${field}.periodSeconds`, ...period });
+    }
   }
   if (otherResultMs !== undefined) {
     const before = `the container ${result === 'success' ? 'failed' : 'passed'} its ${kind} probe`;
     waits.push({ kind: 'period', reason: before, ...between(sinceMs, otherResultMs) });
-    const reason = `until the next ${kind} probe`;
+    const reason = reasons[kind].period;
     waits.push({ kind: 'period', reason, setting: `${field}.periodSeconds`, ...between(otherResultMs, sameResultMs) });
   }
   const threshold = result === 'success' ? timing.successThreshold : timing.failureThreshold;
@@ -52,7 +79,7 @@ export function probeWaits(
           `${threshold} ${kind} probes in a row had to ${result === 'success' ? 'pass' : 'fail'}`,
           `${result}Threshold × periodSeconds`,
         ]
-      : [`the ${kind} probe ran`, 'timeoutSeconds'];
+      : [reasons[kind].run, 'timeoutSeconds'];
   waits.push({ kind: 'delay', reason, setting: `${field}.${setting}`, ...between(sameResultMs, nowMs) });
   return waits;
 }

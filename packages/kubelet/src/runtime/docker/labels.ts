@@ -16,6 +16,7 @@ const NODE_LABEL = 'io.wherry.node';
 const ROLE_LABEL = 'io.wherry.role';
 const ATTEMPT_LABEL = 'io.wherry.attempt';
 const SPEC_HASH_LABEL = 'io.wherry.spec-hash';
+/** Only releases up to 0.6 act on it. */
 const BACKOFF_LABEL = 'io.wherry.backoff-ms';
 /** One address, or two separated by a comma. */
 const POD_IP_LABEL = 'io.wherry.pod-ip';

@@ -1,5 +1,4 @@
-// Exponential back-off without state: the caller keeps the entry. For crashes it is a container label, so the back-off
-// survives a kubelet restart.
+// Exponential back-off without state: the caller keeps the entry.
 // Upstream: staging/src/k8s.io/client-go/util/flowcontrol/backoff.go.
 
 /** Crash and image pull back-off: 10 s, doubling, at most 5 min; forgotten after 10 min without failure. */

@@ -9,6 +9,8 @@ export interface SyncQueueOptions {
   readonly scope: Scope;
   /** Maximum of concurrent syncs; further pods wait in order. */
   readonly concurrencyMax: number;
+  /** The delay after a sync that has thrown. By default it is `backoffMs`, which grows from 0.5 to 10 s. */
+  readonly retryMs?: (backoffMs: number) => number;
   /**
    * Syncs a pod, and is retried with back-off if it throws.
    * @returns milliseconds until the next sync; undefined or Infinity to wait for a wake
@@ -81,7 +83,8 @@ export class SyncQueue {
       entry.failures = 0;
     } catch (error) {
       rethrowBrokenInvariant(error);
-      afterMs = exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, entry.failures);
+      const backoffMs = exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, entry.failures);
+      afterMs = this.#options.retryMs?.(backoffMs) ?? backoffMs;
       entry.failures++;
       if (!signal.aborted) {
         const { logger } = this.#options;

@@ -1,0 +1,158 @@
+// A kubelet without mitigations, on a virtual clock.
+import { seededRandom, VirtualClock } from '@wherry/daemon';
+import { expect, onTestFinished, test } from 'vitest';
+import { hollowAdapters, hollowVolumes } from '../hollow/adapters.ts';
+import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
+import { containerOf, isReady, podOf, putPod, startTestKubelet, statusOf } from '../testing/test-kubelet.ts';
+
+const STEP_MS = 50;
+const hollow = (settings) =>
+  Object.fromEntries(Object.entries(settings).map(([name, value]) => [`hollow.wherry.io/${name}`, value]));
+const probe = (fields = {}) => ({ tcpSocket: { port: 80 }, ...fields });
+const withVolume = {
+  spec: { volumes: [{ name: 'v' }] },
+  container: { volumeMounts: [{ name: 'v', mountPath: '/v' }] },
+};
+
+/** The PLEG lists at whole seconds, and the node is ready 100 ms after one. */
+async function startNode({ mitigations = [], services = {}, ageMs = 20_100 } = {}) {
+  const clock = new VirtualClock();
+  const runtime = new HollowRuntime({ clock, random: seededRandom(1) });
+  const startServices = async (parts) => ({
+    ...(await hollowAdapters(runtime, { clock }).startServices(parts)),
+    ...services,
+  });
+  const node = await startTestKubelet({
+    runtime,
+    adapters: { clock, mitigations: new Set(mitigations), startServices },
+  });
+  const pass = async (ms) => {
+    for (let passedMs = 0; passedMs < ms; passedMs += STEP_MS) {
+      await clock.advance(STEP_MS);
+      await new Promise(setImmediate);
+    }
+  };
+  onTestFinished(async () => {
+    // The kubelet's end waits for timers that no signal cancels.
+    await Promise.all([node[Symbol.asyncDispose](), pass(1_000)]);
+  });
+  const secondsUntil = async (holds) => {
+    const startMs = clock.monotonicMs();
+    while (!holds()) {
+      expect(clock.monotonicMs() - startMs).toBeLessThan(200_000);
+      await pass(STEP_MS);
+    }
+    return Math.round((clock.monotonicMs() - startMs) / 1000);
+  };
+  await pass(ageMs);
+  return { api: node.api, clock, pass, secondsUntil };
+}
+
+const bothModes = (upstream, prompt) => [
+  { mitigations: [], seconds: upstream },
+  { mitigations: ['prompt-kubelet'], seconds: prompt },
+];
+
+test.each(bothModes(3, 2))(
+  'a pod that ran for 1 s has succeeded after $seconds s',
+  async ({ mitigations, seconds }) => {
+    const { api, secondsUntil } = await startNode({ mitigations });
+    putPod(api, { name: 'a', spec: { restartPolicy: 'Never' }, annotations: hollow({ 'run-time': '1s' }) });
+    expect(await secondsUntil(() => statusOf(api, 'a').phase === 'Succeeded')).toBe(seconds);
+  },
+);
+
+test.each(bothModes(1, 0))('a pod that exits at SIGTERM is gone after $seconds s', async ({ mitigations, seconds }) => {
+  const { api, pass, secondsUntil } = await startNode({ mitigations });
+  putPod(api, { name: 'a' });
+  await pass(5_000);
+  api.delete('pods', 'default', 'a', 30);
+  expect(await secondsUntil(() => podOf(api, 'a') === undefined)).toBe(seconds);
+});
+
+test.each(bothModes(31, 22))(
+  'liveness probes restart a container after $seconds s',
+  async ({ mitigations, seconds }) => {
+    const { api, secondsUntil } = await startNode({ mitigations });
+    putPod(api, { name: 'a', container: { livenessProbe: probe() }, annotations: hollow({ 'unhealthy-after': '0s' }) });
+    expect(await secondsUntil(() => containerOf(api, 'a')?.restartCount === 1)).toBe(seconds);
+  },
+);
+
+test.each([
+  ['a sync runs the probe', { readinessProbe: probe() }, '1500ms', 2],
+  ['the last sync starts the period again', { readinessProbe: probe() }, '3s', 12],
+  ['the initial delay ends between two ticks', { readinessProbe: probe({ initialDelaySeconds: 15 }) }, '0s', 22],
+  ['the startup probe waits for its tick', { startupProbe: probe(), readinessProbe: probe() }, '0s', 10],
+])('readiness: %s', async (_, container, readyAfter, seconds) => {
+  const { api, secondsUntil } = await startNode();
+  putPod(api, { name: 'a', container, annotations: hollow({ 'ready-after': readyAfter }) });
+  expect(await secondsUntil(() => isReady(api, 'a'))).toBe(seconds);
+});
+
+test('a kubelet that is younger than the period spreads the first probes over it', async () => {
+  const { api, pass } = await startNode({ ageMs: 2_100 });
+  const names = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
+  for (const name of names) {
+    putPod(api, { name, container: { readinessProbe: probe({ periodSeconds: 30 }) } });
+  }
+  await pass(15_000);
+  expect(new Set(names.map((name) => isReady(api, name)))).toEqual(new Set([true, false]));
+});
+
+test('a back-off shows in the status, and ends, only at a sync that follows the last by 10 to 16 s', async () => {
+  const { api, secondsUntil } = await startNode();
+  putPod(api, { name: 'a', annotations: hollow({ 'run-time': '2s', 'exit-code': '1' }) });
+  await secondsUntil(() => containerOf(api, 'a')?.restartCount === 2);
+  await secondsUntil(() => containerOf(api, 'a').state.terminated !== undefined);
+  const shown = await secondsUntil(() => containerOf(api, 'a').state.waiting?.reason === 'CrashLoopBackOff');
+  const restarted = await secondsUntil(() => containerOf(api, 'a').restartCount === 3);
+  expect([shown >= 10 && shown <= 16, restarted >= 11 && restarted <= 17]).toEqual([true, true]);
+});
+
+test('the periodic sync has jitter', async () => {
+  const syncedMs = [];
+  const setUp = (pod) => {
+    syncedMs.push(node.clock.monotonicMs());
+    return hollowVolumes.setUp(pod);
+  };
+  const node = await startNode({ services: { resyncMs: 10_000, volumes: { ...hollowVolumes, setUp } } });
+  putPod(node.api, { name: 'a' });
+  await node.pass(100_000);
+  const periodic = syncedMs.slice(2);
+  const gapsMs = periodic.slice(1).map((atMs, index) => atMs - periodic[index]);
+  expect(gapsMs.filter((ms) => ms < 10_000 || ms > 16_000)).toEqual([]);
+  expect(new Set(gapsMs).size).toBeGreaterThan(2);
+});
+
+test('a change of the pod does not end the back-off of a volume', async () => {
+  const triedMs = [];
+  const setUp = async () => {
+    triedMs.push(node.clock.monotonicMs());
+    return { ready: new Map(), failures: [new Error('configmap "c" not found')] };
+  };
+  const node = await startNode({ services: { volumes: { ...hollowVolumes, setUp } } });
+  putPod(node.api, { name: 'a', ...withVolume });
+  await node.pass(5_000);
+  const pod = podOf(node.api, 'a');
+  node.api.put('pods', { ...pod, metadata: { ...pod.metadata, labels: { changed: 'yes' } } });
+  await node.pass(5_000);
+  expect(triedMs.map((atMs) => atMs - triedMs[0])).toEqual([0, 500, 1_500, 3_500, 7_500]);
+});
+
+test('a pod with a volume starts 300 ms later, and so can miss a list', async () => {
+  const { api, pass } = await startNode({ ageMs: 20_800 });
+  putPod(api, { name: 'plain' });
+  putPod(api, { name: 'mounting', ...withVolume });
+  await pass(500);
+  expect([isReady(api, 'plain'), isReady(api, 'mounting')]).toEqual([true, false]);
+});
+
+test('a kubelet reads its pods a second after its start', async () => {
+  const { api, pass } = await startNode({ ageMs: 0 });
+  putPod(api, { name: 'a' });
+  await pass(900);
+  expect(statusOf(api, 'a').startTime).toBeUndefined();
+  await pass(200);
+  expect(statusOf(api, 'a').startTime).toBeDefined();
+});

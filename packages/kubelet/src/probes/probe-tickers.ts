@@ -1,0 +1,78 @@
+// The timer of each probe. It starts with the pod and outlasts the restarts of its container, so a container's first
+// probe comes up to a period after its start.
+// Upstream: pkg/kubelet/prober/worker.go, run.
+import { allContainers, type BoundPod } from '@wherry/api';
+import type { Clock, Random } from '@wherry/daemon';
+import { getOrInsert } from '@wherry/formats';
+import { probeOf, probeTiming } from './plan/probe-state.ts';
+import { type ProbeKind, probeKinds } from './plan/probe-status.ts';
+
+export class Ticker {
+  readonly #clock: Clock;
+  readonly #periodMs: number;
+  #firstTickMs: number;
+
+  constructor(clock: Clock, periodMs: number, firstDelayMs: number) {
+    this.#clock = clock;
+    this.#periodMs = periodMs;
+    this.#firstTickMs = clock.monotonicMs() + firstDelayMs;
+  }
+
+  /** The first tick at or after a time, both on the monotonic clock. */
+  tickFrom(earliestMs: number): number {
+    const periods = Math.max(0, Math.ceil((earliestMs - this.#firstTickMs) / this.#periodMs));
+    return this.#firstTickMs + periods * this.#periodMs;
+  }
+
+  /**
+   * Makes the next tick come a whole period from now.
+   * @returns false if the ticker has not begun yet, and so stays as it is
+   */
+  reset(): boolean {
+    const nowMs = this.#clock.monotonicMs();
+    if (nowMs < this.#firstTickMs) {
+      return false;
+    }
+    this.#firstTickMs = nowMs;
+    return true;
+  }
+}
+
+export class ProbeTickers {
+  readonly #clock: Clock;
+  readonly #random: Random;
+  readonly #bornAtMs: number;
+  /** By the pod's UID, and then by the probe's kind and container. */
+  readonly #tickers = new Map<string, Map<string, Ticker>>();
+
+  constructor(clock: Clock, random: Random) {
+    this.#clock = clock;
+    this.#random = random;
+    this.#bornAtMs = clock.monotonicMs();
+  }
+
+  /** Starts those of the pod's tickers that do not run yet. */
+  add(pod: BoundPod): void {
+    for (const container of allContainers(pod.spec)) {
+      for (const kind of probeKinds) {
+        const probe = probeOf(container, kind);
+        if (probe !== undefined) {
+          this.of(pod.metadata.uid, kind, container.name, probeTiming(probe).periodMs);
+        }
+      }
+    }
+  }
+
+  /** A kubelet that is younger than the period spreads the first ticks over it, since it may have adopted many pods. */
+  of(podUid: string, kind: ProbeKind, container: string, periodMs: number): Ticker {
+    const ofPod = getOrInsert(this.#tickers, podUid, () => new Map<string, Ticker>());
+    return getOrInsert(ofPod, `${kind} ${container}`, () => {
+      const isYoung = this.#clock.monotonicMs() - this.#bornAtMs < periodMs;
+      return new Ticker(this.#clock, periodMs, isYoung ? this.#random.next() * periodMs : 0);
+    });
+  }
+
+  remove(podUid: string): void {
+    this.#tickers.delete(podUid);
+  }
+}
