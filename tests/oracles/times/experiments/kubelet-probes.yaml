@@ -1,0 +1,127 @@
+title: The kubelet probes at the ticks of each probe's own timer
+description: |
+  A probe's timer starts with the pod, before its container runs, and goes on across restarts. A sync of the pod runs
+  a readiness probe that has not passed, and starts its timer again.
+
+  wherry lab run kubelet-probes.yaml --official all,kubelet --set period=10,4
+parameters: { period: 10 }
+cluster: { nodes: 1, failures: upstream }
+steps:
+  # A kubelet that is younger than a probe's period starts its timer at a random time.
+  - wait: 12s
+  - parallel:
+      - - apply:
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: dead }
+              spec:
+                terminationGracePeriodSeconds: 1
+                containers:
+                  - name: main
+                    image: wherry/echo:1
+                    command: [sleep, '1000']
+                    livenessProbe: { tcpSocket: { port: 1 }, periodSeconds: '{{period}}', failureThreshold: 2 }
+          name: dead-created
+        - until: { object: pods/default/dead, contains: { status: { containerStatuses: [{ restartCount: 1 }] } } }
+          name: dead-restarted
+        - until: { object: pods/default/dead, contains: { status: { containerStatuses: [{ restartCount: 2 }] } } }
+          name: dead-restarted-again
+      - - wait: 2s
+        - apply:
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: slow, labels: { app: slow } }
+              spec:
+                containers:
+                  - name: main
+                    image: wherry/echo:1
+                    command: [sh, -c, 'sleep 4; echo yes >/tmp/ready; sleep 12; echo no >/tmp/ready; sleep 1000']
+                    readinessProbe:
+                      exec: { command: [sh, -c, '[ "$(cat /tmp/ready)" = yes ]'] }
+                      periodSeconds: '{{period}}'
+          name: slow-created
+        - until: { pods: app=slow, ready: 1 }
+          name: slow-ready
+        - until: { pods: app=slow, ready: 0 }
+          name: slow-unready
+      - - wait: 4s
+        - apply:
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: delayed, labels: { app: delayed } }
+              spec:
+                containers:
+                  - name: main
+                    image: wherry/echo:1
+                    readinessProbe: { tcpSocket: { port: 8080 }, initialDelaySeconds: 15, periodSeconds: '{{period}}' }
+          name: delayed-created
+        - until: { pods: app=delayed, ready: 1 }
+          name: delayed-ready
+      - - wait: 6s
+        - apply:
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: starting, labels: { app: starting } }
+              spec:
+                containers:
+                  - name: main
+                    image: wherry/echo:1
+                    startupProbe: { tcpSocket: { port: 8080 }, periodSeconds: '{{period}}' }
+                    readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: '{{period}}' }
+          name: starting-created
+        - until: { pods: app=starting, ready: 1 }
+          name: starting-ready
+      - - wait: 8s
+        - apply:
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: quick, labels: { app: quick } }
+              spec:
+                containers:
+                  - name: main
+                    image: wherry/echo:1
+                    command: [sleep, '1000']
+                    readinessProbe: { exec: { command: [sleep, '0'] }, periodSeconds: '{{period}}' }
+          name: quick-created
+        - until: { pods: app=quick, ready: 1 }
+          name: quick-ready
+      - - wait: 12s
+        - apply:
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: late }
+              spec:
+                terminationGracePeriodSeconds: 1
+                containers:
+                  - name: main
+                    image: wherry/echo:1
+                    command: [sleep, '1000']
+                    livenessProbe: { tcpSocket: { port: 1 }, initialDelaySeconds: 13, periodSeconds: '{{period}}', failureThreshold: 1 }
+          name: late-created
+        - until: { object: pods/default/late, contains: { status: { containerStatuses: [{ restartCount: 1 }] } } }
+          name: late-restarted
+      - - wait: 20s
+        - apply:
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: prepared, labels: { app: prepared } }
+              spec:
+                initContainers: [{ name: init, image: 'wherry/echo:1', command: [sleep, '2'] }]
+                containers:
+                  - name: main
+                    image: wherry/echo:1
+                    command: [sleep, '1000']
+                    readinessProbe: { exec: { command: [sleep, '0'] }, periodSeconds: '{{period}}' }
+          name: prepared-created
+        - until: { pods: app=prepared, ready: 1 }
+          name: prepared-ready
+expect:
+  - { name: until two failed liveness probes restart a container, from: dead-created, to: dead-restarted }
+  - { name: until they restart it again, from: dead-restarted, to: dead-restarted-again }
+  - { name: until a container that needs 4 s is ready, from: slow-created, to: slow-ready }
+  - { name: until three failed readiness probes end that, from: slow-ready, to: slow-unready }
+  - { name: until a container with an initial delay of 15 s is ready, from: delayed-created, to: delayed-ready }
+  - { name: until a container with a startup probe is ready, from: starting-created, to: starting-ready }
+  - { name: until a container that passes at once is ready, from: quick-created, to: quick-ready }
+  - { name: until such a container is ready after an init container, from: prepared-created, to: prepared-ready }
+  - { name: until a liveness probe with an initial delay of 13 s restarts a container, from: late-created, to: late-restarted }
