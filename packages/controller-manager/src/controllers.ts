@@ -88,7 +88,8 @@ export const descriptors = [
   }),
   defineController('taint-eviction-controller', startTaintEviction, {
     account: 'node-controller',
-    workers: 8,
+    // Upstream has a goroutine for each eviction, so under a request limit all of a node's advance together.
+    workers: 250,
     words: { queue: 'noexec_taint_pod', message: 'TaintEvictionController: timed worker failed' },
   }),
   defineController('service-cidr-controller', startServiceCidrs, {
@@ -217,11 +218,13 @@ export const descriptors = [
   defineController('disruption-controller', startDisruption, {
     aliases: ['disruption'],
     account: 'disruption-controller',
+    clientCount: 2,
     words: { queue: 'disruption', message: 'Error syncing PodDisruptionBudget, requeuing' },
   }),
   defineController('horizontal-pod-autoscaler-controller', startHorizontalPodAutoscalers, {
     aliases: ['horizontalpodautoscaling'],
     account: 'horizontal-pod-autoscaler',
+    clientCount: 2,
     workers: { flag: 'concurrent-horizontal-pod-autoscaler-syncs', default: 5, subject: 'HorizontalPodAutoscalers' },
     words: { queue: 'horizontalpodautoscaler' },
   }),
@@ -233,6 +236,7 @@ export const descriptors = [
   }),
   defineController('validatingadmissionpolicy-status-controller', startAdmissionPolicyStatus, {
     account: 'validatingadmissionpolicy-status-controller',
+    clientCount: 2,
     workers: 5,
     words: { queue: 'validatingadmissionpolicy-status' },
   }),
@@ -270,6 +274,7 @@ export const descriptors = [
   defineController('resourcequota-controller', startResourceQuotas, {
     aliases: ['resourcequota'],
     account: 'resourcequota-controller',
+    clientCount: 2,
     workers: { flag: 'concurrent-resource-quota-syncs', default: 5, subject: 'ResourceQuotas' },
     words: { queue: 'resourcequota_primary', message: 'Error processing resource quota work item' },
   }),
@@ -326,10 +331,12 @@ export const descriptors = [
     retries: { maxMs: 60_000 },
     words: { queue: 'namespace', message: 'Deletion of namespace failed' },
   }),
-  // Upstream doubles its request limit, as it reads each object before deleting it. This one does not read.
   defineController('garbage-collector-controller', startGarbageCollector, {
     aliases: ['garbagecollector'],
     account: 'generic-garbage-collector',
+    clientCount: 3,
+    // It reads each object before deleting it.
+    limitFactors: { qps: 2, burst: 1 },
     workers: { flag: 'concurrent-gc-syncs', default: 20, subject: 'objects in the garbage collector' },
     words: { queue: 'garbage_collector_attempt_to_delete', prefix: (item) => `error syncing item ${item}: ` },
   }),

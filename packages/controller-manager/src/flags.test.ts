@@ -27,7 +27,7 @@ describe('optionsOf', () => {
   });
   it("takes a controller's workers from its flag, or else from its descriptor", () => {
     const { concurrent } = read('--concurrent-rc-syncs=7');
-    expect(concurrent).toMatchObject({ 'replicationcontroller-controller': 7, 'taint-eviction-controller': 8 });
+    expect(concurrent).toMatchObject({ 'replicationcontroller-controller': 7, 'node-lifecycle-controller': 8 });
   });
   it.each([
     ['a rate that is no number', ['--node-eviction-rate=fast'], /--node-eviction-rate is "fast"/],

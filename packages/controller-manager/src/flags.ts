@@ -211,6 +211,26 @@ export const flags = {
     default: 5_000,
     help: 'delay before the content of a deleted namespace is deleted',
   },
+  'namespace-sync-period': {
+    kind: 'duration',
+    default: 300_000,
+    help: 'interval between resyncs of terminating namespaces',
+  },
+  'pvclaimbinder-sync-period': {
+    kind: 'duration',
+    optional: true,
+    help: 'interval between checks of the claims that wait for a volume (default 15s; prompt-controllers then binds at once)',
+  },
+  'disable-force-detach-on-timeout': {
+    kind: 'boolean',
+    default: false,
+    help: 'keep a volume attached to an unready node that has not unmounted it after six minutes',
+  },
+  'controller-start-interval': {
+    kind: 'duration',
+    default: 0,
+    help: 'each controller starts after this time, and a random part of as much again',
+  },
   bug: bugFlag,
 } as const satisfies FlagSpec;
 
@@ -292,6 +312,10 @@ export function parseOptions(values: Flags, files: Files, gated: Gated = {}): Op
     ...files,
     resourceQuotaSyncPeriodMs: values['resource-quota-sync-period'],
     namespaceDeletionDelayMs: values['namespace-deletion-delay'],
+    namespaceSyncPeriodMs: values['namespace-sync-period'],
+    claimBinderSyncPeriodMs: values['pvclaimbinder-sync-period'],
+    forcesDetachOnTimeout: !values['disable-force-detach-on-timeout'],
+    controllerStartIntervalMs: values['controller-start-interval'],
     clusterName: values['cluster-name'],
     localMachines: isLocal && machines !== '' ? machines : undefined,
     loadBalancerCidrs: isLocal ? values['load-balancer-cidrs'] : [],

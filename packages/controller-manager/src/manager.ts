@@ -35,6 +35,7 @@ export function startControllers(manager: ManagerOptions): void {
   const base = {
     ...shared,
     managerClient: clients.manager,
+    isRequestLimited: clients.isLimited,
     caches: new Caches(factory),
     queues: new QueueMetrics(shared.metrics),
   };
@@ -42,8 +43,15 @@ export function startControllers(manager: ManagerOptions): void {
   for (const [name, descriptor] of controllers) {
     shared.logger.info({ controller: name }, 'starting controller');
     const own = { ...base, client: clients.of(descriptor) };
-    const controller = new Controller(own, { ...descriptor, workers: shared.options.concurrent[name] });
+    const workers = shared.options.concurrent[name];
+    const controller = new Controller(own, { ...descriptor, workers, startDelayMs: startDelayMs(manager) });
     descriptor.start({ ...own, controller, served, recorder: recorders(own) });
   }
   shared.scope.run('create accounts', (signal) => clients.createAccounts(base.caches, signal));
+}
+
+/** Upstream's RunControllers: each controller waits by itself, for the interval and up to as long again. */
+function startDelayMs({ options, random }: ManagerOptions): number {
+  const intervalMs = options.controllerStartIntervalMs;
+  return intervalMs > 0 ? intervalMs * (1 + random.next()) : 0;
 }

@@ -57,7 +57,13 @@ export async function runControllerManager(given: Flags, host: Host, platform: M
   const options = parseOptions(values, files, host);
   const controllers = chosenControllers(values.controllers, host);
   if (!values['enable-garbage-collector']) controllers.delete('garbage-collector-controller');
-  const start = (): void => {
+  const start = async (): Promise<void> => {
+    if (clients.isLimited) {
+      await clients.readAccounts(controllers.values(), host.scope.signal).catch((error: unknown) => {
+        host.scope.signal.throwIfAborted();
+        host.logger.warn({ err: error }, 'cannot read an account, leaving it to its first request');
+      });
+    }
     // As upstream's, these checks tell only which controllers run.
     for (const name of controllers.keys()) health.addReady(name, () => undefined);
     startControllers({
@@ -77,8 +83,11 @@ export async function runControllerManager(given: Flags, host: Host, platform: M
   if (checked === undefined && platform.certificates) checkFiles();
   const lead = (): void => {
     leading.set({ name: NAME }, 1);
-    if (checked === undefined) start();
-    else host.scope.run('start', () => checked({ clients, options, controllers, checkFiles }, host, start));
+    if (checked !== undefined) {
+      host.scope.run('start', () => checked({ clients, options, controllers, checkFiles }, host, start));
+    } else {
+      host.scope.run('start', start);
+    }
   };
   if (!values['leader-elect']) {
     lead();

@@ -10,7 +10,8 @@ import { discover } from './runtime/discovery.ts';
 
 const HEALTHY_MS_MAX = 10_000;
 const NODES_MS_MAX = 600_000;
-const RETRY_MS = 1_000;
+const HEALTHY_RETRY_MS = 1_000;
+const NODES_RETRY_MS = 10_000;
 
 interface Manager extends Pick<ManagerOptions, 'clients' | 'options' | 'controllers'> {
   /** @throws Error for a damaged root CA or key of service accounts */
@@ -18,17 +19,17 @@ interface Manager extends Pick<ManagerOptions, 'clients' | 'options' | 'controll
 }
 
 /** Calls `start` unless upstream's manager would exit first, and exits where that would. */
-export async function startAsUpstream(manager: Manager, host: Host, start: () => void): Promise<void> {
+export async function startAsUpstream(manager: Manager, host: Host, start: () => Promise<void>): Promise<void> {
   const { clients, controllers } = manager;
   const { signal } = host.scope;
   try {
     const askHealth = () =>
       clients.manager.raw({ method: 'GET', path: '/healthz', whole: true, signal }).then(readBody);
-    await poll(askHealth, HEALTHY_MS_MAX, 'failed to wait for apiserver being healthy', host);
+    await poll(askHealth, HEALTHY_RETRY_MS, HEALTHY_MS_MAX, 'failed to wait for apiserver being healthy', host);
     manager.checkFiles();
     if (controllers.has('node-ipam-controller')) await checkNodes(manager, host);
     signal.throwIfAborted();
-    start();
+    await start();
     const namespaces = controllers.get('namespace-controller');
     if (namespaces !== undefined) await checkCredentials(clients.of(namespaces), host);
   } catch (error) {
@@ -40,7 +41,7 @@ async function checkNodes({ clients, options }: Manager, host: Host): Promise<vo
   if (!options.allocateNodeCidrs || options.clusterCidr === undefined) return;
   const ranges = parseClusterRanges(options.clusterCidr, options.nodeMaskSizes);
   const list = () => clients.manager.list(resources.nodes, { signal: host.scope.signal });
-  const { items } = await poll(list, NODES_MS_MAX, 'failed to list all nodes', host);
+  const { items } = await poll(list, NODES_RETRY_MS, NODES_MS_MAX, 'failed to list all nodes', host);
   for (const node of items) {
     const problem = foreignCidrProblem(node, ranges);
     if (problem !== undefined) throw new Error(problem);
@@ -62,6 +63,7 @@ async function checkCredentials(client: ApiClient, { scope, logger }: Host): Pro
 
 async function poll<T>(
   attempt: () => Promise<T>,
+  retryMs: number,
   timeoutMs: number,
   failure: string,
   { clock, scope }: Host,
@@ -71,7 +73,7 @@ async function poll<T>(
     try {
       return await attempt();
     } catch (error) {
-      if (clock.monotonicMs() < endMs && (await pause(clock, RETRY_MS, scope.signal))) continue;
+      if (clock.monotonicMs() < endMs && (await pause(clock, retryMs, scope.signal))) continue;
       throw new Error(`${failure}: timed out waiting for the condition: ${messageOf(error)}`);
     }
   }

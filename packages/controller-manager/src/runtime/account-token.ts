@@ -16,6 +16,8 @@ export interface AccountTokenOptions {
   readonly logger: Logger;
   /** Ends a request for a token, which several of the controller's requests may wait for. */
   readonly scope: Scope;
+  /** Whether the account is read before each request for a token, as upstream does. */
+  readonly readsAccount?: boolean;
 }
 
 /** The token of a controller's ServiceAccount. It is requested when it is first needed. */
@@ -80,7 +82,13 @@ export class AccountToken {
       kind: 'TokenRequest',
       spec: { audiences: [], expirationSeconds: EXPIRATION_SECONDS },
     };
-    const { client, scope } = this.#options;
+    const { client, scope, readsAccount } = this.#options;
+    if (readsAccount) {
+      await client.get(resources.serviceaccounts, this.#account, {
+        namespace: ACCOUNTS_NAMESPACE,
+        signal: scope.signal,
+      });
+    }
     const options = { namespace: ACCOUNTS_NAMESPACE, name: this.#account, subresource: 'token', signal: scope.signal };
     return client.create(resources.serviceaccounts as Resource<TokenRequest>, request, options);
   }

@@ -11,6 +11,11 @@ export interface ControllerContext extends RuntimeContext {
   readonly served: ServedResources;
   /** Whether the mitigation `discount-outage` is on. */
   readonly discountsOutages: boolean;
+  /**
+   * The client has a request limit, so the number and the order of its requests decide how long work takes. Controllers
+   * then send the reads that upstream's send, where a cache or a precondition would do.
+   */
+  readonly isRequestLimited: boolean;
   /** The event recorder for one of upstream's component names, for example `deployment-controller`. */
   recorder(component: string): EventRecorder;
 }

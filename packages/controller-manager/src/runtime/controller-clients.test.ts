@@ -10,7 +10,7 @@ const refusal = (code, reason) => answer(code, { kind: 'Status', code, reason, m
 
 function setUp(limit = undefined) {
   const clock = new VirtualClock();
-  const server = { accounts: new Set(), issued: 0, refusesTokens: false, revoked: undefined, log: [] };
+  const server = { accounts: new Set(), issued: 0, refusesTokens: false, revoked: undefined, log: [], reads: [] };
   const request = async ({ path, body, headers }) => {
     const account = /serviceaccounts\/(.*)\/token/.exec(path)?.[1];
     if (account !== undefined) {
@@ -18,6 +18,7 @@ function setUp(limit = undefined) {
       return answer(201, { ...JSON.parse(body), status: { token: `${account}-${++server.issued}` } });
     }
     if (path.endsWith('/serviceaccounts')) server.accounts.add(JSON.parse(body).metadata.name);
+    else if (path.includes('/serviceaccounts/')) server.reads.push(path.split('/').at(-1));
     else server.log.push(headers.authorization ?? headers['user-agent']);
     return server.revoked && headers.authorization === server.revoked ? refusal(401, 'Unauthorized') : answer(200);
   };
@@ -29,7 +30,7 @@ function setUp(limit = undefined) {
     const own = clients.of(findController(controller));
     return () => own.get(resources.nodes, 'a');
   };
-  return { clock, server, of };
+  return { clock, server, of, clients };
 }
 
 describe('ControllerClients', () => {
@@ -81,8 +82,27 @@ describe('ControllerClients', () => {
     expect([error.code, error.cause]).toEqual([undefined, undefined]);
   });
 
+  it("reads an account for each of upstream's clients, within the manager's limit", async () => {
+    const { clock, server, clients } = setUp({ qps: 1, burst: 2 });
+    const names = ['serviceaccount-token-controller', 'job-controller', 'garbage-collector-controller'];
+    void clients.readAccounts(names.map(findController), new AbortController().signal);
+    await clock.advance(1_900);
+    expect(server.reads).toHaveLength(3);
+    await clock.advance(200);
+    expect(server.reads).toEqual(['job-controller', ...Array(3).fill('generic-garbage-collector')]);
+  });
+
+  it('does not limit the lists of the informers', async () => {
+    const { clock, server, clients } = setUp({ qps: 1, burst: 1 });
+    const informers = clients.informers();
+    void Promise.all([1, 2, 3].map(() => informers.get(resources.nodes, 'a')));
+    await clock.advance(1);
+    expect(server.log).toHaveLength(3);
+  });
+
   it('limits each controller by itself, and gives the namespace controller a hundred times the burst', async () => {
     const { clock, server, of } = setUp({ qps: 0.001, burst: 10 });
+    server.accounts = new Set(['job-controller', 'cronjob-controller', 'namespace-controller']);
     for (const get of ['job-controller', 'cronjob-controller', 'namespace-controller'].map(of)) {
       for (let count = 0; count < 1_100; count++) void get();
     }

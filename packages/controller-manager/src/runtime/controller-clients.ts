@@ -1,5 +1,5 @@
 // Upstream: k8s.io/controller-manager/pkg/clientbuilder.
-import { resources } from '@wherry/api';
+import { ignoreErrors, isNotFound, resources } from '@wherry/api';
 import type { ApiClient, ClientThrottle, RequestLimit } from '@wherry/client';
 import { getOrInsert } from '@wherry/formats';
 import { ACCOUNTS_NAMESPACE, AccountToken, type AccountTokenOptions } from './account-token.ts';
@@ -31,9 +31,16 @@ export class ControllerClients {
     this.manager = options.throttle.limited(options.client, options.limit);
   }
 
-  /** The client of the informers, which all controllers share. */
+  get isLimited(): boolean {
+    return this.#options.limit !== undefined;
+  }
+
+  /**
+   * The client of the informers, which all controllers share. It has no limit: upstream's get their lists through
+   * watches, which need no token.
+   */
   informers(): ApiClient {
-    return this.#options.throttle.limited(this.#asManager('shared-informers'), this.#options.limit);
+    return this.#asManager('shared-informers');
   }
 
   discovery(): ApiClient {
@@ -46,6 +53,20 @@ export class ControllerClients {
     const client = account === AS_MANAGER ? this.#asManager(name) : this.#asAccount(account);
     const ownLimit = limit && { qps: limit.qps * limitFactors.qps, burst: limit.burst * limitFactors.burst };
     return throttle.limited(client, ownLimit, name);
+  }
+
+  /**
+   * Upstream reads the account of each client, one after the other, before any controller starts. Under a request limit
+   * that delays a new leader. Missing accounts are left to `createAccounts`.
+   */
+  async readAccounts(descriptors: Iterable<ControllerDescriptor>, signal: AbortSignal): Promise<void> {
+    if (this.#options.anonymous === undefined) return;
+    for (const { account, clientCount = 1 } of descriptors) {
+      for (let read = 0; account !== AS_MANAGER && read < clientCount; read++) {
+        const options = { namespace: ACCOUNTS_NAMESPACE, signal };
+        await this.manager.get(resources.serviceaccounts, account, options).catch(ignoreErrors(isNotFound));
+      }
+    }
   }
 
   /**
@@ -73,7 +94,7 @@ export class ControllerClients {
     const { anonymous } = this.#options;
     if (anonymous === undefined) return this.#asManager(account);
     const userAgent = `${USER_AGENT}/system:serviceaccount:${ACCOUNTS_NAMESPACE}:${account}`;
-    const options = { ...this.#options, client: this.manager };
+    const options = { ...this.#options, client: this.manager, readsAccount: this.isLimited };
     const tokens = getOrInsert(this.#tokens, account, () => new AccountToken(account, options));
     return anonymous.intercepted(async (request, send) => {
       const token = await tokens.get();

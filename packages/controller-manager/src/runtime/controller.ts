@@ -76,6 +76,8 @@ export interface ControllerSettings {
   /** After `retriesMax` upstream's controller drops a key, and its object stays as it is until it changes. */
   readonly retries?: BackoffLimits & { readonly retriesMax?: number };
   readonly words?: Words;
+  /** The controller's share of `--controller-start-interval`. */
+  readonly startDelayMs?: number;
   /** How the log names a key that means nothing to its reader. */
   readonly describe?: (key: string) => string;
 }
@@ -95,6 +97,13 @@ const LOGGED_CAUSES_MAX = 8;
 /** A reconcile that takes longer is logged as a wait. */
 const SLOW_MS = 500;
 const SLOW_REQUESTS = { kind: 'timeout', reason: 'a controller waited for the answers to its requests' } as const;
+const START_INTERVAL = {
+  kind: 'queue',
+  reason: 'the controller waited for its turn to start',
+  setting: '--controller-start-interval',
+} as const;
+/** A timer may fire this much before its tick. */
+const EARLY_MS = 5;
 
 /** Maps watch events to keys in a work queue, and runs a `Reconciler` on them. */
 export class Controller {
@@ -109,6 +118,8 @@ export class Controller {
   /** Those causes, moved here while the key is being reconciled, and when that began. */
   readonly #active = new Map<string, { readonly causes: readonly string[]; readonly startedMs: number }>();
   readonly #waits: RequeueWaits;
+  readonly #mayStartMs: number;
+  #startedMs: number | undefined;
 
   constructor(context: RuntimeContext, settings: ControllerSettings) {
     this.settings = settings;
@@ -116,6 +127,7 @@ export class Controller {
     this.name = settings.name;
     this.logger = context.logger.child({ controller: settings.name });
     this.#waits = new RequeueWaits(context.clock);
+    this.#mayStartMs = context.clock.monotonicMs() + (settings.startDelayMs ?? 0);
     this.queue = new WorkQueue(context.clock, { retryRate: context.retryRate, ...settings.retries });
     this.ownWrites = new (context.parts?.OwnWrites ?? OwnWrites)(context.clock, this.logger, (key) =>
       this.queue.add(key),
@@ -160,12 +172,41 @@ export class Controller {
     this.queue.addAfter(key, delay.ms);
   }
 
+  /** Waits until the controller may start, and `informers` have synced. A loop beside the workers calls this too. */
+  async started(informers: readonly Informer<ApiObject>[], signal: AbortSignal): Promise<void> {
+    const { clock } = this.#context;
+    const delayMs = this.#mayStartMs - clock.monotonicMs();
+    if (delayMs > 0) {
+      logWaitFromNow(this.logger, { ...START_INTERVAL, ms: delayMs, controller: this.name });
+      await clock.sleep(delayMs, signal);
+    }
+    await Promise.all(informers.map((informer) => informer.synced(signal)));
+    this.#startedMs ??= clock.monotonicMs();
+  }
+
+  /**
+   * The time until the next tick of a loop that began with the controller, as upstream's resyncs do. A key that is
+   * requeued for that time needs no such loop. The first tick is the start, so before it the result is 0.
+   * @returns undefined for a period of 0, which turns a resync off
+   */
+  untilTickMs(periodMs: number): number | undefined {
+    if (periodMs <= 0) {
+      return undefined;
+    }
+    if (this.#startedMs === undefined) {
+      return 0;
+    }
+    const runningMs = this.#context.clock.monotonicMs() - this.#startedMs;
+    const ticks = Math.floor((runningMs + EARLY_MS) / periodMs) + 1;
+    return ticks * periodMs - runningMs;
+  }
+
   /** Starts the workers once `informers` have synced: a plan made from a partial cache would undo what it cannot see. */
   run(informers: readonly Informer<ApiObject>[], reconcile: Reconciler): void {
     const { scope, queues, clock, logger } = this.#context;
     const { name, workers = 1, retries, words } = this.settings;
     scope.run(`start ${name}`, async (signal) => {
-      await Promise.all(informers.map((informer) => informer.synced(signal)));
+      await this.started(informers, signal);
       if (informers.length > 0) this.logger.info({}, 'Caches are synced');
 
       runWorkers({

@@ -23,6 +23,11 @@ export interface ControllerDescriptor<Name extends string = string, Flag extends
   /** The controller runs only when `--controllers` names it. */
   readonly isDisabledByDefault?: boolean;
   readonly requiredGate?: GateName;
+  /**
+   * How many clients upstream makes for the controller. It reads the account for each before any controller starts.
+   * @default 1
+   */
+  readonly clientCount?: number;
   /** These multiply `--kube-api-qps` and `--kube-api-burst` for the controller's client. */
   readonly limitFactors?: RequestLimit;
   /** A fixed number of workers, one by default, or the flag that sets it. `subject` names the keys in its help. */

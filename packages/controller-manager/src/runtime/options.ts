@@ -28,6 +28,12 @@ export interface Options {
    * Delay before the content of a deleted namespace is deleted, so that clients that delete it themselves finish first.
    */
   readonly namespaceDeletionDelayMs: number;
+  readonly namespaceSyncPeriodMs: number;
+  /** Undefined unless the flag is given. */
+  readonly claimBinderSyncPeriodMs: number | undefined;
+  /** Whether a volume is detached from an unready node that has not unmounted it for six minutes. */
+  readonly forcesDetachOnTimeout: boolean;
+  readonly controllerStartIntervalMs: number;
   readonly clusterName: string;
   /** Where the local provider finds its machines; undefined disables its node controllers. */
   readonly localMachines: string | undefined;

@@ -1,6 +1,6 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { type Node, type Pod, resources } from '@wherry/api';
-import { ApiClient, ClientThrottle, type PlanRecord, type Transport } from '@wherry/client';
+import { ApiClient, ClientThrottle, type PlanRecord, type RequestLimit, type Transport } from '@wherry/client';
 import {
   createMetrics,
   type Logger,
@@ -47,6 +47,7 @@ export interface WorldSettings {
   /** The mitigations that are on; all by default. */
   readonly mitigations?: readonly Mitigation[];
   readonly options?: Partial<Options>;
+  readonly limit?: RequestLimit;
 }
 
 /** Controllers on a fake API server and a virtual clock, with a minimal scheduler and kubelet. */
@@ -119,10 +120,10 @@ export class World {
     };
     const client = new ApiClient(this.#crashingTransport());
     const throttle = new ClientThrottle({ clock: this.clock, logger });
-    const { controllers, mitigations, options } = this.#settings;
+    const { controllers, mitigations, options, limit } = this.#settings;
     startControllers({
       mitigations: mitigations && new Set(mitigations),
-      clients: new ControllerClients({ client, clock: this.clock, logger, scope, throttle, limit: undefined }),
+      clients: new ControllerClients({ client, clock: this.clock, logger, scope, throttle, limit }),
       retryRate: undefined,
       discountsOutages: true,
       clock: this.clock,
