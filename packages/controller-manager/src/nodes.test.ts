@@ -48,7 +48,7 @@ it('nodes get a pod CIDR, become unreachable, have their pods evicted and recove
   ]);
   await pass(45, 'b', 'c');
   expect(readyOf('a')?.status).toBe('True');
-  await pass(11, 'b', 'c');
+  await pass(6, 'b', 'c');
   expect(readyOf('a')).toMatchObject({ status: 'Unknown', reason: 'NodeStatusUnknown' });
   expect(node('a')?.spec?.taints?.map(({ key, effect }) => `${key} ${effect}`)).toEqual([
     'node.kubernetes.io/unreachable NoSchedule',
@@ -76,8 +76,8 @@ it.each([[['a']], [['a', 'b', 'c']]])('no pod is evicted when all of %j miss the
 
 it('an eviction is cancelled when the last node becomes unreachable too', async () => {
   await start(['a', 'b'], 10);
-  await pass(7, 'b');
-  await pass(50);
+  await pass(4, 'b');
+  await pass(47);
   expect(effectsOn('a')).toEqual(['NoSchedule', 'NoExecute']);
   await pass(60);
   expect([effectsOn('a'), effectsOn('b'), isEvicted()]).toEqual([['NoSchedule'], ['NoSchedule'], false]);
@@ -199,7 +199,7 @@ describe('time in which heartbeats cannot reach the controller', () => {
     await renewLeases(56);
     expect(markedNodes()).toHaveLength(2);
     await renewLeases(60);
-    // After 25, 30 and so on to 55 s of silence, when both nodes are marked.
-    expect(reads()).toHaveLength(7);
+    // After 25, 30 and so on to 50 s of silence, when both nodes are marked.
+    expect(reads()).toHaveLength(6);
   });
 });

@@ -36,8 +36,16 @@ export class NodeWaits {
     }
   }
 
-  markedUnknown(name: string, probedMs: number): void {
-    logWait(this.#logger, this.#grace(name, probedMs));
+  markedUnknown(name: string, probedMs: number, hasReported: boolean): void {
+    const grace = this.#grace(name, probedMs);
+    if (hasReported) {
+      logWait(this.#logger, grace);
+      return;
+    }
+    const ms = this.#options.nodeStartupGracePeriodMs;
+    const leftMs = probedMs + ms - this.#clock.monotonicMs();
+    const reason = 'the new node had not reported yet';
+    logWait(this.#logger, { ...grace, reason, setting: '--node-startup-grace-period', ms, leftMs });
   }
 
   /**
@@ -58,7 +66,7 @@ export class NodeWaits {
   }
 
   /** @param isAllowed whether the zone's rate lets the node have its NoExecute taint now */
-  evicting(name: string, isAllowed: boolean): void {
+  evicting(name: string, isAllowed: boolean, isZoneUnhealthy: boolean): void {
     const nowMs = this.#clock.monotonicMs();
     const sinceMs = this.#queuedMs.get(name) ?? nowMs;
     if (!isAllowed) {
@@ -67,7 +75,8 @@ export class NodeWaits {
     }
     this.#queuedMs.delete(name);
     const reason = 'the node waited for its turn to be tainted';
-    const wait = { kind: 'delay', reason, setting: '--node-eviction-rate', ms: nowMs - sinceMs } as const;
+    const setting = isZoneUnhealthy ? '--secondary-node-eviction-rate' : '--node-eviction-rate';
+    const wait = { kind: 'delay', reason, setting, ms: nowMs - sinceMs } as const;
     logWait(this.#logger, { ...wait, controller: this.#name, key: name });
   }
 

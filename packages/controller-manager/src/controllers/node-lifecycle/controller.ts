@@ -8,13 +8,14 @@ import {
   isPodReady,
   type Lease,
   type Node,
+  type Pod,
   resources,
   type Stored,
   type Taint,
   zoneKeyOf,
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
-import { pause, routineClock } from '@wherry/daemon';
+import { isMitigated, pause, routineClock } from '@wherry/daemon';
 import { jsonEqual, rfc3339 } from '@wherry/formats';
 import { outageMs } from '../../clients/outage-discount.ts';
 import { PodControl } from '../../clients/pod-control.ts';
@@ -26,10 +27,13 @@ import type { Controller } from '../../runtime/controller.ts';
 import { NodeWaits } from '../../runtime/node-waits.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { type Health, observe } from './health.ts';
+import { type Limiter, newLimiter, swapLimiter, takeToken, untilTokenMs, withRate } from './limiter.ts';
 import { betaLabels, isBeingEvicted, type NodePlan, planNode, withEviction } from './plan.ts';
-import { assessZones, type TokenBucket, takeToken, type Zones } from './zones.ts';
+import { assessZones, type Zones } from './zones.ts';
 
 const LEASE_NAMESPACE = 'kube-node-lease';
+/** A check takes time, so a grace period that is a multiple of the monitor's period has passed at that check. */
+const CHECK_MS = 1;
 
 function hasTaintsAndLabels(node: Stored<Node>, taints: readonly Taint[]): boolean {
   return Object.keys(betaLabels(node)).length === 0 && jsonEqual(taints, node.spec?.taints ?? []);
@@ -51,7 +55,11 @@ class NodeLifecycle {
   readonly #pods = new PodControl();
   readonly #health = new Map<string, Health>();
   readonly #queuedByMonitor = new Set<string>();
-  readonly #buckets = new Map<string, TokenBucket>();
+  /** The reconciles that the monitor has queued, while they run. */
+  readonly #checks = new Set<Promise<unknown>>();
+  readonly #limiters = new Map<string, Limiter>();
+  readonly #isPrompt: boolean;
+  readonly #changeRate: typeof swapLimiter;
   /** Versions of nodes that are Ready and need no write. Only missed heartbeats can change their plan. */
   readonly #settled = new WeakSet<Stored<Node>>();
   #zones: Zones = { counts: new Map(), states: new Map(), rates: new Map(), allDown: false };
@@ -65,6 +73,8 @@ class NodeLifecycle {
 
   constructor(context: ControllerContext) {
     this.#context = context;
+    this.#isPrompt = isMitigated(context, 'prompt-controllers');
+    this.#changeRate = this.#isPrompt ? withRate : swapLimiter;
     this.#monitoredMs = context.clock.monotonicMs();
     this.#nodes = context.caches.of(resources.nodes);
     this.#leases = context.caches.of(resources.leases);
@@ -86,14 +96,29 @@ class NodeLifecycle {
       return kind === 'deleted' ? [] : [key];
     });
     const needed = [this.#nodes, this.#leases, caches.pods];
-    this.#controller.run(needed, (key, sync) => this.#reconcile(key, sync));
+    this.#controller.run(needed, (key, sync) => {
+      if (!this.#queuedByMonitor.delete(key)) {
+        return this.#reconcile(key, sync, false);
+      }
+      const check = this.#reconcile(key, sync, true).finally(() => this.#checks.delete(check));
+      this.#checks.add(check);
+      return check;
+    });
     scope.run('node monitor', async (signal) => {
-      await Promise.all(needed.map((cache) => cache.synced(signal)));
+      await this.#controller.started(needed, signal);
       do {
         if (this.#context.discountsOutages) await this.#discountOutage(signal);
         this.#monitor();
+        await this.#checksEnded(signal);
       } while (await pause(this.#context.clock, this.#context.options.nodeMonitorPeriodMs, signal));
     });
+  }
+
+  /** Upstream's monitor makes its writes itself, so its period begins when they have ended. */
+  async #checksEnded(signal: AbortSignal): Promise<void> {
+    while ((await pause(this.#context.clock, CHECK_MS, signal)) && !this.#isPrompt && this.#checks.size > 0) {
+      await Promise.allSettled(this.#checks);
+    }
   }
 
   #recordEvent(node: Stored<Node>, reason: string, message: string): void {
@@ -144,7 +169,8 @@ class NodeLifecycle {
     this.#zones = assessZones(nodes, ({ metadata }) => !unready.has(metadata?.name ?? ''), options);
     this.#unready = unready;
     const emptyZones = formerZones.filter((zone) => !this.#zones.counts.has(zone));
-    for (const zone of emptyZones) this.#buckets.delete(zone);
+    for (const zone of emptyZones) this.#limiters.delete(zone);
+    this.#setRates(monotonicMs);
     if (emptyZones.length > 0) this.#metrics.removeEmptyZones();
     for (const zone of this.#zones.counts.keys()) this.#metrics.addEvictions(zone, 0);
     const { logger } = this.#controller;
@@ -166,21 +192,37 @@ class NodeLifecycle {
     }
   }
 
-  #observe(node: Stored<Node>, monotonicMs: number): Health {
+  #setRates(monotonicMs: number): void {
+    for (const [zone, rate] of this.#zones.rates) {
+      this.#limiters.set(
+        zone,
+        this.#changeRate(this.#limiterOf(zone, monotonicMs), this.#zones.allDown ? 0 : rate, monotonicMs),
+      );
+    }
+  }
+
+  #limiterOf(zone: string, monotonicMs: number): Limiter {
+    const rate = this.#context.options.nodeEvictionRate;
+    return this.#limiters.get(zone) ?? this.#changeRate(newLimiter(rate, monotonicMs), rate, monotonicMs);
+  }
+
+  /** @param isKept whether a new heartbeat counts from now. Upstream's count from the monitor's next check. */
+  #observe(node: Stored<Node>, monotonicMs: number, isKept = true): Health {
     const { name } = node.metadata;
     const lease = this.#cachedLease(name);
     const health = observe(this.#health.get(name), { node, lease, nowMs: this.#context.clock.now(), monotonicMs });
-    this.#health.set(name, health);
+    if (isKept) {
+      this.#health.set(name, health);
+    }
     return health;
   }
 
-  async #reconcile(name: string, sync: Sync): Promise<Outcome | undefined> {
-    const isByMonitor = this.#queuedByMonitor.delete(name);
+  async #reconcile(name: string, sync: Sync, isByMonitor: boolean): Promise<Outcome | undefined> {
     const node = this.#nodes.get(name);
     if (node === undefined) return undefined;
     const { clock, options } = this.#context;
     const monotonicMs = clock.monotonicMs();
-    const health = this.#observe(node, monotonicMs);
+    const health = this.#observe(node, monotonicMs, this.#isPrompt);
     const monitoredMs = this.#monitoredMs;
     const plan = planNode({
       node,
@@ -190,17 +232,27 @@ class NodeLifecycle {
       gracePeriodMs: options.nodeMonitorGracePeriodMs,
       startupGracePeriodMs: options.nodeStartupGracePeriodMs,
       allDown: this.#zones.allDown,
+      isBetweenChecks: !isByMonitor && !this.#isPrompt,
     });
     if (plan.eviction === undefined) this.#waits.notEvicting(name);
     const isReady = plan.conditions.length === 0 && isConditionTrue(node.status?.conditions, 'Ready');
     if (isReady && hasTaintsAndLabels(node, plan.taints)) {
-      this.#settled.add(node);
+      if (!isBeingEvicted(plan.taints)) {
+        this.#settled.add(node);
+      }
       return undefined;
     }
     const version = await this.#writeConditions(sync, node, plan);
-    if (plan.conditions.length > 0) this.#waits.markedUnknown(name, health.probedMs);
-    const marked = plan.podsNotReady ? await this.#markPods(sync) : [];
-    await this.#writeTaintsAndLabels(sync, node, version, this.#rateLimitedTaints(node, plan, monotonicMs));
+    if (plan.conditions.length > 0) {
+      this.#waits.markedUnknown(name, health.probedMs, getCondition(node.status?.conditions, 'Ready') !== undefined);
+    }
+    const marked = plan.podsNotReady ? this.#context.caches.pods.byIndex(BY_NODE, name).filter(isPodReady) : [];
+    // Under a request limit many pods take seconds, and the taints do not wait for them.
+    const writes = [
+      () => this.#markPods(sync, marked),
+      () => this.#writeTaintsAndLabels(sync, node, version, this.#rateLimitedTaints(node, plan)),
+    ];
+    await forEachConcurrently(writes, (write) => write());
     if (isByMonitor && sync.done.length > 0) this.#waits.monitorWrote(name, monitoredMs, [node, ...marked]);
     sync.logPlan([node], plan.why);
     return undefined;
@@ -221,17 +273,26 @@ class NodeLifecycle {
     return written.metadata.resourceVersion;
   }
 
-  #rateLimitedTaints(node: Stored<Node>, plan: NodePlan, monotonicMs: number): readonly Taint[] {
+  /** A node that gets no token is queued again for the zone's next one. */
+  #rateLimitedTaints(node: Stored<Node>, plan: NodePlan): readonly Taint[] {
     const { eviction, taints } = plan;
     if (eviction === undefined) return taints;
     if (isBeingEvicted(taints)) return withEviction(taints, eviction);
     if (!this.#unready.has(node.metadata.name)) return taints;
     const zone = zoneKeyOf(node);
-    const rate = this.#zones.rates.get(zone) ?? this.#context.options.nodeEvictionRate;
-    const { taken, next } = takeToken(this.#buckets.get(zone), rate, monotonicMs);
-    this.#buckets.set(zone, next);
-    this.#waits.evicting(node.metadata.name, taken);
-    return taken ? withEviction(taints, eviction) : taints;
+    const monotonicMs = this.#context.clock.monotonicMs();
+    const limiter = this.#limiterOf(zone, monotonicMs);
+    const emptied = takeToken(limiter, monotonicMs);
+    this.#waits.evicting(node.metadata.name, emptied !== undefined, this.#zones.states.get(zone) === 'partial');
+    if (emptied !== undefined) {
+      this.#limiters.set(zone, emptied);
+      return withEviction(taints, eviction);
+    }
+    const afterMs = untilTokenMs(limiter, monotonicMs);
+    if (afterMs !== undefined) {
+      this.#controller.queue.addAfter(node.metadata.name, afterMs);
+    }
+    return taints;
   }
 
   async #writeTaintsAndLabels(
@@ -256,14 +317,14 @@ class NodeLifecycle {
   }
 
   /** Marks the pods of an unreachable node as not ready, which removes them from their Services' endpoints. */
-  async #markPods(sync: Sync): Promise<readonly Stored[]> {
-    const ready = this.#context.caches.pods.byIndex(BY_NODE, sync.key).filter(isPodReady);
-    await forEachConcurrently(ready, async (pod) => {
+  async #markPods(sync: Sync, ready: readonly Stored<Pod>[]): Promise<void> {
+    const mark = async (pod: Stored<Pod>): Promise<void> => {
       this.#recorder.event(referenceTo(resources.pods, pod), 'Warning', 'NodeNotReady', 'Node is not ready');
       const lastTransitionTime = rfc3339(this.#context.clock.now());
       const status = { conditions: [{ type: 'Ready', status: 'False', lastTransitionTime }] };
       await this.#pods.patch(sync, pod, 'mark-not-ready', { metadata: { uid: pod.metadata.uid }, status }, 'status');
-    });
-    return ready;
+    };
+    // Upstream marks one pod after the other, so their events get half of the requests.
+    await forEachConcurrently(ready, mark, this.#context.isRequestLimited ? 1 : undefined);
   }
 }

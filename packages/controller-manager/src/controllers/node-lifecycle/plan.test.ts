@@ -2,7 +2,7 @@ import type { Node, NodeCondition, Taint } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { type Health, observe } from './health.ts';
 import { betaLabels, type NodePlan, planNode, withEviction } from './plan.ts';
-import { assessZones, takeToken } from './zones.ts';
+import { assessZones } from './zones.ts';
 
 const NOW = '2025-01-01T01:00:00Z';
 const nodeOf = (
@@ -157,12 +157,6 @@ describe('zones', () => {
   it('does not count nodes that are excluded from disruption checks', () => {
     const excluded = { ...nodeOf('True'), metadata: { labels: { 'node.kubernetes.io/exclude-disruption': '' } } };
     expect([assess([...zone(0, 3), excluded]).allDown, assess([excluded]).allDown]).toEqual([true, false]);
-  });
-  it('admits one node at once, and the next after ten seconds', () => {
-    const first = takeToken(undefined, 0.1, 0);
-    const second = takeToken(first.next, 0.1, 5_000);
-    const third = takeToken(second.next, 0.1, 10_000);
-    expect([first.taken, second.taken, third.taken]).toEqual([true, false, true]);
   });
 });
 

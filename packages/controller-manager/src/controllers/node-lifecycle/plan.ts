@@ -26,6 +26,8 @@ export interface NodeInput {
   readonly startupGracePeriodMs: number;
   /** All zones are down, so no pods are evicted. */
   readonly allDown: boolean;
+  /** Upstream changes NoExecute taints only when its monitor checks the node. They stay as they are if this is set. */
+  readonly isBetweenChecks?: boolean;
 }
 
 export interface NodePlan {
@@ -52,12 +54,13 @@ export function planNode(input: NodeInput): NodePlan {
   const ready = getCondition(all, 'Ready')?.status;
   const wanted = evictionTaint(ready, now);
   const taints = node.spec?.taints ?? [];
-  const kept = taints.filter((taint) => keepsNoExecute(taint, ready, input.allDown));
+  const kept = input.isBetweenChecks ? taints : taints.filter((taint) => keepsNoExecute(taint, ready, input.allDown));
   const has = kept.some((taint) => taint.effect === 'NoExecute' && taint.key === wanted?.key);
+  const isSwapLeft = input.isBetweenChecks === true && isBeingEvicted(kept);
   return {
     conditions,
     taints: withNoSchedule(kept, all, node.spec?.unschedulable === true, now),
-    eviction: has || input.allDown ? undefined : wanted,
+    eviction: has || input.allDown || isSwapLeft ? undefined : wanted,
     becameNotReady: reported?.status === 'True' && ready !== 'True',
     podsNotReady: ready === 'Unknown',
     why: conditions.length > 0 ? `no heartbeat for ${Math.round(silentMs)} ms` : `Ready is ${ready ?? 'not known'}`,

@@ -54,20 +54,3 @@ function rateOf(state: ZoneState, size: number, limits: ZoneLimits): number {
   if (state !== 'partial') return limits.nodeEvictionRate;
   return size > limits.largeClusterSizeThreshold ? limits.secondaryNodeEvictionRate : 0;
 }
-
-/** Limits a zone's NoExecute taints: it holds one token and fills at the zone's rate. */
-export interface TokenBucket {
-  readonly tokens: number;
-  readonly atMs: number;
-}
-
-export function takeToken(
-  bucket: TokenBucket | undefined,
-  ratePerSecond: number,
-  monotonicMs: number,
-): { readonly taken: boolean; readonly next: TokenBucket } {
-  const filled =
-    bucket === undefined ? 1 : Math.min(1, bucket.tokens + ((monotonicMs - bucket.atMs) / 1000) * ratePerSecond);
-  const taken = ratePerSecond > 0 && filled >= 1;
-  return { taken, next: { tokens: taken ? filled - 1 : filled, atMs: monotonicMs } };
-}

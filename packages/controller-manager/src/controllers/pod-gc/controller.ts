@@ -21,6 +21,8 @@ import { type PodGcAction, planPodGc } from './plan.ts';
 /** Pods of further namespaces are counted without that label. */
 const COUNTED_NAMESPACES_MAX = 1_000;
 const PERIOD_MS = 20_000;
+/** A check takes time, so the quarantine is over at the second check after its start. */
+const CHECK_MS = 1;
 /** A node must be missing for this long before its pods are deleted: it may only be re-registering. */
 const QUARANTINE_MS = 40_000;
 
@@ -31,8 +33,8 @@ export function startPodGc(context: ControllerContext): void {
   const missing = new Map<string, number>();
   const collect = podCollector(context);
   scope.run('pod garbage collector', async (signal) => {
-    await Promise.all([caches.pods.synced(signal), nodes.synced(signal)]);
-    while (await pause(clock, PERIOD_MS, signal)) {
+    await context.controller.started([caches.pods, nodes], signal);
+    do {
       try {
         const goneNodes = await findGoneNodes(context, missing, signal);
         const known = new Map<string, Stored<Node>>(nodes.list().map((node) => [node.metadata.name, node]));
@@ -44,7 +46,7 @@ export function startPodGc(context: ControllerContext): void {
         if (signal.aborted) return;
         context.controller.logFailure('nodes', error);
       }
-    }
+    } while (await pause(clock, PERIOD_MS + CHECK_MS, signal));
   });
 }
 

@@ -1,6 +1,6 @@
 // Upstream: pkg/controller/tainteviction/taint_eviction.go.
 
-import { isNotFound, type Node, objectKey, type Pod, resources, type Stored } from '@wherry/api';
+import { ignoreErrors, isNotFound, type Node, objectKey, type Pod, resources, type Stored } from '@wherry/api';
 import { Countdowns, type Wait } from '@wherry/daemon';
 import { jsonEqual, rfc3339 } from '@wherry/formats';
 import { PodControl } from '../../clients/pod-control.ts';
@@ -50,6 +50,9 @@ export function startTaintEviction(context: ControllerContext): void {
       case 'evict':
         controller.logger.info({ pod: key }, 'Deleting pod');
         recorder.event(regarding, 'Normal', 'TaintManagerEviction', `Marking for deletion Pod ${key}`);
+        if (context.isRequestLimited) {
+          await sync.get(resources.pods, key).catch(ignoreErrors(isNotFound));
+        }
         await podControl.patch(sync, pod, 'mark-disrupted', disruptionPatch(pod, rfc3339(clock.now())), 'status');
         await sync.delete(resources.pods, pod).catch((error: unknown) => {
           if (!isNotFound(error)) throw error;
