@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type DeletionResult, planNamespace } from './plan.ts';
+import type { DeletionResult } from '../../status/namespace-content.ts';
+import { planNamespace } from './plan.ts';
 
 const empty: DeletionResult = {
   discoveryFailures: [],

@@ -1,22 +1,10 @@
 // Upstream: pkg/controller/namespace/deletion/status_condition_utils.go.
 import type { Namespace, NamespaceCondition } from '@wherry/api';
 import { incompleteDiscovery } from '../../status/incomplete-discovery.ts';
+import type { DeletionResult } from '../../status/namespace-content.ts';
 
 /** The finalizer in spec that holds a namespace until it is empty. */
 export const KUBERNETES_FINALIZER = 'kubernetes';
-
-/** The outcome of one pass that deletes a namespace's content. */
-export interface DeletionResult {
-  /** Group versions that could not be discovered. */
-  readonly discoveryFailures: readonly string[];
-  readonly deletionFailures: readonly string[];
-  /** Remaining objects, by `resource.group`. */
-  readonly remaining: ReadonlyMap<string, number>;
-  /** Remaining objects, by finalizer. */
-  readonly finalizers: ReadonlyMap<string, number>;
-  /** The longest grace period of a terminating pod. */
-  readonly graceSeconds: number;
-}
 
 export interface NamespaceStep {
   readonly kind: 'finalize' | 'wait';
@@ -85,8 +73,8 @@ function findings(result: DeletionResult): readonly Finding[] {
           reason: 'ContentDeleted',
           message: 'All content successfully deleted, may be waiting on finalization',
         },
-    remainingFinding(result.remaining),
-    finalizersFinding(result.finalizers),
+    remainingFinding(result.hidesRemaining ? new Map() : result.remaining),
+    finalizersFinding(result.hidesRemaining ? new Map() : result.finalizers),
   ];
 }
 
@@ -137,9 +125,4 @@ function mergeConditions(
     merged.push({ type, status, reason, message, lastTransitionTime: since });
   }
   return changed ? merged : undefined;
-}
-
-/** `pods.`, `deployments.apps`: how upstream's conditions name a resource. */
-export function groupResource(of: { readonly resource: string; readonly group: string }): string {
-  return `${of.resource}.${of.group}`;
 }
