@@ -1,6 +1,6 @@
 import { type Resource, resources, resourceTable, type Stored } from '@wherry/api';
 import { type Change, type Informer, InformerCache, type InformerFactory } from '@wherry/client';
-import { routineClock } from '@wherry/daemon';
+import { isMitigated, logWait, routineClock } from '@wherry/daemon';
 import { incompleteDiscovery } from '../status/incomplete-discovery.ts';
 import { metadataOnly } from './caches.ts';
 import { Controller, type RuntimeContext } from './controller.ts';
@@ -8,7 +8,12 @@ import { type DiscoveredResource, discover, isCollectable } from './discovery.ts
 
 /** The discovery period, as upstream. */
 const RESYNC_MS = 30_000;
-/** Delay of the discovery after a CustomResourceDefinition or APIService changes; it batches changes. */
+const NEXT_DISCOVERY = {
+  kind: 'period',
+  reason: 'until the manager next looked for new kinds',
+  ms: RESYNC_MS,
+} as const;
+/** With `prompt-controllers`, the delay of a discovery after a CustomResourceDefinition or APIService changes. */
 const BATCH_MS = 1_000;
 const KEY = 'discovery';
 
@@ -38,8 +43,12 @@ export class ServedResources {
   readonly #handlers: Handler[] = [];
   readonly #discovered = Promise.withResolvers<void>();
   #resources: readonly DiscoveredResource[] = [];
+  /** Upstream's REST mapper: it is emptied in each period, and filled again when it is next needed. */
+  #mapped: readonly DiscoveredResource[] | undefined;
+  readonly #isPrompt: boolean;
 
   constructor(context: RuntimeContext, factory: InformerFactory) {
+    this.#isPrompt = isMitigated(context, 'prompt-controllers');
     this.#context = context;
     this.#factory = factory;
     this.#controller = new Controller(
@@ -52,9 +61,14 @@ export class ServedResources {
     );
   }
 
-  /** The result of the last discovery. */
-  get resources(): readonly DiscoveredResource[] {
-    return this.#resources;
+  /** The resources for resolving a kind. They may include some that are not watched yet. */
+  async mapped(signal: AbortSignal): Promise<readonly DiscoveredResource[]> {
+    this.#mapped ??= (await discover(this.#context.client, signal, true)).resources;
+    return this.#mapped;
+  }
+
+  isWatched(resource: Resource): boolean {
+    return this.#watched.has(keyOf(resource));
   }
 
   /** Registers a handler for every object of every watched resource. Call it when the controller starts. */
@@ -69,6 +83,12 @@ export class ServedResources {
         this.#controller.logger.warn({ groups: failed }, 'failed to discover some groups');
         this.#controller.logger.warn({ err: incompleteDiscovery(failed) }, 'Unhandled Error');
       }
+      const isChanged = found.map(keyOf).join() !== this.#resources.map(keyOf).join();
+      if (isChanged && !this.#isPrompt && this.#resources.length > 0) {
+        logWait(this.#context.logger, NEXT_DISCOVERY);
+      }
+      // Upstream fills the mapper at once if it has watches to change.
+      this.#mapped = isChanged || this.#isPrompt ? found : undefined;
       this.#syncWatches(found);
       this.#discovered.resolve();
       return { requeueAfterMs: RESYNC_MS };
@@ -122,7 +142,7 @@ export class ServedResources {
     };
     this.#watched.set(key, watched);
     watched.cache.onChange((change) => {
-      if (API_DEFINITIONS.has(key)) this.#controller.queue.addAfter(KEY, BATCH_MS);
+      if (this.#isPrompt && API_DEFINITIONS.has(key)) this.#controller.queue.addAfter(KEY, BATCH_MS);
       for (const handler of this.#handlers) handler(watched.resource, change);
     });
     return watched;

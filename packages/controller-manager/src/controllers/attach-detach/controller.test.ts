@@ -303,7 +303,7 @@ describe('a mounted disk without a pod', () => {
     await removePod('second');
     await world.run(355_000, 5_000);
     expect(seen()).toBe('attach a, listed a');
-    await world.run(15_000, 1_000);
+    await world.run(6_000, 1_000);
     expect(seen()).toBe('detach a');
   });
 });

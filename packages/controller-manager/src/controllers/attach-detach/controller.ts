@@ -14,16 +14,18 @@ import {
   type Stored,
   type VolumeAttachment,
 } from '@wherry/api';
+import { logWait } from '@wherry/daemon';
 import { jsonEqual, messageOf } from '@wherry/formats';
 import { AttachmentMetrics } from '../../metrics/attachments.ts';
 import { claimsOf } from '../../pods/claims.ts';
 import { BY_CLAIM, BY_NODE, type Caches, claimRefKeys } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import type { Sync } from '../../runtime/sync.ts';
-import { type AttachPlan, isInUse, isOutOfService, planAttachments } from './plan.ts';
+import { type AttachPlan, isInUse, isOutOfService, planAttachments, UNMOUNT_MS_MAX } from './plan.ts';
 import { type ActualInput, type NodeVolumes, recordedVolumes } from './volumes.ts';
 
 const MANAGED_ANNOTATION = 'volumes.kubernetes.io/controller-managed-attach-detach';
+const UNMOUNT_WAIT = { kind: 'delay', reason: 'the node might have unmounted the volume', ms: UNMOUNT_MS_MAX } as const;
 const forcedDetachMessages = {
   'out-of-service': 'attacherDetacher.DetachVolume started: node has out-of-service taint, force detaching',
   timeout:
@@ -89,6 +91,7 @@ export function startAttachDetach(context: ControllerContext): void {
       known: known.get(key) ?? new Map(),
       elsewhere: (name) => [...known].filter(([node]) => node !== key).flatMap(([, ofNode]) => ofNode.get(name) ?? []),
       nowMs: clock.now(),
+      isTimeoutDisabled: !context.options.forcesDetachOnTimeout,
     });
     metrics.follow(key, known.get(key) ?? new Map(), plan.known);
     // Before any write, so that the plan for another node cannot attach the same exclusive volume.
@@ -109,6 +112,9 @@ export function startAttachDetach(context: ControllerContext): void {
     for (const { uniqueName } of plan.remove.filter(({ isForced }) => isForced)) {
       const reason = isOutOfService(actual.node) ? 'out-of-service' : 'timeout';
       metrics.forced(reason);
+      if (reason === 'timeout') {
+        logWait(controller.logger, { ...UNMOUNT_WAIT, controller: controller.name, key });
+      }
       controller.logger.info({ node: key, volumeName: uniqueName }, forcedDetachMessages[reason]);
     }
     sync.logPlan([actual.node], 'attachments must match the volumes of the pods on the node');

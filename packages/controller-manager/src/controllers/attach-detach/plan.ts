@@ -27,6 +27,8 @@ export interface AttachInput extends ActualInput, DesiredInput {
   /** The volume on all other nodes, from their last plans. */
   readonly elsewhere: (uniqueName: string) => readonly NodeVolume[];
   readonly nowMs: number;
+  /** The flag --disable-force-detach-on-timeout. */
+  readonly isTimeoutDisabled?: boolean;
 }
 
 interface AttachEvent extends PlannedEvent {
@@ -58,7 +60,7 @@ interface VolumePlan extends NodeVolume {
 }
 
 /** Upstream's ReconcilerMaxWaitForUnmountDuration: a volume that is unneeded this long is force-detached from an unready node. */
-const UNMOUNT_MS_MAX = 360_000;
+export const UNMOUNT_MS_MAX = 360_000;
 /** Upstream's csiTimeout. */
 const ATTACHER_MS_MAX = 120_000;
 const RECHECK_MS = 5_000;
@@ -89,8 +91,13 @@ export function planAttachments(input: AttachInput): AttachPlan {
     attached: input.isDeleted || jsonEqual(attached, node.status?.volumesAttached ?? []) ? undefined : attached,
     events: plans.flatMap(({ events }) => events ?? []),
     known,
-    requeueAfterMs: isSettled ? undefined : RECHECK_MS,
+    requeueAfterMs: isSettled ? undefined : recheckMs(plans, input.nowMs),
   };
+}
+
+function recheckMs(plans: readonly VolumePlan[], nowMs: number): number {
+  const untilForcedMs = plans.map(({ unneededSinceMs = nowMs }) => unneededSinceMs + UNMOUNT_MS_MAX + 1 - nowMs);
+  return Math.min(RECHECK_MS, ...untilForcedMs.filter((ms) => ms > 0));
 }
 
 function planNeeded(
@@ -137,12 +144,12 @@ function followAttacher({ volume, pods }: Need, attachment: Stored<VolumeAttachm
 }
 
 function planUnneeded(
-  { node, known, nowMs }: AttachInput,
+  { node, known, nowMs, isTimeoutDisabled }: AttachInput,
   name: string,
   attachment: Stored<VolumeAttachment>,
 ): VolumePlan {
   const { state: before, unneededSinceMs = nowMs } = known.get(name) ?? {};
-  const isForced = mayForceDetach(node, nowMs - unneededSinceMs);
+  const isForced = mayForceDetach(node, isTimeoutDisabled ? 0 : nowMs - unneededSinceMs);
   const isKept = isInUse(node, name) && !isForced;
   const isAttached = attachment.status?.attached === true;
   if (isKept && isAttached && before === 'attached') return { state: 'attached', unneededSinceMs };

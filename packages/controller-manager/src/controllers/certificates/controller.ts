@@ -12,6 +12,7 @@ import {
   type SubjectAccessReview,
 } from '@wherry/api';
 import type { Informer, Outcome } from '@wherry/client';
+import { isMitigated } from '@wherry/daemon';
 import { type CertificateRequest, messageOf, parseRequest, pick, rfc3339 } from '@wherry/formats';
 import { CertificateAuthority } from '../../clients/certificate-authority.ts';
 import { BY_SERVICE } from '../../runtime/caches.ts';
@@ -34,6 +35,9 @@ import {
   validationError,
 } from './plan.ts';
 import { knownAddresses } from './serving-addresses.ts';
+
+const CLEANING_PERIOD_MS = 3_600_000;
+const NEXT_CLEANING = { kind: 'period', reason: 'until the next check of old certificate requests' } as const;
 
 export function startCertificateApproving(context: ControllerContext): void {
   const { caches, options, controller } = context;
@@ -153,12 +157,18 @@ export function startCertificateSigning(context: ControllerContext): void {
 export function startCertificateCleaning(context: ControllerContext): void {
   const { caches, clock, controller } = context;
   const requests = caches.of(resources.certificatesigningrequests);
-  controller.watchPrimary(requests);
+  const isPrompt = isMitigated(context, 'prompt-controllers');
+  const untilCheckMs = () => (isPrompt ? undefined : controller.untilTickMs(CLEANING_PERIOD_MS));
+  controller.watch(
+    requests,
+    ({ key }) => [key],
+    () => untilCheckMs() ?? 0,
+  );
   controller.run([requests], async (name, sync): Promise<Outcome | undefined> => {
     const request = requests.get(name);
     if (request === undefined) return undefined;
     const leftMs = retentionLeftMs(request, clock.now());
-    if (leftMs > 0) return { requeueAfterMs: leftMs };
+    if (leftMs > 0) return { requeueAfterMs: untilCheckMs() ?? leftMs, waitsFor: isPrompt ? undefined : NEXT_CLEANING };
     await sync.delete(resources.certificatesigningrequests, request).catch(ignoreErrors(isNotFound));
     sync.logPlan([request], `the request is ${stateOf(request)} and past its retention time`);
     return undefined;

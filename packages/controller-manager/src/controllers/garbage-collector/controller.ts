@@ -3,6 +3,7 @@
 import {
   type ApiObject,
   ignoreErrors,
+  isBeingDeleted,
   isConflict,
   isNotFound,
   notFound,
@@ -12,7 +13,8 @@ import {
   statusErrorOf,
 } from '@wherry/api';
 import type { EventRecorder, Outcome } from '@wherry/client';
-import { pause } from '@wherry/daemon';
+import { isMitigated, pause } from '@wherry/daemon';
+import { assert } from '@wherry/formats';
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
@@ -21,6 +23,7 @@ import type { Action } from '../../runtime/sync.ts';
 import { AbsentOwners } from './absent-owners.ts';
 import {
   type Affected,
+  FOREGROUND_FINALIZER,
   type GraphNode,
   type ObjectIdentity,
   ORPHAN_FINALIZER,
@@ -103,6 +106,12 @@ class GarbageCollector {
       await this.#verify(node, signal);
       return undefined;
     }
+    if (this.#context.isRequestLimited && (waitsForDependents(node) || !node.beingDeleted)) {
+      if ((await this.#read(node, signal))?.metadata.uid !== uid) {
+        this.#enqueue(this.#graph.remove(uid));
+        return undefined;
+      }
+    }
     const states = new Map<string, OwnerState>();
     for (const owner of waitsForDependents(node) || node.beingDeleted ? [] : node.owners) {
       states.set(owner.uid, await this.#stateOf(owner, node, signal));
@@ -135,11 +144,22 @@ class GarbageCollector {
     const { identity } = node;
     if (!this.#absent.has(identity)) {
       const state = await this.#fetchOwnerState(identity, signal);
-      // The object exists; its watch event will replace the virtual node.
-      if (state === 'solid') return;
+      if (state !== 'absent') {
+        // The object exists; its watch event will replace the virtual node.
+        return this.#retryIfUnwatched(identity, signal);
+      }
       this.#absent.add(identity);
     }
     for (const dependent of node.dependents) this.#deleteController.queue.add(dependent.uid);
+  }
+
+  /** Until its kind is discovered, upstream reads an owner again and again, with the back-off of a failure. */
+  async #retryIfUnwatched({ apiVersion, kind, name }: ObjectIdentity, signal: AbortSignal): Promise<void> {
+    const { served } = this.#context;
+    const resource = resourceOfKind(await served.mapped(signal), apiVersion, kind);
+    if (resource !== undefined && !served.isWatched(resource) && !isMitigated(this.#context, 'prompt-controllers')) {
+      throw notFound({ group: apiVersion, resource: kind }, name);
+    }
   }
 
   async #stateOf(reference: OwnerReference, dependent: GraphNode, signal: AbortSignal): Promise<OwnerState> {
@@ -147,7 +167,9 @@ class GarbageCollector {
     if (this.#absent.has(identity)) return 'absent';
     const owner = this.#graph.get(reference.uid);
     if (owner?.observed === true) {
-      if (pointsAt(reference, dependent, owner.identity)) return waitsForDependents(owner) ? 'waiting' : 'solid';
+      if (pointsAt(reference, dependent, owner.identity) && !this.#context.isRequestLimited) {
+        return waitsForDependents(owner) ? 'waiting' : 'solid';
+      }
       const { namespace } = owner.identity;
       if (namespace !== '' && namespace !== identity.namespace) this.#warnWrongReference(reference, dependent);
     }
@@ -156,7 +178,7 @@ class GarbageCollector {
 
   /** Only a GET can show that an owner is absent, because caches may lag. */
   async #fetchOwnerState(identity: ObjectIdentity, signal: AbortSignal): Promise<OwnerState> {
-    const resource = resourceOfKind(this.#context.served.resources, identity.apiVersion, identity.kind);
+    const resource = resourceOfKind(await this.#context.served.mapped(signal), identity.apiVersion, identity.kind);
     if (resource === undefined) {
       const err = { message: `unable to get REST mapping for ${identity.apiVersion}/${identity.kind}.` };
       this.#context.logger.warn({ err, owner: identity.name }, 'error syncing item');
@@ -167,7 +189,9 @@ class GarbageCollector {
     if (resource.namespaced && identity.namespace === '') return 'solid';
     const options = { signal, ...(resource.namespaced && { namespace: identity.namespace }) };
     const found = await this.#context.client.get(resource, identity.name, options).catch(ignoreErrors(isObjectGone));
-    if (found?.metadata.uid === identity.uid) return 'solid';
+    if (found?.metadata.uid === identity.uid) {
+      return isBeingDeleted(found) && found.metadata.finalizers?.includes(FOREGROUND_FINALIZER) ? 'waiting' : 'solid';
+    }
     this.#absent.add(identity);
     return 'absent';
   }
@@ -209,13 +233,18 @@ class GarbageCollector {
     this.#logPlan(node, resourceVersion, why, { verb: `delete-${policy.toLowerCase()}`, key: keyOf(node) });
   }
 
-  async #ownersUnchanged(node: GraphNode, signal: AbortSignal): Promise<boolean> {
-    const { uid } = node;
+  /** @returns undefined if the object is gone */
+  async #read(node: GraphNode, signal: AbortSignal): Promise<Stored | undefined> {
     const resource = this.#resourceOf(node);
-    if (resource === undefined) return false;
+    assert(resource !== undefined, () => `${keyOf(node)} was observed, so it has a resource`);
     const { name, namespace } = node.identity;
     const options = { signal, ...(namespace !== '' && { namespace }) };
-    const latest = await this.#context.client.get(resource, name, options).catch(ignoreErrors(isObjectGone));
+    return this.#context.client.get(resource, name, options).catch(ignoreErrors(isObjectGone));
+  }
+
+  async #ownersUnchanged(node: GraphNode, signal: AbortSignal): Promise<boolean> {
+    const { uid } = node;
+    const latest = await this.#read(node, signal);
     if (latest === undefined) return true;
     const uids = (owners: readonly OwnerReference[] = []) => owners.map((owner) => owner.uid).join();
     return latest.metadata.uid === uid && uids(latest.metadata.ownerReferences) === uids(node.owners);

@@ -14,7 +14,8 @@ import {
   resources,
   type Stored,
 } from '@wherry/api';
-import type { EventRecorder, Informer } from '@wherry/client';
+import type { Change, EventRecorder, Informer, Outcome } from '@wherry/client';
+import { isMitigated, type WaitName } from '@wherry/daemon';
 import { countVolumesAtScrape } from '../../metrics/volumes.ts';
 import { BY_CLAIM, BY_VOLUME, claimRefKeys } from '../../runtime/caches.ts';
 import { type ControllerContext, recordEvents, referenceTo } from '../../runtime/context.ts';
@@ -32,8 +33,13 @@ import {
 import { newestDefaultClass } from './default-class.ts';
 import { claimedVolume, planVolume, unclaimedVolume, type VolumePhase } from './volume-plan.ts';
 
-/** Upstream's --pvclaimbinder-sync-period: how often pending claims are retried and their events repeated. */
 const SYNC_PERIOD_MS = 15_000;
+/** Pending claims are then tried again, and their events repeated. */
+const RESYNC: WaitName = {
+  kind: 'period',
+  reason: 'until the next check of the claim',
+  setting: '--pvclaimbinder-sync-period',
+};
 const VOLUME = 'volume ';
 const { persistentvolumes, persistentvolumeclaims } = resources;
 
@@ -67,17 +73,28 @@ class PvBinder {
     countVolumesAtScrape(this.#context);
     const classes = caches.of(resources.storageclasses);
     // A claim and a volume each name the other, and either name can be wrong. So a change queues all that name the object.
-    this.#controller.watch(this.#claims, ({ key }) => [
+    const ofClaim = ({ key }: Change<Stored<PersistentVolumeClaim>>) => [
       key,
       ...this.#volumes.byIndex(BY_CLAIM, key).map(({ metadata }) => VOLUME + metadata.name),
-    ]);
-    this.#controller.watch(this.#volumes, ({ kind, key, object }) => {
+    ];
+    const ofVolume = ({ kind, key, object }: Change<Stored<PersistentVolume>>) => {
       if (object.spec?.claimRef !== undefined || kind === 'deleted') this.#taken.delete(key);
       // The bound claim is first, so that it takes back a volume whose claimRef was removed.
       const naming = this.#claims.byIndex(BY_VOLUME, key).map(objectKey);
       return [...naming, VOLUME + key, ...claimRefKeys(object), ...this.#waitingClaims(object)];
-    });
-    this.#controller.watch(classes, () => this.#unbound().map(objectKey));
+    };
+    // Upstream queues only the object itself, and its counterpart if it is deleted. The others wait for the resync.
+    this.#controller.watch(this.#claims, ofClaim, (key, change) =>
+      key === change.key || change.kind === 'deleted' ? 0 : this.#indirectDelayMs(),
+    );
+    this.#controller.watch(this.#volumes, ofVolume, (key, change) =>
+      key === VOLUME + change.key || change.kind === 'deleted' ? 0 : this.#indirectDelayMs(),
+    );
+    this.#controller.watch(
+      classes,
+      () => this.#unbound().map(objectKey),
+      () => this.#indirectDelayMs(),
+    );
     const all = [this.#claims, this.#volumes, classes, caches.pods];
     this.#controller.run(all, async (key, sync) => {
       try {
@@ -87,9 +104,22 @@ class PvBinder {
         // Another writer changed the object; retry once the cache has caught up.
         if (isConflict(error)) return { requeueAfterMs: 100 };
         if (isNotFound(error)) return undefined;
-        throw error;
+        if (sync.signal.aborted || this.#indirectDelayMs() === 0) throw error;
+        // Upstream's queues have no retries.
+        this.#controller.logFailure(key, error);
+        return this.#atResync();
       }
     });
+  }
+
+  #indirectDelayMs(): number {
+    const isGiven = this.#context.options.claimBinderSyncPeriodMs !== undefined;
+    return isMitigated(this.#context, 'prompt-controllers') && !isGiven ? 0 : (this.#atResync().requeueAfterMs ?? 0);
+  }
+
+  #atResync(): Outcome {
+    const ms = this.#context.options.claimBinderSyncPeriodMs ?? SYNC_PERIOD_MS;
+    return { requeueAfterMs: this.#controller.untilTickMs(ms), waitsFor: { ...RESYNC, ms } };
   }
 
   #unbound(): readonly Stored<PersistentVolumeClaim>[] {
@@ -123,8 +153,7 @@ class PvBinder {
     });
     await this.#actOnClaim(sync, claim, plan);
     sync.logPlan([claim], `claim: ${plan.kind}`);
-    const waitsFor = { kind: 'period', reason: 'until the next check of the claim' } as const;
-    return plan.kind === 'wait' || plan.kind === 'provision' ? { requeueAfterMs: SYNC_PERIOD_MS, waitsFor } : undefined;
+    return plan.kind === 'wait' || plan.kind === 'provision' ? this.#atResync() : undefined;
   }
 
   async #actOnClaim(sync: Sync, claim: Stored<PersistentVolumeClaim>, plan: ClaimPlan): Promise<void> {
@@ -195,7 +224,7 @@ class PvBinder {
       case 'mismatch':
         this.#recordEvent(persistentvolumes, volume, plan.forVolume);
         if (claim !== undefined) this.#recordEvent(persistentvolumeclaims, claim, plan.forClaim);
-        return { requeueAfterMs: SYNC_PERIOD_MS };
+        return this.#atResync();
       case 'unbind':
         await sync.update(persistentvolumes, unclaimedVolume(volume), 'unbind');
         sync.logPlan([volume], 'the claim is bound to another volume');

@@ -12,11 +12,10 @@ import {
   type Stored,
 } from '@wherry/api';
 import type { Change, Informer, Outcome } from '@wherry/client';
-import type { Clock } from '@wherry/daemon';
+import { type Clock, isMitigated, type WaitName } from '@wherry/daemon';
 import { jsonEqual } from '@wherry/formats';
 import { BY_NAMESPACE } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
-import type { ServedResources } from '../../runtime/served-resources.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { changesScope, countedResources, needsRecount, planQuota } from './plan.ts';
 
@@ -38,12 +37,12 @@ export function startResourceQuotas(context: ControllerContext): void {
       controller.enqueue(objectKey(quota), change.object);
     }
   });
-  controller.run([quotas], (_, sync) => reconcile(sync, served));
+  controller.run([quotas], (_, sync) => reconcile(sync, context));
 }
 
-async function reconcile(sync: Sync, served: ServedResources): Promise<Outcome | undefined> {
+async function reconcile(sync: Sync, context: ControllerContext): Promise<Outcome | undefined> {
   const { key, signal } = sync;
-  const { caches, clock, options } = sync.context;
+  const { caches, clock, options, served, controller } = context;
   const quotas = caches.of(resources.resourcequotas);
   const names = Object.keys(quotas.get(key)?.spec?.hard ?? {});
   await served.caches();
@@ -62,10 +61,15 @@ async function reconcile(sync: Sync, served: ServedResources): Promise<Outcome |
   const objectsOf = (resource: Resource): readonly ApiObject[] | undefined =>
     unsynced.has(resource) ? undefined : objectsIn(namespace, resource, cacheOf(resource));
   const status = planQuota(quota, objectsOf, clock.now(), namespaced);
-  // The counted resource may be defined later.
-  const isUnknown = unsynced.size > 0 || names.some((name) => name.startsWith('count/') && !isServed(name, counted));
-  const requeueAfterMs = isUnknown ? UNKNOWN_RETRY_MS : options.resourceQuotaSyncPeriodMs;
-  if (status === undefined) return { requeueAfterMs };
+  // The counted resource may be defined later. Upstream notices that only at its next resync.
+  const isUnknown = names.some((name) => name.startsWith('count/') && !isServed(name, counted));
+  const isRetried = unsynced.size > 0 || (isUnknown && isMitigated(context, 'prompt-controllers'));
+  const next = (): Outcome => {
+    const ms = options.resourceQuotaSyncPeriodMs;
+    const resync = { requeueAfterMs: controller.untilTickMs(ms), waitsFor: { ...RESYNC, ms } };
+    return isRetried ? { requeueAfterMs: UNKNOWN_RETRY_MS } : resync;
+  };
+  if (status === undefined) return next();
   try {
     await sync.updateStatus(resources.resourcequotas, { ...quota, status });
     sync.logPlan([quota], 'usage was recalculated');
@@ -75,7 +79,7 @@ async function reconcile(sync: Sync, served: ServedResources): Promise<Outcome |
     if (isConflict(error)) return { requeueAfterMs: CONFLICT_RETRY_MS };
     throw error;
   }
-  return { requeueAfterMs };
+  return next();
 }
 
 async function waitForSync(informer: Informer<ApiObject>, clock: Clock, signal: AbortSignal): Promise<boolean> {
@@ -114,6 +118,11 @@ function objectsIn(namespace: string, resource: Resource, informer: Informer<Api
     : informer.list().filter(({ metadata }) => metadata?.namespace === namespace);
 }
 
+const RESYNC: WaitName = {
+  kind: 'period',
+  reason: 'until the next count of all quotas',
+  setting: '--resource-quota-sync-period',
+};
 const CONFLICT_RETRY_MS = 500;
 const SYNC_WAIT_MS_MAX = 1_000;
 /** Retry delay for a quota that names a resource that is not served or has not synced. */

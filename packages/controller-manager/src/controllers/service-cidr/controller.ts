@@ -4,6 +4,8 @@ import { rfc3339 } from '@wherry/formats';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { planServiceCidr, SERVICE_CIDR_FINALIZER } from './plan.ts';
 
+const DELETION_GRACE = { kind: 'delay', reason: 'API servers might still have allocated from the range' } as const;
+
 export function startServiceCidrs(context: ControllerContext): void {
   const { caches, clock, controller } = context;
   const ranges = caches.of(resources.servicecidrs);
@@ -18,7 +20,7 @@ export function startServiceCidrs(context: ControllerContext): void {
     const nowMs = clock.now();
     const plan = planServiceCidr(range, ranges.list(), addresses.list(), nowMs, rfc3339(nowMs));
     if (plan.kind === 'none') return undefined;
-    if (plan.kind === 'wait') return { requeueAfterMs: plan.afterMs };
+    if (plan.kind === 'wait') return { requeueAfterMs: plan.afterMs, waitsFor: DELETION_GRACE };
     if (plan.kind === 'report') {
       const patch = { status: { conditions: [plan.condition] } };
       await sync.patch(resources.servicecidrs, range, plan.kind, patch, { subresource: 'status', type: 'strategic' });
