@@ -8,7 +8,7 @@ description: |
   slows down every start, however quick the program is. Give it a short period and a high failureThreshold instead.
 cluster: { nodes: 1, failures: upstream }
 steps:
-  - wait: 10s # a kubelet that is younger than the period starts the timer at a random time
+  - wait: 10s # an official kubelet that is younger than the period starts the timer at a random time
   - apply:
       - apiVersion: v1
         kind: Pod

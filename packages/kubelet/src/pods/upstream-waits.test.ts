@@ -1,8 +1,10 @@
 // A kubelet without mitigations, on a virtual clock.
 import { seededRandom, VirtualClock } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { expect, onTestFinished, test } from 'vitest';
 import { hollowAdapters, hollowVolumes } from '../hollow/adapters.ts';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
+import { FakeApi } from '../testing/fake-api.ts';
 import { containerOf, isReady, podOf, putPod, startTestKubelet, statusOf } from '../testing/test-kubelet.ts';
 
 const STEP_MS = 50;
@@ -90,14 +92,19 @@ test.each([
   expect(await secondsUntil(() => isReady(api, 'a'))).toBe(seconds);
 });
 
-test('a kubelet that is younger than the period spreads the first probes over it', async () => {
-  const { api, pass } = await startNode({ ageMs: 2_100 });
+test.each([
+  ['spreads the first probes of the pods that it has found', -5_000, [false, true]],
+  ['probes new pods as an older one does', 2_000, [true]],
+])('a kubelet that is younger than the period %s', async (_, sinceStartMs, readiness) => {
+  const { api, clock, pass } = await startNode({ ageMs: 2_000 });
+  const creationTimestamp = rfc3339(clock.now() - 2_000 + sinceStartMs);
   const names = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
   for (const name of names) {
-    putPod(api, { name, container: { readinessProbe: probe({ periodSeconds: 30 }) } });
+    const pod = putPod(new FakeApi(), { name, container: { readinessProbe: probe({ periodSeconds: 30 }) } });
+    api.put('pods', { ...pod, metadata: { ...pod.metadata, creationTimestamp } });
   }
   await pass(15_000);
-  expect(new Set(names.map((name) => isReady(api, name)))).toEqual(new Set([true, false]));
+  expect(new Set(names.map((name) => isReady(api, name)))).toEqual(new Set(readiness));
 });
 
 test('a back-off shows in the status, and ends, only at a sync that follows the last by 10 to 16 s', async () => {

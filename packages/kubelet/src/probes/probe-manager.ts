@@ -176,7 +176,7 @@ export class ProbeManager implements ProbeStatuses {
     // Upstream reads the start from the pod's status, which has whole seconds.
     const roundedOffMs = isPrompt ? 0 : startedAtMs % 1000;
     const firstDelayMs = firstProbeDelayMs(timing, runningForMs + roundedOffMs, isAdopted, random.next());
-    const ticker = this.#tickers?.of(latest.podUid, kind, target.container.name, timing.periodMs);
+    const ticker = this.#tickers?.of(pod, kind, target.container.name, timing.periodMs);
     const schedule = new ProbeSchedule({
       clock,
       periodMs: timing.periodMs,

@@ -3,9 +3,12 @@
 // Upstream: pkg/kubelet/prober/worker.go, run.
 import { allContainers, type BoundPod } from '@wherry/api';
 import type { Clock, Random } from '@wherry/daemon';
-import { getOrInsert } from '@wherry/formats';
+import { getOrInsert, parseApiTime } from '@wherry/formats';
 import { probeOf, probeTiming } from './plan/probe-state.ts';
 import { type ProbeKind, probeKinds } from './plan/probe-status.ts';
+
+/** The API's times have whole seconds. */
+const TIMESTAMP_MS = 1_000;
 
 export class Ticker {
   readonly #clock: Clock;
@@ -48,7 +51,7 @@ export class ProbeTickers {
   constructor(clock: Clock, random: Random) {
     this.#clock = clock;
     this.#random = random;
-    this.#bornAtMs = clock.monotonicMs();
+    this.#bornAtMs = clock.now();
   }
 
   /** Starts those of the pod's tickers that do not run yet. */
@@ -57,19 +60,28 @@ export class ProbeTickers {
       for (const kind of probeKinds) {
         const probe = probeOf(container, kind);
         if (probe !== undefined) {
-          this.of(pod.metadata.uid, kind, container.name, probeTiming(probe).periodMs);
+          this.of(pod, kind, container.name, probeTiming(probe).periodMs);
         }
       }
     }
   }
 
-  /** A kubelet that is younger than the period spreads the first ticks over it, since it may have adopted many pods. */
-  of(podUid: string, kind: ProbeKind, container: string, periodMs: number): Ticker {
-    const ofPod = getOrInsert(this.#tickers, podUid, () => new Map<string, Ticker>());
+  of(pod: BoundPod, kind: ProbeKind, container: string, periodMs: number): Ticker {
+    const ofPod = getOrInsert(this.#tickers, pod.metadata.uid, () => new Map<string, Ticker>());
     return getOrInsert(ofPod, `${kind} ${container}`, () => {
-      const isYoung = this.#clock.monotonicMs() - this.#bornAtMs < periodMs;
-      return new Ticker(this.#clock, periodMs, isYoung ? this.#random.next() * periodMs : 0);
+      return new Ticker(this.#clock, periodMs, this.#firstDelayMs(pod, periodMs));
     });
+  }
+
+  /**
+   * A kubelet that is younger than the period spreads the first ticks over it, since it may have found many pods. Upstream
+   * does that for new pods too. Then the first times of a new cluster, and so of most experiments, would be left to chance.
+   */
+  #firstDelayMs(pod: BoundPod, periodMs: number): number {
+    const isYoung = this.#clock.now() - this.#bornAtMs < periodMs;
+    const createdAtMs = parseApiTime(pod.metadata.creationTimestamp ?? '') ?? 0;
+    const wasFound = createdAtMs + TIMESTAMP_MS <= this.#bornAtMs;
+    return isYoung && wasFound ? this.#random.next() * periodMs : 0;
   }
 
   remove(podUid: string): void {

@@ -253,8 +253,8 @@ export const podWaits: readonly UpstreamWait[] = [
     length: 'up to one period, while the kubelet is younger than that',
     reasons: ["until the first tick of the probe's timer"],
     check: {
-      kind: 'unchecked',
-      why: 'The kubelet of Kubernetes 1.34, with which Wherry is compared, treats running containers otherwise after its restart than that of 1.35.',
+      kind: 'differs',
+      why: "Wherry delays only the probes of pods that are older than their kubelet. Upstream also delays those of a pod that is created within one period of the kubelet's start.",
     },
   },
 ];
