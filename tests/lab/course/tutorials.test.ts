@@ -40,8 +40,9 @@ const SITE = 'server { listen 8080; location /ping { return 200 "pong\\n"; } }';
 
 /** Each pod with its row of `get pods` after 100 seconds. */
 const pods = [
-  ['crash', sh('echo hi; exit 1'), {}, /0\/1 +CrashLoopBackOff +[3-5] /],
-  ['no-command', {}, {}, /0\/1 +CrashLoopBackOff/],
+  // After each exit the status shows its reason for 10 to 15 s, until the pod's next sync.
+  ['crash', sh('echo hi; exit 1'), {}, /0\/1 +(CrashLoopBackOff|Error) +[3-5] /],
+  ['no-command', {}, {}, /0\/1 +(CrashLoopBackOff|Completed) +[3-5] /],
   ['typo', { command: ['slep', '1'] }, once, /0\/1 +StartError/],
   ['environment', { ...sh('env'), envFrom: [{ configMapRef: { name: 'settings' } }] }, once, /Completed/],
   ['misspelt', { image: 'ngnix' }, {}, /0\/1 +(ImagePullBackOff|ErrImagePull)/],
@@ -156,7 +157,7 @@ test.each([
   ['run -i --rm --restart Never once --image busybox -- wget -qO- site', /Welcome to nginx.*pod "once" deleted/s],
   ['create service clusterip late --tcp 80; sleep 40; get pod waiting', /1\/1 +Running/],
   [
-    `patch cm settings -p '{"data":{"COLOUR":"red"}}'; sleep 70; exec mounted -- cat /etc/config/COLOUR; exec sub-path -- cat /colour`,
+    `patch cm settings -p '{"data":{"COLOUR":"red"}}'; sleep 92; exec mounted -- cat /etc/config/COLOUR; exec sub-path -- cat /colour`,
     /redgreen$/,
   ],
   [

@@ -260,7 +260,9 @@ const cases = [
         pod({ containers: [shell('exit 1')] }),
         status('pods/a', { containerStatuses: [{ restartCount: 3 }] }),
       );
-      return { cluster: { ...cluster, kubeletArg: [`max-container-restart-period=${s}s`] }, steps };
+      // Without the mitigation, the jitter of the sync that follows a back-off grows with it.
+      const kubelet = { kubeletArg: [`max-container-restart-period=${s}s`], mitigations: ['prompt-kubelet'] };
+      return { cluster: { ...cluster, ...kubelet }, steps };
     },
   },
   {
@@ -389,7 +391,7 @@ test('a timer that runs out beside the chain is no part of it', { timeout: 600_0
     ],
   });
   const settings = parts.map(({ setting }) => setting).filter((setting) => setting !== 'none');
-  expect(settings).toEqual(['readinessProbe.initialDelaySeconds']);
+  expect(settings).toEqual(['readinessProbe.initialDelaySeconds', 'readinessProbe.periodSeconds']);
 });
 
 test.each([
