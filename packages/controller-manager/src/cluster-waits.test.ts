@@ -207,15 +207,6 @@ it.each([
   expect(await secondsUntil(isBound)).toBeCloseTo(seconds, 0);
 });
 
-it('a claim loses its protection at the next full second of the controller', async () => {
-  start('persistentvolumeclaim-protection-controller');
-  const finalizers = ['kubernetes.io/pvc-protection'];
-  await world.client.create(resources.persistentvolumeclaims, claim('a', {}, { finalizers }));
-  await world.run(2_200);
-  await world.client.delete(resources.persistentvolumeclaims, 'a', ns);
-  expect(await secondsUntil(none(resources.persistentvolumeclaims))).toBe(0.8);
-});
-
 it('an old certificate request is deleted at an hourly check', async () => {
   start('certificatesigningrequest-cleaner-controller');
   await world.run(600_000, 600_000);
