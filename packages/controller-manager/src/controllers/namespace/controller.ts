@@ -91,7 +91,8 @@ export function startNamespaces(context: ControllerContext): void {
       }
       controller.logFailure(name, error);
     }
-    return { requeueAfterMs: step.afterMs, waitsFor: NEXT_ATTEMPT };
+    const setting = result.graceSeconds > 0 ? 'terminationGracePeriodSeconds' : undefined;
+    return { requeueAfterMs: step.afterMs, waitsFor: { ...NEXT_ATTEMPT, setting } };
   });
 }
 
