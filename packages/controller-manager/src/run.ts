@@ -59,9 +59,9 @@ export async function runControllerManager(given: Flags, host: Host, platform: M
   if (!values['enable-garbage-collector']) controllers.delete('garbage-collector-controller');
   const start = async (): Promise<void> => {
     if (clients.isLimited) {
-      await clients.readAccounts(controllers.values(), host.scope.signal).catch((error: unknown) => {
+      await clients.prepareAccounts(controllers.values(), host.scope.signal).catch((error: unknown) => {
         host.scope.signal.throwIfAborted();
-        host.logger.warn({ err: error }, 'cannot read an account, leaving it to its first request');
+        host.logger.warn({ err: error }, 'cannot prepare the accounts, starting without them');
       });
     }
     // As upstream's, these checks tell only which controllers run.

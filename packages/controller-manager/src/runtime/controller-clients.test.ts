@@ -17,6 +17,7 @@ function setUp(limit = undefined) {
       if (server.refusesTokens || !server.accounts.has(account)) return refusal(404, 'NotFound');
       return answer(201, { ...JSON.parse(body), status: { token: `${account}-${++server.issued}` } });
     }
+    if (server.hidesAccounts && path.includes('/serviceaccounts/')) return refusal(404, 'NotFound');
     if (path.endsWith('/serviceaccounts')) server.accounts.add(JSON.parse(body).metadata.name);
     else if (path.includes('/serviceaccounts/')) server.reads.push(path.split('/').at(-1));
     else server.log.push(headers.authorization ?? headers['user-agent']);
@@ -85,11 +86,21 @@ describe('ControllerClients', () => {
   it("reads an account for each of upstream's clients, within the manager's limit", async () => {
     const { clock, server, clients } = setUp({ qps: 1, burst: 2 });
     const names = ['serviceaccount-token-controller', 'job-controller', 'garbage-collector-controller'];
-    void clients.readAccounts(names.map(findController), new AbortController().signal);
+    void clients.prepareAccounts(names.map(findController), new AbortController().signal);
     await clock.advance(1_900);
     expect(server.reads).toHaveLength(3);
     await clock.advance(200);
     expect(server.reads).toEqual(['job-controller', ...Array(3).fill('generic-garbage-collector')]);
+  });
+
+  it('creates a missing account with three requests', async () => {
+    const { clock, server, clients } = setUp({ qps: 1, burst: 1 });
+    server.hidesAccounts = true;
+    void clients.prepareAccounts([findController('job-controller')], new AbortController().signal);
+    await clock.advance(1_900);
+    expect([...server.accounts]).toEqual([]);
+    await clock.advance(200);
+    expect([...server.accounts]).toEqual(['job-controller']);
   });
 
   it('does not limit the lists of the informers', async () => {

@@ -56,22 +56,27 @@ export class ControllerClients {
   }
 
   /**
-   * Upstream reads the account of each client, one after the other, before any controller starts. Under a request limit
-   * that delays a new leader. Missing accounts are left to `createAccounts`.
+   * Upstream's getOrCreateServiceAccount for each client, one after the other, before any controller starts. Under a
+   * request limit that delays a new leader, and the first of a cluster most.
    */
-  async readAccounts(descriptors: Iterable<ControllerDescriptor>, signal: AbortSignal): Promise<void> {
+  async prepareAccounts(descriptors: Iterable<ControllerDescriptor>, signal: AbortSignal): Promise<void> {
     if (this.#options.anonymous === undefined) return;
     for (const { account, clientCount = 1 } of descriptors) {
-      for (let read = 0; account !== AS_MANAGER && read < clientCount; read++) {
-        const options = { namespace: ACCOUNTS_NAMESPACE, signal };
-        await this.manager.get(resources.serviceaccounts, account, options).catch(ignoreErrors(isNotFound));
+      for (let made = 0; account !== AS_MANAGER && made < clientCount; made++) {
+        const existing = await this.manager
+          .get(resources.serviceaccounts, account, { namespace: ACCOUNTS_NAMESPACE, signal })
+          .catch(ignoreErrors(isNotFound));
+        if (existing === undefined) {
+          await this.manager.get(resources.namespaces, ACCOUNTS_NAMESPACE, { signal });
+          await this.#tokenOf(account).createAccount();
+        }
       }
     }
   }
 
   /**
    * Creates the missing accounts of the clients made so far. A webhook or a full store may refuse that later, just when a
-   * controller is needed. Upstream does this before its controllers start; here they need not wait for it.
+   * controller is needed. Without a request limit, the controllers do not wait for this.
    */
   async createAccounts(caches: Caches, signal: AbortSignal): Promise<void> {
     if (this.#tokens.size === 0) return;
@@ -86,6 +91,11 @@ export class ControllerClients {
     }
   }
 
+  #tokenOf(account: string): AccountToken {
+    const options = { ...this.#options, client: this.manager, readsAccount: this.isLimited };
+    return getOrInsert(this.#tokens, account, () => new AccountToken(account, options));
+  }
+
   #asManager(name: string): ApiClient {
     return this.#options.client.withHeaders({ 'user-agent': `${USER_AGENT}/${name}` });
   }
@@ -94,8 +104,7 @@ export class ControllerClients {
     const { anonymous } = this.#options;
     if (anonymous === undefined) return this.#asManager(account);
     const userAgent = `${USER_AGENT}/system:serviceaccount:${ACCOUNTS_NAMESPACE}:${account}`;
-    const options = { ...this.#options, client: this.manager, readsAccount: this.isLimited };
-    const tokens = getOrInsert(this.#tokens, account, () => new AccountToken(account, options));
+    const tokens = this.#tokenOf(account);
     return anonymous.intercepted(async (request, send) => {
       const token = await tokens.get();
       const headers = { ...request.headers, 'user-agent': userAgent, authorization: `Bearer ${token}` };
