@@ -31,6 +31,16 @@ export const schedulerWaits: readonly UpstreamWait[] = [
     check: { kind: 'checked', experiment: 'unschedulable-flush' },
   },
   {
+    name: 'queueing-hints',
+    source: 'framework/plugins, the functions isSchedulableAfter...',
+    length: 'until an event that the plugin expects to help, or until the flush',
+    reasons: [],
+    check: {
+      kind: 'differs',
+      why: "Wherry's hints let every event through that could help. Upstream's miss some, such as the deletion of a pod whose anti-affinity keeps another pod away, which then waits for up to 5.5 minutes.",
+    },
+  },
+  {
     name: 'unschedulable-condition',
     source: 'schedule_one.go, handleSchedulingFailure',
     length: 'one request for each pod that does not fit, before the next pod is tried (--kube-api-qps)',

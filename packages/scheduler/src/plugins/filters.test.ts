@@ -6,6 +6,7 @@ import { fitErrorMessage } from '../framework/fit-error.ts';
 import type { ClusterView } from '../framework/plugin.ts';
 import { newPodInfo } from '../framework/pod-info.ts';
 import { node, pod, viewOf } from '../testing/cluster-builder.ts';
+import { interPodAffinity } from './inter-pod-affinity.ts';
 
 /** The node a pod gets when only one fits, or the reasons why none does. */
 function outcome(subject: Stored<Pod>, view: ClusterView): string {
@@ -283,5 +284,19 @@ describe('filters, with upstream’s messages', () => {
       namespaceLabels: (name) => (name === 'other' ? { team: 'x' } : undefined),
     });
     expect(outcome(pod('p', { spec: { affinity } }), labelled)).toBe('b1');
+  });
+});
+
+describe('the queueing hint of InterPodAffinity', () => {
+  const info = (app: string, affinity = {}) => newPodInfo(pod(app, { labels: { app }, spec: { affinity } }));
+  it.each([
+    ['pod-left', apart('db'), info('db'), true],
+    ['pod-left', apart('db'), info('cache'), false],
+    ['pod-left', {}, info('db', apart('web')), true],
+    ['pod-left', {}, info('db', apart('cache')), false],
+    ['pod-placed', near('db'), info('db'), true],
+    ['pod-placed', near('db'), info('cache'), false],
+  ] as const)('lets %s through only if a term concerns the other pod (%#)', (kind, affinity, other, helps) => {
+    expect(interPodAffinity.mayHelp({ kind, pod: other }, info('web', affinity))).toBe(helps);
   });
 });

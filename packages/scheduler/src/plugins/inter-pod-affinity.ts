@@ -1,6 +1,6 @@
 // Upstream: pkg/scheduler/framework/plugins/interpodaffinity/filtering.go and scoring.go.
 
-import type { Labels } from '@wherry/api';
+import { type Labels, labelsMatch } from '@wherry/api';
 import { jsonEqual } from '@wherry/formats';
 import { firstRefusal } from '../framework/cycle.ts';
 import { DomainSums } from '../framework/domain-sums.ts';
@@ -39,8 +39,7 @@ export const interPodAffinity: FilterPlugin = {
 };
 
 function mayHelp(event: ClusterEvent, pod: PodInfo): boolean {
-  const hasAffinity = pod.affinity.required.length > 0;
-  const hasAntiAffinity = pod.antiAffinity.required.length > 0;
+  const terms = [...pod.affinity.required, ...pod.antiAffinity.required];
   switch (event.kind) {
     case 'node-added':
     // The pods of a removed node leave its topology domains.
@@ -49,18 +48,26 @@ function mayHelp(event: ClusterEvent, pod: PodInfo): boolean {
     case 'node-changed':
       return labelsChanged(event.node, event.previous);
     case 'pod-placed':
-      return hasAffinity;
+      return mayMatch(pod.affinity.required, event.pod);
     case 'pod-changed':
-      return (hasAffinity || hasAntiAffinity) && !jsonEqual(event.pod.labels, event.previous.labels);
+      if (jsonEqual(event.pod.labels, event.previous.labels)) return false;
+      return mayMatch(terms, event.pod) || mayMatch(terms, event.previous);
     case 'pod-left':
       // Once the last pod of a group with affinity to itself has left, the next may start anywhere.
-      return hasAffinity || hasAntiAffinity || event.pod.antiAffinity.required.length > 0;
+      return mayMatch(terms, event.pod) || mayMatch(event.pod.antiAffinity.required, pod);
     case 'volume-detached':
     case 'claim-changed':
     case 'storage-changed':
     case 'devices-changed':
       return false;
   }
+}
+
+/** A hint has no labels of namespaces, so it assumes that each namespace selector matches. */
+function mayMatch(terms: readonly AffinityTerm[], pod: PodTraits): boolean {
+  return terms.some(
+    (term) => (term.namespaces.has(pod.namespace) || usesNamespaceLabels(term)) && labelsMatch(term.filter, pod.labels),
+  );
 }
 
 /** For each required term, the node's domain must have a pod that matches all terms. */

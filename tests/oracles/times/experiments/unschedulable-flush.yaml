@@ -29,7 +29,7 @@ steps:
           affinity:
             podAntiAffinity:
               requiredDuringSchedulingIgnoredDuringExecution:
-                - { topologyKey: kubernetes.io/hostname, labelSelector: {}, namespaceSelector: { matchLabels: { first: avoided } } }
+                - { topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: blocker } }, namespaceSelector: { matchLabels: { first: avoided } } }
   - wait: 1s
   - run: label namespace other first-
   - { until: { object: pods/default/first, contains: { spec: { nodeName: hollow-node-1 } } }, within: 90s }
@@ -44,7 +44,7 @@ steps:
           affinity:
             podAntiAffinity:
               requiredDuringSchedulingIgnoredDuringExecution:
-                - { topologyKey: kubernetes.io/hostname, labelSelector: {}, namespaceSelector: { matchLabels: { second: avoided } } }
+                - { topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: blocker } }, namespaceSelector: { matchLabels: { second: avoided } } }
   - wait: 1s
   - run: label namespace other second-
   - { until: { object: pods/default/second, contains: { spec: { nodeName: hollow-node-1 } } }, within: 90s, name: bound }
