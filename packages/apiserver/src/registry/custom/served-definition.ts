@@ -205,8 +205,9 @@ function deprecationOf(
   return `${group}/${name} ${names.kind} is deprecated${instead}`;
 }
 
+/** A kind is served from the moment when its names are accepted, while this condition is still false. */
 function establishedMs({ status }: CustomResourceDefinition): number | undefined {
-  const established = status?.conditions?.find(({ type, status }) => type === 'Established' && status === 'True');
+  const established = status?.conditions?.find(({ type }) => type === 'Established');
   const time = established?.lastTransitionTime;
   return time === undefined ? undefined : Date.parse(time);
 }
