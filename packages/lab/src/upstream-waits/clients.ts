@@ -102,10 +102,7 @@ export const clientWaits: readonly UpstreamWait[] = [
     source: 'k8s.io/client-go/rest/request.go, request and Watch',
     length: '1 s, ten times',
     reasons: ['a read waited to be sent again after its connection broke'],
-    check: {
-      kind: 'unchecked',
-      why: 'No fault of the official programs breaks a connection during a chosen request.',
-    },
+    check: { kind: 'checked', experiment: 'node-heartbeat' },
   },
   {
     name: 'retry-after',
@@ -197,14 +194,17 @@ export const clientWaits: readonly UpstreamWait[] = [
     source: 'k8s.io/component-helpers/apimachinery/lease/controller.go, Run',
     length: '10 to 10.4 s (a quarter of nodeLeaseDurationSeconds)',
     reasons: [],
-    check: { kind: 'checked', experiment: 'node-lease' },
+    check: { kind: 'checked', experiment: 'node-heartbeat' },
   },
   {
     name: 'node-lease-back-off',
     source: 'k8s.io/component-helpers/apimachinery/lease/controller.go, backoffEnsureLease',
     length: 'after five attempts 0.2 s, doubling up to 7 s',
     reasons: ["the kubelet backed off before it renewed the node's Lease"],
-    check: { kind: 'checked', experiment: 'node-lease' },
+    check: {
+      kind: 'unchecked',
+      why: "The lab's nodes reach the official API server through a balancer, which resets a connection where the server would refuse it.",
+    },
   },
   {
     name: 'heartbeat-timeout',
