@@ -129,6 +129,12 @@ test.each([
   ],
   ['the back-off of its Job had not passed', 10, 9, (seconds) => writes('job', job(), failedPod(seconds), jobPod())],
   [
+    'the back-off of its Job had not passed',
+    [],
+    tracked.finalizers,
+    (finalizers) => writes('job', job(), failedPod(9, { finalizers }), jobPod()),
+  ],
+  [
     'its Job had enough',
     'TerminatingOrFailed',
     'Failed',

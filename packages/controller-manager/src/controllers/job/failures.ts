@@ -42,15 +42,15 @@ export function failuresSinceSuccess(
   ended: { readonly succeeded: readonly Pod[]; readonly failed: readonly Stored<Pod>[] },
   nowMs: number,
 ): readonly Failure[] {
-  const added = ended.failed
-    .map((pod) => ({ uid: pod.metadata.uid, finishedMs: finishedMs(pod) ?? nowMs }))
-    .sort((left, right) => left.finishedMs - right.finishedMs);
+  const added = ended.failed.map((pod) => ({ uid: pod.metadata.uid, finishedMs: finishedMs(pod) ?? nowMs }));
+  const latestOf = (failures: Failure[]) =>
+    failures.sort((left, right) => left.finishedMs - right.finishedMs).slice(-FAILURES_MAX);
   if (ended.succeeded.length > 0) {
     const succeededMs = Math.max(...ended.succeeded.map((pod) => finishedMs(pod) ?? nowMs));
-    return added.filter((failure) => failure.finishedMs > succeededMs).slice(-FAILURES_MAX);
+    return latestOf(added.filter((failure) => failure.finishedMs > succeededMs));
   }
   const earlier = known.filter(({ uid }) => !added.some((failure) => failure.uid === uid));
-  return [...earlier, ...added].slice(-FAILURES_MAX);
+  return latestOf([...earlier, ...added]);
 }
 
 /** The remaining back-off after these failures. */

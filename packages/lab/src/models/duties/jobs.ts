@@ -66,6 +66,9 @@ export function* jobDuties(job: Job, moment: Moment): Generator<Duty> {
   const { succeeded, failed: counted } = tally(job, pods);
   // A failure that the podFailurePolicy ignores causes a back-off too.
   const failed = Math.max(counted, pods.filter(({ status }) => status?.phase === 'Failed').length);
+  // The controller remembers such a failure when its pod is gone, and then no object shows it.
+  const ignoresFailures = job.spec?.podFailurePolicy?.rules.some(({ action }) => action === 'Ignore') === true;
+  const failuresMax = ignoresFailures ? Number.POSITIVE_INFINITY : failed;
   const left = completions === undefined && succeeded === 0 ? parallelism : (completions ?? 0) - succeeded;
   const wanted = Math.max(1, Math.min(parallelism, left));
   if (active < wanted && (failed === 0 || (active === 0 && areTimersRight)))
@@ -73,7 +76,7 @@ export function* jobDuties(job: Job, moment: Moment): Generator<Duty> {
       author,
       job,
       `has not finished, and has ${active} active pods after ${succeeded + failed} that ended`,
-      PROMPTLY_MS + backoffMs(failed) + completionDelayMs(job),
+      PROMPTLY_MS + backoffMs(failuresMax) + completionDelayMs(job),
     );
   // Once a Job without completions has a success, its other pods run to their end.
   if (active > parallelism && (completions !== undefined || succeeded === 0))

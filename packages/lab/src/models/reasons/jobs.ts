@@ -56,17 +56,25 @@ function wantedPods({ spec }: Job, succeeded: number): number {
   return Math.min(parallelism, completions - succeeded);
 }
 
-/** Whether a Job must still wait after its failed pods. A success resets the back-off, and an index may have its own. */
-function isBackingOff({ spec }: Job, pods: readonly Pod[], nowMs: number): boolean {
-  if (spec?.backoffLimitPerIndex !== undefined || pods.some(hasSucceeded)) return false;
-  const failed = pods.filter((pod) => pod.status?.phase === 'Failed' && !isBeingDeleted(pod));
+/**
+ * Whether a Job must still wait after its failed pods. A success resets the back-off, and an index may have its own.
+ * As upstream, a new leader does not know the failures that its predecessor has counted.
+ */
+function isBackingOff({ spec, status }: Job, pods: readonly Pod[], { sentMs, ofProcess }: WriteContext<Pod>): boolean {
+  if (spec?.backoffLimitPerIndex !== undefined || pods.some(hasSucceeded) || (status?.succeeded ?? 0) > 0) return false;
+  const isKnown = (pod: Pod) => {
+    const { uid = '' } = pod.metadata ?? {};
+    const isNew = isTracked(pod) && status?.uncountedTerminatedPods?.failed?.includes(uid) !== true;
+    return isNew || ofProcess.some((write) => creates(write) && write.after?.metadata?.uid === uid);
+  };
+  const failed = pods.filter((pod) => pod.status?.phase === 'Failed' && !isBeingDeleted(pod) && isKnown(pod));
   const containers = failed.flatMap(({ status }) => status?.containerStatuses ?? []);
   const ends = containers.map(({ state }) => Date.parse(state?.terminated?.finishedAt ?? ''));
-  return nowMs < Math.max(...ends) + backoffMs(failed.length);
+  return sentMs < Math.max(...ends) + backoffMs(failed.length);
 }
 
 function objectionToCreation(decision: WriteContext<Pod>, job: Job, snapshot: Snapshot<Pod>): string | undefined {
-  const { object: created, sentMs, process } = decision;
+  const { object: created, process } = decision;
   const { suspend, completions, podReplacementPolicy, backoffLimitPerIndex } = job.spec ?? {};
   if (isDecided(job) || suspend || isBeingDeleted(job)) return 'its Job had finished, or was suspended or deleted';
   const pods = ownedBy(job, snapshot.objects);
@@ -88,7 +96,7 @@ function objectionToCreation(decision: WriteContext<Pod>, job: Job, snapshot: Sn
     failures.length > 0 && failures.every((pod) => earlierFailuresOf(pod) >= earlierFailuresOf(created));
   if (backoffLimitPerIndex !== undefined && isForgotten) return `the index ${index} had failed more often than it says`;
 
-  return unless(process.hadClockFault || !isBackingOff(job, pods, sentMs), 'the back-off of its Job had not passed');
+  return unless(process.hadClockFault || !isBackingOff(job, pods, decision), 'the back-off of its Job had not passed');
 }
 
 function mayDeletePod({ object: pod, sentMs, process }: WriteContext<Pod>, job: Job, pods: readonly Pod[]): boolean {

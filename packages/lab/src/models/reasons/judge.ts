@@ -49,6 +49,7 @@ export function judgeDecisions(processes: readonly (readonly Decision[])[], circ
           ...circumstances,
           object,
           earlier: earlierThan(decision, decisions),
+          ofProcess: decisions,
         });
         if (violation !== undefined) problems.push(`${describe(decision)}, although ${violation}`);
       }

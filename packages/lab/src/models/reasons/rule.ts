@@ -26,6 +26,8 @@ export interface WriteContext<T extends ApiObject> extends Decision<T>, Circumst
   readonly object: T;
   /** The acknowledged writes that the same author has sent shortly before, which it must take into account. */
   readonly earlier: readonly Decision[];
+  /** All acknowledged writes of the same process. */
+  readonly ofProcess: readonly Decision[];
 }
 
 /** A condition without which a daemon must not make a write. It is necessary, and seldom sufficient. */
