@@ -1,5 +1,5 @@
 // Upstream's waits in the controllers of workloads, with and without the mitigation `prompt-controllers`.
-import { type Pod, resources } from '@wherry/api';
+import { conflict, type Pod, resources } from '@wherry/api';
 import type { Mitigation } from '@wherry/daemon';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Options } from './runtime/options.ts';
@@ -10,6 +10,7 @@ import { World } from './testing/world.ts';
 const UPSTREAM: readonly Mitigation[] = [];
 const PROMPT: readonly Mitigation[] = ['prompt-controllers'];
 const STEP_MS = 100;
+const CONFLICT = conflict(resources.deployments, 'web', 'the object has been modified');
 const inNamespace = { namespace: 'ns' };
 
 function start(controllers: readonly string[], mitigations: readonly Mitigation[], options: Partial<Options> = {}) {
@@ -96,16 +97,31 @@ describe('a DaemonSet', () => {
   });
 });
 
+async function createAutoscaled(world: World): Promise<void> {
+  await world.client.create(resources.deployments, deployment('web', 1));
+  const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' };
+  const spec = { scaleTargetRef, minReplicas: 2, maxReplicas: 2 };
+  await world.client.create(resources.horizontalpodautoscalers, { metadata: { name: 'web', namespace: 'ns' }, spec });
+}
+
+const isScaled = (world: World) => world.api.list(resources.deployments)[0]?.spec?.replicas === 2;
+
 it.each([
   [UPSTREAM, 15],
   [PROMPT, 0],
 ])('with %j a new autoscaler acts after %i s', async (mitigations, seconds) => {
   const world = start(['horizontal-pod-autoscaler-controller'], mitigations);
-  await world.client.create(resources.deployments, deployment('web', 1));
-  const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' };
-  const spec = { scaleTargetRef, minReplicas: 2, maxReplicas: 2 };
-  await world.client.create(resources.horizontalpodautoscalers, { metadata: { name: 'web', namespace: 'ns' }, spec });
-  expect(await secondsUntil(world, () => world.api.list(resources.deployments)[0]?.spec?.replicas === 2)).toBe(seconds);
+  await createAutoscaled(world);
+  expect(await secondsUntil(world, () => isScaled(world))).toBe(seconds);
+});
+
+it('an autoscaler repeats a scale that conflicts at once', async () => {
+  const world = start(['horizontal-pod-autoscaler-controller'], PROMPT);
+  let conflicts = 2;
+  world.api.fail = (call) => (/^PUT deployments.*scale/.test(call) && conflicts-- > 0 ? CONFLICT : undefined);
+  await createAutoscaled(world);
+  expect(await secondsUntil(world, () => isScaled(world))).toBe(0);
+  expect(conflicts).toBe(-1);
 });
 
 describe('a Service', () => {

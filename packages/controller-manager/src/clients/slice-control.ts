@@ -71,10 +71,8 @@ export class SliceControl {
     }
     const writes = this.#unseen.get(key) ?? [];
     const ofSlice = writes.filter((write) => write.key === actionKey(resources.endpointslices, change.object));
-    this.#expect(
-      key,
-      writes.filter((write) => !ofSlice.includes(write)),
-    );
+    const others = writes.filter((write) => !ofSlice.includes(write));
+    this.#expect(key, others);
     return !ofSlice.some(({ verb, resourceVersion }) =>
       change.kind === 'deleted' ? verb === 'delete' : resourceVersion === change.object.metadata.resourceVersion,
     );

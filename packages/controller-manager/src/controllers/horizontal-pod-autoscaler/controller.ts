@@ -17,6 +17,7 @@ import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { isMitigated, logWait } from '@wherry/daemon';
 import { messageOf, ownValue, rfc3339 } from '@wherry/formats';
 import { MetricsApi } from '../../clients/metrics-api.ts';
+import { type Target, updateScale } from '../../clients/scale-control.ts';
 import { type AutoscalerMonitor, actionOf, autoscalerMonitor } from '../../metrics/autoscalers.ts';
 import { BY_NAMESPACE } from '../../runtime/caches.ts';
 import { type ControllerContext, recordEvents, referenceTo } from '../../runtime/context.ts';
@@ -46,12 +47,6 @@ const NEXT_SYNC = {
 
 export function startHorizontalPodAutoscalers(context: ControllerContext): void {
   new HorizontalPodAutoscalerReconciler(context).start();
-}
-
-/** An autoscaler's target, with its current scale subresource. */
-interface Target {
-  readonly resource: Resource<Scale>;
-  readonly scale: Scale;
 }
 
 /** Scales workloads by their metrics. Each autoscaler is reconciled every --horizontal-pod-autoscaler-sync-period. */
@@ -294,9 +289,8 @@ class HorizontalPodAutoscalerReconciler {
     signal: AbortSignal,
   ): Promise<AutoscalerPlan> {
     const { autoscaler, now } = input;
-    const wanted: Scale = { ...scale, spec: { ...scale.spec, replicas } };
     try {
-      const written = await this.#context.client.update(resource, wanted, { subresource: 'scale', signal });
+      const written = await updateScale(this.#context, { resource, scale }, replicas, signal);
       const { resourceVersion } = written.metadata;
       const actions = [{ verb: 'scale', key: `${resource.resource}/${objectKey(scale)}`, resourceVersion }];
       const hold = endedHold(input, replicas);
