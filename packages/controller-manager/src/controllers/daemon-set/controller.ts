@@ -14,7 +14,7 @@ import { PodControl } from '../../clients/pod-control.ts';
 import { claimPodsAndRevisions, ensureRevision, pruneRevisions } from '../../clients/revision-control.ts';
 import { type Workload, workloadReconciler } from '../../clients/workload.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
-import { batchMs, throwIfFailed } from '../../runtime/batches.ts';
+import { throwIfFailed, workloadBatchMs } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import type { Controller } from '../../runtime/controller.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
@@ -30,17 +30,17 @@ export function startDaemonSets(context: ControllerContext): void {
   const revisions = caches.of(resources.controllerrevisions);
   const recorder = context.recorder('daemonset-controller');
   const backoffs = new Backoffs(isMitigated(context, 'prompt-controllers'));
+  const batchMs = () => workloadBatchMs(context, nodes.size);
   // Each reconcile reads all nodes. Pods that must be replaced, and changes of the spec, do not wait.
   controller.watch(
     sets,
     ({ key }) => [key],
-    (_, { object, previous }) =>
-      object.metadata.generation === previous?.metadata.generation ? batchMs(nodes.size) : 0,
+    (_, { object, previous }) => (object.metadata.generation === previous?.metadata.generation ? batchMs() : 0),
   );
   controller.watch(
     caches.pods,
     (change) => ownerKeys(change, 'DaemonSet', sets, (set) => set.spec?.selector),
-    (_, { kind, object }) => (kind === 'updated' && isPodActive(object) ? batchMs(nodes.size) : 0),
+    (_, { kind, object }) => (kind === 'updated' && isPodActive(object) ? batchMs() : 0),
   );
   controller.watch(revisions, (change) => ownerKeys(change, 'DaemonSet', sets, (set) => set.spec?.selector));
   controller.watch(
@@ -49,7 +49,7 @@ export function startDaemonSets(context: ControllerContext): void {
       sets.size === 0 || (kind === 'updated' && placementKey(object) === placementKey(previous))
         ? []
         : sets.list().map(objectKey),
-    () => batchMs(nodes.size),
+    batchMs,
   );
   const reconciler = workloadReconciler(resources.daemonsets, recorder, (workload) =>
     reconcile(workload, backoffs, controller),

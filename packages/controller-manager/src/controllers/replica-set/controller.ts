@@ -35,7 +35,7 @@ import { PodControl } from '../../clients/pod-control.ts';
 import { type Workload, type WorkloadObject, workloadReconciler } from '../../clients/workload.ts';
 import { availabilityWait } from '../../pods/readiness.ts';
 import { podFromTemplate } from '../../pods/template.ts';
-import { batchMs } from '../../runtime/batches.ts';
+import { workloadBatchMs } from '../../runtime/batches.ts';
 import { BY_CONTROLLER } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
@@ -81,7 +81,7 @@ export function startReplicaController<T extends Replicated>(context: Controller
   const sets = context.caches.of(resource);
   const { pods } = context.caches;
   const reconciler = workloadReconciler(resource, context.recorder(kind.component), (set) => reconcile(set, kind));
-  const batchMsOf = (key: string) => batchMs(sets.get(key)?.status?.replicas ?? 0);
+  const batchMsOf = (key: string) => workloadBatchMs(context, sets.get(key)?.status?.replicas ?? 0);
   controller.watch(
     sets,
     ({ key }) => [key],
