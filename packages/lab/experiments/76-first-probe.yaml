@@ -1,6 +1,6 @@
 title: A pod that is ready at once waits ten seconds for its first probe
 summary: >-
-  A container answered at once, and its pod was ready only a period later. The timer of a probe starts before the
+  A container would have passed its probe at once, and its pod was ready only a period later. The timer of a probe starts before the
   container does, and its first tick finds nothing to probe.
 description: |
   The kubelet starts the timer of each probe when it has mounted the pod's volumes. At that first tick no container runs
@@ -15,7 +15,7 @@ steps:
         metadata: { name: lab-quick, labels: { app: lab-quick } }
         spec:
           containers:
-            - { name: web, image: "wherry/echo:1", startupProbe: { tcpSocket: { port: 8080 }, periodSeconds: 10 } }
+            - { name: web, image: "wherry/echo:1", startupProbe: { exec: { command: [ls, /] }, periodSeconds: 10 } }
     name: created
     phase: fault
     note: A pod is created whose startup probe has a period of 10 s.

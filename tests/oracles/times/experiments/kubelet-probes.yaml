@@ -1,7 +1,8 @@
 title: The kubelet probes at the ticks of each probe's own timer
 description: |
   A probe's timer starts with the pod, before its container runs, and goes on across restarts. A sync of the pod runs
-  a readiness probe that has not passed, and starts its timer again.
+  a readiness probe that has not passed, and starts its timer again. The last such sync of a start comes one or two lists
+  after the pod is Running, by a race, so the delays here end between two ticks in either case.
 
   wherry lab run kubelet-probes.yaml --official all,kubelet --set period=10,4
 parameters: { period: 10 }
@@ -39,7 +40,8 @@ steps:
                     readinessProbe:
                       exec: { command: [sh, -c, '[ "$(cat /tmp/ready)" = yes ]'] }
                       periodSeconds: '{{period}}'
-          name: slow-created
+        - until: { object: pods/default/slow, contains: { status: { phase: Running } } }
+          name: slow-running
         - until: { pods: app=slow, ready: 1 }
           name: slow-ready
         - until: { pods: app=slow, ready: 0 }
@@ -53,8 +55,9 @@ steps:
                 containers:
                   - name: main
                     image: wherry/echo:1
-                    readinessProbe: { tcpSocket: { port: 8080 }, initialDelaySeconds: 15, periodSeconds: '{{period}}' }
-          name: delayed-created
+                    readinessProbe: { tcpSocket: { port: 8080 }, initialDelaySeconds: 17, periodSeconds: '{{period}}' }
+        - until: { object: pods/default/delayed, contains: { status: { phase: Running } } }
+          name: delayed-running
         - until: { pods: app=delayed, ready: 1 }
           name: delayed-ready
       - - wait: 6s
@@ -118,9 +121,9 @@ steps:
 expect:
   - { name: until two failed liveness probes restart a container, from: dead-created, to: dead-restarted }
   - { name: until they restart it again, from: dead-restarted, to: dead-restarted-again }
-  - { name: until a container that needs 4 s is ready, from: slow-created, to: slow-ready }
+  - { name: from Running until a container that needs 4 s is ready, from: slow-running, to: slow-ready }
   - { name: until three failed readiness probes end that, from: slow-ready, to: slow-unready }
-  - { name: until a container with an initial delay of 15 s is ready, from: delayed-created, to: delayed-ready }
+  - { name: from Running until a container with an initial delay of 17 s is ready, from: delayed-running, to: delayed-ready }
   - { name: until a container with a startup probe is ready, from: starting-created, to: starting-ready }
   - { name: until a container that passes at once is ready, from: quick-created, to: quick-ready }
   - { name: until such a container is ready after an init container, from: prepared-created, to: prepared-ready }
