@@ -118,7 +118,7 @@ export const workloadControllerWaits: readonly UpstreamWait[] = [
     reasons: ["requests waited for the client's rate limit"],
     check: {
       kind: 'differs',
-      why: "Upstream's controllers write more statuses, and repeat those that conflict. So where pods are ready at once and the request limit sets the pace, the official programs take up to twice as long. Rollouts of many pods at a time agree.",
+      why: "Upstream's controllers write more statuses, and repeat those that conflict. So where pods are ready at once and the request limit sets the pace, a rollout takes up to 60 % longer on the official programs. Rollouts of many pods at a time agree.",
     },
   },
   {
