@@ -39,6 +39,8 @@ export class NodeWaits {
   markedUnknown(name: string, probedMs: number, hasReported: boolean): void {
     const grace = this.#grace(name, probedMs);
     if (hasReported) {
+      // The grace period began only at the check that saw the last heartbeat.
+      this.monitorWrote(name, probedMs, []);
       logWait(this.#logger, grace);
       return;
     }

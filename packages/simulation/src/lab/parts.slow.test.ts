@@ -423,7 +423,7 @@ test.each([
       from({ delete: 'namespaces/a' }),
       to(gone('namespaces/a')),
     ],
-    settings: ['--namespace-deletion-delay', 'terminationGracePeriodSeconds'],
+    settings: ['--namespace-deletion-delay', '--namespace-deletion-delay', 'terminationGracePeriodSeconds'],
   },
 ])('the chain leads through $what', { timeout: 600_000 }, async ({ steps, settings }) => {
   const { parts } = await play({ cluster: { nodes: 1 }, steps });
