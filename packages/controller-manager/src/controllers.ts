@@ -72,6 +72,7 @@ export const descriptors = [
   defineController('node-ipam-controller', startNodeIpam, {
     aliases: ['nodeipam'],
     account: 'node-controller',
+    needsTokenToStart: true,
     words: { queue: 'cidrallocator_node', message: 'Error processing node work item' },
   }),
   defineController('node-lifecycle-controller', startNodeLifecycle, {
@@ -274,6 +275,7 @@ export const descriptors = [
   defineController('resourcequota-controller', startResourceQuotas, {
     aliases: ['resourcequota'],
     account: 'resourcequota-controller',
+    needsTokenToStart: true,
     clientCount: 2,
     workers: { flag: 'concurrent-resource-quota-syncs', default: 5, subject: 'ResourceQuotas' },
     words: { queue: 'resourcequota_primary', message: 'Error processing resource quota work item' },
@@ -325,6 +327,7 @@ export const descriptors = [
   defineController('namespace-controller', startNamespaces, {
     aliases: ['namespace'],
     account: 'namespace-controller',
+    needsTokenToStart: true,
     // Emptying a namespace takes a request for every kind.
     limitFactors: { qps: 20, burst: 100 },
     workers: { flag: 'concurrent-namespace-syncs', default: 10, subject: 'terminating namespaces' },

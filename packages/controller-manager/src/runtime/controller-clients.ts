@@ -61,7 +61,7 @@ export class ControllerClients {
    */
   async prepareAccounts(descriptors: Iterable<ControllerDescriptor>, signal: AbortSignal): Promise<void> {
     if (this.#options.anonymous === undefined) return;
-    for (const { account, clientCount = 1 } of descriptors) {
+    for (const { account, clientCount = 1, needsTokenToStart } of descriptors) {
       for (let made = 0; account !== AS_MANAGER && made < clientCount; made++) {
         const existing = await this.manager
           .get(resources.serviceaccounts, account, { namespace: ACCOUNTS_NAMESPACE, signal })
@@ -70,6 +70,9 @@ export class ControllerClients {
           await this.manager.get(resources.namespaces, ACCOUNTS_NAMESPACE, { signal });
           await this.#tokenOf(account).createAccount();
         }
+      }
+      if (needsTokenToStart && account !== AS_MANAGER) {
+        await this.#tokenOf(account).get();
       }
     }
   }

@@ -28,6 +28,8 @@ export interface ControllerDescriptor<Name extends string = string, Flag extends
    * @default 1
    */
   readonly clientCount?: number;
+  /** Upstream's constructor of the controller sends a request, so no controller starts before this one has its token. */
+  readonly needsTokenToStart?: boolean;
   /** These multiply `--kube-api-qps` and `--kube-api-burst` for the controller's client. */
   readonly limitFactors?: RequestLimit;
   /** A fixed number of workers, one by default, or the flag that sets it. `subject` names the keys in its help. */

@@ -15,7 +15,7 @@ export const clusterControllerWaits: readonly UpstreamWait[] = [
   {
     name: 'manager-reads-accounts',
     source: 'staging/src/k8s.io/controller-manager/pkg/clientbuilder/client_builder_dynamic.go, Config and Token',
-    length: 'about 46 requests before any controller starts, and two for each token (--kube-api-qps)',
+    length: 'about 52 requests before any controller starts, and two for each token (--kube-api-qps)',
     reasons: ["requests waited for the client's rate limit"],
     check: { kind: 'checked', experiment: 'manager-start' },
   },
