@@ -10,6 +10,8 @@ cluster:
   failures: upstream
   kubeControllerManagerArg: ['node-monitor-period={{period}}', node-monitor-grace-period=20s, node-startup-grace-period=8s]
 steps:
+  - wait: 20s
+    note: The hollow nodes may not have been Ready at the first check, and the limiter is empty after such a stop.
   - apply: [{ apiVersion: v1, kind: Node, metadata: { name: first } }]
   - until: { object: nodes/first, contains: { status: { conditions: [{ type: Ready, status: Unknown }] } } }
     name: unknown
