@@ -160,7 +160,7 @@ export class Endpoint {
     this.#readMs = this.#nowMs;
     if (this.#nowMs - writtenMs >= RTO_MS_MIN) {
       this.#path.onWait({
-        kind: 'retry',
+        kind: 'timeout',
         reason: 'TCP waited to retransmit a lost packet',
         ms: this.#nowMs - writtenMs,
       });

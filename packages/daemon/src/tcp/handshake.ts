@@ -93,7 +93,7 @@ export class Handshake {
   #end(result: SynAck | TcpError): void {
     this.cancel();
     const ms = this.#path.clock.monotonicMs() - this.#beganMs;
-    this.#path.onWait({ kind: 'retry', reason: 'TCP waited to repeat the SYN of a new connection', ms });
+    this.#path.onWait({ kind: 'timeout', reason: 'TCP waited to repeat the SYN of a new connection', ms });
     this.#onEnd(result);
   }
 }

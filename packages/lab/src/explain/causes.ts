@@ -131,7 +131,9 @@ export class Causes {
       case 'queue':
         return undefined;
       case 'silence':
-        return this.#outageStarts(fromMs - SLACK_MS, toMs).sort((a, b) => a.atMs - b.atMs)[0];
+        return (
+          this.#outageStarts(fromMs - SLACK_MS, toMs).sort((a, b) => a.atMs - b.atMs)[0] ?? this.#lateHeartbeat(wait)
+        );
       case 'period':
         return latest([...ofKey(), ...this.#outageEnds([lane], fromMs, toMs)]);
       case 'timeout':
@@ -149,6 +151,12 @@ export class Causes {
           ...this.#waitsOfApi(atEnd, fromMs).filter((each) => each.wait?.kind !== 'timeout'),
         ]);
     }
+  }
+
+  /** After a partition, heartbeats that TCP has retransmitted start a member's timer once more. It counts whole ticks. */
+  #lateHeartbeat({ lane, fromMs }: RecordedWait): Cause | undefined {
+    const waits = servesApi(lane) ? this.#waits(this.#apiLanes, fromMs - AT_ONCE_MS, fromMs + AT_ONCE_MS) : [];
+    return latest(waits.filter(({ wait }) => wait?.reason.startsWith('TCP ')));
   }
 
   /** The writes that the point has answered, the earlier work on its key, and for a command its step. */

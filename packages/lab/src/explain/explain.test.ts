@@ -39,6 +39,16 @@ describe('explain', () => {
   const evict = plan(40_000, 'evictions default/a', ['5'], ['6']);
   const toleration = wait('delay', 'toleration', 10_000, 40_000, { controller: 'evictions', key: 'default/a' });
 
+  test("follows a member's silence back to the retransmission that had started it", () => {
+    const elected = { atMs: 54_000, lane: 'store-1', kind: 'leader', text: 'leader in term 3' };
+    const silence = wait('silence', 'election', 53_000, 54_000, { lane: 'store-1' });
+    const retransmission = wait('timeout', 'TCP waited', 0, 53_080, { lane: 'apiserver-1' });
+    expect(partsOf([elected], [retransmission, silence])).toEqual([
+      [53_080, 'TCP waited'],
+      [920, 'election'],
+    ]);
+  });
+
   test('leaves unexplained what no record explains', () => {
     expect(partsOf([taint, evict], [])).toEqual([[40_000]]);
     expect(partsOf([taint, evict], [toleration])).toEqual([[10_000], [30_000, 'toleration']]);
