@@ -3,9 +3,9 @@ summary: >-
   Links between the store's members failed in one direction. A leader that could not send, or not receive, was replaced.
   A returning follower deposed a healthy leader only when pre-vote was off.
 description: |
-  Networks can fail in one direction only. A leader that cannot send is soon replaced. A leader that can send but not
-  receive is worse: its heartbeats prevent an election, yet it cannot commit. Check-quorum makes it step down; the
-  experiment no-check-quorum shows the store without it. A follower that is cut off keeps starting elections; pre-vote
+  Networks can fail in one direction only. A leader that cannot send is soon replaced. So is one that cannot receive:
+  check-quorum makes it step down, and without acknowledgements TCP soon stops sending its heartbeats. The experiment
+  no-check-quorum shows a leader whose heartbeats go on. A follower that is cut off keeps starting elections; pre-vote
   stops it from raising its term and deposing a healthy leader when it returns. No acknowledged write is lost either
   way: both safeguards protect availability.
 cluster: { stores: 3, failures: upstream }

@@ -5,6 +5,9 @@ summary: >-
 description: |
   The leader's heartbeats still arrive, so no follower starts an election. Their answers do not, so it commits nothing.
   With check-quorum it would step down after an election timeout or two. etcd has no flag to turn that off, and this is why.
+
+  The answers are held back above TCP, as by a proxy that hangs. A one-way partition would also lose TCP's
+  acknowledgements, and so stop the heartbeats.
 cluster: { stores: 3, failures: upstream }
 steps:
   - run: up --etcd-arg check-quorum=false
@@ -12,8 +15,9 @@ steps:
   - until: { run: store status, matches: 'er +\d+ +(\d+) .*(\n.*er +\d+ +\1 .*){2}' }
     phase: setup
     note: The store runs without check-quorum.
-  - fault: partition
+  - fault: delay
     target: [store-followers, store-leader]
+    delay: 3m
     oneWay: true
     for: 3m
     name: deaf

@@ -2,11 +2,12 @@ title: How much packet loss do the store's members bear?
 summary: >-
   The links between the store's leader and its followers lost {{loss}} % of their packets for half a minute.
 description: |
-  TCP sends a lost packet again after at least 200 ms, and doubles that time at each further loss. So writes become slow long
-  before any fails. With more loss a follower misses heartbeats for its election timeout, or the leader hears no quorum, and
-  another member is elected. The simulation only approximates TCP: real members may elect at a lower loss.
+  TCP repairs most losses at once, when the next packet reveals the gap, so the median write stays fast. If the repair is
+  lost too, TCP waits at least 200 ms, and twice as long at each further loss. A lost acknowledgement counts as well. So a
+  connection is now and then silent for seconds. A follower then misses heartbeats for its election timeout, or the leader
+  hears no quorum, and another member is elected.
 
-  wherry lab run store-packet-loss --simulate --set loss=1,5,10,20,40,60 --seeds 5
+  wherry lab run store-packet-loss --simulate --set loss=1,5,10,15,20,30 --seeds 5
 parameters:
   loss: 10 # in percent, in each direction
 cluster: { stores: 3, failures: upstream }
