@@ -1,3 +1,4 @@
+import { subjectOfPlan } from '../explain/writes.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { listed } from './bands.ts';
 import {
@@ -317,9 +318,25 @@ export function daemonStatements(
   const byController = Map.groupBy(caused, ({ text }) => text.split(' ')[0]);
   // It repeats what the EndpointSlice controller does.
   byController.delete('endpoints-controller');
-  for (const [first] of [...byController.values()].slice(0, FOLLOWERS_MAX))
-    if (first !== undefined) statements.push(statement('reaction', first, describePlan(first)));
+  for (const plan of onePlanOfEach([...byController.values()].slice(0, FOLLOWERS_MAX))) {
+    statements.push(statement('reaction', plan, describePlan(plan)));
+  }
   return statements;
+}
+
+/** Each controller's first plan, or its plan for the pod whose creation has been told, so that the story follows one pod. */
+function onePlanOfEach(byController: readonly (readonly TimelineEvent[])[]): readonly TimelineEvent[] {
+  const chosen: TimelineEvent[] = [];
+  let followed: string | undefined;
+  for (const plans of byController) {
+    const ofFollowed = plans.find((plan) => followed !== undefined && subjectOfPlan(plan).key === followed);
+    const plan = ofFollowed ?? plans[0];
+    if (plan !== undefined) {
+      chosen.push(plan);
+      followed ??= /^create pods\/(\S+)/.exec(mainAction(plan) ?? '')?.[1];
+    }
+  }
+  return chosen;
 }
 
 type Group = readonly [TimelineEvent, ...TimelineEvent[]];

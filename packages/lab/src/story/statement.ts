@@ -73,6 +73,10 @@ export function withDuration(sentence: string, timesMs: readonly number[]): stri
 
 export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
+/** `a, b and c`. */
+export const enumerated = (items: readonly string[]): string =>
+  [items.slice(0, -1).join(', '), items.at(-1)].filter(Boolean).join(' and ');
+
 /** `store-2` gives `store`. */
 export const kindOf = (lane: string): string => lane.replace(/-\d+$/, '');
 
