@@ -75,7 +75,9 @@ test.each([
 test('a run that crashes is a row, and the others go on', async () => {
   // A deadline must be shorter than the Lease.
   const { code, stdout } = await type('wherry lab run away.yaml --simulate --set deadline=1m,5s --parallel 1 -o csv');
-  expect(stdout).toMatch(/^deadline,outage,seed,verdict,exit\n1m,20s,1,crashed,\n5s,20s,1,passed,\d+\.\d+\n$/);
+  expect(stdout).toMatch(
+    /^deadline,outage,seed,verdict,exit,exit: absence\n1m,20s,1,crashed,,\n5s,20s,1,passed,\d+\.\d+,\n$/,
+  );
   expect(code).toBe(2);
 });
 
@@ -86,6 +88,7 @@ test.each([
   ],
   ['apply.yaml --set manifests=map.yaml,none.yaml', 'There is no file none.yaml'],
   ['away.yaml --set outage=1s..9s', 'needs --find'],
+  ['away.yaml --set deadline=5s,10', '--leader-elect-renew-deadline'],
 ])('%s is refused before the first run', async (study, problem) => {
   const finished = await type(`wherry lab run ${study} --simulate`);
   expect(finished).toEqual({ code: 1, stdout: '', stderr: expect.stringContaining(problem) });
@@ -147,7 +150,8 @@ test('a study on real processes says how long it takes, keeps its reports, and i
     values: { note: 'b' },
     what: 'passed',
     seen: ['1/1', '1/1'],
-    agreement: 'agree',
+    agreement: 'unclear',
+    moreRuns: [2, 2],
   });
 });
 

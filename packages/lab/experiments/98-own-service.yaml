@@ -5,7 +5,7 @@ description: |
   This applies your manifests, and sends twenty requests a second for "/" to the first port of one of their Services. Its
   pods must belong to Deployments or StatefulSets. Requests enter at node-1, which stands for a load balancer and gets no pods.
 
-  "Never" is an answer too: a PodDisruptionBudget can block the drain, and a StatefulSet's pod on a dead node is not replaced.
+  A value that does not come in time is an answer too: a PodDisruptionBudget can block the drain, and a StatefulSet's pod on a dead node is not replaced.
   In a simulation only some images answer requests. With any other, only the times of the drain and of the pods are measured.
 
   wherry lab run own-service --simulate --set manifests=app.yaml --set service=web --seeds 5

@@ -102,14 +102,18 @@ export { overloadCaveat, pointOf, sentenceOf } from './story/point.ts';
 export { counted, roughly } from './story/statement.ts';
 export { overlapping, tellStory } from './story/story.ts';
 export { answersOf } from './study/answer.ts';
-export { COMPARISON_RULE, compareStudies, conclusionsOf } from './study/compare-studies.ts';
+export { basisOf } from './study/basis.ts';
+export { compareStudies, conclusionsOf, describeAgreement } from './study/compare-studies.ts';
+export { COMPARISON_RULE } from './study/judge.ts';
 export { nextRound, planStudy, rejectRanges, type StudyPlan, sortRuns } from './study/plan-study.ts';
+export { resultsOf } from './study/results.ts';
 export { SEARCH_VALUES_USUAL } from './study/search.ts';
-export { BadStudy, parseSettings, STUDY_RUNS_MAX, settingText } from './study/settings.ts';
+export { BadStudy, parseSettings, STUDY_RUNS_MAX, settingText, withCpuMarks } from './study/settings.ts';
 export { isFound, parseSought } from './study/sought.ts';
 export { formatPassed } from './study/statistics.ts';
 export { stepTimes } from './study/step-times.ts';
 export {
+  type Basis,
   crashOutcome,
   loadWarnings,
   measurementsOf,

@@ -5,6 +5,7 @@ import { jsonEqual, omit } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import {
   BadStudy,
+  describeValues,
   type Experiment,
   type GivenValues,
   type ManifestRecord,
@@ -12,6 +13,7 @@ import {
   settingText,
 } from '@wherry/lab';
 import { changeFailures, type FailureChanges, type FailureSettings, failureOptions } from '@wherry/presets';
+import { loadSimulation } from '../bundles/simulation.ts';
 import type { Context } from '../context/context.ts';
 import { readLabFile } from '../host/lab-file.ts';
 import type { OfficialFlags } from '../state/official.ts';
@@ -59,6 +61,26 @@ export function experimentFor(file: ExperimentFile, flags: RunFlags, values: Giv
   const written = experimentOf(file, makesItsCluster(flags), values, flags.profile);
   const { failures, mitigations } = changeFailures(written.cluster, flags);
   return { ...inMode(written, { failures, mitigations }), cluster: { ...written.cluster, failures, mitigations } };
+}
+
+/**
+ * Gives a function that checks the values in an experiment's flags for daemons, so that a wrong one is found before a
+ * cluster starts. The simulation has the flags of all daemons.
+ */
+export async function flagChecker(
+  { root }: Pick<Context, 'root'>,
+  flags: RunFlags,
+): Promise<(experiment: Experiment, values: GivenValues) => void> {
+  // The official programs take values that Wherry's refuse.
+  const isChecked = makesItsCluster(flags) && flags.official === undefined;
+  const simulation = isChecked ? await loadSimulation(root) : undefined;
+  return ({ name, cluster }, values) => {
+    const problem = simulation?.flagProblem(cluster);
+    if (problem !== undefined) {
+      const withValues = Object.keys(values).length === 0 ? '' : ` (with ${describeValues(values)})`;
+      throw new Failure(`${name}: ${problem}${withValues}`);
+    }
+  };
 }
 
 /** With other mitigations than its own, a run can pass and yet not go as the experiment's summary says. */

@@ -46,9 +46,11 @@ import { hostCpus } from './host-cpus.ts';
 import { defaultFlags, withMeasured } from './measured.ts';
 import {
   experimentFor,
+  flagChecker,
   forPeople,
   inMode,
   MITIGATED_ADVICE,
+  makesItsCluster,
   onRealProcesses,
   orFailure,
   type RunFlags,
@@ -75,6 +77,10 @@ export async function runLab(context: Context, given: string, flags: RunFlags): 
   const values = Object.fromEntries(settings.map(({ name, values: [value = ''] }) => [name, value]));
   const chosen = experimentFor(file, flags, values);
   const isChanged = chosen.hasOtherValues === true;
+  if (isChanged) {
+    const checkFlags = await flagChecker(context, flags);
+    checkFlags(chosen, values);
+  }
   // A summary without parameters in it was written for their defaults.
   const experiment = isChanged && chosen.summary === experimentOf(file).summary ? omit(chosen, 'summary') : chosen;
 
@@ -342,7 +348,9 @@ function execute(context: Context, experiment: Experiment, run: RunRequest, targ
   const onWait = (what: string, waitedMs: number) =>
     showProgress(context, run.flags, `  … ${what} (${formatDuration(waitedMs)} so far)`);
   return report(context, run, target, async (common) => {
-    const options = { ...common, ...parts, onWait, isOfficial: official !== undefined, ...target.mode };
+    const isKept = !makesItsCluster(run.flags) && !run.flags.ownCluster;
+    const marksObjectsAs = isKept ? experiment.name : undefined;
+    const options = { ...common, ...parts, onWait, marksObjectsAs, isOfficial: official !== undefined, ...target.mode };
     if (!run.flags.printClients) return runExperiment(experiment, options);
 
     const { printingClients } = await import('./clients-lines.ts');

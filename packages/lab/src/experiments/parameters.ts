@@ -1,5 +1,5 @@
 // The parameters of an experiment file, and their values in one run.
-import { isObject } from '@wherry/formats';
+import { isObject, parseDuration } from '@wherry/formats';
 import { suggest } from '../faults/suggest.ts';
 
 type ErrorAt = (path: readonly string[], problem: string) => Error;
@@ -33,11 +33,17 @@ export function chooseValues(
   const unknown = Object.keys(given).find((name) => !names.includes(name));
   if (unknown !== undefined) {
     const advice = names.length === 0 ? '; the file has no "parameters"' : suggest(unknown, names);
-    throw errorAt(['parameters'], `there is no parameter "${unknown}"${advice}`);
+    throw errorAt(['parameters'], `there is no parameter ${quoted(unknown)}${advice}`);
   }
 
-  const hasOtherValues = Object.entries(given).some(([name, text]) => text !== String(defaults[name]));
+  const hasOtherValues = Object.entries(given).some(([name, text]) => !isSameValue(text, String(defaults[name])));
   return { values: withGiven(defaults, given), hasOtherValues };
+}
+
+/** Two spellings of one duration, such as `300s` and `5m`, are one value. */
+function isSameValue(one: string, other: string): boolean {
+  const durationMs = parseDuration(one);
+  return one === other || (durationMs !== undefined && durationMs === parseDuration(other));
 }
 
 /** A given value has the type of its default, if its text spells such a value. */
@@ -99,9 +105,11 @@ export function describeValues(values: ParameterValues): string {
 /** A value as one word that is safe to print on a terminal. */
 export function describeValue(value: ParameterValue): string {
   const text = String(value);
-  if (/^[^\s"\p{C},]+$/u.test(text)) {
-    return text;
-  }
+  return /^[^\s"\p{C},]+$/u.test(text) ? text : quoted(text);
+}
+
+/** In quotes, and without control characters. */
+export function quoted(text: string): string {
   const escaped = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return JSON.stringify(text).replace(/\p{Cc}/gu, escaped);
 }

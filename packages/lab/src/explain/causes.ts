@@ -17,6 +17,7 @@ import {
   NEAR_MS,
   type Point,
 } from './chain.ts';
+import { ownReasons } from './own-reasons.ts';
 import { SERVES } from './restart-waits.ts';
 import { isOfExperiment, subjectOfPlan, userOf, type Writes } from './writes.ts';
 
@@ -227,7 +228,7 @@ export class Causes {
     }
     const wait = {
       kind: 'delay',
-      reason: 'the fault delayed it',
+      reason: ownReasons.delay,
       setting: 'delay',
       lane: 'lab',
       fromMs,
@@ -314,7 +315,7 @@ export class Causes {
       if (ender !== undefined) {
         return { atMs: toMs, point: startOf(ender) };
       }
-      const wait = { kind: 'delay', reason: 'the fault lasted', setting: 'for', lane: 'lab', fromMs, toMs } as const;
+      const wait = { kind: 'delay', reason: ownReasons.fault, setting: 'for', lane: 'lab', fromMs, toMs } as const;
       return { atMs: toMs, wait, point: this.#beginningOf(outage) };
     });
   }

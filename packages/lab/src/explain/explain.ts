@@ -5,10 +5,11 @@
 import type { RecordedWait } from '../record/waits.ts';
 import { Causes } from './causes.ts';
 import { AT_ONCE_MS, type Cause, type ExplainedRun, type Point, type TimePart } from './chain.ts';
+import { ownReasons } from './own-reasons.ts';
 import type { Writes } from './writes.ts';
 
 export const NO_SETTING = 'none';
-const WORK = { reason: 'the daemons answered each other without waiting', setting: NO_SETTING };
+const WORK = { reason: ownReasons.work, setting: NO_SETTING };
 /** What is left beyond so many links counts as unexplained. */
 const LINKS_MAX = 5_000;
 /** A shorter part is counted with its neighbour. */

@@ -11,11 +11,20 @@ export function shownParts(parts: readonly TimePart[]): readonly (TimePart & { r
   if (parts.length <= PARTS_MAX) {
     return parts.map((part) => ({ ...part, times: 1 }));
   }
-  return [...Map.groupBy(parts, ({ reason, setting }) => `${reason} ${setting}`).values()].map((same) => ({
-    ...same[0],
-    ms: same.reduce((sum, { ms }) => sum + ms, 0),
-    times: same.length,
-  }));
+  return withSameReason(parts).map((same) => ({ ...sumOf(same), times: same.length }));
+}
+
+/** Each reason once, where it first comes. */
+export function partsByReason(parts: readonly TimePart[]): readonly TimePart[] {
+  return withSameReason(parts).map(sumOf);
+}
+
+function withSameReason(parts: readonly TimePart[]): readonly (readonly TimePart[])[] {
+  return [...Map.groupBy(parts, ({ reason, setting }) => `${reason} ${setting}`).values()];
+}
+
+function sumOf(same: readonly TimePart[]): TimePart {
+  return { ...same[0], ms: same.reduce((sum, { ms }) => sum + ms, 0) };
 }
 
 /** A table of the parts. A setting for which a line of `width` has no room gets a line of its own. */

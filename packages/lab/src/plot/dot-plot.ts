@@ -33,6 +33,8 @@ export interface Mark<T> {
 
 export interface PlotRequest<T> {
   readonly xLabel: string;
+  /** False if the x axis has seeds, between which a line would show a trend that is not there. */
+  readonly hasTrend?: boolean;
   /** Absent if the plot has only lanes. */
   readonly yLabel?: string;
   /** From top to bottom. They lie above the values, and then only if they have a mark. */
@@ -64,7 +66,13 @@ export interface DotPlot<T> {
   readonly lines: readonly { readonly series: number; readonly points: readonly Position[] }[];
 }
 
-export function layOutDotPlot<T>({ xLabel, yLabel, lanes: laneNames, marks }: PlotRequest<T>): DotPlot<T> {
+export function layOutDotPlot<T>({
+  xLabel,
+  hasTrend = true,
+  yLabel,
+  lanes: laneNames,
+  marks,
+}: PlotRequest<T>): DotPlot<T> {
   // Lanes have no curve that even distances would distort.
   const scale = parameterScale(
     marks.map(({ x }) => x),
@@ -98,7 +106,7 @@ export function layOutDotPlot<T>({ xLabel, yLabel, lanes: laneNames, marks }: Pl
     frame: { left: LEFT, right: RIGHT, bottom },
     yAxis: { label: yLabel, top, height: VALUES_HEIGHT, ticks },
     dots: [...dots, ...columns.flatMap(([x, own]) => dotsOfValues(x, own, spread, yOf))],
-    lines: scale.isOrdered ? medianLines(columns, yOf) : [],
+    lines: hasTrend && scale.isOrdered ? medianLines(columns, yOf) : [],
   };
 }
 

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { studyOf, studyRun } from '../testing/studies.ts';
 import { PLOT_WIDTH } from './dot-plot.ts';
 import { figuresOf } from './figures.ts';
+import { partBarsOf } from './part-bars.ts';
 import { parameterScale, valueScale } from './scales.ts';
 
 test.each([
@@ -21,7 +22,7 @@ test.each([
 test.each([
   [[6.6, 41.6], '0 10 20 30 40 50'],
   [[0.031], '0 0.01 0.02 0.03 0.04'],
-  [[0, 0], '0 0.2'],
+  [[0, 0], '0 1'],
   [[-3, 4], '-4 -2 0 2 4'],
   [[3500], '0 1,000 2,000 3,000 4,000'],
 ])('the measured values %j get the ticks %s', (values, labels) => {
@@ -77,7 +78,32 @@ test('two parameters give a series for each value of the second, and a heat map'
 test('two studies share their axes', () => {
   const both = [studyOf([studyRun({ x: '60s' }, 10)]), studyOf([studyRun({ x: '1m' }, 40)])];
   const { series, figures } = figuresOf(both, ['x']);
-  expect(series.map(({ label }) => label)).toEqual(['A', 'B']);
+  expect(series.map(({ label }) => label)).toEqual(['A (Wherry, simulated)', 'B (Wherry, simulated)']);
   const [ofB, ofA] = figures[0].plot.dots;
   expect([ofA.series, ofB.series, ofA.x - ofB.x, ofA.y > ofB.y]).toEqual([0, 1, 0, true]);
+});
+
+test('no line joins seeds, and each kind of missing value has its lane', () => {
+  const missing = (kind) => studyRun({}, null, { absences: [{ kind, ms: 1 }] });
+  const runs = [1, 2, 3].map((seed) => studyRun({}, seed, { seed }));
+  const study = studyOf([...runs, ...['not-within', 'not-reached', 'not-measurable'].map(missing)]);
+  const { lines, lanes } = figuresOf([study], []).figures[0].plot;
+  expect([lines, lanes.map(({ label }) => label)]).toEqual([[], ['timed out', 'not shown', 'not reached']]);
+});
+
+test('a bar has the mean parts of its runs, and every bar has the same reasons', () => {
+  const run = (x, parts) => studyRun({ x }, 1, { parts: [parts] });
+  const study = studyOf([
+    run(1, [{ ms: 10, reason: 'a' }]),
+    run(1, [{ ms: 30, reason: 'a' }, { ms: 4 }]),
+    run(2, [{ ms: 5 }]),
+    run(3, null),
+  ]);
+  expect(partBarsOf(study, 0)).toEqual({
+    reasons: [{ reason: 'a' }, {}],
+    bars: [
+      { label: 'x=1', partsMs: [20, 2], totalMs: 22 },
+      { label: 'x=2', partsMs: [0, 5], totalMs: 5 },
+    ],
+  });
 });

@@ -1,13 +1,21 @@
 // Which plots one study gets, or two studies that are laid over each other.
 import { describeValues } from '../experiments/parameters.ts';
+import type { Absence } from '../run/result.ts';
 import { indexOfMeasurement } from '../study/compare-studies.ts';
-import { describeSought } from '../study/sought.ts';
-import { factsIn, groupsOf, keyOf } from '../study/statistics.ts';
+import { describeSought, hasFact } from '../study/sought.ts';
+import { absenceIn, factsIn, groupsOf, keyOf } from '../study/statistics.ts';
 import type { Measurement, Study, StudyRun } from '../study/study.ts';
 import { type DotPlot, layOutDotPlot } from './dot-plot.ts';
 import { type HeatMap, heatMapOfMeasurement, heatMapOfShare } from './heat-map.ts';
 
 const unitNames: Readonly<Record<Measurement['unit'], string>> = { s: 'seconds', '%': 'percent', '': 'value' };
+
+/** The label of a lane has room for about ten characters. */
+const absenceLanes: Readonly<Record<Absence['kind'], string>> = {
+  'not-within': 'timed out',
+  'not-reached': 'not reached',
+  'not-measurable': 'not shown',
+};
 
 /** A run, and the index of its study. */
 export interface PlottedRun {
@@ -41,8 +49,8 @@ export function figuresOf(
   const groups = groupsOf(runs, others);
   const groupIndexes = new Map(groups.map(({ key }, index) => [key, index]));
   const series = groups.flatMap(({ values }, index) =>
-    studies.map((_, side) => ({
-      label: [studies.length > 1 ? SIDES[side] : '', describeValues(values)].filter(Boolean).join(': '),
+    studies.map(({ mode }, side) => ({
+      label: [studies.length > 1 ? `${SIDES[side]} (${mode})` : '', describeValues(values)].filter(Boolean).join(': '),
       colour: groups.length === 1 ? side : index,
       side,
     })),
@@ -60,6 +68,7 @@ export function figuresOf(
     const extraLanes = ['not reached', 'crashed'].filter((lane) => marks.some(({ y }) => y === lane));
     return layOutDotPlot({
       xLabel: parameter ?? 'seed',
+      hasTrend: parameter !== undefined,
       ...(yLabel !== undefined && { yLabel }),
       lanes: [...lanes, ...extraLanes],
       marks,
@@ -82,18 +91,27 @@ export function figuresOf(
   for (const measurement of measurementsIn(studies)) {
     const indexes = studies.map((study) => indexOfMeasurement(study, measurement));
     const yOf = ({ run, side }: PlottedRun) => {
-      const value = run.measured[indexes[side] ?? -1];
-      return value === null ? 'never' : value;
+      const index = indexes[side] ?? -1;
+      const value = run.measured[index];
+      if (value !== null) {
+        return value;
+      }
+      const absence = absenceIn(run, index);
+      return absence === undefined ? 'never' : absenceLanes[absence.kind];
     };
     const heatMap = mapped && heatMapOfMeasurement(mapped, indexes[0] ?? 0, measurement.unit);
-    const drawn = plot(['never'], yOf, unitNames[measurement.unit]);
+    const drawn = plot(
+      ['never', absenceLanes['not-within'], absenceLanes['not-measurable']],
+      yOf,
+      unitNames[measurement.unit],
+    );
     figures.push({ title: measurement.name, plot: drawn, ...(heatMap && { heatMap }) });
   }
   // A fact that every run showed says nothing about the parameters.
   for (const fact of factsIn(runs)) {
     const isEverywhere = runs.every(({ facts, verdict }) => verdict === 'crashed' || facts.includes(fact));
     if (!isEverywhere && !(sought?.kind === 'fact' && sought.name === fact)) {
-      figures.push(shareFigure(fact, ['seen', 'not seen'], ({ facts }) => facts.includes(fact)));
+      figures.push(shareFigure(fact, ['seen', 'not seen'], ({ facts, endedAt }) => hasFact(fact, facts, endedAt)));
     }
   }
   if (figures.length === 0 || runs.some(({ verdict }) => verdict !== 'passed')) {

@@ -1,6 +1,6 @@
 // The layout of a heat map: the first varied parameter goes across, and the combinations of the others go down.
 import { describeValue } from '../experiments/parameters.ts';
-import { formatFigure, formatShare, groupsOf, shareOf, spreadOf } from '../study/statistics.ts';
+import { formatAbsences, formatFigure, formatShare, groupsOf, shareOf, spreadOf } from '../study/statistics.ts';
 import type { Measurement, Study, StudyRun } from '../study/study.ts';
 import { parameterScale } from './scales.ts';
 
@@ -37,11 +37,16 @@ export function heatMapOfMeasurement(study: Study, index: number, unit: Measurem
   const most = Math.max(0, ...medians);
   const legend = { what: 'median', least: formatFigure(least, unit), most: formatFigure(most, unit) };
   return layOut(study, legend, (runs) => {
-    const { range, never } = spreadOf(runs, index);
+    const spread = spreadOf(runs, index);
+    const { range, absences } = spread;
+    const note = formatAbsences(spread);
     if (range === undefined) {
-      return never.of === 0 ? { text: 'crashed', note: '' } : { text: 'never', note: formatShare(never) };
+      const [only, second] = absences;
+      if (only === undefined) {
+        return { text: 'crashed', note };
+      }
+      return second === undefined ? { text: only.text, note: formatShare(only) } : { text: 'no value', note };
     }
-    const note = never.count === 0 ? '' : `never ${formatShare(never)}`;
     return { text: formatFigure(range.median, unit), note, heat: (range.median - least) / (most - least || 1) };
   });
 }

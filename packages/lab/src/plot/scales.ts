@@ -64,7 +64,8 @@ export interface ValueScale {
 export function valueScale(values: readonly number[]): ValueScale {
   const least = values.reduce((a, b) => Math.min(a, b), 0);
   const most = values.reduce((a, b) => Math.max(a, b), 0);
-  const step = roundStep((most - least || 1) / VALUE_STEPS_MIN);
+  const stepMin = values.every(Number.isInteger) ? 1 : 0;
+  const step = Math.max(stepMin, roundStep((most - least || 1) / VALUE_STEPS_MIN));
   const first = Math.floor(least / step);
   const last = Math.max(first + 1, Math.ceil(most / step));
   const positionOf = (value: number) => (value / step - first) / (last - first);

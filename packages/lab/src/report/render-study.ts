@@ -2,14 +2,18 @@
 import { pick } from '@wherry/formats';
 import { describeValue, describeValues } from '../experiments/parameters.ts';
 import { figuresOf, type PlottedRun, SIDES } from '../plot/figures.ts';
+import { partBarsOf } from '../plot/part-bars.ts';
+import { describeAbsence } from '../run/absence.ts';
 import { counted } from '../story/statement.ts';
-import { answersOf } from '../study/answer.ts';
-import { COMPARISON_RULE, conclusionsOf, type StudyComparison } from '../study/compare-studies.ts';
-import { formatFigure } from '../study/statistics.ts';
+import { basisOf } from '../study/basis.ts';
+import { conclusionsOf, describeAgreement, type StudyComparison } from '../study/compare-studies.ts';
+import { COMPARISON_RULE } from '../study/judge.ts';
+import { resultsOf } from '../study/results.ts';
+import { absenceIn, formatFigure } from '../study/statistics.ts';
 import { loadWarnings, type Study, type StudyRun } from '../study/study.ts';
 import { rowsOf, summaryTable } from '../study/tables.ts';
 import { escapeHtml, type PageAssets, page } from './html-page.ts';
-import { figureHtml, legendHtml } from './study-figures.ts';
+import { figureHtml, legendHtml, partBarsHtml } from './study-figures.ts';
 
 interface NamedStudy {
   readonly name: string;
@@ -29,8 +33,10 @@ export function renderStudy(study: Study, assets: PageAssets): string {
     paragraph('soft', circumstances(study)),
     study.isComplete ? '' : paragraph('warn', 'The study did not finish. These are its finished runs.'),
     ...loadWarnings(study).map((warning) => paragraph('warn', warning)),
-    ...answersOf(study).map((answer) => paragraph('answer', answer)),
+    paragraph('answer', resultsOf(study).join('\n')),
+    ...basisOf(study).map((text) => paragraph('basis', text)),
     plotsHtml([study], study.varied),
+    partsHtml(study),
     `<h2>Summary</h2>${summary}`,
     `<h2>Runs</h2>${runsHtml(study, 0)}`,
     '<h2>Run it again</h2>',
@@ -53,7 +59,7 @@ export function renderStudyComparison(
   });
   const rows = comparison.rows.map(({ values, what, seen, agreement }) => {
     const texts = [...comparison.matchedBy.map((name) => describeValue(values[name] ?? '')), what, ...seen];
-    return rowHtml([...texts.map(escapeHtml), chip(agreement)]);
+    return rowHtml([...texts.map(escapeHtml), chip(agreement, describeAgreement(agreement))]);
   });
   const body = [
     paragraph('soft small', 'Wherry failure lab · two studies'),
@@ -103,10 +109,24 @@ function plotsHtml(studies: readonly Study[], varied: readonly string[]): string
 ${paragraph('soft small', 'Each dot leads to the report of its run, or to the command that repeats it. Lines connect medians.')}`;
 }
 
-function figureOf(study: Study | undefined, { measured, verdict }: StudyRun, index: number): string {
-  const value = measured[index] ?? undefined;
+function partsHtml(study: Study): string {
+  const figures = study.measurements.flatMap(({ name }, index) => {
+    const bars = partBarsOf(study, index);
+    return bars === undefined ? [] : partBarsHtml(name, bars);
+  });
+  const explanation = paragraph(
+    'soft small',
+    'Each bar has the mean of its runs. Parts with the same reason are added up.',
+  );
+  return figures.length === 0
+    ? ''
+    : `<h2>Where the time went</h2>${explanation}<div class="figures">\n${figures.join('\n')}\n</div>`;
+}
+
+function figureOf(study: Study | undefined, run: StudyRun, index: number): string {
+  const value = run.measured[index] ?? undefined;
   if (value === undefined) {
-    return verdict === 'crashed' ? '-' : 'never';
+    return run.verdict === 'crashed' ? '-' : describeAbsence(absenceIn(run, index));
   }
   return formatFigure(value, study?.measurements[index]?.unit ?? '');
 }
@@ -133,7 +153,7 @@ function runsHtml(study: Study, side: number): string {
 }
 
 const paragraph = (kind: string, text: string): string => `<p class="${kind}">${escapeHtml(text)}</p>`;
-const chip = (word: string): string => `<span class="chip ${escapeHtml(word)}">${escapeHtml(word)}</span>`;
+const chip = (kind: string, text = kind): string => `<span class="chip ${escapeHtml(kind)}">${escapeHtml(text)}</span>`;
 const commandHtml = (command: string): string => `<code class="command">${escapeHtml(command)}</code>`;
 
 const folded = (title: string, text: string): string =>

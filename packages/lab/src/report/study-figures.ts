@@ -1,8 +1,12 @@
 // Draws the figures of a study as SVG and HTML. packages/lab/page/study.css has their colours.
 import { describeValues } from '../experiments/parameters.ts';
+import { NO_SETTING } from '../explain/explain.ts';
+import { UNEXPLAINED } from '../explain/part-lines.ts';
 import { type DotPlot, PLOT_WIDTH } from '../plot/dot-plot.ts';
 import type { Figure, PlottedRun, Series } from '../plot/figures.ts';
 import type { HeatCell, HeatMap } from '../plot/heat-map.ts';
+import type { PartBars } from '../plot/part-bars.ts';
+import { formatFigure } from '../study/statistics.ts';
 import type { StudyRun } from '../study/study.ts';
 import { escapeHtml } from './html-page.ts';
 
@@ -107,6 +111,30 @@ function heatMapHtml({ columnLabel, rowLabel, columns, rows, legend }: HeatMap, 
 ${body.join('\n')}
 </table>
 <p class="heat-legend">${escapeHtml(legend.what)} <span>${escapeHtml(legend.least)}</span><i></i><span>${escapeHtml(legend.most)}</span></p>`;
+}
+
+export function partBarsHtml(title: string, { reasons, bars }: PartBars): string {
+  const longestMs = Math.max(1, ...bars.map(({ totalMs }) => totalMs));
+  const seconds = (ms: number) => formatFigure(ms / 1000, 's');
+  const names = reasons.map(({ reason = UNEXPLAINED }) => reason);
+  const kindOf = (index: number) =>
+    reasons[index]?.reason === undefined ? 'part unexplained' : `part colour-${index % COLOURS}`;
+  const rows = bars.map(({ label, partsMs, totalMs }) => {
+    const segments = partsMs.map((ms, index) => {
+      const tip = escapeHtml(`${seconds(ms)}: ${names[index]}`);
+      return ms === 0
+        ? ''
+        : `<i class="${kindOf(index)}" style="width: ${pixels((100 * ms) / longestMs)}%" title="${tip}"></i>`;
+    });
+    return `<span>${escapeHtml(label)}</span><div>${segments.join('')}</div><span>${seconds(totalMs)}</span>`;
+  });
+  const legend = reasons.map(({ setting = NO_SETTING }, index) => {
+    const decidedBy = setting === NO_SETTING ? '' : ` <code>${escapeHtml(setting)}</code>`;
+    return `<li><i class="${kindOf(index)}"></i>${escapeHtml(names[index] ?? '')}${decidedBy}</li>`;
+  });
+  return `<figure><figcaption>${escapeHtml(title)}</figcaption>
+<div class="part-bars">${rows.join('\n')}</div>
+<ul class="legend">${legend.join('')}</ul></figure>`;
 }
 
 export function legendHtml(series: readonly Series[], hasFailures: boolean): string {

@@ -104,7 +104,7 @@ test('without a bound it is a measurement, which holds even if its value never c
   const measured = (to: string) => evaluateRun({ expect: [{ ...measurement, to }] }, 'upstream', moments, well);
   expect(measured('back')).toMatchObject({ held: true, expectations: [{ observedMs: 500, wanted: '' }] });
   expect(measured('never').held).toBe(true);
-  expect(measured('never').expectations.map(describeObserved)).toEqual(['never']);
+  expect(measured('never').expectations.map(describeObserved)).toEqual(['not reached']);
 });
 
 test('a later step whose condition was true before has taken no time', () => {

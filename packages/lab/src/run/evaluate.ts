@@ -3,9 +3,10 @@ import type { InvariantId } from '../checks/invariants.ts';
 import type { RequestOutcome } from '../clients/tally.ts';
 import { type Expectation, type Experiment, timeFor } from '../experiments/experiment.ts';
 import type { HostLoad } from '../record/host-load.ts';
+import { absenceOf, describeAbsence } from './absence.ts';
 import { judgeInvariant } from './invariants.ts';
 import { metricValue, type Scrape } from './metrics.ts';
-import type { ExpectationResult, InvariantResult, RunResult } from './result.ts';
+import type { ExpectationResult, InvariantResult, RunResult, StepResult } from './result.ts';
 
 /** Two steps can end so close together that no request is between them. Then those of this long after the first count. */
 const SHORT_PERIOD_MS = 1_000;
@@ -15,6 +16,7 @@ export const DEFAULT_DAEMON = 'apiserver';
 
 /** What was observed during a run. */
 export interface Observations {
+  readonly steps?: readonly StepResult[];
   /** By step name, the first time that counts as after the step. */
   readonly afterMs?: ReadonlyMap<string, number>;
   readonly longestPauseMs: (fromMs: number, toMs: number) => number;
@@ -85,7 +87,9 @@ function checkExpectation(
   const toMs = moments.get(to);
   // A measurement has no bound to miss, even if its value never comes.
   const holdsWithoutValue = isMeasurement(description);
-  if (fromMs === undefined || toMs === undefined) return { ...description, held: holdsWithoutValue };
+  if (fromMs === undefined || toMs === undefined) {
+    return { ...description, absence: absenceOf(expectation, moments, observed.steps ?? []), held: holdsWithoutValue };
+  }
   try {
     if (Math.max(toMs, observed.afterMs?.get(to) ?? toMs) < fromMs) throw new Error(`"${to}" came before "${from}"`);
     const exact =
@@ -96,7 +100,7 @@ function checkExpectation(
     const held = isWithinBounds(expectation, profile, value);
     return { ...description, ...(isTime(measure) ? { observedMs: value } : { observed: value }), held };
   } catch (error) {
-    return { ...description, problem: messageOf(error), held: holdsWithoutValue };
+    return { ...description, absence: { kind: 'not-measurable' }, problem: messageOf(error), held: holdsWithoutValue };
   }
 }
 
@@ -150,7 +154,8 @@ export function describeObserved({
   measure = 'time',
   observedMs,
   observed = observedMs,
+  absence,
   problem,
 }: ExpectationResult): string {
-  return observed === undefined ? (problem ?? 'never') : formatMeasured(measure, observed);
+  return observed === undefined ? (problem ?? describeAbsence(absence)) : formatMeasured(measure, observed);
 }

@@ -5,6 +5,7 @@ import { servesApi } from '../explain/causes.ts';
 import { AT_ONCE_MS, type ExplainedRun, type Point } from '../explain/chain.ts';
 import { type Explanation, explain, NO_SETTING } from '../explain/explain.ts';
 import { officialWaits } from '../explain/official-waits.ts';
+import { ownReasons } from '../explain/own-reasons.ts';
 import { restartWaits } from '../explain/restart-waits.ts';
 import { Writes } from '../explain/writes.ts';
 import type { Exit } from '../facts/facts.ts';
@@ -61,7 +62,7 @@ export function explainRun(run: RunToExplain): Pick<RunResult, 'expectations' | 
       if (result.observedMs <= AT_ONCE_MS) {
         return {
           ...result,
-          parts: [{ ms: result.observedMs, reason: 'until the next write of the lab', setting: NO_SETTING }],
+          parts: [{ ms: result.observedMs, reason: ownReasons.nextWrite, setting: NO_SETTING }],
         };
       }
       const gap = run.gapOf(expectation);

@@ -54,6 +54,8 @@ export interface RunResult extends ClusterFailures {
   readonly exits?: readonly Exit[];
   /** Derived from the rest of the record by `factsOf`. */
   readonly facts?: Facts;
+  /** The description of the failed step, if it has kept the run from doing all that the experiment does. */
+  readonly endedAt?: string;
   /** Whether all steps, expectations and invariants passed. */
   readonly held: boolean;
   /** `inconclusive`: only times missed their bounds, and the host was overloaded. Absent in old records, like `host`. */
@@ -160,6 +162,15 @@ export interface Timer {
   readonly hasDecided?: true;
 }
 
+/** Why a value never came. */
+export type Absence =
+  /** Its step waited, and gave up this long after the step from which it is measured. */
+  | { readonly kind: 'not-within'; readonly ms: number }
+  /** The run ended, or an optional step failed, before there was anything to measure. */
+  | { readonly kind: 'not-reached' }
+  /** This cluster or this run could not show it. */
+  | { readonly kind: 'not-measurable' };
+
 export interface ExpectationResult {
   readonly what: string;
   /** Absent in old records. */
@@ -170,6 +181,8 @@ export interface ExpectationResult {
   readonly parts?: readonly TimePart[];
   /** An error rate in percent, or what a metric showed. */
   readonly observed?: number;
+  /** Set if there is no value. Absent in old records. */
+  readonly absence?: Absence;
   /** Why nothing was measured although both steps completed. */
   readonly problem?: string;
   /** The bounds for the run's profile, as text: `at most 2 s`. Empty for a measurement, which always holds. */

@@ -1,7 +1,7 @@
 import { resources } from '@wherry/api';
 import { ApiClient, readBody, type Transport, unlessNotFound, withTimeout } from '@wherry/client';
 import type { FailureMode } from '@wherry/daemon';
-import { messageOf } from '@wherry/formats';
+import { messageOf, withoutUndefined } from '@wherry/formats';
 import type { RequestOutcome } from '../clients/tally.ts';
 import type { DaemonState, Member } from '../cluster/lab-cluster.ts';
 import { allSteps, awaitsConvergence, type Experiment, hasLimits, type Step } from '../experiments/experiment.ts';
@@ -14,6 +14,7 @@ import type { LostWriteWindow } from '../load/numbered-writer.ts';
 import { Pace } from '../load/pace.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { type Cpus, measureLoad } from '../record/host-load.ts';
+import { removeLeftovers } from '../steps/leftovers.ts';
 import { pollUntil } from '../steps/polling.ts';
 import { reportWaits } from '../steps/report-waits.ts';
 import { CurveSampler } from './curves.ts';
@@ -33,6 +34,8 @@ import { type StepOptions, StepRunner } from './step-runner.ts';
 const REQUEST_MS_MAX = 10_000;
 const WARM_WRITES = 20;
 const READY_MS_MAX = 60_000;
+/** Longer than the default grace period of a pod, and the deletion of a namespace after it. */
+const LEFTOVERS_MS_MAX = 120_000;
 /** Longer than a request that began during a fault can hang. */
 const RECOVERY_MS_MAX = 90_000;
 /** A run goes on this long after its steps, so that its facts include what the last step has set off. */
@@ -146,6 +149,10 @@ class Run {
     const ended = new AbortController();
     const during = <T>(what: string, work: Promise<T>) => reportWaits(what, work, this.#options);
     await during(`create the namespace ${NAMESPACE}`, this.#makeNamespace());
+    if (this.#options.marksObjectsAs !== undefined) {
+      const remove = () => removeLeftovers(this.#client, this.#experiment, this.#options.signal);
+      await during('remove what an earlier run has left', this.#until(remove, LEFTOVERS_MS_MAX));
+    }
     const server = await fetchServerVersion(this.#client);
     try {
       await during('start the background load', this.#warmUp());
@@ -259,6 +266,7 @@ class Run {
     const visits = [...this.#runner.traffic.values()].flatMap((traffic) => traffic.visits);
     const members = this.#runner.members ?? this.#members;
     const outcome = evaluateRun(this.#experiment, profile, this.#runner.moments, {
+      steps: this.#steps,
       afterMs: this.#runner.afterMs,
       longestPauseMs: (fromMs, toMs) => writer.longestGapMs(fromMs, toMs),
       requests: (step) => this.#requestsOf(step),
@@ -309,6 +317,7 @@ class Run {
       ...(summary && { summary }),
       ...(incident && { incident }),
       steps: this.#steps,
+      ...withoutUndefined({ endedAt: this.#endedAt() }),
       ...outcome,
       ...this.#explain({ ...outcome, ...load, startedMs, events, outages, exits, lanes }),
       ...load,
@@ -320,6 +329,18 @@ class Run {
       exits,
       held,
     };
+  }
+
+  /** A condition that fails in the last step, or a step of the clean-up, has kept nothing from happening. */
+  #endedAt(): string | undefined {
+    const failed = this.#played.find(({ result }) => result.problem !== undefined);
+    const isCleanUp = this.#played.some(({ step }) => step.phase === 'cleanup');
+    if (failed === undefined || isCleanUp) return undefined;
+    const { steps } = this.#experiment;
+    const cleanUpIndex = steps.findIndex(({ phase }) => phase === 'cleanup');
+    const proper = cleanUpIndex === -1 ? steps : steps.slice(0, cleanUpIndex);
+    const isLastCondition = 'condition' in failed.step && this.#played.length === allSteps(proper).length;
+    return isLastCondition ? undefined : failed.result.what;
   }
 
   #explain(run: Pick<RunResult, ExplainedFields> & { readonly exits: readonly Exit[] }): ReturnType<typeof explainRun> {

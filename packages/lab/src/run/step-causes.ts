@@ -5,6 +5,7 @@ import type { WaitName } from '@wherry/daemon';
 import type { Condition, Step } from '../experiments/experiment.ts';
 import { endOf, servesApi, startOf } from '../explain/causes.ts';
 import { AT_ONCE_MS, type Cause, type ExplainedStep, NEAR_MS, type Point } from '../explain/chain.ts';
+import { ownReasons } from '../explain/own-reasons.ts';
 import { isOfExperiment, subjectOfPlan, type Writes } from '../explain/writes.ts';
 import type { Exit } from '../facts/facts.ts';
 import { WRITE_HUNG } from '../facts/names.ts';
@@ -70,10 +71,10 @@ export class RunStep implements ExplainedStep {
     const { step, result } = this.played;
     const { startedMs, endedMs } = this;
     if (step.kind === 'wait' || step.kind === 'assert') {
-      return this.#ownWait({ reason: 'the experiment waited', setting: step.kind === 'wait' ? 'wait' : 'for' });
+      return this.#ownWait({ reason: ownReasons.wait, setting: step.kind === 'wait' ? 'wait' : 'for' });
     }
     if ((result.problem ?? result.ignoredProblem) !== undefined && step.kind === 'until') {
-      return this.#ownWait({ reason: 'the experiment waited in vain for a condition', setting: 'within' });
+      return this.#ownWait({ reason: ownReasons.waitInVain, setting: 'within' });
     }
     const isAtOnce = endedMs - startedMs <= AT_ONCE_MS && step.kind !== 'until';
     if (isAtOnce) {
@@ -96,7 +97,7 @@ export class RunStep implements ExplainedStep {
 
 /** A step has seen the point by asking again and again. */
 function polled(point: Point, seenMs: number): Cause {
-  const reason = 'until the experiment looked again';
+  const reason = ownReasons.poll;
   return { atMs: seenMs, wait: { kind: 'period', reason, lane: 'lab', fromMs: point.atMs, toMs: seenMs }, point };
 }
 

@@ -1,3 +1,4 @@
+import type { ApiObject, Resource } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Random } from '@wherry/daemon';
 import { messageOf, withoutUndefined } from '@wherry/formats';
@@ -13,6 +14,7 @@ import { FULL_RATE_MS, type Pace } from '../load/pace.ts';
 import { Traffic } from '../load/traffic.ts';
 import { splitArguments, substituteInObject, substituteVariables } from '../steps/command-line.ts';
 import { type ConditionContext, checkCondition } from '../steps/conditions.ts';
+import { withMark } from '../steps/leftovers.ts';
 import { applyAll, findObject } from '../steps/objects.ts';
 import { planSteps } from '../steps/plan-steps.ts';
 import { pollMs, pollMsMin, pollUntil } from '../steps/polling.ts';
@@ -54,6 +56,8 @@ export interface StepOptions
   readonly pace?: Pace;
   /** Takes the error codes that `clients` steps get. */
   readonly observations?: Observations;
+  /** The experiment's name, if the cluster outlives the run. What `apply` steps create is marked with it. */
+  readonly marksObjectsAs?: string | undefined;
   /** Seeded, so that the same seed gives the same waits. */
   readonly random: Random;
   readonly profile: 'upstream' | 'fast';
@@ -189,7 +193,10 @@ export class StepRunner {
       }
       case 'apply': {
         const objects = step.objects.map((each) => substituteInObject(each, this.variables));
-        await applyAll(client, { ...step, objects }, clock, signal);
+        const { marksObjectsAs: mark } = this.#options;
+        const marked = (resource: Resource, object: ApiObject) =>
+          withMark(client, resource, object, mark ?? '', signal);
+        await applyAll(client, { ...step, objects }, clock, signal, mark === undefined ? undefined : marked);
         break;
       }
       case 'certificate': {

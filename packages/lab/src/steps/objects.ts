@@ -8,6 +8,7 @@ import {
   type Resource,
   resources,
   StatusError,
+  type Stored,
 } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
@@ -18,26 +19,32 @@ import type { Step } from '../experiments/experiment.ts';
 const ESTABLISHED_MS_MAX = 10_000;
 const POLL_MS = 100;
 
+/** @param prepare gives the object that is sent */
 export async function applyAll(
   client: ApiClient,
   { objects, fails }: Step & { kind: 'apply' },
   clock: Clock,
   signal: AbortSignal,
+  prepare?: (resource: Resource, object: ApiObject) => Promise<ApiObject>,
 ): Promise<void> {
   try {
     for (const object of objects) {
       const resource = await resourceOf(client, object, clock, signal);
-      const where = resource.namespaced ? { namespace: object.metadata?.namespace ?? 'default' } : {};
-      const options = { fieldManager: 'wherry-lab', signal, ...where };
+      const options = { fieldManager: 'wherry-lab', signal, ...placeOf(resource, object) };
       // A Binding is never stored, so there is nothing to apply it to.
       if (resource === resources.bindings) await client.create(resource, object, options);
-      else await client.apply(resource, object, { ...options, force: true });
+      else
+        await client.apply(resource, prepare ? await prepare(resource, object) : object, { ...options, force: true });
     }
   } catch (error) {
     if (fails && error instanceof StatusError) return;
     throw error;
   }
   if (fails) throw new Error('nothing was refused');
+}
+
+export function placeOf({ namespaced }: Resource, { metadata }: ApiObject): { readonly namespace?: string } {
+  return namespaced ? { namespace: metadata?.namespace ?? 'default' } : {};
 }
 
 /**
@@ -67,25 +74,46 @@ async function customResourceNamed(client: ApiClient, plural: string, signal: Ab
   return definedBy(definition, definition.spec.versions.find(({ served }) => served)?.name ?? '');
 }
 
-async function resourceOf(
-  client: ApiClient,
-  { apiVersion = '', kind }: ApiObject,
-  clock: Clock,
-  signal: AbortSignal,
-): Promise<Resource> {
-  const all: readonly Resource[] = Object.values(resources);
-  const builtIn = all.find((each) => each.kind === kind && groupVersion(each) === apiVersion);
+async function resourceOf(client: ApiClient, object: ApiObject, clock: Clock, signal: AbortSignal): Promise<Resource> {
+  const builtIn = builtInResourceOf(object);
   if (builtIn !== undefined) return builtIn;
-  const { group, version = '' } = parseGroupVersion(apiVersion) ?? {};
   const endMs = clock.monotonicMs() + ESTABLISHED_MS_MAX;
   for (;;) {
-    const { items } = await client.list(resources.customresourcedefinitions, { signal });
-    const definition = items.find(({ spec }) => spec.group === group && spec.names.kind === kind);
-    if (definition === undefined) throw new Error(`There is no kind ${kind} in ${apiVersion}`);
-    if (isConditionTrue(definition.status?.conditions, 'Established')) return definedBy(definition, version);
+    const definition = await definitionOf(client, object, signal);
+    if (definition === undefined) throw new Error(`There is no kind ${object.kind} in ${object.apiVersion ?? ''}`);
+    if (isConditionTrue(definition.status?.conditions, 'Established')) return definedBy(definition, versionOf(object));
     if (clock.monotonicMs() > endMs) throw new Error(`The definition ${definition.metadata.name} is not established`);
     await clock.sleep(POLL_MS, signal);
   }
+}
+
+/** @returns undefined if the cluster does not have the object's kind yet */
+export async function knownResourceOf(
+  client: ApiClient,
+  object: ApiObject,
+  signal: AbortSignal,
+): Promise<Resource | undefined> {
+  const builtIn = builtInResourceOf(object);
+  if (builtIn !== undefined) return builtIn;
+  const definition = await definitionOf(client, object, signal);
+  return definition && definedBy(definition, versionOf(object));
+}
+
+function builtInResourceOf({ apiVersion, kind }: ApiObject): Resource | undefined {
+  const all: readonly Resource[] = Object.values(resources);
+  return all.find((each) => each.kind === kind && groupVersion(each) === apiVersion);
+}
+
+const versionOf = ({ apiVersion = '' }: ApiObject): string => parseGroupVersion(apiVersion)?.version ?? '';
+
+async function definitionOf(
+  client: ApiClient,
+  { apiVersion = '', kind }: ApiObject,
+  signal: AbortSignal,
+): Promise<Stored<CustomResourceDefinition> | undefined> {
+  const { group } = parseGroupVersion(apiVersion) ?? {};
+  const { items } = await client.list(resources.customresourcedefinitions, { signal });
+  return items.find(({ spec }) => spec.group === group && spec.names.kind === kind);
 }
 
 function definedBy({ spec: { group, names, scope } }: CustomResourceDefinition, version: string): Resource {

@@ -12,6 +12,9 @@ const REAL_POLL_MS_MAX = 500;
 /** Each real command is a process, so polling one without a pause would take a whole core. */
 const REAL_COMMAND_PAUSE_MS = 500;
 
+/** How the problem of a step begins that has waited in vain. */
+export const NOT_WITHIN = 'not within';
+
 export interface PollOptions {
   readonly clock: Clock;
   readonly signal: AbortSignal;
@@ -41,7 +44,7 @@ export async function pollUntil(
       return messageOf(error);
     });
     if (answer === true) return;
-    if (clock.now() > startedMs + msMax) throw new Error(`not within ${msMax} ms: ${answer}`);
+    if (clock.now() > startedMs + msMax) throw new Error(`${NOT_WITHIN} ${msMax} ms: ${answer}`);
     await pauseAfter(checkedMs, Math.max(pauseMsMin, pollMs(clock.now() - startedMs, options)), options);
   }
 }

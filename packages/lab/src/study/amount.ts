@@ -27,16 +27,54 @@ export function formatAmount({ value, unit }: Amount): string {
   return text.replace(/(?<=m)0s$/, '').replace(/(?<=h)0m$/, '');
 }
 
-/** The amounts of these values; undefined unless they all have one, and in the same unit. */
-export function amountsOf(values: readonly ParameterValue[]): readonly Amount[] | undefined {
-  // `500m` is more likely CPU than minutes. Whole numbers with an `m` are right for both.
-  const thousandths = values.map((value) => Number(/^(\d+)m$/.exec(String(value))?.[1]));
-  if (Math.max(...thousandths) >= 100) {
-    return thousandths.map((value) => ({ value, unit: 'm' }));
+/**
+ * The amounts of these values in one unit; undefined unless they all have one on the same scale.
+ * @param isCpu whether `10m` is known to mean thousandths, and not minutes
+ */
+export function amountsOf(values: readonly ParameterValue[], isCpu = false): readonly Amount[] | undefined {
+  const thousandths = inThousandths(values, isCpu);
+  if (thousandths !== undefined) {
+    return thousandths;
   }
   const amounts = values.flatMap((value) => parseAmount(value) ?? []);
+  if (amounts.length < values.length) {
+    return undefined;
+  }
   const units = new Set(amounts.map(({ unit }) => unit));
-  return amounts.length === values.length && units.size === 1 ? amounts : undefined;
+  return units.size === 1 ? amounts : inSmallestUnit(amounts);
+}
+
+/** `500m` is more likely CPU than minutes, and so is `50m` beside `2`. Whole numbers with an `m` are right for both. */
+function inThousandths(values: readonly ParameterValue[], isCpu: boolean): readonly Amount[] | undefined {
+  const texts = values.map(String);
+  const withSuffix = texts.filter((text) => /^\d{1,15}m$/.test(text));
+  const plain = texts.filter((text) => /^\d{1,12}(\.\d{1,3})?$/.test(text));
+  const isQuantity = isCpu || plain.length > 0 || withSuffix.some((text) => Number.parseInt(text, 10) >= 100);
+  if (withSuffix.length === 0 || withSuffix.length + plain.length < texts.length || !isQuantity) {
+    return undefined;
+  }
+  const thousandthsOf = (text: string) =>
+    text.endsWith('m') ? Number.parseInt(text, 10) : Math.round(1000 * Number(text));
+  return texts.map((text) => ({ value: thousandthsOf(text), unit: 'm' }));
+}
+
+const unitScales = [
+  { units: ['Ki', 'Mi', 'Gi'], factor: 1024 },
+  { units: ['K', 'M', 'G'], factor: 1000 },
+];
+
+/** `256Mi` and `2Gi` are 256 and 2048 Mi. */
+function inSmallestUnit(amounts: readonly Amount[]): readonly Amount[] | undefined {
+  const scale = unitScales.find(({ units }) => amounts.every(({ unit }) => units.includes(unit)));
+  const smallest = scale?.units.find((each) => amounts.some(({ unit }) => unit === each));
+  if (scale === undefined || smallest === undefined) {
+    return undefined;
+  }
+  const { units, factor } = scale;
+  return amounts.map(({ value, unit }) => ({
+    value: value * factor ** (units.indexOf(unit) - units.indexOf(smallest)),
+    unit: smallest,
+  }));
 }
 
 /** Equal for two spellings of one duration, such as `60s` and `1m`. */

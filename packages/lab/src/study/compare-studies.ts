@@ -1,9 +1,11 @@
 // Where two studies agree, and where they do not.
 import { jsonEqual } from '@wherry/formats';
-import { describeValues, type ParameterValues } from '../experiments/parameters.ts';
+import { describeValues, type ParameterValues, quoted } from '../experiments/parameters.ts';
 import { counted } from '../story/statement.ts';
 import { amountsOf } from './amount.ts';
-import { frequencyOf, pointsOf } from './search.ts';
+import { judgeShares, judgeSpreads, type Pair, type Verdict } from './judge.ts';
+import { pointsOf } from './search.ts';
+import type { Agreement } from './significance.ts';
 import { describeSought } from './sought.ts';
 import {
   factShare,
@@ -15,19 +17,10 @@ import {
   groupsOf,
   keyOf,
   type Share,
-  type Spread,
   shareOf,
   spreadOf,
 } from './statistics.ts';
 import { loadWarnings, type Measurement, type Study } from './study.ts';
-
-/** Two ranges agree unless the gap between them exceeds this share of the larger median, and for times this much too. */
-const GAP_SHARE_MAX = 0.1;
-const GAP_SECONDS_MAX = 0.5;
-
-export const COMPARISON_RULE = `Measurements disagree if their ranges are more than ${100 * GAP_SHARE_MAX}% apart, and times also more than ${GAP_SECONDS_MAX}s. Anything else disagrees if one study always saw it and the other never. It is unclear if only one study saw both outcomes, or one has no result.`;
-
-type Agreement = 'agree' | 'unclear' | 'disagree';
 
 export interface StudyComparison {
   /** The parameters by which runs are matched: those that either study varies. */
@@ -44,12 +37,11 @@ export interface StudyComparison {
   readonly warnings: readonly string[];
 }
 
-interface ComparedRow {
+interface ComparedRow extends Verdict {
   readonly values: ParameterValues;
   readonly what: string;
   /** What each study saw, as in its table. */
   readonly seen: readonly [string, string];
-  readonly agreement: Agreement;
 }
 
 export function compareStudies(a: Study, b: Study): StudyComparison {
@@ -82,9 +74,26 @@ export function compareStudies(a: Study, b: Study): StudyComparison {
     unmatched: [without(groupsOfA, groupsOfB), without(groupsOfB, groupsOfA)],
     unmatchedMeasurements: [onlyIn(a, b), onlyIn(b, a)],
     differingValues: [differingIn(valuesOfA), differingIn(valuesOfB)],
-    warnings: [...loadWarnings(a).map((text) => `A: ${text}`), ...loadWarnings(b).map((text) => `B: ${text}`)],
+    warnings: [
+      ...experimentWarnings(a, b),
+      ...loadWarnings(a).map((text) => `A: ${text}`),
+      ...loadWarnings(b).map((text) => `B: ${text}`),
+    ],
   };
 }
+
+function experimentWarnings(a: Study, b: Study): readonly string[] {
+  if (a.file === b.file) {
+    return [];
+  }
+  const which =
+    a.experiment === b.experiment
+      ? `The file of ${quoted(a.experiment)} has changed between the studies`
+      : `These are studies of two experiments, ${quoted(a.experiment)} and ${quoted(b.experiment)}`;
+  return [`${which}, so a difference need not be one between the clusters.`];
+}
+
+const whichAreSimulated = (a: Study, b: Study): Pair<boolean> => [a.simulated, b.simulated];
 
 export const indexOfMeasurement = ({ measurements }: Study, { name, unit }: Measurement): number =>
   measurements.findIndex((each) => each.name === name && each.unit === unit);
@@ -94,7 +103,12 @@ function compareGroups(a: Study, first: Group, b: Study, second: Group): readonl
   const shareRow = (what: string, shareIn: (runs: Group['runs']) => Share): ComparedRow => {
     const one = shareIn(first.runs);
     const other = shareIn(second.runs);
-    return { values, what, seen: [formatShare(one), formatShare(other)], agreement: compareShares(one, other) };
+    return {
+      values,
+      what,
+      seen: [formatShare(one), formatShare(other)],
+      ...judgeShares(one, other, whichAreSimulated(a, b)),
+    };
   };
 
   const rows = [shareRow('passed', (runs) => shareOf(runs, ({ verdict }) => verdict === 'passed'))];
@@ -105,7 +119,7 @@ function compareGroups(a: Study, first: Group, b: Study, second: Group): readonl
       const one = spreadOf(first.runs, index);
       const other = spreadOf(second.runs, otherIndex);
       const seen = [formatSpread(one, unit), formatSpread(other, unit)] as const;
-      rows.push({ values, what: name, seen, agreement: compareSpreads(one, other, unit) });
+      rows.push({ values, what: name, seen, ...judgeSpreads(one, other, unit, whichAreSimulated(a, b)) });
     }
   }
   const [sought, otherSought] = [a, b].map((study) => study.sought && describeSought(study.sought));
@@ -145,29 +159,15 @@ function compareWithSearch(group: Group, own: Study, search: Study, searchSide: 
   const seen =
     searchSide === 'A' ? ([inSearch, formatShare(share)] as const) : ([formatShare(share), inSearch] as const);
   const what = sought.kind === 'fact' ? sought.name : describeSought(sought);
-  return [{ values: group.values, what, seen, agreement: compareShares(expected, share) }];
-}
-
-function compareShares(one: Share, other: Share): Agreement {
-  if (one.of === 0 || other.of === 0) {
-    return 'unclear';
+  // Between a value at which it never happened and one at which it did, the search expects neither.
+  if (expected.count > 0 && expected.count < expected.of) {
+    return [{ values: group.values, what, seen, agreement: 'unclear' }];
   }
-  const frequencies = [frequencyOf(one), frequencyOf(other)];
-  if (frequencies[0] === frequencies[1]) {
-    return 'agree';
-  }
-  return frequencies.includes('sometimes') ? 'unclear' : 'disagree';
-}
-
-function compareSpreads(one: Spread, other: Spread, unit: Measurement['unit']): Agreement {
-  if (one.range !== undefined && other.range !== undefined) {
-    const gap = Math.max(one.range.least - other.range.most, other.range.least - one.range.most);
-    const largerMedian = Math.max(Math.abs(one.range.median), Math.abs(other.range.median));
-    if (gap > GAP_SHARE_MAX * largerMedian && (unit !== 's' || gap > GAP_SECONDS_MAX)) {
-      return 'disagree';
-    }
-  }
-  return compareShares(one.never, other.never);
+  const verdict =
+    searchSide === 'A'
+      ? judgeShares(expected, share, whichAreSimulated(search, own))
+      : judgeShares(share, expected, whichAreSimulated(own, search));
+  return [{ values: group.values, what, seen, ...verdict }];
 }
 
 const LISTED_MAX = 10;
@@ -192,13 +192,15 @@ export function conclusionsOf({
   } else if (disagreeing.length > 0) {
     lines.push(`The studies disagree in ${disagreeing.length} of ${counted(rows.length, 'comparison')}:`);
     lines.push(...shortened(disagreeing.map(rowText)).map((line) => `  ${line}`));
+  } else if (unclear.length === rows.length) {
+    lines.push('The studies have too few runs to say whether they agree.');
   } else {
     const agreeing = `${rows.length - unclear.length} of ${counted(rows.length, 'comparison')}`;
     lines.push(`The studies agree in ${agreeing}, at ${counted(combinations, 'combination')} of values.`);
   }
   if (unclear.length > 0) {
-    lines.push('These are unclear, and more seeds may tell:');
-    lines.push(...shortened(unclear.map(rowText)).map((line) => `  ${line}`));
+    lines.push(`There are too few runs for ${counted(unclear.length, 'comparison')}:`);
+    lines.push(...shortened(unclear.map((row) => rowText(row) + adviceOf(row))).map((line) => `  ${line}`));
   }
   for (const [index, side] of ['A', 'B'].entries()) {
     const own = [...(unmatched[index] ?? []).map(describeValues), ...(unmatchedMeasurements[index] ?? [])];
@@ -208,6 +210,18 @@ export function conclusionsOf({
   }
   return [...lines, ...warnings];
 }
+
+function adviceOf({ moreRuns }: ComparedRow): string {
+  const sides = ['A', 'B'].flatMap((side, index) => {
+    const count = moreRuns?.[index] ?? 0;
+    return count === 0 ? [] : `${counted(count, 'more seed')} in ${side}`;
+  });
+  return sides.length === 0 ? '' : `; about ${sides.join(' and ')} would tell`;
+}
+
+/** What people read for a row's `agreement`. */
+export const describeAgreement = (agreement: Agreement): string =>
+  agreement === 'unclear' ? 'too few runs' : agreement;
 
 const shortened = (items: readonly string[]): readonly string[] =>
   items.length <= LISTED_MAX ? items : [...items.slice(0, LISTED_MAX), `and ${items.length - LISTED_MAX} more`];

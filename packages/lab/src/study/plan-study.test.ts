@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readExperiment } from '../experiments/read-experiment.ts';
 import { studyRun } from '../testing/studies.ts';
 import { planStudy, rejectRanges, sortRuns } from './plan-study.ts';
-import { parseSettings, settingText } from './settings.ts';
+import { parseSettings, settingText, withCpuMarks } from './settings.ts';
 import { stepTimes } from './step-times.ts';
 
 const plan = (flags: readonly string[], more = {}) =>
@@ -22,6 +22,17 @@ test('lists multiply, and each combination has the same seeds', () => {
   });
 });
 
+test.each([
+  ['memory=256Mi..2Gi', '256Mi 800Mi 1200Mi 1600Mi 2048Mi'],
+  ['share=100m..2', '100m 600m 1000m 1600m 2000m'],
+  ['limit=10m..90m', '10m 30m 50m 70m 90m'],
+  ['outage=10m..90m', '10m 30m 50m 1h10m 1h30m'],
+])('a search of %s begins with %s', (flag, values) => {
+  const settings = withCpuMarks(parseSettings([flag]), "limits: { cpu: '{{limit}}' }");
+  const { combinations } = plan([], { settings, isSearch: true });
+  expect(combinations.flatMap(Object.values).join(' ')).toBe(values);
+});
+
 test.each(['a,b', 'a=b', '', 'a\\,b', 'a\\', 'a\nb'])('the value %j can be given', (value) => {
   expect(parseSettings([settingText('x', value)])).toEqual([{ name: 'x', values: [value] }]);
 });
@@ -36,6 +47,8 @@ test.each([
   [['a=1..9'], { isSearch: true, seedCount: 1 }, '--find claims nothing from one seed'],
   [['a=9s..1s'], { isSearch: true }, 'must go from a lower value to a higher one'],
   [['a=1..9', 'b=1..9'], { isSearch: true }, '--find searches one range'],
+  [['a=1s .. 30s'], { isSearch: true }, 'and got "a=1s .. 30s"'],
+  [['\u001b[2J'], {}, '--set is "\\u001b[2J"'],
   [['a=1s..9'], { isSearch: true }, '--find needs a range'],
   [['a=x,y'], { isSearch: true }, '--find needs a range'],
 ])('the settings %j with %j are refused', (flags, more, problem) => {

@@ -1,7 +1,7 @@
 // Decides what a study runs, and checks all of it before the first run.
 import { pick } from '@wherry/formats';
 import type { Experiment } from '../experiments/experiment.ts';
-import type { GivenValues } from '../experiments/parameters.ts';
+import { type GivenValues, quoted } from '../experiments/parameters.ts';
 import { amountsOf, parseAmount } from './amount.ts';
 import { nextValues, pointsOf, SEARCH_SEEDS_MIN, SEARCH_VALUES_MAX } from './search.ts';
 import { BadStudy, combinationsOf, type Range, rangeOf, type Setting, STUDY_RUNS_MAX } from './settings.ts';
@@ -63,7 +63,12 @@ function searchedSetting(settings: readonly Setting[]): Setting {
   }
   const searched = withRange ?? settings.find(({ values }) => values.length > 1 && amountsOf(values) !== undefined);
   if (searched === undefined) {
-    throw new BadStudy('--find needs a range of durations or of numbers, as in --set outage=1s..2m');
+    const typed = settings.map(({ name, values }) => quoted(`${name}=${values.join()}`));
+    const problem =
+      typed.length === 0
+        ? ''
+        : `, and got ${typed.join(', ')}. Join the ends with "..", and give both a unit of one kind`;
+    throw new BadStudy(`--find needs a range of durations or of numbers, as in --set outage=1s..2m${problem}`);
   }
   return searched;
 }
@@ -92,7 +97,7 @@ export function nextRound({ settings, varied, range }: StudyPlan, runs: readonly
   const names = settings.map(({ name }) => name);
   const byOthers = Map.groupBy(runs, ({ values }) => keyOf(values, others));
   return combinationsOf(settings).flatMap((combination) => {
-    const points = pointsOf(byOthers.get(keyOf(combination, others)) ?? [], parameter);
+    const points = pointsOf(byOthers.get(keyOf(combination, others)) ?? [], parameter, range.from.unit === 'm');
     return nextValues(range, points).map((value) => pick({ ...combination, [parameter]: value }, ...names));
   });
 }

@@ -147,3 +147,21 @@ test.each([
 ])('--find %j is refused', (text, problem) => {
   expect(() => parseSought(text, experiment)).toThrow(problem);
 });
+
+test.each([
+  [undefined, false],
+  ['apply Pod a', undefined],
+  ['until "scheduler exited" is seen', false],
+])('a run that ended at %j and lacks a fact shows its absence, or nothing: %s', (endedAt, found) => {
+  const run = { ...result, facts: { observed: [] }, endedAt };
+  expect(isFound({ kind: 'fact', name: 'scheduler exited' }, run)).toBe(found);
+});
+
+test.each([
+  ['not-within', true],
+  ['not-reached', undefined],
+  ['not-measurable', undefined],
+])('a measurement that is %s has failed, or cannot tell: %s', (kind, found) => {
+  const run = { ...result, expectations: [{ wanted: '', absence: { kind } }] };
+  expect(isFound({ kind: 'expectation', name: 'a', index: 0 }, run)).toBe(found);
+});

@@ -23,9 +23,12 @@ export interface Point extends Share {
 }
 
 /** In ascending order. The parameter's values must be amounts. */
-export function pointsOf(runs: readonly StudyRun[], parameter: string): readonly Point[] {
+export function pointsOf(runs: readonly StudyRun[], parameter: string, isCpu = false): readonly Point[] {
   const groups = groupsOf(runs, [parameter]);
-  const amounts = amountsOf(groups.map(({ values }) => values[parameter] ?? ''));
+  const amounts = amountsOf(
+    groups.map(({ values }) => values[parameter] ?? ''),
+    isCpu,
+  );
   const points = groups.map((group, index) => ({
     text: String(group.values[parameter]),
     value: amounts?.[index]?.value ?? Number.NaN,

@@ -1,5 +1,5 @@
 // What `--set` says, and the combinations that follow from it.
-import type { GivenValues } from '../experiments/parameters.ts';
+import { type GivenValues, quoted } from '../experiments/parameters.ts';
 import { type Amount, amountsOf, canonicalValue } from './amount.ts';
 
 export const COMBINATIONS_MAX = 1_000;
@@ -14,6 +14,8 @@ export class BadStudy extends Error {
 export interface Setting {
   readonly name: string;
   readonly values: readonly string[];
+  /** The experiment uses it as an amount of CPU. */
+  readonly isCpu?: boolean;
 }
 
 export interface Range {
@@ -32,31 +34,38 @@ export function parseSettings(flags: readonly string[]): readonly Setting[] {
   for (const flag of flags) {
     const [, name, list] = /^([^=]+)=(.*)$/s.exec(flag) ?? [];
     if (name === undefined || list === undefined) {
-      throw new BadStudy(`--set is "${flag}", must be name=value, or name=a,b,c for a study`);
+      throw new BadStudy(`--set is ${quoted(flag)}, must be name=value, or name=a,b,c for a study`);
     }
     if (settings.some((each) => each.name === name)) {
-      throw new BadStudy(`--set names "${name}" twice: list its values in one, as in ${name}=a,b`);
+      throw new BadStudy(`--set names ${quoted(name)} twice: list its values in one, separated by commas`);
     }
     const values = list.split(/(?<!\\),/).map((value) => value.replaceAll('\\,', ','));
     if (new Set(values.map(canonicalValue)).size < values.length) {
-      throw new BadStudy(`--set has a value of "${name}" twice: --seeds repeats runs`);
+      throw new BadStudy(`--set has a value of ${quoted(name)} twice: --seeds repeats runs`);
     }
     settings.push({ name, values });
   }
   return settings;
 }
 
+/** Marks the settings whose `{{name}}` the file's text has as the value of a key or flag for CPU. */
+export function withCpuMarks(settings: readonly Setting[], fileText: string): readonly Setting[] {
+  const uses = fileText.matchAll(/cpu['"]? *[:=] *['"]?\{\{ *([\w-]+) *\}\}/gi);
+  const names = [...uses].map(([, name]) => name);
+  return settings.map((setting) => ({ ...setting, isCpu: names.includes(setting.name) }));
+}
+
 /** The argument of `--set` that gives exactly this value. */
 export const settingText = (name: string, value: string): string => `${name}=${value.replaceAll(',', '\\,')}`;
 
 /** The range of a setting such as `outage=1s..2m`; undefined for any other setting. */
-export function rangeOf({ values }: Setting): Range | undefined {
+export function rangeOf({ values, isCpu }: Setting): Range | undefined {
   const ends = values.length === 1 ? (values[0]?.split('..') ?? []) : [];
-  const [from, to] = (ends.length === 2 && amountsOf(ends)) || [];
+  const [from, to] = (ends.length === 2 && amountsOf(ends, isCpu)) || [];
   if (from === undefined || to === undefined) {
     return undefined;
   }
-  return { from, to, isWhole: from.unit !== 's' && ends.every((end) => !end.includes('.')) };
+  return { from, to, isWhole: from.unit === 'm' || (from.unit !== 's' && ends.every((end) => !end.includes('.'))) };
 }
 
 /**

@@ -1,5 +1,6 @@
 // What `--find` looks for in a run.
 import { allSteps, type Experiment } from '../experiments/experiment.ts';
+import { quoted } from '../experiments/parameters.ts';
 import { FACT_PATTERN } from '../facts/names.ts';
 import { suggest } from '../faults/suggest.ts';
 import { describeStep } from '../run/describe.ts';
@@ -45,17 +46,36 @@ export function parseSought(text: string, { steps, expect }: Pick<Experiment, 's
   }
   const names = [...allSteps(steps).flatMap(({ as }) => as ?? []), ...expect.map(({ what }) => what)];
   const advice = suggest(name, [...names, 'failed', ...commonFacts]).replace('there are:', 'for example:');
-  throw new BadStudy(`--find is "${text}", must be a fact, the name of a step or an expectation, or "failed"${advice}`);
+  throw new BadStudy(
+    `--find is ${quoted(text)}, must be a fact, the name of a step or an expectation, or "failed"${advice}`,
+  );
 }
 
-/** @returns undefined if the run ended before the step */
+/**
+ * A run that a failed step has cut short might have shown the fact later, unless that step has waited for it.
+ * @returns undefined if the run cannot tell
+ */
+export function hasFact(fact: string, facts: readonly string[], endedAt: string | undefined): boolean | undefined {
+  if (facts.includes(fact)) {
+    return true;
+  }
+  return endedAt === undefined || endedAt.includes(`"${fact}"`) ? false : undefined;
+}
+
+/** @returns undefined if the run did not get far enough to tell */
 export function isFound(
   sought: Sought,
-  { facts, steps, expectations, held }: Pick<RunResult, 'facts' | 'steps' | 'expectations' | 'held'>,
+  {
+    facts,
+    steps,
+    expectations,
+    held,
+    endedAt,
+  }: Pick<RunResult, 'facts' | 'steps' | 'expectations' | 'held' | 'endedAt'>,
 ): boolean | undefined {
   switch (sought.kind) {
     case 'fact':
-      return facts?.observed.includes(sought.name);
+      return facts && hasFact(sought.name, facts.observed, endedAt);
     case 'step': {
       const played = steps.filter(({ name, what }) => name === sought.name || what === sought.name);
       const hasFailed = played.some(({ problem, ignoredProblem }) => (problem ?? ignoredProblem) !== undefined);
@@ -63,7 +83,7 @@ export function isFound(
     }
     case 'expectation': {
       const result = expectations[sought.index];
-      if (result === undefined) {
+      if (result === undefined || (result.absence !== undefined && result.absence.kind !== 'not-within')) {
         return undefined;
       }
       return isMeasurement(result) ? (result.observedMs ?? result.observed) === undefined : !result.held;

@@ -1,7 +1,10 @@
 // What the runs with one combination of values have in common.
 import { pick } from '@wherry/formats';
 import type { ParameterValues } from '../experiments/parameters.ts';
+import { describeAbsence } from '../run/absence.ts';
+import type { Absence } from '../run/result.ts';
 import { canonicalValue, formatAmount } from './amount.ts';
+import { hasFact } from './sought.ts';
 import type { Measurement, StudyRun } from './study.ts';
 
 /** The runs that have the same values for some parameters. */
@@ -20,8 +23,11 @@ export interface Share {
 export interface Spread {
   /** Of the values that came; absent if none did. */
   readonly range?: { readonly median: number; readonly least: number; readonly most: number };
-  /** A crashed run counts on neither side. */
+  readonly values: readonly number[];
+  /** The runs that waited for the value in vain, of those that waited for it or got it. */
   readonly never: Share;
+  /** Each reason for which runs have no value, of all runs that did not crash. */
+  readonly absences: readonly (Share & { readonly text: string })[];
 }
 
 /** The groups are in the order of their first runs. */
@@ -44,12 +50,27 @@ const withResult = (runs: readonly StudyRun[]): readonly StudyRun[] =>
 export function spreadOf(runs: readonly StudyRun[], index: number): Spread {
   const ended = withResult(runs);
   const values = ended.flatMap(({ measured }) => measured[index] ?? []);
-  const never = { count: ended.length - values.length, of: ended.length };
+  const missing = ended.filter(({ measured }) => measured[index] === null).map((run) => absenceIn(run, index));
+  const inVain = missing.filter((absence) => absence === undefined || absence.kind === 'not-within');
+  const never = { count: inVain.length, of: inVain.length + values.length };
+  const absences = [...Map.groupBy(missing, (absence) => absence?.kind).values()].map((same) => ({
+    text: describeAbsence(shortest(same)),
+    count: same.length,
+    of: ended.length,
+  }));
   const median = medianOf(values);
   if (median === undefined) {
-    return { never };
+    return { values, never, absences };
   }
-  return { range: { median, least: Math.min(...values), most: Math.max(...values) }, never };
+  return { range: { median, least: Math.min(...values), most: Math.max(...values) }, values, never, absences };
+}
+
+export const absenceIn = ({ absences }: StudyRun, index: number): Absence | undefined => absences?.[index] ?? undefined;
+
+/** All of these runs have waited at least that long. */
+function shortest(sameKind: readonly (Absence | undefined)[]): Absence | undefined {
+  const waitedMs = (absence: Absence | undefined) => (absence?.kind === 'not-within' ? absence.ms : 0);
+  return sameKind.toSorted((a, b) => waitedMs(a) - waitedMs(b))[0];
 }
 
 /** Of an even number of values, it is the mean of the middle two. */
@@ -67,7 +88,7 @@ export function shareOf(runs: readonly StudyRun[], answerOf: (run: StudyRun) => 
 }
 
 export const factShare = (runs: readonly StudyRun[], fact: string): Share =>
-  shareOf(runs, ({ facts }) => facts.includes(fact));
+  shareOf(runs, ({ facts, endedAt }) => hasFact(fact, facts, endedAt));
 
 export const foundShare = (runs: readonly StudyRun[]): Share => shareOf(runs, ({ found }) => found);
 
@@ -83,15 +104,20 @@ export function formatFigure(value: number, unit: Measurement['unit']): string {
   return formatAmount({ value: rounded, unit });
 }
 
-/** For example `6.6s (6.5s-6.7s), never 1/5`. */
-export function formatSpread({ range, never }: Spread, unit: Measurement['unit']): string {
-  const missing = `never ${formatShare(never)}`;
+/** For example `not within 50s 1/5, not reached 2/5`. */
+export const formatAbsences = ({ absences }: Spread): string =>
+  absences.map((absence) => `${absence.text} ${formatShare(absence)}`).join(', ');
+
+/** For example `6.6s (6.5s-6.7s), not within 50s 1/5`. */
+export function formatSpread(spread: Spread, unit: Measurement['unit']): string {
+  const { range } = spread;
+  const missing = formatAbsences(spread);
   if (range === undefined) {
-    return never.of === 0 ? '-' : missing;
+    return missing || '-';
   }
   const [median, least, most] = [range.median, range.least, range.most].map((value) => formatFigure(value, unit));
   const figures = least === most ? `${median}` : `${median} (${least}-${most})`;
-  return never.count === 0 ? figures : `${figures}, ${missing}`;
+  return missing === '' ? figures : `${figures}, ${missing}`;
 }
 
 /** For example `3/5, 1 crashed`. */

@@ -1,8 +1,10 @@
 // The record of a study: an experiment that was run with several values and seeds.
 import type { Expectation, Experiment } from '../experiments/experiment.ts';
 import type { ParameterValues } from '../experiments/parameters.ts';
+import type { TimePart } from '../explain/chain.ts';
+import { partsByReason } from '../explain/part-lines.ts';
 import { describeObserved, isAsExpected, isTime } from '../run/evaluate.ts';
-import type { Manifest, RunResult } from '../run/result.ts';
+import type { Absence, Manifest, RunResult } from '../run/result.ts';
 import type { Sought } from './sought.ts';
 
 /** It is stored as JSON, and every output is made from it alone. */
@@ -25,17 +27,30 @@ export interface Study {
   readonly seeds: readonly number[];
   readonly measurements: readonly Measurement[];
   readonly sought?: Sought;
+  /** Absent in old records, and for a cluster whose programs the lab does not know. */
+  readonly basis?: Basis;
   /** The finished runs, in the order of their values, and then of their seeds. */
   readonly runs: readonly StudyRun[];
   /** False while it runs, and if it was interrupted. */
   readonly isComplete: boolean;
 }
 
+/** What the study's results are results of. */
+export type Basis =
+  | { readonly kind: 'official' }
+  /** @property command plays the study with upstream's failures */
+  | { readonly kind: 'mitigated'; readonly command?: string }
+  /** @property command plays it on the official programs; `obstacle` says why nothing can */
+  | { readonly kind: 'upstream'; readonly command?: string; readonly obstacle?: string };
+
 /** What an expectation measures, with or without a bound. */
 export interface Measurement {
   /** No other column of the study has it. */
   readonly name: string;
   readonly unit: 's' | '%' | '';
+  /** The names of its steps. Absent in old records; the value of a metric has no `from`. */
+  readonly from?: string;
+  readonly to?: string;
 }
 
 export interface StudyRun {
@@ -48,7 +63,13 @@ export interface StudyRun {
   readonly problem?: string;
   /** One for each of the study's measurements, in its unit; null if the value never came. */
   readonly measured: readonly (number | null)[];
+  /** For each null among them, why. Absent in old records, like `parts`. */
+  readonly absences?: readonly (Absence | null)[];
+  /** For each time among them, where it went, with each reason once. */
+  readonly parts?: readonly (readonly TimePart[] | null)[];
   readonly facts: readonly string[];
+  /** See `RunResult`. Such a run does not show that a fact is absent. */
+  readonly endedAt?: string;
   /** Whether it showed what `--find` looks for. Absent if the run did not get far enough to tell. */
   readonly found?: boolean;
   readonly trace?: string;
@@ -62,7 +83,17 @@ export interface StudyRun {
 /** The parts of a run's result that a study reads. */
 export type RunSummary = Pick<
   RunResult,
-  'steps' | 'expectations' | 'invariants' | 'facts' | 'held' | 'verdict' | 'trace' | 'startedMs' | 'endedMs' | 'host'
+  | 'steps'
+  | 'expectations'
+  | 'invariants'
+  | 'facts'
+  | 'held'
+  | 'verdict'
+  | 'trace'
+  | 'startedMs'
+  | 'endedMs'
+  | 'host'
+  | 'endedAt'
 >;
 
 const PROBLEM_CHARACTERS_MAX = 500;
@@ -70,13 +101,13 @@ const PROBLEM_CHARACTERS_MAX = 500;
 /** A name that a parameter or an earlier expectation has too gets a number, as in `outage (2)`. */
 export function measurementsOf({ expect, parameters = {} }: Pick<Experiment, 'expect' | 'parameters'>): Measurement[] {
   const taken = new Set([...Object.keys(parameters), 'seed', 'verdict']);
-  return expect.map(({ what, measure }) => {
+  return expect.map(({ what, measure, from, to }) => {
     let name = what;
     for (let number = 2; taken.has(name); number++) {
       name = `${what} (${number})`;
     }
     taken.add(name);
-    return { name, unit: unitOf(measure) };
+    return { name, unit: unitOf(measure), ...(from !== undefined && { from }), to };
   });
 }
 
@@ -87,10 +118,10 @@ function unitOf(measure: Expectation['measure']): Measurement['unit'] {
   return measure === 'errorRate' ? '%' : '';
 }
 
-type Outcome = Pick<StudyRun, 'verdict' | 'problem' | 'measured' | 'facts' | 'trace' | 'isOverloaded'>;
+type Outcome = Omit<StudyRun, 'values' | 'seed' | 'found' | 'run' | 'command'>;
 
 export function outcomeOf(result: RunSummary): Outcome {
-  const { expectations, facts, trace, held, verdict = held ? 'passed' : 'failed' } = result;
+  const { expectations, facts, trace, endedAt, held, verdict = held ? 'passed' : 'failed' } = result;
   const measured = expectations.map(({ observedMs, observed }) =>
     observedMs === undefined ? (observed ?? null) : observedMs / 1000,
   );
@@ -98,7 +129,10 @@ export function outcomeOf(result: RunSummary): Outcome {
     verdict,
     ...(!held && { problem: firstProblem(result).slice(0, PROBLEM_CHARACTERS_MAX) }),
     measured,
+    absences: expectations.map(({ absence }) => absence ?? null),
+    parts: expectations.map(({ parts }) => (parts === undefined ? null : partsByReason(parts))),
     facts: facts?.observed ?? [],
+    ...(endedAt !== undefined && { endedAt }),
     ...(trace !== undefined && { trace }),
     ...(result.host?.overloaded === true && { isOverloaded: true }),
   };

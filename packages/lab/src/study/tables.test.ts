@@ -43,7 +43,7 @@ test('a table that is too wide is split, and each part has the values', () => {
 
 test('CSV and JSON have a row for each run', () => {
   expect(studyCsv(study)).toBe(
-    'outage,seed,verdict,exit\n5s,1,failed,\n5s,2,passed,6.5\n"a, ""b""",1,passed,7\n"a, ""b""",2,crashed,\n',
+    'outage,seed,verdict,exit,exit: absence\n5s,1,failed,,\n5s,2,passed,6.5,\n"a, ""b""",1,passed,7,\n"a, ""b""",2,crashed,,\n',
   );
   expect(studyRows(study, 'name')).toMatchObject([
     { outage: '5s', seed: 1, verdict: 'failed', exit: null, study: 'name' },
@@ -59,8 +59,14 @@ test.each([
   ['@a', "'@a"],
   ['-SUM(A1)', "'-SUM(A1)"],
   ['-30s', '-30s'],
+  ['+100Mi', '+100Mi'],
+  ['+1+1', "'+1+1"],
+  ['-B2&C2', "'-B2&C2"],
+  ['-B2', "'-B2"],
 ])('the value %j is the field %j', (value, field) => {
-  expect(studyCsv(studyOf([studyRun({ x: value }, -1)]))).toBe(`x,seed,verdict,exit\n${field},1,passed,-1\n`);
+  expect(studyCsv(studyOf([studyRun({ x: value }, -1)]))).toBe(
+    `x,seed,verdict,exit,exit: absence\n${field},1,passed,-1,\n`,
+  );
 });
 
 test('no two columns have one name', () => {

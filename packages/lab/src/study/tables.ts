@@ -1,7 +1,9 @@
 // A study as a table of its combinations, and as rows of its runs.
 import { describeValue, type ParameterValue } from '../experiments/parameters.ts';
+import { describeAbsence } from '../run/absence.ts';
 import { describeSought } from './sought.ts';
 import {
+  absenceIn,
   factShare,
   factsIn,
   formatPassed,
@@ -75,16 +77,19 @@ type Cell = ParameterValue | null;
 
 function columnNames({ parameters, measurements, sought }: Study): readonly string[] {
   const names = [...parameters, 'seed', 'verdict', ...measurements.map(({ name }) => name)];
-  return sought === undefined ? names : [...names, names.includes('found') ? '--find' : 'found'];
+  const found = sought === undefined ? [] : [names.includes('found') ? '--find' : 'found'];
+  return [...names, ...found, ...measurements.map(({ name }) => `${name}: absence`)];
 }
 
-function cellsOf({ parameters, sought }: Study, run: StudyRun): readonly Cell[] {
+function cellsOf({ parameters, measurements, sought }: Study, run: StudyRun): readonly Cell[] {
   const cells = [...parameters.map((name) => run.values[name] ?? null), run.seed, run.verdict, ...run.measured];
-  return sought === undefined ? cells : [...cells, run.found ?? null];
+  const found = sought === undefined ? [] : [run.found ?? null];
+  const absences = measurements.map((_, index) => absenceIn(run, index));
+  return [...cells, ...found, ...absences.map((absence) => (absence === undefined ? null : describeAbsence(absence)))];
 }
 
-/** A spreadsheet would evaluate it, even in quotes. Values such as `-30s` and `+100Mi` call nothing, and stay as they are. */
-const FORMULA = /^(?=\s*[=@]|\s*[+-].*[(|!])/s;
+/** A spreadsheet would evaluate it, even in quotes. One number with a sign and a unit, such as `-30s`, stays as it is. */
+const FORMULA = /^(?=\s*[=@+-])(?![+-][\d.]+(?:e[+-]?\d+|[\d.a-zA-Zµ]*|%)$)/;
 
 /** As RFC 4180, but with line feeds. A value that never came is an empty field. */
 export function studyCsv(study: Study): string {
@@ -105,7 +110,10 @@ export function studyRows(study: Study, name: string): readonly object[] {
   return study.runs.map((each) => {
     const { facts, problem, trace, run, command } = each;
     const columns = cellsOf(study, each).map((cell, index) => [names[index], cell]);
-    const more = Object.entries({ facts, problem, trace, run, command, study: name });
+    const parts = Object.fromEntries(
+      study.measurements.map((measurement, index) => [measurement.name, each.parts?.[index] ?? null]),
+    );
+    const more = Object.entries({ parts, facts, problem, trace, run, command, study: name });
     return Object.fromEntries([...columns, ...more.filter(([key]) => !names.includes(key))]);
   });
 }

@@ -19,6 +19,7 @@ import {
   STUDY_RUNS_MAX,
   type Study,
   type StudyPlan,
+  withCpuMarks,
   writtenNames,
 } from '@wherry/lab';
 import { changeBugs, failureOptions } from '@wherry/presets';
@@ -33,6 +34,7 @@ import { type ExperimentFile, experimentOf, findExperimentFile } from '../experi
 import { requireWorksAnywhere } from '../foreign-cluster.ts';
 import {
   experimentFor,
+  flagChecker,
   makesItsCluster,
   onRealProcesses,
   orFailure,
@@ -41,6 +43,7 @@ import {
 } from '../prepare-run.ts';
 import { chooseSeed } from '../runs.ts';
 import { checkOfficialExperiment } from '../sites/official-faults.ts';
+import { basisFor } from './basis.ts';
 
 export interface CheckedStudy {
   /** The experiment's name or file as given on the command line. */
@@ -80,6 +83,8 @@ export async function checkStudy(context: Context, given: string, flags: RunFlag
   const { find } = flags;
   const sought = find === undefined ? undefined : orFailure(() => parseSought(find, { ...first, expect }));
   const isMitigated = makesItsCluster(flags) && !differsIn.has('mode') && first.cluster.failures !== 'upstream';
+  const isUpstreamInFile = experimentOf(file, false, plan.combinations[0]).cluster.failures === 'upstream';
+  const hasOneMode = makesItsCluster(flags) && !differsIn.has('mode') && flags.bug === undefined;
   const study: Study = {
     experiment: first.name,
     title: differsIn.has('title') ? written.title : first.title,
@@ -93,6 +98,7 @@ export async function checkStudy(context: Context, given: string, flags: RunFlag
     seeds: plan.seeds,
     measurements: measurementsOf({ ...first, expect }),
     ...(sought && { sought }),
+    ...(hasOneMode && { basis: basisFor({ name, flags, plan, experiment: first, isUpstreamInFile }) }),
     runs: [],
     isComplete: false,
   };
@@ -107,7 +113,7 @@ function planOf(context: Context, file: ExperimentFile, flags: RunFlags): StudyP
   const seedCount = countOf('--seeds', flags.seeds, STUDY_RUNS_MAX);
   const isSearch = flags.find !== undefined;
   return orFailure(() => {
-    const settings = parseSettings(flags.set ?? []);
+    const settings = withCpuMarks(parseSettings(flags.set ?? []), file.text);
     if (!isSearch) {
       rejectRanges(settings, () => experimentOf(file));
     }
@@ -121,9 +127,11 @@ async function checkCombinations(
   { name, file, flags, plan }: Pick<CheckedStudy, 'name' | 'file' | 'flags' | 'plan'>,
 ): Promise<{ readonly manifests: Study['manifests']; readonly first: Experiment; readonly differsIn: Set<string> }> {
   const simulation = flags.simulate && (await loadSimulation(context.root));
+  const checkFlags = await flagChecker(context, flags);
   const check = (values: GivenValues): Experiment => {
     const experiment = experimentFor(file, flags, values);
     const withValues = Object.keys(values).length === 0 ? '' : ` (with ${describeValues(values)})`;
+    checkFlags(experiment, values);
     const obstacle = simulation?.whyNotSimulated(experiment);
     if (obstacle) {
       throw new Failure(`"${experiment.name}" needs real processes: ${obstacle}${withValues}`);

@@ -6,6 +6,7 @@ import {
   COMPARISON_RULE,
   compareStudies,
   conclusionsOf,
+  describeAgreement,
   describeValue,
   describeValues,
   renderStudyComparison,
@@ -60,13 +61,11 @@ async function compareSavedStudies(
       ...matchedBy.map((name) => describeValue(values[name] ?? '')),
       what,
       ...seen,
-      agreement === 'agree' ? '' : `✗ ${agreement}`,
+      agreement === 'agree' ? '' : `${agreement === 'disagree' ? '✗' : '?'} ${describeAgreement(agreement)}`,
     ]);
     out(`\n${table([...matchedBy.map((name) => name.toUpperCase()), 'WHAT', ...sides, ''], cells)}`);
   }
   out(`\n${conclusionsOf(comparison).join('\n')}`);
-  if (rows.some(({ agreement }) => agreement !== 'agree')) {
-    out(`\n${COMPARISON_RULE}`);
-  }
+  out(`\n${COMPARISON_RULE}`);
   out(`\nPage: ${page}`);
 }

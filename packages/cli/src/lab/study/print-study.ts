@@ -1,10 +1,11 @@
 // What a study prints when it is over.
-import { table } from '@wherry/kubectl';
+import { table, wrapAfter } from '@wherry/kubectl';
 import {
-  answersOf,
+  basisOf,
   counted,
   fitColumns,
   loadWarnings,
+  resultsOf,
   rowsOf,
   type Study,
   type StudyRun,
@@ -27,8 +28,20 @@ export function studyText(study: Study, name: string, width: number | undefined)
       rowsOf(columns),
     ),
   );
-  const parts = [...tables, ...problems(study), ...answersOf(study), ...loadWarnings(study), ...caveats(study)];
+  const warnings = [...loadWarnings(study), ...caveats(study)];
+  const prose = [...resultsOf(study), ...warnings, ...basisOf(study)].map((text) => wrapped(text, width));
+  const parts = [...prose, ...tables, ...problems(study)];
   return [...parts, `Plot: wherry lab report ${shellWord(name)} --open`].join('\n\n');
+}
+
+/** A line that has a command stays whole, so that it can be copied. */
+function wrapped(text: string, width: number | undefined): string {
+  const lines = text.split('\n').map((line) => {
+    const content = line.trimStart();
+    const indent = ' '.repeat(line.length - content.length);
+    return width === undefined || content.startsWith('wherry ') ? line : wrapAfter(indent, content, width);
+  });
+  return lines.join('\n');
 }
 
 /** The first run that failed at each step or check, whatever the numbers in its description. */

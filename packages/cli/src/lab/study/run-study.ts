@@ -67,12 +67,12 @@ function sizeText({ plan }: CheckedStudy, { parallel }: Player): string {
   return `${size}, ${Math.min(parallel, runs)} at a time.`;
 }
 
-/** A search is meant to find runs that fail. */
+/** A search is meant to find runs that fail, but not runs that cannot tell. */
 function exitCodeOf({ runs, sought }: Study): number {
   if (runs.every(({ verdict }) => verdict === 'crashed')) {
     return 1;
   }
-  const isAmiss = ({ verdict }: StudyRun) => (sought === undefined ? verdict !== 'passed' : verdict === 'crashed');
+  const isAmiss = ({ verdict, found }: StudyRun) => (sought === undefined ? verdict !== 'passed' : found === undefined);
   return runs.some(isAmiss) ? CHECK_FAILED : 0;
 }
 

@@ -1,0 +1,79 @@
+// What a study's results are results of, and the command that would show how far they hold for Kubernetes.
+import { Failure } from '@wherry/kubectl/failure';
+import { type Basis, type Experiment, type StudyPlan, settingText } from '@wherry/lab';
+import type { FailureSettings } from '@wherry/presets';
+import { shellWord } from '../../host/shell-quote.ts';
+import { chosenComponents } from '../../state/official.ts';
+import type { RunFlags } from '../prepare-run.ts';
+import { checkOfficialExperiment } from '../sites/official-faults.ts';
+
+/** With fewer on each side, a comparison cannot show that two studies agree. */
+const CHECK_SEEDS = 3;
+
+export interface BasisRequest {
+  /** The experiment's name or file as given on the command line. */
+  readonly name: string;
+  readonly flags: RunFlags;
+  readonly plan: StudyPlan;
+  /** With the study's first values, and the failures of the cluster that it runs on. */
+  readonly experiment: Experiment;
+  /** Whether the file itself says `failures: upstream`. */
+  readonly isUpstreamInFile: boolean;
+}
+
+export function basisFor({ name, flags, plan, experiment, isUpstreamInFile }: BasisRequest): Basis {
+  const command = (...words: readonly string[]) => ['wherry', 'lab', 'run', name, ...words].map(shellWord).join(' ');
+  const components = chosenComponents(flags.official);
+  if (chosenComponents('all').every((each) => components.includes(each))) {
+    return { kind: 'official' };
+  }
+  if (hasMitigations(experiment.cluster)) {
+    const sets = plan.settings.flatMap((each) => ['--set', `${each.name}=${listOf(each.name, each.values)}`]);
+    const find = flags.find === undefined ? [] : ['--find', flags.find];
+    const words = [...(flags.simulate ? ['--simulate'] : []), '--failures', 'upstream', ...sets, ...find];
+    // A mitigation that the file names would stay on.
+    const isCured = flags.mitigation !== undefined || experiment.cluster.failures !== 'upstream';
+    return { kind: 'mitigated', ...(isCured && { command: command(...words, '--seeds', String(plan.seeds.length)) }) };
+  }
+
+  const choices = experiment.cluster.nodes > 0 ? ['all,kubelet', 'all'] : ['all'];
+  const official = choices.find((choice) => obstacleOf(experiment, choice) === undefined);
+  if (official === undefined) {
+    return { kind: 'upstream', obstacle: `${obstacleOf(experiment, 'all')}.` };
+  }
+  const words = [
+    ...['--official', official],
+    ...(isUpstreamInFile ? [] : ['--failures', 'upstream']),
+    ...(flags.profile === 'upstream' ? [] : ['--profile', flags.profile]),
+    ...endsOf(plan),
+  ];
+  return { kind: 'upstream', command: command(...words, '--seeds', String(CHECK_SEEDS)) };
+}
+
+const hasMitigations = ({ failures, mitigations = [] }: FailureSettings): boolean =>
+  failures !== 'upstream' || mitigations.length > 0;
+
+/** The `--set` for the first and the last value of each list or range. */
+function endsOf({ settings, combinations }: StudyPlan): readonly string[] {
+  return settings.flatMap(({ name }) => {
+    const ends = [combinations[0], combinations.at(-1)].flatMap((values) => values?.[name] ?? []);
+    return ['--set', `${name}=${listOf(name, [...new Set(ends)])}`];
+  });
+}
+
+function listOf(name: string, values: readonly string[]): string {
+  return values.map((value) => settingText(name, value).slice(name.length + 1)).join();
+}
+
+/** Why the official programs cannot play it even for root on Linux. */
+function obstacleOf(experiment: Experiment, official: string): string | undefined {
+  try {
+    checkOfficialExperiment({ userId: 0, platform: 'linux' }, experiment, chosenComponents(official));
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof Failure)) {
+      throw error;
+    }
+    return error.message;
+  }
+}

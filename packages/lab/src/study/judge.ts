@@ -1,0 +1,75 @@
+// The verdict on one row of a comparison, and how many runs would settle it if there are too few.
+import { type Agreement, compareMeans, compareShares, sampleOf } from './significance.ts';
+import type { Share, Spread } from './statistics.ts';
+import type { Measurement } from './study.ts';
+
+/** Means that are closer than this share of the larger one count as alike, and so do times that are this close. */
+const MARGIN_SHARE = 0.1;
+const MARGIN_SECONDS = 0.5;
+const MORE_RUNS_MAX = 200;
+
+export const COMPARISON_RULE = `Each test has a level of 5%. Measurements disagree if Welch's t-test shows that their means are more than ${100 * MARGIN_SHARE}% apart, and times also more than ${MARGIN_SECONDS}s; they agree if it shows that they are closer. How often something happened disagrees by Fisher's exact test, and agrees if the two shares are shown to be less than a half apart. Otherwise there are too few runs to say.`;
+
+/** For A and B. */
+export type Pair<T> = readonly [T, T];
+
+export interface Verdict {
+  readonly agreement: Agreement;
+  /** For an unclear row: about how many more runs of each study would settle it, if they went as those so far. */
+  readonly moreRuns?: Pair<number>;
+}
+
+/** The verdict if each study had this many more runs like its own. */
+type Test = (more: Pair<number>) => Agreement;
+
+/** @param isCheap whether each study is simulated */
+export function judgeShares(one: Share, other: Share, isCheap: Pair<boolean>): Verdict {
+  return verdictOf((more) => compareShares(grown(one, more[0]), grown(other, more[1])), isCheap);
+}
+
+/** Both how often the value came, and how large it was, must agree. */
+export function judgeSpreads(one: Spread, other: Spread, unit: Measurement['unit'], isCheap: Pair<boolean>): Verdict {
+  const hasValues = one.values.length > 0 && other.values.length > 0;
+  const alwaysCame = hasValues && one.never.count + other.never.count === 0;
+  const first = sampleOf(one.values);
+  const second = sampleOf(other.values);
+  const larger = Math.max(Math.abs(first.mean), Math.abs(second.mean));
+  const margin = Math.max(MARGIN_SHARE * larger, unit === 's' ? MARGIN_SECONDS : 0);
+
+  const test: Test = (more) => {
+    const shares = [grown(one.never, more[0]), grown(other.never, more[1])] as const;
+    const agreements: Agreement[] = alwaysCame ? [] : [compareShares(...shares)];
+    if (hasValues) {
+      // One value does not show how much runs vary, so the estimate borrows that from the other study.
+      const variances = [first.variance, second.variance].filter(Number.isFinite);
+      const resized = (sample: typeof first, { count, of }: Share) => ({
+        size: of - count,
+        mean: sample.mean,
+        variance: sample.size > 1 ? sample.variance : Math.max(0, ...variances),
+      });
+      agreements.push(compareMeans(resized(first, shares[0]), resized(second, shares[1]), margin));
+    }
+    if (agreements.includes('disagree')) {
+      return 'disagree';
+    }
+    return agreements.includes('unclear') ? 'unclear' : 'agree';
+  };
+  return verdictOf(test, isCheap);
+}
+
+function grown({ count, of }: Share, more: number): Share {
+  return of === 0 ? { count, of } : { count: Math.round((count * (of + more)) / of), of: of + more };
+}
+
+/** Further runs of a simulated study alone are preferred, since those of real processes take minutes. */
+function verdictOf(test: Test, isCheap: Pair<boolean>): Verdict {
+  const agreement = test([0, 0]);
+  if (agreement !== 'unclear') {
+    return { agreement };
+  }
+  const counts = Array.from({ length: MORE_RUNS_MAX }, (_, index) => index + 1);
+  const onlyCheap = counts.map((count): Pair<number> => [isCheap[0] ? count : 0, isCheap[1] ? count : 0]);
+  const both = counts.map((count): Pair<number> => [count, count]);
+  const moreRuns = [...onlyCheap, ...both].find((more) => test(more) !== 'unclear');
+  return { agreement, ...(moreRuns && { moreRuns }) };
+}

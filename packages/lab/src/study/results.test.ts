@@ -1,0 +1,77 @@
+import { expect, test } from 'vitest';
+import { studyOf, studyRun } from '../testing/studies.ts';
+import { basisOf } from './basis.ts';
+import { resultsOf } from './results.ts';
+
+const measurements = [{ name: 'exit', unit: 's', from: 'killed', to: 'exited' }];
+const subject = '"exit", measured from the step "killed" to "exited",';
+const curve = (byValue) => Object.entries(byValue).flatMap(([x, times]) => times.map((time) => studyRun({ x }, time)));
+
+test.each([
+  [{ '1m': [40], '5s': [6], '10s': [11] }, 'grows with x: from 6s with x=5s to 40s with x=1m.'],
+  [{ 1: [20], 2: [10], 4: [9.9] }, 'falls with x: from 20s with x=1 to 9.9s with x=4.'],
+  [{ 1: [5], 2: [20], 3: [8] }, 'changes with x: from 5s with x=1 to 20s with x=2.'],
+  [{ a: [5], b: [20] }, 'changes with x: from 5s with x=a to 20s with x=b.'],
+  [{ 1: [10], 2: [10.4] }, 'shows no change with x: it is 10.2s (10s-10.4s).'],
+  [{ 1: [2, 15], 2: [9, 21] }, 'shows no change with x: it is 12s (2s-21s).'],
+])('the times %j: it %s', (byValue, sentence) => {
+  expect(resultsOf(studyOf(curve(byValue), { measurements }))).toEqual([`${subject} ${sentence}`]);
+});
+
+test('each parameter has its own trend', () => {
+  const runs = [1, 2].flatMap((x) => [1, 2].map((y) => studyRun({ x, y }, 10 * x)));
+  expect(resultsOf(studyOf(runs))[0]).toContain('grows with x and shows no change with y: from 10s with x=1, y=1');
+});
+
+test('the result says where values are missing, and why', () => {
+  const missing = (x, absence) => studyRun({ x }, null, { absences: [absence] });
+  const runs = [missing(1, { kind: 'not-within', ms: 50_400 }), missing(2, { kind: 'not-reached' })];
+  expect(resultsOf(studyOf(runs))).toEqual(['"exit" has no value: not within 50s 1/2, not reached 1/2.']);
+  expect(resultsOf(studyOf([runs[0], studyRun({ x: 2 }, 7)]))).toEqual([
+    '"exit" is 7s with x=2. With x=1 some values are missing: not within 50s 1/1.',
+  ]);
+});
+
+test('a study without a measurement tells of the facts that differ', () => {
+  const runs = [studyRun({ x: 1 }, 0, { facts: ['always'] }), studyRun({ x: 2 }, 0, { facts: ['always', 'late'] })];
+  expect(resultsOf(studyOf(runs, { measurements: [] }))).toEqual([
+    '2 of 2 runs passed. "late" was seen in 1 of 2 runs, with x=2.',
+  ]);
+});
+
+const waits = [
+  { reasons: ['checked', 'shared'], check: { kind: 'checked' } },
+  { reasons: ['shared'], check: { kind: 'differs', why: 'It is earlier.' } },
+];
+const basis = { kind: 'upstream', command: 'wherry lab run a --official all' };
+const basisFor = (parts, more = {}) =>
+  basisOf(studyOf([studyRun({}, 1, { parts: [parts] })], { basis, ...more }), waits);
+
+test("times of checked waits and of the experiment's own are all checked", () => {
+  expect(
+    basisFor([
+      { ms: 9, reason: 'checked' },
+      { ms: 1, reason: 'the fault lasted' },
+    ]),
+  ).toEqual([
+    'All waits in these times were checked against the official programs.\nTo check this study on the official programs:\n  wherry lab run a --official all',
+  ]);
+});
+
+test('each other share is named, with its reason', () => {
+  const parts = [{ ms: 40, reason: 'checked' }, { ms: 30, reason: 'shared' }, { ms: 20, reason: 'new' }, { ms: 10 }];
+  expect(basisFor(parts)[0].split('\n').slice(0, 3)).toEqual([
+    'Of the measured time, 40% is waits that were checked against the official programs, 30% rests on a wait that differs from Kubernetes, 20% rests on a wait that was never checked and 10% is unexplained.',
+    '  "shared": It is earlier.',
+    '  "new": No experiment compares it with the official programs.',
+  ]);
+});
+
+test('nothing is claimed without parts, for a search, or for a mitigated cluster', () => {
+  const checked = [{ ms: 9, reason: 'checked' }];
+  expect(basisFor(null)[0]).toContain('is not known');
+  expect(basisFor(checked, { sought: { kind: 'failure' } })[0]).toContain(
+    'That says nothing of the answer of the search.',
+  );
+  expect(basisFor(checked, { basis: { kind: 'mitigated' } })[0]).toContain('This does not hold for Kubernetes');
+});

@@ -1,0 +1,64 @@
+import { seededRandom } from '@wherry/daemon';
+import { describe, expect, test } from 'vitest';
+import { compareMeans, compareShares, fisherExact, sampleOf, studentTails } from './significance.ts';
+
+const share = (count, of) => ({ count, of });
+
+test.each([1, 2, 3, 4, 9, 30])("Student's t with %d degrees of freedom has the tails of its density", (freedom) => {
+  const areaFrom = (angle) => {
+    let area = 0;
+    for (let at = angle + 5e-6; at < Math.PI / 2; at += 1e-5) area += Math.cos(at) ** (freedom - 1);
+    return area;
+  };
+  for (const t of [0.5, 2, 6]) {
+    expect(studentTails(t, freedom)).toBeCloseTo(areaFrom(Math.atan(t / Math.sqrt(freedom))) / areaFrom(0), 4);
+  }
+});
+
+test.each([
+  [share(3, 3), share(0, 3), 2 / 20],
+  [share(3, 4), share(1, 4), 34 / 70],
+  [share(5, 5), share(0, 2), 1 / 21],
+  [share(4, 4), share(9, 9), 1],
+])("Fisher's test of %j and %j gives %d", (one, other, p) => {
+  expect(fisherExact(one, other)).toBeCloseTo(p, 9);
+});
+
+test.each([
+  [share(1, 20), share(19, 20), 'disagree'],
+  [share(3, 3), share(3, 3), 'agree'],
+  [share(2, 2), share(2, 2), 'unclear'],
+  [share(3, 3), share(0, 3), 'unclear'],
+  [share(10, 20), share(11, 20), 'agree'],
+  [share(0, 0), share(9, 9), 'unclear'],
+])('the shares %j and %j: %s', (one, other, agreement) => {
+  expect(compareShares(one, other)).toBe(agreement);
+});
+
+describe('of a thousand pairs of samples', () => {
+  const random = seededRandom(1);
+  const draws = (size, draw) => Array.from({ length: size }, draw);
+  const shareOfVerdict = (wanted, compare) =>
+    draws(1_000, compare).filter((verdict) => verdict === wanted).length / 1_000;
+  const times = (size, fromS, toS) => sampleOf(draws(size, () => fromS + (toS - fromS) * random.next()));
+  const facts = (size, p) => share(draws(size, () => random.next() < p).filter(Boolean).length, size);
+
+  test.each([
+    [2, 2],
+    [2, 3],
+    [3, 3],
+    [20, 3],
+    [20, 20],
+  ])('with %d and %d runs, at most one in twenty gets a wrong verdict', (a, b) => {
+    expect(shareOfVerdict('disagree', () => compareMeans(times(a, 1, 21), times(b, 1, 21), 1.1))).toBeLessThan(0.05);
+    expect(shareOfVerdict('disagree', () => compareShares(facts(a, 0.5), facts(b, 0.5)))).toBeLessThan(0.05);
+    expect(shareOfVerdict('agree', () => compareMeans(times(a, 1, 21), times(b, 5, 25), 1.5))).toBeLessThan(0.05);
+    expect(shareOfVerdict('agree', () => compareShares(facts(a, 0.15), facts(b, 0.85)))).toBeLessThan(0.05);
+  });
+
+  test('with enough runs, nine in ten get the right one', () => {
+    expect(shareOfVerdict('agree', () => compareMeans(times(5, 50, 55), times(5, 50, 55), 5))).toBeGreaterThan(0.9);
+    expect(shareOfVerdict('disagree', () => compareMeans(times(5, 50, 55), times(5, 65, 70), 7))).toBeGreaterThan(0.9);
+    expect(shareOfVerdict('disagree', () => compareShares(facts(20, 0.15), facts(20, 0.85)))).toBeGreaterThan(0.9);
+  });
+});
