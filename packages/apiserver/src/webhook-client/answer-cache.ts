@@ -1,6 +1,5 @@
-import { hash } from 'node:crypto';
 import type { Clock } from '@wherry/daemon';
-import { getOrInsert, SizedCache } from '@wherry/formats';
+import { getOrInsert, SizedCache, sha256 } from '@wherry/formats';
 
 /** Upstream's size for an authorization webhook. The oldest answer is evicted. */
 const ANSWERS_BYTES_MAX = 8 << 20;
@@ -17,7 +16,7 @@ export class AnswerCache<T extends object> {
 
   /** The cached answer, or the promise of one call that all callers with this question share. */
   get(question: string, ask: () => Promise<T>, ttlMsOf: (answer: T) => number): T | Promise<T> {
-    const key = hash('sha256', question, 'base64');
+    const key = sha256(question).toString('base64');
     const cached = this.#answers.get(key);
     if (cached !== undefined && this.#clock.monotonicMs() < cached.untilMs) return cached.answer;
     const keep = (answer: T): T => {
