@@ -97,7 +97,7 @@ export const apiserverWaits: readonly UpstreamWait[] = [
     check: { kind: 'unchecked', why: 'The daemons of "wherry up" are killed 12 s after SIGTERM.' },
   },
   {
-    name: 'watch-timeout',
+    name: 'server-watch-timeout',
     source: 'k8s.io/apiserver/pkg/endpoints/handlers/get.go, ListResource',
     length: '30 to 60 min (--min-request-timeout)',
     reasons: [],

@@ -57,8 +57,8 @@ export const tcpWaits: readonly UpstreamWait[] = [
     length: '1 s between requests of ARP; a dial fails after three',
     reasons: [RETRANSMISSION, SYN],
     check: {
-      kind: 'unchecked',
-      why: 'It is compared with the kernel, but not under the official kubelet. A real node that is alone on its bridge returns sooner.',
+      kind: 'differs',
+      why: 'After a node was unplugged for more than a minute, the official kubelet can report some seconds later than a simulated one. A real node that is alone on its bridge returns sooner.',
     },
   },
   {
