@@ -87,7 +87,7 @@ export const apiserverWaits: readonly UpstreamWait[] = [
     source: 'k8s.io/apiserver/pkg/server/genericapiserver.go, RunWithContext',
     length: 'none (--shutdown-delay-duration)',
     reasons: ['the API server went on serving before it stopped'],
-    check: { kind: 'checked', experiment: 'apiserver-shutdown' },
+    check: { kind: 'unchecked', why: 'No step of an experiment has the moment of the signal that begins it.' },
   },
   {
     name: 'shutdown-timeout',
