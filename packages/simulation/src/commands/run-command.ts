@@ -1,5 +1,5 @@
 import type { ApiRequest, ApiResponse, Transport } from '@wherry/client';
-import { describeError, Exit, Failure } from '@wherry/kubectl/failure';
+import { describeError, Exit, Failure, isUnreachable } from '@wherry/kubectl/failure';
 import * as kubectl from '@wherry/kubectl/portable';
 import { CommanderError } from 'commander';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
@@ -107,7 +107,8 @@ export async function streamCommand(
     if (error instanceof CommanderError) return error.exitCode;
     const isKubectls = kubectl.isServerError(error) || error instanceof kubectl.CommandError;
     const hint = error instanceof NeedsRealCluster ? (options.realHint ?? '') : '';
-    context.terminal.err(isKubectls ? kubectl.errorText(error) : `wherry: ${describeError(error)}${hint}`);
+    const problem = isUnreachable(error) ? 'Cannot reach the API server: ' : '';
+    context.terminal.err(isKubectls ? kubectl.errorText(error) : `wherry: ${problem}${describeError(error)}${hint}`);
     return 1;
   } finally {
     waits.end();
