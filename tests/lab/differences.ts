@@ -11,7 +11,7 @@ export interface AcceptedDifference {
 }
 
 const BEFORE_RBAC =
-  'A starting API server answers 403 until it has read the roles. In the simulation that takes 2 s, in which none of these clients ends its back-off.';
+  'A starting API server answers 403 until it has read the roles. In the simulation that takes a moment, in which none of these clients ends its back-off.';
 const EQUAL_SHARES =
   'A simulated core gives all requests equal shares, so a small one is never slow. A real one can wait for many seconds.';
 

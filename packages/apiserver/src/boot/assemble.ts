@@ -157,7 +157,9 @@ export function assemble(options: ApiserverOptions): Apiserver {
   });
   const rbac = new RbacAuthorizer(reader);
   const roleDelay = new RoleDelay(clock, parts.roleDelayMs, async (signal) => {
-    if (platform.meter?.isLimited) await platform.meter.serve(signal);
+    if (!platform.meter?.isLimited) return;
+    await platform.meter.accept?.(signal);
+    await platform.meter.serve(signal);
   });
   const authorizer = authorizers(options, reader, rbac, roleDelay);
   const { kubelets, usesClusterIp } = options;

@@ -11,6 +11,8 @@ export interface Meter {
   /** Both resolve when the work would be done, and reject with the signal's reason. */
   serve(signal: AbortSignal): Promise<void>;
   send(size: DataSize, signal: AbortSignal): Promise<void>;
+  /** What a request costs before it reaches the handlers. Only the server's requests to itself need this. */
+  accept?(signal: AbortSignal): Promise<void>;
   /** Called once, with a function that tells what the watch cache holds. */
   follow(cached: () => DataSize): void;
 }

@@ -117,6 +117,7 @@ function meterOf(budget: Budget): Meter {
     get isLimited() {
       return budget.isLimited;
     },
+    accept: (signal) => budget.spend(budget.costs.arrivalMs ?? 0, signal),
     serve: (signal) => budget.spend(budget.costs.requestMs, signal),
     send: (size, signal) => budget.transfer(size, signal),
     follow: (cacheSize) => budget.chargeForCache(cacheSize),
