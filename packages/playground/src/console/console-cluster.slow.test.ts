@@ -153,7 +153,7 @@ describe('on three store members', () => {
     await cluster.advance(60_000);
     const view = await get('view');
     expect(told(view)).toMatch(
-      /^fault: store-1, store-2 are killed.*impact: The API served the console no consistent read for (49|5\d).*detection: Knows no leader.*reaction: Wins the election.*recovery: The API serves reads again/s,
+      /^fault: store-1, store-2 are killed.*detection: Knows no leader.*impact: The API served the console no consistent read for (49|5\d).*reaction: Wins the election.*recovery: The API serves reads again/s,
     );
     const retries = view.activity.filter(({ text }) => text.startsWith('Failed to watch'));
     expect(retries).toHaveLength(1);

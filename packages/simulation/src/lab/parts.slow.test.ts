@@ -146,7 +146,8 @@ const cases = [
   {
     setting: '--leader-elect-renew-deadline',
     values: [5, 12],
-    changeMs: 7_000,
+    // The attempt to release the Lease hangs for half the deadline more.
+    changeMs: 10_500,
     of: (s) => ({
       cluster: { kubeSchedulerArg: [`leader-elect-renew-deadline=${s}s`] },
       steps: [from({ fault: 'kill', target: 'store' }), to({ fact: 'scheduler exited' })],
