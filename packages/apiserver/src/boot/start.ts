@@ -24,6 +24,7 @@ import { isHookBlocked, unsyncedInformers } from '../startup/informer-sync.ts';
 import { PostStartHooks } from '../startup/post-start-hooks.ts';
 import { CacheLoad, NO_STORAGE, StartupFailure } from '../startup/startup.ts';
 import type { Storage } from '../storage/storage.ts';
+import type { ServerOptions } from '../transport/server.ts';
 import { abruptShutdown } from '../transport/shutdown.ts';
 import { type Apiserver, type ApiserverOptions, assemble, loadFromStore } from './assemble.ts';
 import { startAudit } from './audit.ts';
@@ -110,8 +111,10 @@ export async function startApiserver(given: ApiserverFlags, host: Host, platform
   );
   let http: Listener;
   try {
-    const opens = parts.startup.beforeListening(storage, cacheLoad, host);
-    [http] = await Promise.all([listen(server, parts.gate.guard(server.handle), opens, options, files), opens]);
+    const hasStore = parts.startup.reachStore(storage, host);
+    const opens = hasStore.then(() => parts.startup.prepare(cacheLoad, host));
+    const handle = parts.gate.guard(server.handle);
+    [http] = await Promise.all([listen(server, handle, { hasStore, opens }, options, files), opens]);
   } catch (error) {
     giveUp(error);
     return health;
@@ -190,7 +193,7 @@ function addHealthChecks(health: Health, { flags, host, storage }: StartOptions,
 async function listen(
   server: Apiserver,
   handle: Handle,
-  opens: Promise<void>,
+  stages: Pick<ServerOptions, 'hasStore' | 'opens'>,
   { flags, host, platform }: StartOptions,
   files: Files,
 ): Promise<Listener> {
@@ -202,7 +205,7 @@ async function listen(
   );
   const listener = await platform.listen({
     handle,
-    opens,
+    ...stages,
     tlsPolicy: tlsPolicyOf(flags),
     streamsMax: flags['http2-max-streams-per-connection'],
     host: flags['bind-address'],

@@ -50,9 +50,11 @@ export interface StartupWork {
   finished(hook: BootstrapHook): void;
 }
 
-/** Both methods reject with StartupFailure, or with the reason of the host's scope when that closes. */
+/** The methods reject with StartupFailure, or with the reason of the host's scope when that closes. */
 export interface Startup {
-  beforeListening(storage: Pick<Storage, 'status'>, load: CacheLoad, host: StartupHost): Promise<void>;
+  reachStore(storage: Pick<Storage, 'status'>, host: StartupHost): Promise<void>;
+  /** Follows `reachStore`. The server answers nothing until it has resolved. */
+  prepare(load: CacheLoad, host: StartupHost): Promise<void>;
   afterListening(work: StartupWork, host: StartupHost): Promise<void>;
 }
 
@@ -60,11 +62,14 @@ type StartupHost = Pick<Host, 'clock' | 'logger' | 'scope'>;
 
 /** Upstream's way: the server gives up, and whatever supervises it starts it again. */
 export const exitOnFailure: Startup = {
-  async beforeListening(storage, load, host) {
+  async reachStore(storage, host) {
     // Any member will do, also one without a leader.
     const dialed = retry(() => storage.status(), STORE_RETRY_MS, undefined, host);
     const message = `${NO_STORAGE}: context deadline exceeded`;
     await within(dialed, DIAL_MS_MAX, message, host);
+  },
+
+  async prepare(load, host) {
     logWaitFromNow(host.logger, { kind: 'queue', reason: 'the API server prepared to serve', ms: PREPARE_MS });
     // Once the server listens, all clients come back and compete with the load for the processor.
     await Promise.all([waitAtMost(load.run(), HEAD_START_MS, host), host.clock.sleep(PREPARE_MS, host.scope.signal)]);
@@ -85,7 +90,8 @@ export const exitOnFailure: Startup = {
 
 /** The mitigation `wait-for-store`: the server listens at once, and is ready when everything has succeeded. */
 export const waitForStore: Startup = {
-  beforeListening: () => Promise.resolve(),
+  reachStore: () => Promise.resolve(),
+  prepare: () => Promise.resolve(),
 
   async afterListening(work, host) {
     await work.load();

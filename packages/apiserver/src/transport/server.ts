@@ -45,6 +45,8 @@ export interface ServerOptions {
   readonly streamsMax?: number;
   /** Until this resolves, the port is bound and clients wait in their handshake. */
   readonly opens?: Promise<void>;
+  /** Resolves before `opens`, when the store has answered. A simulated server binds its port only then. */
+  readonly hasStore?: Promise<void>;
   readonly clock: Clock;
   readonly logger: Logger;
   /** Called for each failed TLS handshake. */

@@ -83,7 +83,8 @@ function platformOf(host: SimulatedHost): ApiserverPlatform {
     readFile: async (path) => Buffer.from(readFile(host, path)),
     openCredentials: (user) => readCredentials(user, (path) => readFile(host, path)),
     storeConnector: () => simulatedConnector(host),
-    async listen({ handle, host: ip, port, opens }) {
+    async listen({ handle, host: ip, port, hasStore, opens }) {
+      await hasStore;
       const watches = new Set<ChunkQueue>();
       host.budget.chargeForWatches(() => watches.size);
       const service = apiService(handle, watches, host.budget, opens);
