@@ -102,7 +102,10 @@ export const clientWaits: readonly UpstreamWait[] = [
     source: 'k8s.io/client-go/rest/request.go, request and Watch',
     length: '1 s, ten times',
     reasons: ['a read waited to be sent again after its connection broke'],
-    check: { kind: 'checked', experiment: 'node-heartbeat' },
+    check: {
+      kind: 'differs',
+      why: 'After an outage of its API server, the official kubelet renewed its Lease about 2 s later than a simulated one. The cause is not known.',
+    },
   },
   {
     name: 'retry-after',
@@ -194,7 +197,7 @@ export const clientWaits: readonly UpstreamWait[] = [
     source: 'k8s.io/component-helpers/apimachinery/lease/controller.go, Run',
     length: '10 to 10.4 s (a quarter of nodeLeaseDurationSeconds)',
     reasons: [],
-    check: { kind: 'checked', experiment: 'node-heartbeat' },
+    check: { kind: 'unchecked', why: 'It has no setting that an experiment can vary.' },
   },
   {
     name: 'node-lease-back-off',

@@ -275,7 +275,10 @@ export const clusterControllerWaits: readonly UpstreamWait[] = [
     source: 'pkg/controller/resourcequota/resource_quota_controller.go, Sync',
     length: '30 s, and then until the next resync',
     reasons: ['until the manager next looked for new kinds'],
-    check: { kind: 'checked', experiment: 'new-kinds' },
+    check: {
+      kind: 'differs',
+      why: 'If an object of the new kind is deleted just when upstream finds the kind, a race decides whether it counts then or at its next resync. Wherry counts then.',
+    },
   },
   {
     name: 'quota-conflict-retry',

@@ -1,12 +1,12 @@
-title: The garbage collector and quotas find a new kind
+title: The garbage collector finds a new kind
 description: |
   An object that is deleted in the foreground stays until the garbage collector watches its kind. The first shows when the manager looks
-  for new kinds. A quota that was made before that is counted at its next resync.
+  for new kinds.
 
   wherry lab run new-kinds.yaml --official all --set after=1s,15s
 parameters:
   after: 1s
-cluster: { failures: upstream, kubeControllerManagerArg: [resource-quota-sync-period=35s] }
+cluster: { failures: upstream }
 steps:
   - wait: 3s
   - apply:
@@ -35,11 +35,6 @@ steps:
   - wait: 3s
   - apply: [{ apiVersion: example.com/v1, kind: Gadget, metadata: { name: a, finalizers: [foregroundDeletion] } }]
   - delete: gadgets/default/a
-  - apply: [{ apiVersion: v1, kind: ResourceQuota, metadata: { name: gadgets }, spec: { hard: { count/gadgets.example.com: '5' } } }]
-    name: limited
   - { until: { object: gadgets/default/a, exists: false }, name: found-again }
-  - until: { object: resourcequotas/default/gadgets, contains: { status: { used: { count/gadgets.example.com: '0' } } } }
-    name: counted
 expect:
   - { name: from one discovery to the next, from: found, to: found-again }
-  - { name: until the quota counts the new kind, from: limited, to: counted }
