@@ -326,17 +326,12 @@ export function daemonStatements(
 
 /** Each controller's first plan, or its plan for the pod whose creation has been told, so that the story follows one pod. */
 function onePlanOfEach(byController: readonly (readonly TimelineEvent[])[]): readonly TimelineEvent[] {
-  const chosen: TimelineEvent[] = [];
-  let followed: string | undefined;
-  for (const plans of byController) {
-    const ofFollowed = plans.find((plan) => followed !== undefined && subjectOfPlan(plan).key === followed);
-    const plan = ofFollowed ?? plans[0];
-    if (plan !== undefined) {
-      chosen.push(plan);
-      followed ??= /^create pods\/(\S+)/.exec(mainAction(plan) ?? '')?.[1];
-    }
-  }
-  return chosen;
+  // A controller logs its plan when all its writes are done, which can be after the scheduler's plan for the first pod.
+  const followed = byController
+    .map(([first]) => first && /^create pods\/(\S+)/.exec(mainAction(first) ?? '')?.[1])
+    .find((key) => key !== undefined);
+  const isOfFollowed = (plan: TimelineEvent): boolean => followed !== undefined && subjectOfPlan(plan).key === followed;
+  return byController.flatMap((plans) => plans.find(isOfFollowed) ?? plans[0] ?? []);
 }
 
 type Group = readonly [TimelineEvent, ...TimelineEvent[]];

@@ -106,6 +106,15 @@ describe('a dead node', () => {
     ]);
   });
 
+  test('its story binds the pod whose creation it has told, although another was bound first', () => {
+    const binds = (atMs, pod) => ({
+      ...plan(atMs, 'scheduler', `scheduler x/${pod}: b is best`, 4, `bind pods/x/${pod}`),
+      read: [],
+    });
+    const events = [...run.events.with(3, binds(7010, 'other')), binds(7040, 'new')];
+    expect(told({ ...run, events }, 'reaction').at(-1)).toContain('binds pods/x/new');
+  });
+
   test('the chain shown first is the one from the fault', () => {
     expect(tellStory(record(run)).episodes[0].chainEnd).toBe(3);
   });
