@@ -29,7 +29,7 @@ async function visit(fragment = '', options = {}) {
 /** What the story or the steps of each run show, and only the right answer predicts. */
 const evidence = {
   'pod-deleted': /a pod with a new name.*Nothing has replaced lab-single/,
-  'container-crashes': /reaction · 3\d\.\d sThe third restart/,
+  'container-crashes': /reaction · 4\d\.\d sThe third restart/,
   'rollout-stuck': /detection · 3\d\.\d sThe Deployment reports ProgressDeadlineExceeded.*answered all/,
   'herd-after-restart': /each watch gets 410/,
   'retry-storm': /most informers get no list/,
