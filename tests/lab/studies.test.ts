@@ -99,8 +99,8 @@ test('a search answers with what it saw', async () => {
   const search = 'wherry lab run away.yaml --simulate --set outage=1s..9s --seeds 2 --find "scheduler exited"';
   const { code, stdout, stderr } = await type(search);
   expect(code, stderr).toBe(0);
-  // The scheduler exits after 6.6 s, and its last attempt to renew is a second before that.
-  expect(stdout).toMatch(/never up to 5\.\ds: 0 of.*always from 5\.\ds/s);
+  // The deadline ends 5 to 7 s after the kill. The store's start and election, and the reconnect, take about 2.5 s of that.
+  expect(stdout).toMatch(/never up to 2\.\ds: 0 of.*always from 4\.\ds/s);
 });
 
 test('a run names its mode, and its record has the file, the values and the manifests', async () => {
