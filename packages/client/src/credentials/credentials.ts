@@ -17,10 +17,34 @@ export type ReadFile = (path: string) => string;
 
 /** @throws Error that names the field whose file cannot be read */
 export function readCredentials(user: CredentialFields, readFile: ReadFile): ClientCredentials {
-  const { tokenFile } = user;
-  const pair = readPair(user, readFile);
-  const ofFile = tokenFile && explaining(`unable to read tokenFile ${tokenFile}`, () => readFile(tokenFile).trim());
-  return withoutUndefined({ ...pair, token: ofFile || user.token || undefined });
+  return withoutUndefined({ ...readPair(user, readFile), token: currentToken(user, readFile) });
+}
+
+/**
+ * The token of the file. The inline one serves while the file is missing or empty.
+ * @throws Error if the user names a file, and has neither
+ */
+function currentToken({ token, tokenFile }: CredentialFields, readFile: ReadFile): string | undefined {
+  if (!tokenFile) {
+    return token || undefined;
+  }
+  try {
+    return readTokenFile(tokenFile, readFile);
+  } catch (error) {
+    if (!token) {
+      throw error;
+    }
+    return token;
+  }
+}
+
+/** @throws Error with client-go's message if the file is missing or empty */
+export function readTokenFile(path: string, readFile: ReadFile): string {
+  const token = explaining(`failed to read token file "${path}"`, () => readFile(path)).trim();
+  if (token === '') {
+    throw new Error(`read empty token from file "${path}"`);
+  }
+  return token;
 }
 
 /** @throws Error that names each file that cannot be read */

@@ -4,12 +4,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Scope, silentLogger, VirtualClock } from '@wherry/daemon';
+import type { Duplex } from 'node:stream';
+import { readText, Scope, silentLogger, VirtualClock } from '@wherry/daemon';
 import { testAuthority } from '@wherry/daemon/testing';
 import { describeError } from '@wherry/formats';
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { readBody } from '../transport/transport.ts';
 import { tokenOf, undiciTransport } from '../transport/undici-transport.ts';
+import { readCredentials } from './credentials.ts';
 import { followCredentials } from './follow-credentials.ts';
 
 const authority = await testAuthority();
@@ -31,19 +33,21 @@ function daemon(mitigations = new Set()) {
   };
 }
 
-/** @returns a function that tells whom the server sees, and one that closes the client's connections */
+/** @returns functions that tell whom the server sees, and that close and count the client's connections */
 async function connect(credentials, requestCert = true) {
   const server = createServer({ ...serving, requestCert, rejectUnauthorized: false }, (request, response) => {
     response.end(request.socket.getPeerCertificate().subject?.CN ?? 'nobody');
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const address = `https://127.0.0.1:${server.address().port}`;
+  const sockets: Duplex[] = [];
   const closed: Promise<unknown>[] = [];
   const { certificateSource: source } = credentials;
   const certificateSource = {
     pairFor: (name) => source.pairFor(name),
     track(name, socket) {
       source.track(name, socket);
+      sockets.push(socket);
       closed.push(new Promise((resolve) => socket.once('close', resolve)));
     },
   };
@@ -57,7 +61,7 @@ async function connect(credentials, requestCert = true) {
     server.closeAllConnections();
     await Promise.all(closed);
   };
-  return { seen, disconnect, hasLeft: () => Promise.all(closed) };
+  return { seen, disconnect, openCount: () => sockets.filter(({ destroyed }) => !destroyed).length };
 }
 
 it('reads a token again after 50 s, and keeps the last one while its file is empty or missing', async () => {
@@ -82,11 +86,42 @@ it('reads a token again after 50 s, and keeps the last one while its file is emp
   ]);
 });
 
-it('needs a token at the start, from the file or beside it', () => {
-  const { follow, write } = daemon();
-  write('token', '');
-  expect(() => follow({ tokenFile: 'token' })).toThrow('read empty token from file');
-  expect(tokenOf(follow({ token: 'given', tokenFile: 'absent' }))).toBe('given');
+// As kubectl 1.34 does it.
+describe.each(['a command', 'a daemon'])('%s with a token file', (client) => {
+  function tokenSent(token, text) {
+    const { folder, follow, warnings, write } = daemon();
+    if (text !== undefined) {
+      write('token', text);
+    }
+    const user = { token, tokenFile: join(folder, 'token') };
+    const sent = tokenOf(client === 'a daemon' ? follow(user) : readCredentials(user, readText));
+    expect(warnings).toEqual([]);
+    return sent;
+  }
+
+  it.each([
+    ['of-the-file\n', 'of-the-file'],
+    ['\n', 'inline'],
+    [undefined, 'inline'],
+  ])('that holds %j, and an inline token, sends %s', (text, sent) => {
+    expect(tokenSent('inline', text)).toBe(sent);
+  });
+
+  it.each([
+    ['', 'read empty token from file'],
+    [undefined, 'no such file or directory'],
+  ])('that holds %j, and no other token, fails', (text, message) => {
+    expect(() => tokenSent(undefined, text)).toThrow(message);
+  });
+});
+
+it('leaves the inline token once the file has one', async () => {
+  const { clock, follow, write } = daemon();
+  const credentials = follow({ token: 'inline', tokenFile: 'token' });
+  expect(tokenOf(credentials)).toBe('inline');
+  write('token', 'of-the-file');
+  await clock.advance(1_000);
+  expect(tokenOf(credentials)).toBe('of-the-file');
 });
 
 it('presents a new certificate when it connects again', async () => {
@@ -111,11 +146,14 @@ it.each([
 ])('closes the connections of the old certificate after %i ms, with mitigations %j', async (afterMs, mitigations) => {
   const { clock, follow, write } = daemon(new Set(mitigations));
   write('pair.pem', `${first.cert}\n${first.key}`);
-  const { seen, hasLeft } = await connect(follow(PAIR));
+  const { seen, disconnect, openCount } = await connect(follow(PAIR));
   expect(await seen()).toBe('first');
   write('pair.pem', `${second.cert}\n${second.key}`);
-  await clock.advance(afterMs);
-  await hasLeft();
+  await clock.advance(afterMs - 1);
+  expect(openCount()).toBe(1);
+  await clock.advance(1);
+  expect(openCount()).toBe(0);
+  await disconnect();
   expect(await seen()).toBe('second');
 });
 

@@ -2,7 +2,7 @@
 // Upstream: TLSConfigFor and NewBearerAuthWithRefreshRoundTripper in k8s.io/client-go/transport.
 import { resolve } from 'node:path';
 import { type Host, loadKeyPair, readText, type Scope } from '@wherry/daemon';
-import { getOrInsert, omit, withoutUndefined } from '@wherry/formats';
+import { getOrInsert, withoutUndefined } from '@wherry/formats';
 import type { ClientCredentials } from '../transport/undici-transport.ts';
 import { ClientCertificate } from './client-certificate.ts';
 import { type CredentialFields, readCredentials } from './credentials.ts';
@@ -14,17 +14,17 @@ export type CredentialsHost = Pick<Host, 'clock' | 'logger' | 'scope' | 'mitigat
 const certificates = new WeakMap<Scope, Map<string, ClientCertificate>>();
 
 /**
- * The files must exist now. After that a token's file, and a pair that is wholly in files, are read again until the scope closes.
+ * It starts with what `readCredentials` gives a command. After that a token's file, and a pair that is wholly in files, are read again until the scope closes.
  * @param folder that of relative paths
  * @throws Error for a file that cannot be read, an empty token, or a wrong pair that will not be read again
  */
 export function followCredentials(user: CredentialFields, folder: string, host: CredentialsHost): ClientCredentials {
   const pathOf = (name: string): string => resolve(folder, name);
   const readFile = (name: string): string => readText(pathOf(name));
-  const { cert, key } = readCredentials(omit(user, 'tokenFile'), readFile);
-  const tokenFile = user.tokenFile ? new TokenFile(pathOf(user.tokenFile), user.token || undefined, host) : undefined;
-  const ofToken =
-    tokenFile === undefined ? { token: user.token || undefined } : { tokenSource: () => tokenFile.token() };
+  const tokenPath = user.tokenFile && pathOf(user.tokenFile);
+  const { cert, key, token } = readCredentials({ ...user, tokenFile: tokenPath }, readFile);
+  const tokenFile = tokenPath && token ? new TokenFile(tokenPath, token, host) : undefined;
+  const ofToken = tokenFile === undefined ? { token } : { tokenSource: () => tokenFile.token() };
   const certPath = user['client-certificate-data'] ? undefined : user['client-certificate'];
   const keyPath = user['client-key-data'] ? undefined : user['client-key'];
   if (certPath && keyPath) {

@@ -1,6 +1,6 @@
 // Upstream: k8s.io/client-go/transport/token_source.go.
 import { type Host, readText } from '@wherry/daemon';
-import { explaining } from '@wherry/formats';
+import { readTokenFile } from './credentials.ts';
 
 /** client-go keeps a token for a minute, and reads the next one 10 s before that ends. */
 const KEEP_MS = 50_000;
@@ -12,16 +12,14 @@ export class TokenFile {
   readonly #path: string;
   readonly #host: Pick<Host, 'clock' | 'logger'>;
   #token: string;
+  #hasRead = false;
   #readAgainAtMs = Number.NEGATIVE_INFINITY;
 
-  /**
-   * @param given the token that is used until the file has one
-   * @throws Error if there is neither
-   */
-  constructor(path: string, given: string | undefined, host: Pick<Host, 'clock' | 'logger'>) {
+  /** @param first the token that is used until the file has another */
+  constructor(path: string, first: string, host: Pick<Host, 'clock' | 'logger'>) {
     this.#path = path;
     this.#host = host;
-    this.#token = given ?? this.#read();
+    this.#token = first;
   }
 
   /** While the file is empty or missing, this is the last token that it had. */
@@ -29,18 +27,14 @@ export class TokenFile {
     const nowMs = this.#host.clock.monotonicMs();
     if (nowMs < this.#readAgainAtMs) return this.#token;
     try {
-      this.#token = this.#read();
+      this.#token = readTokenFile(this.#path, readText);
+      this.#hasRead = true;
       this.#readAgainAtMs = nowMs + KEEP_MS;
     } catch (error) {
       this.#readAgainAtMs = nowMs + RETRY_MS;
-      this.#host.logger.warn({ err: error }, 'Unable to rotate token');
+      // As in client-go, a file that has never had a token is no reason to warn.
+      this.#host.logger[this.#hasRead ? 'warn' : 'debug']({ err: error }, 'Unable to rotate token');
     }
     return this.#token;
-  }
-
-  #read(): string {
-    const token = explaining(`failed to read token file "${this.#path}"`, () => readText(this.#path)).trim();
-    if (token === '') throw new Error(`read empty token from file "${this.#path}"`);
-    return token;
   }
 }
