@@ -66,8 +66,8 @@ beforeAll(async () => {
       identity: first.admin,
     }),
   );
-  const hardened =
-    '--bind-address=127.0.0.1 --profiling=false --tls-min-version=VersionTLS12 --tls-cipher-suites=TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256';
+  const suites = ['ECDSA', 'RSA'].map((key) => `TLS_ECDHE_${key}_WITH_AES_128_GCM_SHA256`);
+  const hardened = `--bind-address=127.0.0.1 --profiling=false --tls-min-version=VersionTLS12 --tls-cipher-suites=${suites}`;
   start(
     'store',
     `--listen-client-urls=http://127.0.0.1:${etcdPort} --advertise-client-urls=http://127.0.0.1:${etcdPort}
@@ -105,12 +105,13 @@ test("the API server has upstream's defaults, and nobody warns of a flag", async
   expect(Object.values(logs).join()).not.toContain('no effect');
 });
 
+// The API server was given its certificate. A self-signed one has an RSA key, as upstream's.
 test.each([
-  ['API server', apiPort],
-  ['scheduler', schedulerPort],
-  ['manager', managerPort],
-])('the %s restricts ciphers, has no profiles, and guards its metrics also on loopback', async (_, port) => {
-  const withAes = (name) => get(port, '/livez', { maxVersion: 'TLSv1.2', ciphers: `ECDHE-ECDSA-${name}` });
+  ['API server', apiPort, 'ECDSA'],
+  ['scheduler', schedulerPort, 'RSA'],
+  ['manager', managerPort, 'RSA'],
+])('the %s restricts ciphers, has no profiles, and guards its metrics also on loopback', async (_, port, key) => {
+  const withAes = (name) => get(port, '/livez', { maxVersion: 'TLSv1.2', ciphers: `ECDHE-${key}-${name}` });
   expect(await withAes('AES128-GCM-SHA256')).toMatchObject({ status: 200 });
   await expect(withAes('AES256-GCM-SHA384')).rejects.toThrow('handshake failure');
   expect(await (await fetch(`http://127.0.0.1:${port}`)).text()).toBe(

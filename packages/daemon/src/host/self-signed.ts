@@ -2,7 +2,7 @@
 import { isIP } from 'node:net';
 import { createCertificate, SERIAL_BYTES } from '@wherry/formats';
 import type { Random } from '../random/random.ts';
-import { newPrivateKey, signerOf } from '../tls/keys.ts';
+import { newRsaKey, signerOf } from '../tls/keys.ts';
 
 const HOUR_MS = 3_600_000;
 const YEAR_MS = 365 * 24 * HOUR_MS;
@@ -10,13 +10,14 @@ const YEAR_MS = 365 * 24 * HOUR_MS;
 /**
  * A certificate and its key in PEM, for a server that was given none.
  * @param hosts names and addresses; the first is also in the common name
+ * @param key its type decides which suites of TLS 1.2 work. The programs of Kubernetes make an RSA key.
  */
 export function selfSignedPair(
   hosts: readonly string[],
   nowMs: number,
   random: Random,
+  key = newRsaKey(),
 ): { readonly cert: string; readonly key: string } {
-  const key = newPrivateKey();
   const signer = signerOf(key);
   const notBeforeMs = nowMs - HOUR_MS;
   const template = {
@@ -29,7 +30,7 @@ export function selfSignedPair(
     publicKey: signer.publicKey,
     notBeforeMs,
     notAfterMs: notBeforeMs + YEAR_MS,
-    usages: ['digital signature', 'server auth'],
+    usages: ['digital signature', 'key encipherment', 'server auth'],
   };
   return { cert: createCertificate(template, signer), key };
 }

@@ -61,6 +61,12 @@ export function newPrivateKey(): string {
   return privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
 }
 
+/** A new RSA key of 2048 bits, as PEM. It takes about a tenth of a second. */
+export function newRsaKey(): string {
+  const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
+  return privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
+}
+
 /** @throws Error unless the PEM text holds an RSA, ECDSA or Ed25519 key */
 export function signerOf(pem: string): Signer {
   const key = loadPrivateKey(pem);

@@ -76,6 +76,16 @@ it('reuses its self-signed certificate after a restart, unless the address has c
   expect(api.requests).toEqual([]);
 });
 
+it.each([
+  [false, 'rsa'],
+  [true, 'ec'],
+])("has the type of key that upstream's kubelet serves with; rotation: %s", async (rotate, type) => {
+  const { pair } = await serve(new SigningApi(await testAuthority(), systemClock), { rotate });
+  const certificate = new X509Certificate(pair.cert);
+  expect(certificate.publicKey.asymmetricKeyType).toBe(type);
+  expect(certificate.checkHost('n1')).toBe('n1');
+});
+
 it('replaces a damaged self-signed pair, but exits with the failures of upstream', async () => {
   const api = new SigningApi(await testAuthority(), systemClock);
   const { pair } = await serve(api);

@@ -10,17 +10,18 @@ import {
   type Logger,
   type Metrics,
   type Mitigated,
+  newPrivateKey,
   openKeyPair,
   type Random,
   renameDurably,
   type Scope,
+  selfSignedPair,
   writeAtomically,
 } from '@wherry/daemon';
 import { explaining, parseCertificates } from '@wherry/formats';
 import { CertificateManager, type CertificateManagerOptions } from './certificate-manager.ts';
 import { certificateMetrics } from './certificate-metrics.ts';
 import { CertificateStore } from './certificate-store.ts';
-import { newSelfSigned } from './generate.ts';
 import { type Pair, type ParsedKeyPair, readPair } from './key-pair.ts';
 import { type CertificateTemplate, nodeTemplate } from './plan/rotation.ts';
 
@@ -118,7 +119,9 @@ async function selfSigned(options: ServingCredentialsOptions, template: Certific
     const fits = notAfterMs > clock.now() && template.ipAddresses.every((address) => ipAddresses.includes(address));
     if (fits || !parseCertificates(found.cert)[0].isSelfIssued) return found;
   }
-  const pair = newSelfSigned(template, clock.now(), random);
+  // The certificate that the cluster will sign has an ECDSA key, so the one that serves until then suits the same suites.
+  const key = options.rotate ? newPrivateKey() : undefined;
+  const pair = selfSignedPair([options.nodeName, ...template.ipAddresses], clock.now(), random, key);
   await writeAtomically(draftPath, pair.cert, 0o644);
   await writeAtomically(keyPath, pair.key);
   await renameDurably(draftPath, certPath);

@@ -2,7 +2,15 @@
 // Upstream: etcd, client/pkg/transport/listener.go, and ClientSelfCert in server/embed/config.go.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { failsAsUpstream, type Host, parseFile, readEtcdBundle, selfSignedPair, writeAtomically } from '@wherry/daemon';
+import {
+  failsAsUpstream,
+  type Host,
+  newPrivateKey,
+  parseFile,
+  readEtcdBundle,
+  selfSignedPair,
+  writeAtomically,
+} from '@wherry/daemon';
 import { readKeyPair } from './key-pair.ts';
 import type { TlsFiles } from './listen.ts';
 
@@ -37,7 +45,8 @@ async function selfSigned({ folder, hosts }: NonNullable<TlsFlags['automatic']>,
   const paths = { cert: join(folder, 'cert.pem'), key: join(folder, 'key.pem') };
   if (existsSync(paths.cert) && existsSync(paths.key)) return paths;
   host.logger.warn({ path: paths.cert }, 'automatically generate certificates');
-  const { cert, key } = selfSignedPair(hosts, host.clock.now(), host.random);
+  // etcd makes an ECDSA key.
+  const { cert, key } = selfSignedPair(hosts, host.clock.now(), host.random, newPrivateKey());
   await writeAtomically(paths.key, key);
   await writeAtomically(paths.cert, cert);
   return paths;
