@@ -67,7 +67,7 @@ describe('a member of group docker', () => {
   test('gets real nodes inside a container, and reaches a NodePort at 127.0.0.1', async () => {
     const said = await wherry(`up --nodes 2 --profile fast --enable-fault-injection --publish ${PUBLISHED}:30080`);
     expect(said).toMatch(/node-2 +Ready .* docker:\/\//);
-    expect(said).toContain(`export KUBECONFIG=${member.home}/.wherry/${NAME}/kubeconfig`);
+    expect(said).toContain(`kubectl --kubeconfig ${member.home}/.wherry/${NAME}/kubeconfig`);
     expect(await docker('port', CONTAINER)).toMatch(/^(\d+\/tcp -> 127\.0\.0\.1:\d+\n){2}$/);
     // No Service has the published port yet, which is no fault.
     expect(await wherry('doctor')).toMatch(/^✓ daemons /m);
@@ -103,7 +103,7 @@ describe('a member of group docker', () => {
     await wherry('fault add pause scheduler --for 5m');
     expect(await wherry('fault list')).toContain('pause');
     await wherry('fault clear --all');
-    expect(await wherry('node kill node-2')).toMatch(/node node-2 killed \(2 daemons, [1-9]\d* containers\)/);
+    expect(await wherry('node kill node-2')).toMatch(/node node-2 killed \(2 daemons, [1-9]\d* containers?\)/);
     await answers('on node-1');
     await wherry('node start node-2');
     await eventually('all daemons are healthy', () => wherry('status'));

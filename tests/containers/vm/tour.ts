@@ -13,7 +13,7 @@ export async function up(cluster: GuestCluster, flags = ''): Promise<void> {
   const said = await cluster.machine.ok(`${command} ${flags} --nodes 2 --timeout 20m 2>&1`, 'member');
   assert.match(said, /Cluster "default" is up/);
   // Also after sudo, the kubeconfig is the caller's.
-  await cluster.machine.ok(`test -O ${/export KUBECONFIG=(\S+)/.exec(said)?.[1]}`, 'member');
+  await cluster.machine.ok(`test -O ${/kubectl --kubeconfig (\S+)/.exec(said)?.[1]}`, 'member');
   assert.equal(await cluster.sh('dpkg-query -W'), packages, 'the installed packages changed');
   await cluster.connect();
   const { items } = await cluster.api.list(resources.nodes);

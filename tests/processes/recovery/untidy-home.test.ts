@@ -38,8 +38,8 @@ afterAll(async () => {
 });
 
 test('the lines for a shell work', async () => {
-  const [line] = /export KUBECONFIG=.*/.exec(summary);
-  expect(await succeed('sh', ['-c', `${line}\nprintf %s "$KUBECONFIG"`])).toBe(cluster.kubeconfig);
+  const [line] = /kubectl --kubeconfig .*/.exec(summary);
+  expect(await succeed('sh', ['-c', `kubectl() { printf %s "$2"; }\n${line}`])).toBe(cluster.kubeconfig);
   const { stdout } = await named('store env');
   await succeed('sh', ['-c', `${stdout}\ntest -f "$ETCDCTL_KEY"`]);
   expect(await cluster.wherryOk(['get', 'nodes'])).toContain('node-1');

@@ -1,11 +1,12 @@
 import type { Node } from '@wherry/api';
+import { counted } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
 import { commandFor } from '@wherry/presets';
 import { shippedPath, typedCommand } from '../bundles/invocation.ts';
 import type { Context } from '../context/context.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import type { ClusterConfig } from '../state/config.ts';
-import { exportKubeconfig } from '../state/kubeconfig-file.ts';
+import { kubectlCommand, objectCommand } from './next-commands.ts';
 import type { UpResult } from './up.ts';
 import { isReady } from './wait.ts';
 
@@ -45,7 +46,7 @@ export function showSummary(
   const published = config.ports.published ?? [];
   if (nodes.length > 0) out(`${table([...nodeColumns], nodes)}\n`);
   if (config.hollowNodes !== undefined)
-    out(`${config.hollowNodes} hollow nodes: ${shippedPath(context, 'docs/use/hollow-nodes.md')}\n`);
+    out(`${counted(config.hollowNodes, 'hollow node')}: ${shippedPath(context, 'docs/use/hollow-nodes.md')}\n`);
   for (const { port, target } of published) out(`${LOOPBACK}:${port} leads to port ${target} of the cluster`);
   if (container !== undefined) {
     out(`The cluster runs inside container ${container}, and the addresses of nodes and pods are reached only there.`);
@@ -53,17 +54,18 @@ export function showSummary(
   }
   if (container !== undefined || published.length > 0) out('');
   out('Next:');
-  out(`  ${exportKubeconfig(kubeconfig)}`);
+  const suggest = (words: string): void => out(`  ${objectCommand(context, config, kubeconfig, wherry, words)}`);
   if (config.nodes > 0) {
-    out(`  ${wherry} apply -f ${shippedPath(context, 'examples/echo.yaml')}    # or kubectl`);
-    out(`  ${wherry} get pods -o wide`);
+    suggest(`apply -f ${shippedPath(context, 'examples/echo.yaml')}`);
+    suggest('get pods -o wide');
   } else if (config.hollowNodes !== undefined) {
-    out(`  ${wherry} create deployment many --image=any --replicas=100`);
-    out(`  ${wherry} get nodes -l type=hollow`);
+    suggest('create deployment many --image=any --replicas=100');
+    suggest('get nodes -l type=hollow');
   } else {
-    out(`  ${wherry} get namespaces    # or kubectl`);
+    suggest('get namespaces');
     out(`  ${typed('status')}`);
   }
+  out(`  ${kubectlCommand(kubeconfig)}`);
   if (config.hollowReason === undefined) return;
   out('\nThe nodes are hollow: pods say Running, but no container runs.');
   out(`Why: ${config.hollowReason}.`);

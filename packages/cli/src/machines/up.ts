@@ -1,5 +1,5 @@
 import { resources } from '@wherry/api';
-import { withoutUndefined } from '@wherry/formats';
+import { counted, withoutUndefined } from '@wherry/formats';
 import { Progress, table } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { commandFor, hintFor } from '@wherry/presets';
@@ -8,6 +8,7 @@ import { describeCheck } from '../checks/check.ts';
 import { hostPorts } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { connectEngine } from '../engine/docker.ts';
+import { kubectlCommand, objectCommand } from '../lifecycle/next-commands.ts';
 import { recordLocation } from '../lifecycle/record-location.ts';
 import { shareKubeconfig } from '../lifecycle/sudo-user.ts';
 import { nodeColumns, nodeRow } from '../lifecycle/up-summary.ts';
@@ -18,7 +19,6 @@ import { LOOPBACK } from '../specs/addresses.ts';
 import { chooseApiserverPort, isFree, portInUse } from '../specs/ports.ts';
 import { hasAnyRecord, holdsCluster } from '../state/folder-contents.ts';
 import { isForeignFolder } from '../state/foreign-folder.ts';
-import { exportKubeconfig } from '../state/kubeconfig-file.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { withLockInTurn } from '../state/lock.ts';
 import { reserveSubnet } from '../state/subnet.ts';
@@ -169,7 +169,7 @@ async function bootMachines(cluster: MachineCluster, progress: Progress): Promis
     const failed = results.find((result) => result.status === 'rejected');
     if (failed !== undefined) throw failed.reason;
   };
-  const booted = `${count} ${count === 1 ? 'machine' : 'machines'} booted on ${cluster.record.subnet.cidr}`;
+  const booted = `${counted(count, 'machine')} booted on ${cluster.record.subnet.cidr}`;
   await progress.step('booting the machines', bootAll, () => (count === 0 ? 'the machines run already' : booted));
   return count > 0;
 }
@@ -239,8 +239,8 @@ async function showCluster(cluster: MachineCluster, kubeconfig: string): Promise
   if (record.cni === 'none') out('The nodes are Ready once you have applied a network add-on for 10.244.0.0/16.');
   if (record.published.length > 0 || record.cni === 'none') out('');
   out('Next:');
-  out(`  ${exportKubeconfig(kubeconfig)}`);
-  out(`  ${typedCommand(context)} get pods -n kube-system    # or kubectl`);
+  out(`  ${objectCommand(context, layout, kubeconfig, typedCommand(context), 'get pods -n kube-system')}`);
+  out(`  ${kubectlCommand(kubeconfig)}`);
   out(`  ${typed(cluster, 'node shell control-plane-1')}`);
   out(`\nWhat to try there: ${shippedPath(context, 'docs/operate/kubeadm.md')}`);
 }

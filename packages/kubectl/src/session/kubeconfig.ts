@@ -85,12 +85,12 @@ export function kubeconfigFile(context: Omit<Context, 'machine'>, flags: Connect
   return pathOf('clusters', selectedContext(file, flags)?.context?.cluster);
 }
 
-function selectedContext(file: KubeconfigFile, flags: ConnectionFlags): ContextEntry | undefined {
+export function selectedContext(file: KubeconfigFile, flags: ConnectionFlags): ContextEntry | undefined {
   return file.contexts?.find(({ name }) => name === (flags.context || file['current-context']));
 }
 
 /** The files of $KUBECONFIG. Unlike kubectl, it takes the path of one file whole, also if that has a colon. */
-function listedKubeconfigs({ environment }: Pick<Context, 'environment'>): readonly string[] {
+export function listedKubeconfigs({ environment }: Pick<Context, 'environment'>): readonly string[] {
   const text = environment['KUBECONFIG'] ?? '';
   return existsSync(text) ? [text] : text.split(delimiter).filter((path) => path !== '');
 }
@@ -100,6 +100,12 @@ export function kubeconfigsToLock(context: Omit<Context, 'machine'>, flags: Conn
   const listed = flags.kubeconfig ? [] : listedKubeconfigs(context).filter((path) => existsSync(dirname(path)));
   return [...listed, ...kubeconfigPaths(context, flags, true)];
 }
+
+export const localKubeconfig = ({ home }: Pick<Context, 'home'>, cluster: string): string =>
+  join(home, cluster, 'kubeconfig');
+
+export const homeKubeconfig = ({ environment }: Pick<Context, 'environment'>): string =>
+  join(environment['HOME'] ?? '/', '.kube', 'config');
 
 /** At least one path. */
 function kubeconfigPaths(
@@ -114,13 +120,10 @@ function kubeconfigPaths(
   if (listed.length > 0 && mayBeMissing) return listed.slice(-1);
   if (listed.length > 0) throw new CommandError(`KUBECONFIG names ${listed.join(', ')}, which does not exist`);
   const cluster = context.environment['WHERRY_CLUSTER'] || undefined;
-  const clusterKubeconfig = join(context.home, cluster ?? 'default', 'kubeconfig');
+  const clusterKubeconfig = localKubeconfig(context, cluster ?? 'default');
   context.checkClusterFormat(dirname(clusterKubeconfig));
   // With WHERRY_CLUSTER set, never fall back to a kubeconfig that may point to another cluster.
-  const candidates =
-    cluster === undefined
-      ? [clusterKubeconfig, join(context.environment['HOME'] ?? '/', '.kube', 'config')]
-      : [clusterKubeconfig];
+  const candidates = cluster === undefined ? [clusterKubeconfig, homeKubeconfig(context)] : [clusterKubeconfig];
   const found = candidates.find((path) => existsSync(path));
   if (found === undefined && cluster !== undefined)
     throw new CommandError(`WHERRY_CLUSTER names the cluster "${cluster}", which does not exist: ${clusterKubeconfig}`);

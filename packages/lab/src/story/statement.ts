@@ -71,7 +71,7 @@ export function withDuration(sentence: string, timesMs: readonly number[]): stri
   return tookMs > CLOSE_MS ? `${sentence} This takes ${roughly(tookMs)}.` : sentence;
 }
 
-export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+export { counted } from '@wherry/formats';
 
 /** `a, b and c`. */
 export const enumerated = (items: readonly string[]): string =>

@@ -18,12 +18,18 @@ import {
   withPathsFrom,
 } from '../../session/kubeconfig.ts';
 import { withKubeconfigLocks } from '../../session/kubeconfig-lock.ts';
+import { warnIfFallenBack, warnIfOverruled } from '../../session/other-cluster.ts';
 import type { ConfigFlags, GetContextsFlags, SetContextFlags, ViewFlags } from './command.ts';
 import { canonical, embedded, minified, redacted, writeKubeconfigFile } from './kubeconfig-file.ts';
 
 /** Runs a command that changes the kubeconfig. The lock covers its reading too, so that no other's change is lost. */
 export function locked(context: Context, flags: ConfigFlags, change: () => Promise<void>): Promise<void> {
-  return withKubeconfigLocks(kubeconfigsToLock(context, flags), change, context.clock);
+  const warnAndChange = (): Promise<void> => {
+    warnIfOverruled(context, flags);
+    warnIfFallenBack(context, flags);
+    return change();
+  };
+  return withKubeconfigLocks(kubeconfigsToLock(context, flags), warnAndChange, context.clock);
 }
 
 /** Rewrites one of the merged files. The caller holds the lock. */
@@ -33,6 +39,7 @@ export async function update(path: string, change: (file: KubeconfigFile) => Par
 }
 
 export async function view(context: Context, flags: ViewFlags): Promise<void> {
+  warnIfOverruled(context, flags);
   const { file, pathOf } = mergeKubeconfigs(context, flags, true);
   let shown = file;
   if (flags.minify === true) {
@@ -59,12 +66,14 @@ function flattened(file: KubeconfigFile, pathOf: MergedKubeconfig['pathOf']): Ku
 }
 
 export function currentContext(context: Context, flags: ConfigFlags): void {
+  warnIfOverruled(context, flags);
   const name = mergeKubeconfigs(context, flags, true).file['current-context'] ?? '';
   if (name === '') throw new CommandError('current-context is not set');
   context.terminal.out(name);
 }
 
 export function getContexts(context: Context, names: readonly string[], flags: GetContextsFlags): void {
+  warnIfOverruled(context, flags);
   const { file } = mergeKubeconfigs(context, flags, true);
   const all = file.contexts ?? [];
   const missing = names.find((name) => !all.some((entry) => entry.name === name));
@@ -92,6 +101,7 @@ export function getContexts(context: Context, names: readonly string[], flags: G
 }
 
 export function getNames(context: Context, section: 'clusters' | 'users', flags: ConfigFlags): void {
+  warnIfOverruled(context, flags);
   const entries = mergeKubeconfigs(context, flags, true).file[section] ?? [];
   context.terminal.out('NAME');
   for (const { name } of [...entries].sort((a, b) => byBytes(a.name, b.name))) context.terminal.out(name);

@@ -1,0 +1,30 @@
+// The commands that `up` suggests. Typed in the same shell, they must reach the cluster that it has started.
+import { commandFor, DEFAULT_CLUSTER, type NamedCluster } from '@wherry/presets';
+import type { Context } from '../context/context.ts';
+import { shellWord } from '../host/shell-quote.ts';
+
+/**
+ * The line for a command that finds its cluster in a kubeconfig.
+ * @param kubeconfig the cluster's, as the user can read it
+ * @param wherry what the user types to run Wherry
+ */
+export function objectCommand(
+  { environment }: Pick<Context, 'environment'>,
+  cluster: NamedCluster,
+  kubeconfig: string,
+  wherry: string,
+  words: string,
+): string {
+  const { KUBECONFIG: listed, WHERRY_CLUSTER: named, SUDO_UID: caller } = environment;
+  const isOverruled = Boolean(listed) && listed !== kubeconfig;
+  const isOtherNamed = cluster.name === DEFAULT_CLUSTER.name && Boolean(named) && named !== cluster.name;
+  // sudo hides the variables of the user's shell.
+  if (isOverruled || isOtherNamed || caller !== undefined) {
+    return `${wherry} ${words} --kubeconfig ${shellWord(kubeconfig)}`;
+  }
+  return commandFor(cluster, words, wherry);
+}
+
+/** It names the file by a flag, since an exported KUBECONFIG would overrule the name of every later cluster. */
+export const kubectlCommand = (kubeconfig: string): string =>
+  `kubectl --kubeconfig ${shellWord(kubeconfig)} get pods -A`;
