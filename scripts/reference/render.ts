@@ -184,7 +184,7 @@ function textAfterHelp(command: Command): string {
     getOutHasColors: () => false,
   });
   command.outputHelp();
-  return printed.slice(command.helpInformation().length).replace(/^\n+|\s+$/g, '');
+  return printed.replace(command.helpInformation(), '').replace(/^\n+|\s+$/g, '');
 }
 
 /** The flags that exactly these daemons have. */

@@ -46,5 +46,6 @@ export {
 export * from './portable/index.ts';
 export { withKubeconfigLocks } from './session/kubeconfig-lock.ts';
 export { Progress } from './terminal/progress.ts';
+export { fitTable } from './terminal/table.ts';
 export { processTerminal } from './terminal/terminal.ts';
 export { wrapAfter } from './terminal/wrap.ts';

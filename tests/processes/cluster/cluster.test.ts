@@ -94,6 +94,10 @@ test.skipIf(onEtcd)('up starts dead daemons, resumes paused ones and leaves the 
   await cluster.wherryOk(['daemon', 'pause', 'controller-manager']);
   const paused = (await status()).find(({ kind }) => kind === 'controller-manager');
   expect(paused).toMatchObject({ pid: before['controller-manager-1'], healthy: false });
+  const { stdout: report } = await cluster.wherry(['doctor', '--name', cluster.name]);
+  expect(report).toMatch(
+    /store-1: killed by "wherry daemon kill".*\n- nodes +not checked, since the store does not run/,
+  );
   await cluster.wherryOk(['up']);
   await cluster.allHealthy();
   await runsAnotherPod();

@@ -10,6 +10,7 @@ import { type Check, ok } from '../checks/check.ts';
 import type { ClusterContainer } from '../container/cluster-container.ts';
 import { dialIn } from '../container/exec.ts';
 import { hostPorts } from '../container/record.ts';
+import { printWrapped } from '../context/columns.ts';
 import type { Context } from '../context/context.ts';
 import { dockerThrough } from '../engine/docker.ts';
 import * as checks from '../operations/doctor.ts';
@@ -28,7 +29,7 @@ export async function showStatus(
   const code = await container.wherry(['status', ...(output === undefined ? [] : ['-o', output])]);
   const published = hostPorts(record).map((port) => `${LOOPBACK}:${port}`);
   const note = `These are processes and addresses inside container ${record.container}. Published: ${published.join(', ')}`;
-  if (output === undefined) context.terminal.out(`\n${note}`);
+  if (output === undefined) printWrapped(context, `\n${note}`);
   throw new Exit(code);
 }
 

@@ -4,11 +4,11 @@ import { hintFor } from '@wherry/presets';
 import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { dataPlaneNotes } from '../daemons/data-plane.ts';
-import type { DaemonAction } from '../daemons/plan.ts';
 import { type Endpoint, findEndpoint } from '../engine/endpoint.ts';
 import { engineFinder, type FindEngine } from '../engine/provider.ts';
 import { ensureSampleImages } from '../images/samples.ts';
 import { imageLoader } from '../lifecycle/containerd.ts';
+import { describeActions } from '../lifecycle/describe-actions.ts';
 import { recordLocation } from '../lifecycle/record-location.ts';
 import { shareKubeconfig } from '../lifecycle/sudo-user.ts';
 import { checkContainerFolder, takeOverFolder } from '../lifecycle/take-over.ts';
@@ -109,7 +109,7 @@ async function upOnHost(
   const result = await up(context, layout, flags, progress, findEngine).finally(() => warnOfFaults(context, layout));
   if (nodeNetwork(result.config) !== undefined)
     await ensureSampleImages(context, progress, imageLoader(context, layout, result.config));
-  for (const line of describeActions(result.actions)) context.terminal.err(`  ✓ ${line}`);
+  for (const line of describeActions(result)) context.terminal.err(`  ✓ ${line}`);
   for (const note of await dataPlaneNotes(layout)) progress.note(note);
   if (!result.isNewCluster)
     await checkSecrets(context, layout, progress, () => up(context, layout, {}, progress, findEngine));
@@ -139,25 +139,4 @@ async function checkSecrets(
     problem = await find();
   }
   if (problem !== undefined) context.terminal.err(`Warning: ${problem}. ${missingKeyCure(layout)}`);
-}
-
-function describeActions(actions: readonly DaemonAction[]): readonly string[] {
-  const started = actions.filter((action) => action.kind === 'start').length;
-  const others = actions.map(describeChange).filter((line) => line !== undefined);
-  if (actions.length === 0) return ['everything runs already'];
-  return [...(started === 0 ? [] : [`${started} daemons started`]), ...others];
-}
-
-/** @returns undefined for plain starts, which are only counted */
-function describeChange(action: DaemonAction): string | undefined {
-  switch (action.kind) {
-    case 'start':
-      return undefined;
-    case 'replace':
-      return `restarted ${action.daemon.spec.name}: ${action.why}`;
-    case 'resume':
-      return `resumed ${action.running.record.spec.name}: ${action.why}`;
-    case 'stop':
-      return `stopped ${action.running.record.spec.name}: ${action.why}`;
-  }
 }

@@ -149,7 +149,8 @@ export const upCommand: CommandDefinition = (parent, context) => {
     .option('--etcd-keyfile <file>', 'key of that certificate (PEM)')
     .option('--etcd-prefix <prefix>', "prefix of the cluster's keys in etcd (default: /registry)")
     .optionsGroup('Daemons:')
-    .addHelpText('after', () => `${profiles}\nThe manual is in ${shippedPath(context, 'docs')}.`)
+    .addHelpText('before', examples)
+    .addHelpText('after', () => `${profiles}\nMore: ${shippedPath(context, 'docs/use/on-this-computer.md')}`)
     .action(({ name, timeout, ...flags }: ClusterFlag & MachineFlags & { readonly timeout?: string }) => {
       const target = targetOf(withWaitLimit(context, timeout), name);
       const provider = flags.kubeadm ? onMachines(target) : providerEvenIfDamaged(target);
@@ -158,6 +159,14 @@ export const upCommand: CommandDefinition = (parent, context) => {
   for (const { option, kind } of extraFlagOptions)
     command.option(`--${option} <flag=value>`, `extra flag for each ${kind}, see below`, collectArray);
 };
+
+const examples = `Examples:
+  wherry up                                a control plane and three nodes
+  wherry up --publish 30080                also reach a NodePort on 127.0.0.1
+  wherry up --failures upstream            fail as Kubernetes does
+  wherry up --name ha --stores 3           a second cluster, with three stores
+  wherry up --nodes 0 --hollow-nodes 100   many nodes, without Docker
+`;
 
 const profiles = `
 With --kubeadm:

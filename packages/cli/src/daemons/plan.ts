@@ -15,6 +15,8 @@ export type DaemonAction =
   | { readonly kind: 'resume'; readonly running: ObservedDaemon; readonly why: string }
   | { readonly kind: 'stop'; readonly running: ObservedDaemon; readonly why: string };
 
+export const CHANGED = 'program, flags or certificates changed';
+
 /** The actions that turn the observed daemons into the desired ones. An up-to-date running daemon needs none. */
 export function planDaemons(
   desired: readonly DesiredDaemon[],
@@ -28,12 +30,11 @@ export function planDaemons(
     if (found === undefined) actions.push({ kind: 'start', daemon, why: 'it was never started' });
     else if (found.state === 'gone') actions.push({ kind: 'start', daemon, why: 'its process is gone' });
     else if (found.record.digest !== daemon.digest) {
-      actions.push({ kind: 'replace', daemon, running: found, why: 'its program, flags or certificates changed' });
-    } else if (found.state === 'paused') actions.push({ kind: 'resume', running: found, why: 'it was paused' });
+      actions.push({ kind: 'replace', daemon, running: found, why: CHANGED });
+    } else if (found.state === 'paused') actions.push({ kind: 'resume', running: found, why: 'found paused' });
   }
   for (const found of byName.values()) {
-    if (found.state !== 'gone')
-      actions.push({ kind: 'stop', running: found, why: 'it is no longer part of the cluster' });
+    if (found.state !== 'gone') actions.push({ kind: 'stop', running: found, why: 'no longer part of the cluster' });
   }
   return actions;
 }

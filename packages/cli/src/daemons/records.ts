@@ -23,6 +23,8 @@ export interface DaemonRecord {
   /** How often that has happened since a command last started it. */
   readonly restarts?: number;
   readonly lastExit?: DaemonExit;
+  /** The command that has killed this process. */
+  readonly killedBy?: string;
   /** The `folderId` of the cluster's folder. Releases up to 0.2.0 did not write it. */
   readonly folderId?: string;
 }

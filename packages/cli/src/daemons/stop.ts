@@ -1,9 +1,17 @@
+import { describeError } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { type ProcessIdentity, signalProcess, stateOf } from '../host/process-identity.ts';
 import type { DaemonKind, DaemonSpec } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { findOrphans, rejectMovedDaemon } from './orphans.ts';
-import { type DaemonRecord, damagedRecords, type ObservedDaemon, removeRecord } from './records.ts';
+import {
+  type DaemonRecord,
+  damagedRecords,
+  findDaemon,
+  type ObservedDaemon,
+  removeRecord,
+  writeRecord,
+} from './records.ts';
 
 /** Slightly longer than the daemons' usual shutdown deadline. After it they are killed. */
 export const STOP_MS_MAX = 12_000;
@@ -94,6 +102,27 @@ export async function stopDaemon(context: Context, { record }: ObservedDaemon): 
 export async function killDaemon(context: Context, { record }: ObservedDaemon): Promise<void> {
   await cancelRestart(context, record);
   await killProcess(context, record.process);
+}
+
+/** Kills a daemon as the user has asked, and notes the command in its record, since its log cannot tell. */
+export async function killOnRequest(
+  context: Context,
+  layout: ClusterLayout,
+  daemon: ObservedDaemon,
+  command: string,
+): Promise<void> {
+  await killDaemon(context, daemon);
+  const { name } = daemon.record.spec;
+  const record = findDaemon(layout, name)?.record;
+  // It may have no record, or have been started again.
+  if (record?.process.pid !== daemon.record.process.pid) {
+    return;
+  }
+  try {
+    await writeRecord(layout, { ...record, killedBy: command });
+  } catch (error) {
+    context.terminal.err(`Warning: cannot note in its record that ${name} was killed: ${describeError(error)}`);
+  }
 }
 
 /** Ends a daemon's restarter, unless that is this process. */

@@ -30,6 +30,7 @@ import { type FailureSettings, failureOptions, hintFor, mitigatedNote, replacedV
 import { loadSimulation } from '../bundles/simulation.ts';
 import { providerOf } from '../clusters/open.ts';
 import type { Entry } from '../clusters/provider.ts';
+import { columnsOf } from '../context/columns.ts';
 import type { Context } from '../context/context.ts';
 import { rejectDisplaced } from '../daemons/origin.ts';
 import { requireOwnEngine } from '../engine/crash.ts';
@@ -126,10 +127,9 @@ function announceOwn(context: Context, experiment: Experiment, run: RunRequest):
 }
 
 /** The width at which the run is told as a story. Undefined if its steps and checks are listed. */
-function storyColumns({ terminal, environment }: Context, { output, verbose }: RunFlags): number | undefined {
+function storyColumns(context: Context, { output, verbose }: RunFlags): number | undefined {
   if (output !== undefined || verbose) return undefined;
-  // Inside a cluster's container the output is a pipe to the user's terminal.
-  return terminal.columns ?? (Number(environment['WHERRY_COLUMNS']) || undefined);
+  return columnsOf(context);
 }
 
 /** Beside a story, each line of progress replaces the one before. */

@@ -1,3 +1,4 @@
+import { counted } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
@@ -48,7 +49,7 @@ export async function down(
       await killOrphans(context, layout);
       return names;
     },
-    () => (daemons.length === 0 ? undefined : `${daemons.length} daemons stopped`),
+    () => (daemons.length === 0 ? undefined : `${counted(daemons.length, 'daemon')} stopped`),
   );
   if (!isCopy) await releaseHost(context, layout, origin, remove, progress);
   if (remove) await removeClusterFolder(context, layout, isCopy);

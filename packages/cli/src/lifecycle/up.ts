@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { type Node, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { allSettledOrThrow, writeAtomically } from '@wherry/daemon';
+import { counted } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { readIfExists } from '@wherry/pki';
@@ -72,6 +73,8 @@ import {
 
 export interface UpResult {
   readonly config: ClusterConfig;
+  /** The configuration that it had, if any. */
+  readonly before: ClusterConfig | undefined;
   readonly nodes: readonly Node[];
   readonly actions: readonly DaemonAction[];
   /** Whether its store was empty. */
@@ -175,7 +178,7 @@ class Startup {
     const broken = unhealthy.find((each) => !isStoreAlarm(each) && changed.some(({ name }) => name === each.name));
     if (broken !== undefined) throw new Failure(`${broken.name} does not work with its new flags: ${broken.problem}`);
     if (unhealthy.length > 0) throw new Unhealthy(this.#layout.name, unhealthy);
-    return { config, nodes, actions, isNewCluster };
+    return { config, before: recorded, nodes, actions, isNewCluster };
   }
 
   /**
@@ -262,7 +265,10 @@ class Startup {
     const identities = this.#progress.step(
       'making certificates',
       () => ensureIdentities(config, layout, context.clock.now()),
-      (made) => (made.length === 0 ? undefined : `${made.length} certificates and keys in ${layout.pki}`),
+      (made) =>
+        made.length === 0
+          ? undefined
+          : `${made.length === 1 ? '1 certificate or key' : `${made.length} certificates and keys`} in ${layout.pki}`,
     );
     // With --bind-address the API binds the bridge's address explicitly, so the bridge must exist first.
     const prepared = allSettledOrThrow([identities, config.bindAddress === undefined ? Promise.resolve() : anchors]);
@@ -325,21 +331,21 @@ class Startup {
     return this.#progress.step(
       'starting virtual nodes',
       () => startNodes(this.#context, dockerAt(host), config, this.#layout, this.#undo),
-      (pids) => `${pids.size} virtual nodes on Docker network ${networks.join(' and ')}`,
+      (pids) => `${counted(pids.size, 'virtual node')} on Docker network ${networks.join(' and ')}`,
     );
   }
 
   async #hollowNodes(config: ClusterConfig): Promise<void> {
     if (config.ports.hollowProcess === undefined) return;
     const remove = () => removeSurplusNodes(this.#layout, config, this.#context.signal);
-    const done = (count: number) => (count === 0 ? undefined : `${count} hollow nodes removed`);
+    const done = (count: number) => (count === 0 ? undefined : `${counted(count, 'hollow node')} removed`);
     await this.#progress.step('removing hollow nodes', remove, done);
     const names = hollowNodeNames(config);
     if (names.length === 0) return;
     await this.#progress.step(
       'waiting for hollow nodes',
       () => waitForHollowNodes(this.#context, this.#layout, names.length, (detail) => this.#progress.detail(detail)),
-      () => `${names.length} hollow nodes are Ready`,
+      () => areReady(names.length, 'hollow node'),
     );
   }
 
@@ -396,10 +402,12 @@ class Startup {
     return this.#progress.step(
       'waiting for nodes',
       () => withAdminClient(this.#layout, (client) => waitForNodes(this.#context, this.#layout, client, names, report)),
-      (nodes) => `${nodes.length} nodes are Ready`,
+      (nodes) => areReady(nodes.length, 'node'),
     );
   }
 }
+
+const areReady = (count: number, noun: string): string => `${counted(count, noun)} ${count === 1 ? 'is' : 'are'} Ready`;
 
 /** Checks the ports and address that the user chose, so that a conflict is reported here and not in a daemon's log. */
 async function checkPorts(layout: ClusterLayout, { ports, bindAddress }: ClusterConfig): Promise<void> {

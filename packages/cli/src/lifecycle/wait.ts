@@ -1,5 +1,6 @@
 import { isConditionTrue, type Lease, type Node, resources } from '@wherry/api';
 import { type ApiClient, createClient, readConnection } from '@wherry/client';
+import { counted } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
@@ -100,7 +101,7 @@ export async function waitForNodes(
     layout,
     needed: () => true,
     idleMsMax: NODES_IDLE_MS_MAX,
-    what: `nodes ${names.join(', ')}`,
+    what: `${names.length === 1 ? 'node' : 'nodes'} ${names.join(', ')}`,
   };
   await waitUntil(wait, async (signal) => {
     const found = await client.list(resources.nodes, { signal });
@@ -110,7 +111,7 @@ export async function waitForNodes(
     const leases = ready.size === 0 ? [] : (await client.list(resources.leases, scope)).items;
     const alive = new Set(leases.filter((lease) => isFresh(layout, lease)).map(({ metadata }) => metadata.name));
     const waiting = names.filter((name) => !ready.has(name) || !alive.has(name));
-    report(`${names.length - waiting.length} of ${names.length} nodes are Ready`);
+    report(`${names.length - waiting.length} of ${counted(names.length, 'node')} Ready`);
     const reason = nodes.map(notReadyReason).find((text) => text !== undefined);
     return { done: waiting.length === 0, detail: `${waiting.join(', ')} not Ready${reason ? `: ${reason}` : ''}` };
   });
@@ -180,6 +181,7 @@ export async function diagnoseDaemon(
   signal?: AbortSignal,
 ): Promise<DaemonProblem | undefined> {
   const { name, probe } = record.spec;
+  if (state === 'gone' && record.killedBy !== undefined) return { name, problem: `killed by ${record.killedBy}` };
   if (state === 'gone') return { name, problem: `ended: ${await lastLogMessage(layout, name)}` };
   if (state === 'paused') return { name, problem: 'paused' };
   const response = await requestHealth(probe, signal);

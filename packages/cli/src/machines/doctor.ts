@@ -9,7 +9,15 @@ import { probeEngine } from '../engine/docker.ts';
 import { describeEndpoint } from '../engine/endpoint.ts';
 import { productOf } from '../engine/products.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
-import { type Cures, checkNodes, checkService, summarize } from '../operations/cluster-checks.ts';
+import {
+  type Cures,
+  checkNodes,
+  checkService,
+  isUnanswered,
+  NO_API,
+  notChecked,
+  summarize,
+} from '../operations/cluster-checks.ts';
 import { checkFaults, checkPorts } from '../operations/doctor.ts';
 import { checkAddons, checkPolicies, readWorkloads } from './addons.ts';
 import { kubeadmImages } from './installer/archived-images.ts';
@@ -71,7 +79,8 @@ function checkStates(cluster: MachineCluster, machines: readonly MachineStatus[]
   if (absent.length > 0)
     return fail('machines', summarize(absent.flatMap(problemsOf)), `run ${cluster.quote('node start NODE')}`);
   const bare = machines.filter((machine) => machine.bare).map(({ name }) => name);
-  if (bare.length === 0) return ok('machines', `all ${machines.length} run`);
+  if (bare.length === 0)
+    return ok('machines', machines.length === 1 ? 'the only one runs' : `all ${machines.length} run`);
   const cure = cluster.record.bare ? 'run "kubeadm init" or "kubeadm join" there' : `run ${cluster.quote('up')}`;
   return warn('machines', `kubeadm has not run on ${bare.join(', ')}`, cure);
 }
@@ -114,11 +123,13 @@ async function checkThroughApi(cluster: MachineCluster): Promise<readonly Check[
     node: `in ${cluster.quote('node shell NODE')}, read "journalctl -u kubelet"`,
     service: () => 'read the logs of the pods of kube-proxy and CoreDNS in the namespace kube-system',
   };
-  return withAdminClient(layout, async (client) => [
-    await checkNodes(context, client, cures),
-    await checkService(context, client, cures),
-    ...(await checkWorkloads(cluster, client)),
-  ]);
+  return withAdminClient(layout, async (client) => {
+    const nodes = await checkNodes(context, client, cures);
+    if (isUnanswered(nodes)) {
+      return [nodes, notChecked('service', NO_API)];
+    }
+    return [nodes, await checkService(context, client, cures), ...(await checkWorkloads(cluster, client))];
+  });
 }
 
 async function checkWorkloads(cluster: MachineCluster, client: ApiClient): Promise<readonly Check[]> {

@@ -1,9 +1,10 @@
 import { existsSync } from 'node:fs';
 import { type Lease, resources } from '@wherry/api';
-import { table } from '@wherry/kubectl';
+import { fitTable } from '@wherry/kubectl';
 import { Exit } from '@wherry/kubectl/failure';
 import { NOT_HEALTHY_CODE, statusColumns, statusRow } from '@wherry/presets';
 import { hostPorts } from '../container/record.ts';
+import { columnsOf, printWrapped } from '../context/columns.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
 import { activeFaults, faultLines } from '../operations/active-faults.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
@@ -44,6 +45,8 @@ async function readLeases({ layout }: MachineCluster): Promise<readonly Lease[]>
 export async function showMachineStatus(cluster: MachineCluster, output: 'json' | undefined): Promise<void> {
   const { context, layout, record, balancer } = cluster;
   const { out } = context.terminal;
+  const say = (text: string): void => printWrapped(context, text);
+  const columns = columnsOf(context);
   const observed = await observeCluster(cluster);
   const machines = [
     ...observed.map(({ name, address, state, bare }) => ({ name, address, state, bare })),
@@ -63,16 +66,17 @@ export async function showMachineStatus(cluster: MachineCluster, output: 'json' 
   }
 
   if (machines.every(({ state }) => state === 'stopped' || state === 'missing')) {
-    out(`Cluster "${layout.name}" is down: ${cluster.quote('up')} resumes it`);
+    say(`Cluster "${layout.name}" is down: ${cluster.quote('up')} resumes it`);
     throw new Exit(NOT_HEALTHY_CODE);
   }
   const rows = machines.map((each) => [each.name, each.bare ? 'bare' : each.state, each.address, each.container]);
-  out(table(['MACHINE', 'STATE', 'ADDRESS', 'CONTAINER'], rows));
-  out(`\n${table([...statusColumns, 'PROGRAM', 'VERSION'], daemons.map(rowOf))}\n`);
-  for (const machine of observed.filter(({ problem }) => problem !== undefined)) out(problemsOf(machine).join());
+  out(fitTable(['MACHINE', 'STATE', 'ADDRESS', 'CONTAINER'], rows, columns, ['ADDRESS']));
+  const header = [...statusColumns, 'PROGRAM', 'VERSION'];
+  out(`\n${fitTable(header, daemons.map(rowOf), columns, ['KIND', 'PID', 'ADDRESSES'])}\n`);
+  for (const machine of observed.filter(({ problem }) => problem !== undefined)) say(problemsOf(machine).join());
   const published = hostPorts(record).map((port) => `${LOOPBACK}:${port}`);
-  out(`These are processes and addresses on the machines. Published: ${published.join(', ')}`);
-  for (const line of await faultLines(context, layout)) out(line);
+  say(`These are processes and addresses on the machines. Published: ${published.join(', ')}`);
+  for (const line of await faultLines(context, layout)) say(line);
   if (!healthy) throw new Exit(NOT_HEALTHY_CODE);
 }
 

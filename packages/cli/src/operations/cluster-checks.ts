@@ -17,6 +17,7 @@ import type { ClusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
 import { allDaemons } from './all-daemons.ts';
 import { describeExpiry, expiredCertificates } from './expired-certificates.ts';
+import { apiOutage, podOutage, silentNodes } from './outages.ts';
 
 const NAMED_MAX = 3;
 const REQUEST_MS_MAX = 10_000;
@@ -50,7 +51,8 @@ export async function checkCluster(
   hasRealNodes: boolean,
 ): Promise<readonly Check[]> {
   const certificates = await checkCertificates(context, layout);
-  const daemons = await checkDaemons(context, layout);
+  const known = allDaemons(context, layout);
+  const daemons = await checkDaemons(context, layout, known);
   const expired = certificates.find(({ verdict }) => verdict === 'fail');
   const disabled = readConfig(layout)?.disabled ?? [];
   const addons = disabled.length === 0 ? [] : [skip('add-ons', `disabled: ${disabled.join(', ')}`)];
@@ -63,11 +65,21 @@ export async function checkCluster(
     node: `see ${hintFor(layout, 'daemon logs kubelet-<node>')}, or ${hintFor(layout, 'node start <node>')}`,
     service: (node) => `see ${hintFor(layout, `daemon logs proxy-${node}`)}${dnsLogs}`,
   };
+  const own = [...certificates, daemons, ...addons];
+  const outage = apiOutage(known);
+  if (outage !== undefined) {
+    return [...own, notChecked('nodes', outage), notChecked('service', outage)];
+  }
   return withAdminClient(layout, async (client) => {
     const nodes = await checkNodes(context, client, cures);
-    const service = hasRealNodes
-      ? await checkService(context, client, cures, target)
-      : skip('service', 'no node runs containers');
+    if (isUnanswered(nodes)) {
+      return [...own, nodes, notChecked('service', NO_API)];
+    }
+    const obstacle = hasRealNodes ? podOutage(known) : 'no node runs containers';
+    const service =
+      obstacle === undefined
+        ? await checkService(context, client, cures, target, silentNodes(known))
+        : skip('service', obstacle);
     const secrets = await askApi(context, 'secrets', waitLimitMs(context, REQUEST_MS_MAX), cures, async (signal) => {
       const problem = await findUnreadableSecret(client, signal);
       return problem === undefined
@@ -82,7 +94,7 @@ export async function checkCluster(
       return checkNetworkAddOns((await client.list(resources.daemonsets, { signal })).items);
     });
     const optional = [...(cni === undefined ? [] : [cni]), ...(isShown ? [secrets] : [])];
-    return [...certificates, daemons, ...addons, nodes, service, ...optional];
+    return [...own, nodes, service, ...optional];
   });
 }
 
@@ -97,6 +109,14 @@ export async function checkCertificates(context: Context, layout: ClusterLayout)
   return [verdict('pki', summarize(expired.map(describeExpiry)), summarize([...repairs]))];
 }
 
+const REQUEST_FAILED = 'the API request failed';
+export const NO_API = 'the API does not answer';
+
+/** Whether the check's request failed. Each further one would only wait for its time limit. */
+export const isUnanswered = ({ finding }: Check): boolean => finding.startsWith(REQUEST_FAILED);
+
+export const notChecked = (name: string, why: string): Check => skip(name, `not checked, since ${why}`);
+
 function askApi<T>(
   context: Context,
   name: string,
@@ -106,7 +126,7 @@ function askApi<T>(
 ): Promise<T | Check> {
   return check(AbortSignal.any([context.signal, AbortSignal.timeout(msMax)])).catch((error: unknown) => {
     context.signal.throwIfAborted();
-    return fail(name, `the API request failed: ${describeError(error)}`, cures.api);
+    return fail(name, `${REQUEST_FAILED}: ${describeError(error)}`, cures.api);
   });
 }
 
@@ -161,7 +181,8 @@ export function checkNodes(context: Context, client: ApiClient, cures: Cures): P
       return reason === undefined ? [] : [`${node.metadata.name} is not Ready: ${reason}`];
     });
     if (problems.length > 0) return fail('nodes', summarize(problems), cures.node);
-    return items.length === 0 ? skip('nodes', 'the cluster has none') : ok('nodes', `all ${items.length} are Ready`);
+    if (items.length === 0) return skip('nodes', 'the cluster has none');
+    return ok('nodes', items.length === 1 ? 'the only one is Ready' : `all ${items.length} are Ready`);
   });
 }
 
@@ -170,7 +191,7 @@ const NAMESPACE = 'kube-system';
 
 const CONNECT_MS_MAX = 20_000;
 
-const probePod = (root: string, target: string): Pod => ({
+const probePod = (root: string, target: string, avoided: readonly string[]): Pod => ({
   apiVersion: 'v1',
   kind: 'Pod',
   metadata: { generateName: 'wherry-doctor-', namespace: NAMESPACE },
@@ -181,7 +202,12 @@ const probePod = (root: string, target: string): Pod => ({
     affinity: {
       nodeAffinity: {
         requiredDuringSchedulingIgnoredDuringExecution: {
-          nodeSelectorTerms: [{ matchExpressions: [{ key: 'type', operator: 'NotIn', values: ['hollow'] }] }],
+          nodeSelectorTerms: [
+            {
+              matchExpressions: [{ key: 'type', operator: 'NotIn', values: ['hollow'] }],
+              matchFields: avoided.map((node) => ({ key: 'metadata.name', operator: 'NotIn', values: [node] })),
+            },
+          ],
         },
       },
     },
@@ -201,22 +227,33 @@ const probePod = (root: string, target: string): Pod => ({
   },
 });
 
-export function checkService(context: Context, client: ApiClient, cures: Cures, target = SERVICE): Promise<Check> {
+/** @param avoided nodes on which the pod would not start */
+export function checkService(
+  context: Context,
+  client: ApiClient,
+  cures: Cures,
+  target = SERVICE,
+  avoided: readonly string[] = [],
+): Promise<Check> {
   const msMax = waitLimitMs(context, POD_MS_MAX);
   return askApi(context, 'service', msMax + REQUEST_MS_MAX, cures, async (signal) =>
-    checkProbeResult(await runProbe(context, client, target, msMax, signal), target, cures),
+    checkProbeResult(
+      await runProbe(context, client, probePod(context.root, target, avoided), msMax, signal),
+      target,
+      cures,
+    ),
   );
 }
 
 async function runProbe(
-  { clock, root }: Context,
+  { clock }: Context,
   client: ApiClient,
-  target: string,
+  probe: Pod,
   msMax: number,
   signal: AbortSignal,
 ): Promise<Pod> {
   const deadlineMs = clock.monotonicMs() + msMax;
-  let pod = await client.create(resources.pods, probePod(root, target), { namespace: NAMESPACE, signal });
+  let pod = await client.create(resources.pods, probe, { namespace: NAMESPACE, signal });
   const name = pod.metadata.name;
   try {
     while (!['Succeeded', 'Failed'].includes(pod.status?.phase ?? '') && clock.monotonicMs() < deadlineMs) {

@@ -3,7 +3,7 @@ import { Failure } from '@wherry/kubectl/failure';
 import { hintFor, noDataMessage, notRunningMessage, startMessage } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { findDaemon, isBackingOff, type ObservedDaemon } from '../daemons/records.ts';
-import { killDaemon } from '../daemons/stop.ts';
+import { killDaemon, killOnRequest } from '../daemons/stop.ts';
 import { signalProcess } from '../host/process-identity.ts';
 import { restartDaemon } from '../lifecycle/restart-daemon.ts';
 import { waitForStarted } from '../lifecycle/wait-for-started.ts';
@@ -34,7 +34,7 @@ export async function kill(context: Context, cluster: string, name: string, lose
   const daemon = requireRunning(context, cluster, name, isBackingOff);
   const { spec } = daemon.record;
   if (loseData && spec.kind !== 'store') throw new Failure(noDataMessage(spec.name));
-  await killDaemon(context, daemon);
+  await killOnRequest(context, clusterLayout(context.home, cluster), daemon, '"wherry daemon kill"');
   const aside = loseData ? await setAsideData(context, cluster, spec.name) : undefined;
   context.terminal.out(`${spec.name} killed${aside === undefined ? '' : `; its data is now in ${aside}`}`);
 }

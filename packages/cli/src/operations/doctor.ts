@@ -6,6 +6,7 @@ import * as facts from '../checks/machine-facts.ts';
 import { checkPodNetwork } from '../checks/pod-network.ts';
 import { checkApiReachable } from '../checks/preflight.ts';
 import { accepts } from '../container/tunnel.ts';
+import { printWrapped } from '../context/columns.ts';
 import type { Context } from '../context/context.ts';
 import { readDataPlane } from '../daemons/data-plane.ts';
 import { decideEngine } from '../engine/decide.ts';
@@ -43,9 +44,13 @@ export async function doctor(context: Context, layout: ClusterLayout, output: 'j
 
 /** @throws Exit when a check has failed */
 export function showChecks(context: Context, found: readonly Check[], output: 'json' | undefined): void {
-  const { out } = context.terminal;
-  if (output === 'json') out(JSON.stringify({ checks: found }, undefined, 2));
-  else for (const check of found) out(`${marks[check.verdict]} ${check.name.padEnd(9)} ${describeCheck(check)}`);
+  if (output === 'json') {
+    context.terminal.out(JSON.stringify({ checks: found }, undefined, 2));
+  } else {
+    for (const check of found) {
+      printWrapped(context, describeCheck(check), `${marks[check.verdict]} ${check.name.padEnd(9)} `);
+    }
+  }
   if (found.some(({ verdict }) => verdict === 'fail')) throw new Exit(FAILED);
 }
 

@@ -1,7 +1,8 @@
+import { counted } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { isBackingOff, observeDaemons } from '../daemons/records.ts';
-import { killDaemon } from '../daemons/stop.ts';
+import { killOnRequest } from '../daemons/stop.ts';
 import { dockerAt } from '../engine/docker.ts';
 import { dockerHost } from '../engine/provider.ts';
 import { powerOff, prepareContainerd } from '../lifecycle/containerd.ts';
@@ -22,10 +23,12 @@ export async function killNode(context: Context, cluster: string, node: string):
   const daemons = observeDaemons(layout).filter(
     (daemon) => daemon.record.spec.node === node && (daemon.state !== 'gone' || isBackingOff(daemon)),
   );
-  await Promise.all(daemons.map((daemon) => killDaemon(context, daemon)));
+  await Promise.all(daemons.map((daemon) => killOnRequest(context, layout, daemon, '"wherry node kill"')));
   let containers = config.runtime === 'containerd' ? await powerOff(context, layout, node, 0) : 0;
   if (config.runtime !== 'hollow') containers += await killContainers(dockerAt(dockerHost(context)), layout.name, node);
-  context.terminal.out(`node ${node} killed (${daemons.length} daemons, ${containers} containers)`);
+  context.terminal.out(
+    `node ${node} killed (${counted(daemons.length, 'daemon')}, ${counted(containers, 'container')})`,
+  );
 }
 
 /** `wherry node start`. */

@@ -1,4 +1,4 @@
-import { table } from '@wherry/kubectl';
+import { fitTable } from '@wherry/kubectl';
 import { Exit } from '@wherry/kubectl/failure';
 import {
   describeFailures,
@@ -9,6 +9,7 @@ import {
   statusColumns,
   statusRow,
 } from '@wherry/presets';
+import { columnsOf, printWrapped } from '../context/columns.ts';
 import type { Context } from '../context/context.ts';
 import { dataPlaneNotes } from '../daemons/data-plane.ts';
 import { daemonStatuses } from '../daemons/health.ts';
@@ -31,6 +32,8 @@ export async function showStatus(context: Context, name: string, output: 'json' 
 /** A folder without daemons is shown as a cluster that is down. */
 export async function showDaemons(context: Context, name: string, output: 'json' | undefined): Promise<void> {
   const { out } = context.terminal;
+  const say = (text: string): void => printWrapped(context, text);
+  const columns = columnsOf(context);
   const layout = clusterLayout(context.home, name);
   const known = allDaemons(context, layout);
   const expired = await expiredCertificates(layout, known, context.clock.now());
@@ -54,21 +57,21 @@ export async function showDaemons(context: Context, name: string, output: 'json'
     return out(JSON.stringify(status, undefined, 2));
   }
   const rows = daemons.map((daemon) => statusRow(daemon, { isGone: daemon.pid === 0, pid: daemon.pid }));
-  if (rows.length === 0) out(`Cluster "${name}" is down: ${hintFor({ name }, 'up')} resumes it`);
-  else out(table([...statusColumns], rows));
+  if (rows.length === 0) say(`Cluster "${name}" is down: ${hintFor({ name }, 'up')} resumes it`);
+  else out(fitTable(statusColumns, rows, columns, ['KIND']));
   if (expired.length > 0) {
-    out(`\n${expired.map((each) => `The ${describeExpiry(each)}: ${each.repair}`).join('\n')}`);
+    say(`\n${expired.map((each) => `The ${describeExpiry(each)}: ${each.repair}`).join('\n')}`);
   }
   const exited = restartRows(daemons, context.clock.now());
-  if (exited.length > 0) out(`\n${table([...restartColumns], exited)}`);
+  if (exited.length > 0) out(`\n${fitTable(restartColumns, exited, columns)}`);
   const official = daemons.flatMap(({ name, official }) => (official ? [[name, official.version, official.path]] : []));
-  if (official.length > 0) out(`\n${table(['OFFICIAL', 'VERSION', 'PROGRAM'], official)}`);
+  if (official.length > 0) out(`\n${fitTable(['OFFICIAL', 'VERSION', 'PROGRAM'], official, columns)}`);
   if (etcd !== undefined && rows.length > 0)
-    out(`\nObjects are kept below ${etcd.prefix ?? '/registry'} in etcd at ${etcd.servers.join(', ')}`);
-  if (config !== undefined && rows.length > 0) out(`\n${describeFailures(config)}`);
-  if (disabled !== undefined) out(`\nDisabled add-ons: ${disabled.join(', ')}`);
-  for (const note of await dataPlaneNotes(layout)) out(`\n${note}`);
+    say(`\nObjects are kept below ${etcd.prefix ?? '/registry'} in etcd at ${etcd.servers.join(', ')}`);
+  if (config !== undefined && rows.length > 0) say(`\n${describeFailures(config)}`);
+  if (disabled !== undefined) say(`\nDisabled add-ons: ${disabled.join(', ')}`);
+  for (const note of await dataPlaneNotes(layout)) say(`\n${note}`);
   const faults = await faultLines(context, layout);
-  if (faults.length > 0) out(`\n${faults.join('\n')}`);
+  if (faults.length > 0) say(`\n${faults.join('\n')}`);
   if (!healthy) throw new Exit(NOT_HEALTHY_CODE);
 }

@@ -1,3 +1,4 @@
+import { counted } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type { ExtraFlagChanges, ExtraFlags, FailureChanges, FailureSettings, Profile } from '@wherry/presets';
 import { hintFor } from '@wherry/presets';
@@ -213,7 +214,7 @@ export function checkFlags(flags: UpFlags, recorded: ClusterConfig | undefined):
   if (recorded === undefined) return;
   if (nodes !== undefined && nodes < recorded.nodes) {
     throw new Failure(
-      `Cannot shrink cluster "${recorded.name}" from ${recorded.nodes} nodes to ${nodes}: stop one with ${hintFor(recorded, 'node kill')}, or start over with ${hintFor(recorded, 'down --delete')}`,
+      `Cannot shrink cluster "${recorded.name}" from ${counted(recorded.nodes, 'node')} to ${nodes}: stop one with ${hintFor(recorded, 'node kill')}, or start over with ${hintFor(recorded, 'down --delete')}`,
     );
   }
   const family: IpFamily = recorded.ipv6 === undefined ? 'ipv4' : 'dual';
@@ -233,9 +234,7 @@ export function checkFlags(flags: UpFlags, recorded: ClusterConfig | undefined):
 function checkStores(stores: number | undefined, recorded: ClusterConfig | undefined): void {
   if (stores === undefined) return;
   if (!storeCounts.includes(stores))
-    throw new Failure(
-      `Cannot start ${stores} store${stores === 1 ? '' : 's'}: a store has 1, 3, 5 or 7 members (--stores 3)`,
-    );
+    throw new Failure(`Cannot start ${counted(stores, 'store')}: a store has 1, 3, 5 or 7 members (--stores 3)`);
   if (recorded === undefined || stores === recorded.stores) return;
   throw new Failure(
     `Cannot change the store of cluster "${recorded.name}" from ${recorded.stores} to ${stores} members: its members are fixed when it is made. Use another --name, or start over with ${hintFor(recorded, 'down --delete')}`,

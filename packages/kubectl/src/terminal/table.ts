@@ -1,13 +1,72 @@
+import { wrap } from './wrap.ts';
+
+type Rows = readonly (readonly string[])[];
+
+const GAP = 3;
+
 /** Formats a table whose columns are as wide as their widest cell and three spaces apart. */
-export function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
+export function table(header: readonly string[], rows: Rows): string {
   const all = [header, ...rows];
   const widths = header.map((_, column) => Math.max(...all.map((row) => (row[column] ?? '').length)));
   return all
     .map((row) =>
       row
-        .map((cell, column) => (column === row.length - 1 ? cell : cell.padEnd((widths[column] ?? 0) + 3)))
+        .map((cell, column) => (column === row.length - 1 ? cell : cell.padEnd((widths[column] ?? 0) + GAP)))
         .join('')
         .trimEnd(),
     )
     .join('\n');
+}
+
+/**
+ * A table for a terminal, which would break a long line inside a word. The cells of the widest column continue on further
+ * lines, after a comma or a space. Where that is not enough, columns are left out.
+ * @param width undefined for a pipe, which gets one line for each row
+ * @param expendable the headers of the columns that may be left out, in that order
+ */
+export function fitTable(
+  header: readonly string[],
+  rows: Rows,
+  width: number | undefined,
+  expendable: readonly string[] = [],
+): string {
+  if (width === undefined) {
+    return table(header, rows);
+  }
+  const text = table(header, continueWidestColumn(header, rows, width));
+  if (text.split('\n').every((line) => line.length <= width)) {
+    return text;
+  }
+  const [first, ...others] = expendable;
+  if (first === undefined) {
+    return wrap(text, '', width).join('\n');
+  }
+  const without = (row: readonly string[]) => row.filter((_, column) => header[column] !== first);
+  return fitTable(without(header), rows.map(without), width, others);
+}
+
+function continueWidestColumn(header: readonly string[], rows: Rows, width: number): Rows {
+  const widths = header.map((name, column) => Math.max(name.length, ...rows.map((row) => row[column]?.length ?? 0)));
+  const widest = Math.max(...widths);
+  const index = widths.lastIndexOf(widest);
+  const total = widths.reduce((sum, each) => sum + each + GAP, -GAP);
+  const room = width - (total - widest);
+  return rows.flatMap((row) => {
+    const [first = '', ...others] = breakCell(row[index] ?? '', room);
+    const blank = header.map(() => '');
+    return [row.with(index, first), ...others.map((line) => blank.with(index, line))];
+  });
+}
+
+function breakCell(cell: string, room: number): readonly string[] {
+  const lines: string[] = [];
+  let line = '';
+  for (const piece of cell.split(/(?<=[, ])/)) {
+    if (line !== '' && (line + piece).trimEnd().length > room) {
+      lines.push(line.trimEnd());
+      line = '';
+    }
+    line += piece;
+  }
+  return [...lines, line];
 }
