@@ -144,7 +144,8 @@ async function applyOne(
   if (live === undefined) {
     if (flags.dryRun === 'client') return { object, done: 'created' };
     setStage('creating');
-    return { object: await session.client.create(resource, withoutNullFields(object), options), done: 'created' };
+    const created = await session.client.create(resource, withoutVersion(withoutNullFields(object)), options);
+    return { object: created, done: 'created' };
   }
 
   const last = lastAppliedOf(live);
@@ -173,7 +174,7 @@ async function applyOne(
   await waitUntilGone(session, deleted, deadlineAfter(session, flags.timeout));
   try {
     // As with kubectl, the nulls stay here, so a blank label becomes the empty string.
-    return { object: await session.client.create(resource, object, options), done: 'configured' };
+    return { object: await session.client.create(resource, withoutVersion(object), options), done: 'configured' };
   } catch (error) {
     // The manifest itself is invalid, so the object is put back.
     await session.client.create(resource, withoutVersion(live), options);

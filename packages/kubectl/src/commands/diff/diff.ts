@@ -7,7 +7,14 @@ import { type Context, outcomeOf } from '../../command-line/context.ts';
 import type { Comparison } from '../../command-line/machine.ts';
 import { errorText } from '../../errors/error-text.ts';
 import { LAST_APPLIED, lastAppliedOf, withLastApplied } from '../../objects/last-applied.ts';
-import { type MappedObject, mapManifest, nameOf, scopeOf, selectManifests } from '../../objects/manifest-mapping.ts';
+import {
+  type MappedObject,
+  mapManifest,
+  nameOf,
+  scopeOf,
+  selectManifests,
+  withoutVersion,
+} from '../../objects/manifest-mapping.ts';
 import { applyPatchOf } from '../../objects/patches.ts';
 import { writeOptions } from '../../objects/write.ts';
 import { toYaml } from '../../printers/printer.ts';
@@ -84,7 +91,7 @@ function dryRun(
   const writeFlags = { ...flags, dryRun: 'server' } as const;
   if (flags.serverSide === true) return applyServerSide(session, mapped, writeFlags);
   const options = writeOptions(writeFlags, namespace, FIELD_MANAGER);
-  if (live === undefined) return session.client.create(resource, object, options);
+  if (live === undefined) return session.client.create(resource, withoutVersion(object), options);
   const { [LAST_APPLIED]: _, ...annotations } = withLastApplied(object).metadata?.annotations ?? {};
   const wanted = { ...object, metadata: { ...object.metadata, annotations } };
   const { type, body } = applyPatchOf(live, wanted, lastAppliedOf(live) ?? {}) ?? { type: 'merge', body: {} };
