@@ -148,6 +148,14 @@ function expectations() {
   return [make('h2', {}, 'Expected and observed'), make('table', {}, make('tr', {}, ...header), ...rows), load()];
 }
 
+/** Counts and metrics against time. They come as SVG in which all text is escaped. */
+function overTime() {
+  if (!run.curvesHtml) return [];
+  const figures = make('div', {});
+  figures.innerHTML = run.curvesHtml;
+  return [make('h2', {}, 'Over time'), figures];
+}
+
 /** One bar for each measured time, and under it the parts in the same order. */
 function whereTimeWent() {
   const times = run.expectations.filter(({ parts }) => parts?.some(({ reason }) => reason !== undefined));
@@ -295,6 +303,7 @@ const explanation = make('section', {}, ...lesson(), ...circumstances());
 root.append(
   ...head(),
   ...whereTimeWent(),
+  ...overTime(),
   make('div', { class: 'opening' }, make('section', {}, ...story()), explanation),
 );
 root.append(...timeline.elements(), ...incident());

@@ -89,11 +89,11 @@ const readAsset = (context: Context, name: string): string =>
 /** @param script the page's own script, loaded after timeline.js */
 export function pageAssets(context: Context, script: string): PageAssets {
   const scripts = ['lanes.js', 'load.js', 'timeline.js', script].map((name) => readAsset(context, name));
-  return { css: readAsset(context, 'page.css'), scripts };
+  return { css: readAsset(context, 'page.css') + readAsset(context, 'plot.css'), scripts };
 }
 
 export function studyAssets(context: Context): PageAssets {
-  return { css: readAsset(context, 'page.css') + readAsset(context, 'study.css'), scripts: [] };
+  return { css: ['page.css', 'plot.css', 'study.css'].map((name) => readAsset(context, name)).join(''), scripts: [] };
 }
 
 /** Oldest first. Whatever has no record is passed over, such as a stray file or the folder of an interrupted run. */

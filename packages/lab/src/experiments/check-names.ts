@@ -3,6 +3,7 @@ import {
   type CustomResourceDefinition,
   groupVersion,
   parseGroupVersion,
+  parseLabelSelector,
   type Resource,
   resources,
 } from '@wherry/api';
@@ -137,6 +138,20 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
       'of',
     ], 'no traffic or clients step has the name');
     requireTarget(expectation.daemon, ['expect', index, 'daemon']);
+    const { resource, selector } = expectation.count ?? {};
+    const path = ['expect', index, 'count'];
+    if (resource === 'events')
+      throw errorAt(path, 'Events cannot be counted, because their sources merge and drop them');
+    require(resource, Object.keys(resources), [...path, 'resource'], 'there is no built-in resource');
+    checkSelector(selector, [...path, 'selector'], errorAt);
+  }
+}
+
+function checkSelector(selector: string | undefined, path: Path, errorAt: ErrorAt): void {
+  try {
+    parseLabelSelector(selector ?? '');
+  } catch (error) {
+    throw errorAt(path, `"${selector}" is not a label selector: ${messageOf(error)}`);
   }
 }
 

@@ -162,14 +162,42 @@ export interface MetricQuery {
   readonly daemon: string;
 }
 
+/** The objects that a count counts. */
+export interface CountQuery {
+  /** The plural of a built-in resource. */
+  readonly resource: string;
+  /** `*` for all but the lab's own. @default 'default' */
+  readonly namespace?: string;
+  readonly selector?: string;
+  /** Whether the object has the condition Ready, and is not being deleted. */
+  readonly ready?: boolean;
+  readonly terminating?: boolean;
+  /** See `containsFields`. */
+  readonly contains?: object;
+}
+
 /** What is measured between two named steps. Without a bound it is a measurement, which cannot fail. */
 export interface Expectation extends Partial<MetricQuery> {
   readonly what: string;
-  /** Absent only for the `value` of a metric, which is read at `to`. */
+  /** May be absent for a `value`, which is read at `to`. */
   readonly from?: string;
   readonly to: string;
-  /** `writeGap` is the longest time between acknowledged writes. `value` and `increase` are those of a metric. */
-  readonly measure: 'time' | 'writeGap' | 'latency' | 'errorRate' | 'value' | 'increase';
+  /** `writeGap` is the longest time between acknowledged writes. Those from `value` on are of a metric or a count. */
+  readonly measure:
+    | 'time'
+    | 'writeGap'
+    | 'latency'
+    | 'errorRate'
+    | 'value'
+    | 'increase'
+    | 'least'
+    | 'most'
+    | 'timeAtOrBelow';
+  readonly count?: CountQuery;
+  /** The value at or below which `timeAtOrBelow` counts. @default 0 */
+  readonly level?: number;
+  /** How often a metric is read between the steps. Without it, it is read only at them. */
+  readonly everyMs?: number;
   /** The `traffic` or `clients` step whose latency or errors count. The default is the background writes. */
   readonly of?: string;
   /** @default 99 */

@@ -28,6 +28,7 @@ const byProfile = {
 const count = integer(0, 1000);
 const replicas = integer(1, 9);
 const service = matching('^[^/]+/[^/]+$', 'namespace/name');
+const mapping = { type: 'object', description: 'a mapping' };
 const variable = matching('^[a-z]+$', 'a word in lower case');
 const object = matching('^[^/]+/[^/]+(/[^/]+)?$', 'resource/name or resource/namespace/name');
 const fact = matching(FACT_PATTERN, 'a fact such as "a write hung", "a read got 429" or "scheduler exited"');
@@ -45,7 +46,7 @@ const condition = {
     conditionKind({ settled: text }),
     conditionKind({ converged: { enum: [true] } }),
     conditionKind({ endpoints: service, count }),
-    conditionKind({ object }, { exists: flag, contains: { type: 'object', description: 'a mapping' } }),
+    conditionKind({ object }, { exists: flag, contains: mapping }),
     conditionKind({ run: text, matches: text }),
     conditionKind({ traffic: text, is: { title: 'traffic state', enum: ['succeeding', 'failing'] } }),
     conditionKind({ event: text, logged: flag }),
@@ -62,7 +63,7 @@ const stepKind = (required: Record<string, Schema>, optional: Record<string, Sch
 const apiObject = {
   title: 'object',
   type: 'object',
-  properties: { apiVersion: text, kind: text, metadata: { type: 'object', description: 'a mapping' } },
+  properties: { apiVersion: text, kind: text, metadata: mapping },
   required: ['apiVersion', 'kind', 'metadata'],
 };
 
@@ -156,6 +157,13 @@ const expectation = shape(
     percentile: number(1, 100),
     metric: matching('^[\\w:]+(\\{\\w+="[^"]*"(, ?\\w+="[^"]*")*\\})?$', 'a name, or name{label="value"}'),
     daemon: text,
+    every: duration,
+    count: shape(
+      'count',
+      { resource: text, namespace: text, selector: text, ready: flag, terminating: flag, contains: mapping },
+      ['resource'],
+    ),
+    level: { type: 'number', description: 'a number' },
     atLeast: bound,
     atMost: bound,
     upstream: text,

@@ -4,13 +4,13 @@ import { medianOf } from '../study/statistics.ts';
 import { type ParameterScale, parameterScale, type Tick, type ValueScale, valueScale } from './scales.ts';
 
 export const PLOT_WIDTH = 600;
-const LEFT = 72;
+export const LEFT = 72;
 const RIGHT = PLOT_WIDTH - 8;
 /** Between the frame and the first and last values. */
 const INSET = 40;
 const TOP = 8;
-const VALUES_HEIGHT = 220;
-const AXIS_HEIGHT = 46;
+export const VALUES_HEIGHT = 220;
+export const AXIS_HEIGHT = 46;
 const GAP = 10;
 const DOT_PITCH = 10;
 /** More dots of one value in a lane stand side by side. */
@@ -42,7 +42,7 @@ export interface PlotRequest<T> {
   readonly marks: readonly Mark<T>[];
 }
 
-interface Position {
+export interface Position {
   readonly x: number;
   readonly y: number;
 }

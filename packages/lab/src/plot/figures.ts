@@ -5,6 +5,7 @@ import { indexOfMeasurement } from '../study/compare-studies.ts';
 import { describeSought, hasFact } from '../study/sought.ts';
 import { absenceIn, factsIn, groupsOf, keyOf } from '../study/statistics.ts';
 import type { Measurement, Study, StudyRun } from '../study/study.ts';
+import { valueLabel } from './curve-plot.ts';
 import { type DotPlot, layOutDotPlot } from './dot-plot.ts';
 import { type HeatMap, heatMapOfMeasurement, heatMapOfShare } from './heat-map.ts';
 
@@ -103,7 +104,7 @@ export function figuresOf(
     const drawn = plot(
       ['never', absenceLanes['not-within'], absenceLanes['not-measurable']],
       yOf,
-      unitNames[measurement.unit],
+      (measurement.unit === '' && measurement.of && valueLabel(measurement.of)) || unitNames[measurement.unit],
     );
     figures.push({ title: measurement.name, plot: drawn, ...(heatMap && { heatMap }) });
   }

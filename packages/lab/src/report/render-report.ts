@@ -1,4 +1,5 @@
 import { shownParts } from '../explain/part-lines.ts';
+import { runCurveFigures } from '../plot/curve-plot.ts';
 import { describeObserved } from '../run/evaluate.ts';
 import type { RunResult } from '../run/result.ts';
 import { bandsOf } from '../story/bands.ts';
@@ -8,6 +9,7 @@ import { overloadCaveat, pointOf, sentenceOf } from '../story/point.ts';
 import { tellStory } from '../story/story.ts';
 import type { Comparison } from './compare.ts';
 import { type PageAssets, page } from './html-page.ts';
+import { curvesHtml } from './study-figures.ts';
 
 /** The timeline shows this much of the set-up's end, so that the fault has something to stand out from. */
 const CALM_MS_MAX = 5_000;
@@ -42,6 +44,7 @@ function shown(result: RunResult): object {
       observedText: describeObserved(each),
       shownParts: shownParts(each.parts ?? []),
     })),
+    curvesHtml: curvesHtml(runCurveFigures(result.expectations)),
     votes: votesOf(result.events),
     point: pointOf(result, story),
     caveat: overloadCaveat(result),

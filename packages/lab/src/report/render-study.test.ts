@@ -15,12 +15,13 @@ test("a dot leads to its run's report, or to the row with its command", () => {
 
 test("users' text stays text", () => {
   const text = '"><b>';
-  const more = { verdict: 'failed', problem: text, command: text, facts: [text] };
+  const curves = [{ of: text, from: text, points: [[0, 1]] }];
+  const more = { verdict: 'failed', problem: text, command: text, facts: [text], curves };
   const runs = [studyRun({ x: text, y: text }, 5, more), studyRun({ x: 'a', y: text }, 5)];
   const study = studyOf(runs, {
     ...{ title: text, experiment: text, mode: text, file: text, command: text },
     manifests: [{ source: text, text }],
-    measurements: [{ name: text, unit: 's' }],
+    measurements: [{ name: text, unit: 's', of: text, from: text }],
     sought: { kind: 'step', name: text },
   });
   const both = [study, study].map((each) => ({ name: text, study: each }));

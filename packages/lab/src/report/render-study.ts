@@ -1,6 +1,7 @@
 // The pages of studies. They are self-contained, and have no script.
 import { pick } from '@wherry/formats';
 import { describeValue, describeValues } from '../experiments/parameters.ts';
+import { studyCurveFigures } from '../plot/curve-plot.ts';
 import { figuresOf, type PlottedRun, SIDES } from '../plot/figures.ts';
 import { partBarsOf } from '../plot/part-bars.ts';
 import { describeAbsence } from '../run/absence.ts';
@@ -13,7 +14,7 @@ import { absenceIn, formatFigure } from '../study/statistics.ts';
 import { loadWarnings, type Study, type StudyRun } from '../study/study.ts';
 import { rowsOf, summaryTable } from '../study/tables.ts';
 import { escapeHtml, type PageAssets, page } from './html-page.ts';
-import { figureHtml, legendHtml, partBarsHtml } from './study-figures.ts';
+import { curvesHtml, figureHtml, legendHtml, partBarsHtml } from './study-figures.ts';
 
 interface NamedStudy {
   readonly name: string;
@@ -36,6 +37,7 @@ export function renderStudy(study: Study, assets: PageAssets): string {
     paragraph('answer', resultsOf(study).join('\n')),
     ...basisOf(study).map((text) => paragraph('basis', text)),
     plotsHtml([study], study.varied),
+    overTimeHtml([study], study.varied),
     partsHtml(study),
     `<h2>Summary</h2>${summary}`,
     `<h2>Runs</h2>${runsHtml(study, 0)}`,
@@ -67,6 +69,7 @@ export function renderStudyComparison(
     `<div class="pair">${cards.join('')}</div>`,
     paragraph('answer', conclusionsOf(comparison).join('\n')),
     plotsHtml(studies, comparison.matchedBy),
+    overTimeHtml(studies, comparison.matchedBy),
     `<h2>Comparisons</h2>${paragraph('soft small', COMPARISON_RULE)}`,
     tableHtml([...comparison.matchedBy, 'what', ...SIDES, ''], rows),
     ...studies.map((study, side) => `<h2>The runs of ${SIDES[side]}</h2>${runsHtml(study, side)}`),
@@ -107,6 +110,11 @@ function plotsHtml(studies: readonly Study[], varied: readonly string[]): string
   return `${legendHtml(series, hasFailures)}
 <div class="figures">\n${figures.map((figure) => figureHtml(figure, drawing)).join('\n')}\n</div>
 ${paragraph('soft small', 'Each dot leads to the report of its run, or to the command that repeats it. Lines connect medians.')}`;
+}
+
+function overTimeHtml(studies: readonly Study[], varied: readonly string[]): string {
+  const figures = curvesHtml(studyCurveFigures(studies, varied));
+  return figures && `<h2>Over time</h2>${paragraph('soft small', 'Each curve is the median of its runs.')}${figures}`;
 }
 
 function partsHtml(study: Study): string {

@@ -1,7 +1,8 @@
-// Draws the figures of a study as SVG and HTML. packages/lab/page/study.css has their colours.
+// Draws figures as SVG and HTML. plot.css and study.css in packages/lab/page have their colours.
 import { describeValues } from '../experiments/parameters.ts';
 import { NO_SETTING } from '../explain/explain.ts';
 import { UNEXPLAINED } from '../explain/part-lines.ts';
+import type { CurveFigure } from '../plot/curve-plot.ts';
 import { type DotPlot, PLOT_WIDTH } from '../plot/dot-plot.ts';
 import type { Figure, PlottedRun, Series } from '../plot/figures.ts';
 import type { HeatCell, HeatMap } from '../plot/heat-map.ts';
@@ -62,7 +63,20 @@ ${[...axes(plot), ...lines, ...dots].join('\n')}
 </svg>`;
 }
 
-function axes({ frame, lanes, xLabel, xTicks, yAxis }: DotPlot<PlottedRun>): readonly string[] {
+/** Empty if there are none. */
+export function curvesHtml(figures: readonly CurveFigure[]): string {
+  const drawn = figures.map(({ title, series, plot }) => {
+    const lines = plot.lines.map((each) => line(`curve ${seriesClass(series[each.series])}`, each.points));
+    const legend = series.map((each) => `<li><i class="${seriesClass(each)}"></i>${escapeHtml(each.label)}</li>`);
+    return `<figure><figcaption>${escapeHtml(title)}</figcaption><div class="scrolls">
+<svg class="plot" viewBox="0 0 ${PLOT_WIDTH} ${plot.height}" role="img" aria-label="${escapeHtml(`${title}, over time`)}">
+${[...axes(plot), ...lines].join('\n')}
+</svg></div>${series.some(({ label }) => label !== '') ? `<ul class="legend">${legend.join('')}</ul>` : ''}</figure>`;
+  });
+  return drawn.length === 0 ? '' : `<div class="figures curves">\n${drawn.join('\n')}\n</div>`;
+}
+
+function axes({ frame, lanes, xLabel, xTicks, yAxis }: CurveFigure['plot']): readonly string[] {
   const { left, right, bottom } = frame;
   const across = (kind: string, y: number) =>
     line(kind, [

@@ -1,18 +1,16 @@
 import { formatDuration, messageOf } from '@wherry/formats';
 import type { InvariantId } from '../checks/invariants.ts';
 import type { RequestOutcome } from '../clients/tally.ts';
+import { DEFAULT_DAEMON, metricValue, type Scrape } from '../counts/metrics.ts';
+import { between, curveOf, extremeOf, type Series, timeAtOrBelowMs, valueAt } from '../counts/series.ts';
 import { type Expectation, type Experiment, timeFor } from '../experiments/experiment.ts';
 import type { HostLoad } from '../record/host-load.ts';
 import { absenceOf, describeAbsence } from './absence.ts';
 import { judgeInvariant } from './invariants.ts';
-import { metricValue, type Scrape } from './metrics.ts';
 import type { ExpectationResult, InvariantResult, RunResult, StepResult } from './result.ts';
 
 /** Two steps can end so close together that no request is between them. Then those of this long after the first count. */
 const SHORT_PERIOD_MS = 1_000;
-
-/** Whose metrics an expectation reads unless it names a daemon. */
-export const DEFAULT_DAEMON = 'apiserver';
 
 /** What was observed during a run. */
 export interface Observations {
@@ -24,6 +22,9 @@ export interface Observations {
   readonly requests: (step: string | undefined) => readonly RequestOutcome[];
   /** A daemon's metrics at a named step. */
   readonly scrape: (daemon: string, step: string) => Scrape;
+  /** See `Gauges`, for both. */
+  readonly series?: (expectation: Expectation) => Series | undefined;
+  readonly listed?: (expectation: Expectation) => number | Error | undefined;
   readonly invariants: readonly InvariantResult[];
 }
 
@@ -87,21 +88,66 @@ function checkExpectation(
   const toMs = moments.get(to);
   // A measurement has no bound to miss, even if its value never comes.
   const holdsWithoutValue = isMeasurement(description);
-  if (fromMs === undefined || toMs === undefined) {
-    return { ...description, absence: absenceOf(expectation, moments, observed.steps ?? []), held: holdsWithoutValue };
-  }
   try {
+    const series = seriesBetweenSteps(expectation, moments, observed);
+    const of = expectation.count?.resource ?? expectation.metric ?? '';
+    const drawn = series !== undefined && expectation.from !== undefined && { curve: curveOf(of, from, series) };
+    if (fromMs === undefined || toMs === undefined) {
+      const absence = absenceOf(expectation, moments, observed.steps ?? []);
+      return { ...description, ...drawn, absence, held: holdsWithoutValue };
+    }
     if (Math.max(toMs, observed.afterMs?.get(to) ?? toMs) < fromMs) throw new Error(`"${to}" came before "${from}"`);
     const exact =
       measure === 'time'
         ? Math.max(0, toMs - fromMs)
-        : measureBetween(expectation, ...periodOf(expectation, moments, observed.afterMs), observed);
+        : (measureSeries(expectation, series, observed) ??
+          measureBetween(expectation, ...periodOf(expectation, moments, observed.afterMs), observed));
     const value = isTime(measure) ? Math.round(exact) : exact;
     const held = isWithinBounds(expectation, profile, value);
-    return { ...description, ...(isTime(measure) ? { observedMs: value } : { observed: value }), held };
+    return { ...description, ...(isTime(measure) ? { observedMs: value } : { observed: value }), ...drawn, held };
   } catch (error) {
     return { ...description, absence: { kind: 'not-measurable' }, problem: messageOf(error), held: holdsWithoutValue };
   }
+}
+
+/** If the last step has given up waiting, the series goes on until then. */
+function seriesBetweenSteps(
+  expectation: Expectation,
+  moments: ReadonlyMap<string, number>,
+  { series, steps = [], afterMs }: Observations,
+): Series | undefined {
+  const { to, from = to } = expectation;
+  const fromMs = moments.get(from);
+  const toMs = moments.get(to) ?? steps.findLast(({ name }) => name === to)?.endedMs;
+  if (fromMs === undefined || toMs === undefined) {
+    return undefined;
+  }
+  const whole = series?.(expectation);
+  // A condition may have been true before the step that precedes it.
+  const inOrder = (step: string, atMs: number) => Math.max(atMs, (afterMs?.get(step) ?? 0) - 1);
+  return whole && between(whole, inOrder(from, fromMs), Math.max(inOrder(from, fromMs), inOrder(to, toMs)));
+}
+
+/** @returns undefined for a measure that is not taken from a series */
+function measureSeries(expectation: Expectation, series: Series | undefined, { listed }: Observations) {
+  const { measure, level = 0, count } = expectation;
+  if (series === undefined) {
+    return undefined;
+  }
+  if (measure === 'timeAtOrBelow') {
+    return timeAtOrBelowMs(series, level);
+  }
+  if (measure === 'least' || measure === 'most') {
+    const extreme = extremeOf(series, measure);
+    if (extreme === undefined) throw new Error('the metric could not be read between the steps');
+    return extreme;
+  }
+  if (count === undefined) {
+    return undefined;
+  }
+  const last = listed?.(expectation) ?? series.at(-1)?.[1] ?? 0;
+  if (last instanceof Error) throw last;
+  return measure === 'increase' ? last - (valueAt(series, 0) ?? 0) : last;
 }
 
 /** A condition may have been true before its step. It has then taken no time, but a period still lies between the steps. */
@@ -141,7 +187,8 @@ function measureBetween(expectation: Expectation, fromMs: number, toMs: number, 
   return latencyMs;
 }
 
-export const isTime = (measure: Expectation['measure']): boolean => ['time', 'writeGap', 'latency'].includes(measure);
+export const isTime = (measure: Expectation['measure']): boolean =>
+  ['time', 'writeGap', 'latency', 'timeAtOrBelow'].includes(measure);
 
 export function formatMeasured(measure: Expectation['measure'], value: number): string {
   if (isTime(measure)) return formatDuration(value);

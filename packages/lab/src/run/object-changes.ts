@@ -3,7 +3,7 @@ import type { ApiClient } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { ownValue } from '@wherry/formats';
 import { WatchHistory } from '../checks/watch-history.ts';
-import { allSteps, type Step } from '../experiments/experiment.ts';
+import { allSteps, type Experiment, type Step } from '../experiments/experiment.ts';
 import { kindOf, type StoreHistory, type Write } from '../models/history/store-history.ts';
 import { type ObjectChange, objectQuery } from '../steps/object-query.ts';
 import { type InvariantChecker, NAMESPACE } from './invariant-checker.ts';
@@ -30,9 +30,13 @@ export class ObjectChanges {
     this.#watches = new Map(Object.entries({ pods, nodes, replicasets }));
   }
 
-  /** Watches the built-in resources of the steps whose time is measured or told, and `more`. */
-  async start(steps: readonly Step[], more: readonly string[] = []): Promise<void> {
-    const plurals = this.#sources.models === undefined ? allSteps(steps).flatMap(datedResources) : [];
+  /** Watches the built-in resources of the steps whose time is measured or told, those of counts, and `more`. */
+  async start({ steps, expect }: Pick<Experiment, 'steps' | 'expect'>, more: readonly string[] = []): Promise<void> {
+    const needed = [
+      ...allSteps(steps).flatMap(datedResources),
+      ...expect.flatMap(({ count }) => count?.resource ?? []),
+    ];
+    const plurals = this.#sources.models === undefined ? needed : [];
     for (const plural of [...plurals, ...more]) {
       const resource = ownValue<Resource>(resources, plural);
       if (resource === undefined || this.#watches.has(plural)) {

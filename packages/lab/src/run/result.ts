@@ -1,3 +1,4 @@
+import type { ValueCurve } from '../counts/series.ts';
 import type { ClusterFailures, Expectation, Incident, StepPhase } from '../experiments/experiment.ts';
 import type { ParameterValues } from '../experiments/parameters.ts';
 import type { TimePart } from '../explain/chain.ts';
@@ -179,8 +180,10 @@ export interface ExpectationResult {
   readonly observedMs?: number;
   /** Where a time or a gap between writes went, in order. Absent in old records. */
   readonly parts?: readonly TimePart[];
-  /** An error rate in percent, or what a metric showed. */
+  /** An error rate in percent, a count, or what a metric showed. */
   readonly observed?: number;
+  /** A count between two steps, or a metric that was read between them. */
+  readonly curve?: ValueCurve;
   /** Set if there is no value. Absent in old records. */
   readonly absence?: Absence;
   /** Why nothing was measured although both steps completed. */

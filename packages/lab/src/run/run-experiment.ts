@@ -1,9 +1,11 @@
 import { resources } from '@wherry/api';
 import { ApiClient, readBody, type Transport, unlessNotFound, withTimeout } from '@wherry/client';
 import type { FailureMode } from '@wherry/daemon';
-import { messageOf, withoutUndefined } from '@wherry/formats';
+import { withoutUndefined } from '@wherry/formats';
 import type { RequestOutcome } from '../clients/tally.ts';
 import type { DaemonState, Member } from '../cluster/lab-cluster.ts';
+import { Gauges } from '../counts/gauges.ts';
+import { DEFAULT_DAEMON } from '../counts/metrics.ts';
 import { allSteps, awaitsConvergence, type Experiment, hasLimits, type Step } from '../experiments/experiment.ts';
 import { AbsenceObserver } from '../facts/absences.ts';
 import { allObservations, type Exit, factsOf } from '../facts/facts.ts';
@@ -18,11 +20,10 @@ import { removeLeftovers } from '../steps/leftovers.ts';
 import { pollUntil } from '../steps/polling.ts';
 import { reportWaits } from '../steps/report-waits.ts';
 import { CurveSampler } from './curves.ts';
-import { DEFAULT_DAEMON, evaluateRun, periodOf, runVerdict } from './evaluate.ts';
+import { evaluateRun, periodOf, runVerdict } from './evaluate.ts';
 import { ownExits } from './exits.ts';
 import { explainRun } from './explain-run.ts';
 import { InvariantChecker, NAMESPACE } from './invariant-checker.ts';
-import type { Scrape } from './metrics.ts';
 import { ObjectChanges } from './object-changes.ts';
 import { commandOutages } from './outages.ts';
 import { Recorder } from './recorder.ts';
@@ -91,8 +92,7 @@ class Run {
   readonly #absences: AbsenceObserver;
   /** The daemons at the start. */
   #members: readonly Member[] = [];
-  /** By `daemon@step`. */
-  readonly #scrapes = new Map<string, Scrape>();
+  readonly #gauges: Gauges;
   readonly #steps: StepResult[] = [];
   /** Without the steps of an outside script. */
   readonly #played: PlayedStep[] = [];
@@ -128,6 +128,13 @@ class Run {
     this.#checker = new InvariantChecker(cluster, transport, clock, circumstances);
     this.#recorder = new Recorder(cluster);
     this.#changes = new ObjectChanges(this.#checker, client, clock);
+    this.#gauges = new Gauges(experiment.expect, {
+      clock,
+      client,
+      labNamespace: NAMESPACE,
+      changesOf: (plural) => this.#changes.of([plural]) ?? [],
+      scrape: (daemon) => this.#scrape(daemon),
+    });
     this.#runner = new StepRunner({
       ...options,
       client,
@@ -139,7 +146,7 @@ class Run {
       events: () => this.#recorder.logged(),
       observations,
       observed: (fromMs) => this.#observedFrom(fromMs),
-      onMoment: (name) => this.#scrapeAt(name),
+      onMoment: (step) => this.#gauges.readAt(step),
       onStep: (result, step) => this.#recordStep(result, step),
     });
   }
@@ -163,6 +170,7 @@ class Run {
       const sampler = this.#newSampler();
       const sampling = sampler?.run(ended.signal);
       await this.#runner.run(this.#experiment.steps);
+      await this.#gauges.stop();
       await this.#options.outside?.run((step) => this.#recordStep(step));
       await during('end the faults', this.#runner.stopAll());
       const what = 'writes are acknowledged again';
@@ -183,6 +191,7 @@ class Run {
       ended.abort();
       await this.#checker.stopLoad();
       await this.#checker.watchers.stop();
+      await this.#gauges.stop();
       await this.#changes.stop();
       this.#checker.models?.stop();
       await during('end the faults', this.#runner.stopAll());
@@ -211,7 +220,7 @@ class Run {
   async #warmUp(): Promise<void> {
     await this.#checker.start();
     // Upstream's programs log no waits, but their Leases show some.
-    await this.#changes.start(this.#experiment.steps, this.#options.isOfficial ? ['leases'] : []);
+    await this.#changes.start(this.#experiment, this.#options.isOfficial ? ['leases'] : []);
     this.#members = await this.#options.cluster.members();
     await this.#until(async () => this.#checker.writer.acknowledged >= WARM_WRITES || 'no writes yet', READY_MS_MAX);
   }
@@ -270,7 +279,9 @@ class Run {
       afterMs: this.#runner.afterMs,
       longestPauseMs: (fromMs, toMs) => writer.longestGapMs(fromMs, toMs),
       requests: (step) => this.#requestsOf(step),
-      scrape: (daemon, step) => this.#scrapes.get(`${daemon}@${step}`) ?? new Error(`${daemon} was not read`),
+      scrape: (daemon, step) => this.#gauges.scrapeAt(daemon, step),
+      series: (expectation) => this.#gauges.seriesOf(expectation),
+      listed: (expectation) => this.#gauges.listedFor(expectation),
       invariants: await this.#checker.invariants({
         startedMs,
         events,
@@ -355,17 +366,6 @@ class Run {
       clientWaits: [...clients.values()].flatMap(({ tally }) => [...tally.decidingWaits]),
       isOfficial: this.#options.isOfficial ?? false,
     });
-  }
-
-  /** Reads the metrics that expectations need at this step. A failure fails those expectations, not the step. */
-  async #scrapeAt(step: string): Promise<void> {
-    const needed = this.#experiment.expect.filter(
-      ({ metric, from, to }) => metric !== undefined && [from, to].includes(step),
-    );
-    for (const daemon of new Set(needed.map((each) => each.daemon ?? DEFAULT_DAEMON))) {
-      const failed = (error: unknown) => new Error(`cannot read the metrics of ${daemon}: ${messageOf(error)}`);
-      this.#scrapes.set(`${daemon}@${step}`, await this.#scrape(daemon).catch(failed));
-    }
   }
 
   async #scrape(target: string): Promise<string> {

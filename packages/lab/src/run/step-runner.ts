@@ -63,7 +63,7 @@ export interface StepOptions
   readonly profile: 'upstream' | 'fast';
   readonly signal: AbortSignal;
   /** Awaited when a named step has completed, or before it if it is a fault. */
-  readonly onMoment?: (name: string) => Promise<void>;
+  readonly onMoment?: (step: Step) => Promise<void>;
   /** Called before each step, which waits if it gets a promise. */
   readonly beforeStep?: (step: Step) => Promise<void> | undefined;
   /** Called when a `clients` step begins. */
@@ -143,10 +143,10 @@ export class StepRunner {
       let momentMs: number | undefined;
       pace?.quicken();
       try {
-        if (step.as !== undefined && step.kind === 'fault') await onMoment?.(step.as);
+        if (step.as !== undefined && step.kind === 'fault') await onMoment?.(step);
         momentMs = await reportWaits(describeStep(step), this.#perform(step, attempt), this.#options);
         if (step.as !== undefined) this.#noteMoment(step.as, step, momentMs ?? clock.now(), overMs);
-        if (step.as !== undefined && step.kind !== 'fault') await onMoment?.(step.as);
+        if (step.as !== undefined && step.kind !== 'fault') await onMoment?.(step);
       } catch (error) {
         signal.throwIfAborted();
         problem = messageOf(error);

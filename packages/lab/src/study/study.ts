@@ -1,4 +1,6 @@
 // The record of a study: an experiment that was run with several values and seeds.
+import { withoutUndefined } from '@wherry/formats';
+import type { ValueCurve } from '../counts/series.ts';
 import type { Expectation, Experiment } from '../experiments/experiment.ts';
 import type { ParameterValues } from '../experiments/parameters.ts';
 import type { TimePart } from '../explain/chain.ts';
@@ -51,6 +53,8 @@ export interface Measurement {
   /** The names of its steps. Absent in old records; the value of a metric has no `from`. */
   readonly from?: string;
   readonly to?: string;
+  /** The resource that it counts, or its metric. */
+  readonly of?: string;
 }
 
 export interface StudyRun {
@@ -67,6 +71,8 @@ export interface StudyRun {
   readonly absences?: readonly (Absence | null)[];
   /** For each time among them, where it went, with each reason once. */
   readonly parts?: readonly (readonly TimePart[] | null)[];
+  /** For each of them, its values over time. Absent if none has any. */
+  readonly curves?: readonly (ValueCurve | null)[];
   readonly facts: readonly string[];
   /** See `RunResult`. Such a run does not show that a fact is absent. */
   readonly endedAt?: string;
@@ -101,13 +107,13 @@ const PROBLEM_CHARACTERS_MAX = 500;
 /** A name that a parameter or an earlier expectation has too gets a number, as in `outage (2)`. */
 export function measurementsOf({ expect, parameters = {} }: Pick<Experiment, 'expect' | 'parameters'>): Measurement[] {
   const taken = new Set([...Object.keys(parameters), 'seed', 'verdict']);
-  return expect.map(({ what, measure, from, to }) => {
+  return expect.map(({ what, measure, from, to, count, metric }) => {
     let name = what;
     for (let number = 2; taken.has(name); number++) {
       name = `${what} (${number})`;
     }
     taken.add(name);
-    return { name, unit: unitOf(measure), ...(from !== undefined && { from }), to };
+    return { name, unit: unitOf(measure), to, ...withoutUndefined({ from, of: count?.resource ?? metric }) };
   });
 }
 
@@ -131,6 +137,7 @@ export function outcomeOf(result: RunSummary): Outcome {
     measured,
     absences: expectations.map(({ absence }) => absence ?? null),
     parts: expectations.map(({ parts }) => (parts === undefined ? null : partsByReason(parts))),
+    ...(expectations.some(({ curve }) => curve) && { curves: expectations.map(({ curve }) => curve ?? null) }),
     facts: facts?.observed ?? [],
     ...(endedAt !== undefined && { endedAt }),
     ...(trace !== undefined && { trace }),

@@ -110,10 +110,19 @@ export function studyRows(study: Study, name: string): readonly object[] {
   return study.runs.map((each) => {
     const { facts, problem, trace, run, command } = each;
     const columns = cellsOf(study, each).map((cell, index) => [names[index], cell]);
-    const parts = Object.fromEntries(
-      study.measurements.map((measurement, index) => [measurement.name, each.parts?.[index] ?? null]),
-    );
-    const more = Object.entries({ parts, facts, problem, trace, run, command, study: name });
+    const byName = <T>(all: readonly T[] = []) =>
+      Object.fromEntries(study.measurements.map((measurement, index) => [measurement.name, all[index] ?? null]));
+    const curves = each.curves && byName(each.curves.map((curve) => curve?.points));
+    const more = Object.entries({
+      parts: byName(each.parts),
+      curves,
+      facts,
+      problem,
+      trace,
+      run,
+      command,
+      study: name,
+    });
     return Object.fromEntries([...columns, ...more.filter(([key]) => !names.includes(key))]);
   });
 }

@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-export const sources = ['page.css', 'lanes.js', 'load.js', 'timeline.js', 'report.js'].map((name) =>
+export const sources = ['page.css', 'plot.css', 'lanes.js', 'load.js', 'timeline.js', 'report.js'].map((name) =>
   join(import.meta.dirname, '../../../lab/page', name),
 );
 
-const [css, ...scripts] = sources.map((path) => readFileSync(path, 'utf8'));
+const [pageCss, plotCss, ...scripts] = sources.map((path) => readFileSync(path, 'utf8'));
 
 /** `PageAssets` as JSON. */
-export const text = JSON.stringify({ css, scripts });
+export const text = JSON.stringify({ css: `${pageCss}${plotCss}`, scripts });

@@ -1,5 +1,8 @@
 import type { MetricQuery } from '../experiments/experiment.ts';
 
+/** Whose metrics an expectation reads unless it names a daemon. */
+export const DEFAULT_DAEMON = 'apiserver';
+
 /** A daemon's metrics in Prometheus' text format, or why they could not be read. */
 export type Scrape = string | Error;
 

@@ -1,0 +1,15 @@
+import { type RunResult, readExperiment } from '@wherry/lab';
+import { textFiles } from '../commands/text-files.ts';
+import { simulate } from '../lab/simulate.ts';
+
+/** Simulates an experiment file with the seed 1. */
+export function play(
+  file: string,
+  values: Readonly<Record<string, string>> = {},
+  files: Readonly<Record<string, string>> = {},
+): Promise<RunResult> {
+  const { signal } = new AbortController();
+  const options = { seed: 1, profile: 'upstream', command: '', node: '', signal, onStep() {} } as const;
+  const experiment = readExperiment('test', file, true, values);
+  return simulate(experiment, { ...options, nextTurn: setImmediate, files: textFiles(files) });
+}
