@@ -37,7 +37,8 @@ for (const timesCase of cases) {
 
 async function recordMissingRuns(): Promise<void> {
   const programs = await officialFolder();
-  await ensurePackages(['containerd', 'containernetworking-plugins']);
+  // Without busybox the sample image has no shell.
+  await ensurePackages(['busybox-static', 'containerd', 'containernetworking-plugins']);
   if (flags.again) {
     for (const timesCase of cases) {
       writeRuns(timesCase, []);
