@@ -65,6 +65,7 @@ export {
 export { pollUntil } from './poll/poll-until.ts';
 export { ownSlice } from './publish/endpoint-plan.ts';
 export { EndpointPublisher } from './publish/endpoint-publisher.ts';
+export { awaitedAfter } from './queue/awaited.ts';
 export { QueueMetrics } from './queue/queue-metrics.ts';
 export { type Outcome, runWorkers, TerminalError, type WorkersOptions } from './queue/run-workers.ts';
 export { type BackoffLimits, WorkQueue } from './queue/work-queue.ts';

@@ -106,6 +106,7 @@ export {
 export { RepeatLimit } from './logging/repeat-limit.ts';
 export { textLine } from './logging/text-line.ts';
 export {
+  type Awaited,
   Countdowns,
   logWait,
   logWaitFromNow,

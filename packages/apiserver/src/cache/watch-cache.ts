@@ -279,7 +279,12 @@ export class WatchCache {
         );
         const ms = step === 'reinitialize' ? REINITIALIZE_PAUSE_MS : RESTART_PAUSE_MS;
         if (step === 'reinitialize')
-          logWaitFromNow(logger, { kind: 'retry', reason: 'the watch cache waited to list the store again', ms });
+          logWaitFromNow(logger, {
+            kind: 'retry',
+            awaits: 'store',
+            reason: 'the watch cache waited to list the store again',
+            ms,
+          });
         await pause(clock, ms, signal);
       }
     }

@@ -12,7 +12,8 @@ import { createIfMissing, createOrChange } from './loopback-writes.ts';
 const LEASE_SECONDS = 15;
 const RENEW_EVERY_MS = 10_000;
 const NEXT_CHECK = {
-  kind: 'retry',
+  kind: 'period',
+  awaits: 'store',
   reason: 'until the next check of the endpoints of the API servers',
   ms: RENEW_EVERY_MS,
   key: 'default/kubernetes',

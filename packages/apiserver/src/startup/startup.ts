@@ -157,6 +157,7 @@ async function retry(
       if (warning !== undefined && !signal.aborted) logger.warn({ err: error }, warning);
       logWaitFromNow(logger, {
         kind: 'retry',
+        awaits: 'store',
         reason: 'the API server waited to repeat a step of its start',
         ms: pauseMs,
       });

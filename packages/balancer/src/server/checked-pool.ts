@@ -87,6 +87,7 @@ function logChange(logger: Logger, { health }: Backend, ms: number): void {
   const isReady = health.state === 'ready';
   logWait(logger, {
     kind: isReady ? 'retry' : 'silence',
+    awaits: 'api',
     reason: `until the balancer's checks found an API server ${isReady ? 'ready' : 'failing'}`,
     setting: isReady ? '--healthy-threshold' : '--health-check-timeout × --unhealthy-threshold',
     ms,

@@ -17,6 +17,7 @@ export function logRetry(logger: Logger, error: unknown, waitMs: number): void {
   logger.warn({ err: error }, 'Unable to write event (may retry after sleeping)');
   logWaitFromNow(logger, {
     kind: 'retry',
+    awaits: 'api',
     reason: 'an event waited to be written again',
     ms: waitMs,
     controller: 'events',

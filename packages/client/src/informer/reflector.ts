@@ -118,7 +118,8 @@ function logWaits<T extends ApiObject>(
   const watches = resource.resource;
   const hungMs = unansweredMs(ending);
   logWait(logger, { kind: 'timeout', reason: 'a watch had no answer until it timed out', ms: hungMs, watches });
-  logWaitFromNow(logger, { kind: 'retry', reason: 'a watch backed off before it tried again', ms: waitMs, watches });
+  const reason = 'a watch backed off before it tried again';
+  logWaitFromNow(logger, { kind: 'retry', awaits: 'api', reason, ms: waitMs, watches });
 }
 
 /** How far an attempt has come. */

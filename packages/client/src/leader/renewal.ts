@@ -18,6 +18,7 @@ export interface HeldLease {
 
 const NEXT_RENEWAL = {
   kind: 'silence',
+  awaits: 'api',
   reason: 'until the next renewal of the Lease',
   setting: '--leader-elect-retry-period',
 } as const;

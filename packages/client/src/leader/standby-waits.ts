@@ -3,6 +3,7 @@ import { type Clock, Countdowns, type Logger, logWait, logWaitFromNow, type Wait
 
 const RUNS_OUT = {
   kind: 'silence',
+  awaits: 'peer',
   reason: "the leader's Lease was not renewed",
   setting: '--leader-elect-lease-duration',
   countdown: { beside: 'daemon', outcome: 'may take the Lease' },
@@ -15,6 +16,7 @@ const NEXT_ATTEMPT = {
 const LAST_RENEWAL = {
   ...NEXT_ATTEMPT,
   kind: 'silence',
+  awaits: 'peer',
   reason: "until the standby read the leader's last renewal",
 } as const;
 const UNANSWERED = {
@@ -67,7 +69,7 @@ export class StandbyWaits {
     }
     if (hasFailed) {
       logWait(this.#logger, { ...UNANSWERED, ms: nowMs - this.#attemptMs });
-      logWaitFromNow(this.#logger, { ...NEXT_ATTEMPT, kind: 'retry', ms: pauseMs });
+      logWaitFromNow(this.#logger, { ...NEXT_ATTEMPT, kind: 'retry', awaits: 'api', ms: pauseMs });
     }
     this.#hold = hold;
     this.#pausedMs = hasFailed ? 0 : pauseMs;

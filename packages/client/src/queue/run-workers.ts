@@ -1,5 +1,6 @@
 import { StatusError } from '@wherry/api';
 import { type Clock, type Logger, logWaitFromNow, type Scope, type WaitName } from '@wherry/daemon';
+import { awaitedAfter } from './awaited.ts';
 import type { QueueMetrics } from './queue-metrics.ts';
 import type { WorkQueue } from './work-queue.ts';
 
@@ -85,7 +86,8 @@ async function processKey(options: WorkersOptions, key: string, signal: AbortSig
     }
     const waitMs = queue.addRateLimited(key);
     const reason = 'a controller backed off after a failure';
-    logWaitFromNow(logger, { kind: 'retry', reason, ms: waitMs, controller: name, key });
+    const awaits = awaitedAfter(error, key.split('/')[0]);
+    logWaitFromNow(logger, { kind: 'retry', awaits, reason, ms: waitMs, controller: name, key });
     // Conflict and NotFound are routine with optimistic concurrency and lagging caches.
     const isRoutine = error instanceof StatusError && (error.code === 409 || error.code === 404);
     const fields = { controller: name, key, err: error, waitMs };

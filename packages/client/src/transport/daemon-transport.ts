@@ -6,6 +6,7 @@ import { isBroken, type Transport } from './transport.ts';
 
 const BROKEN_RETRY = {
   kind: 'retry',
+  awaits: 'api',
   reason: 'a read waited to be sent again after its connection broke',
   ms: 1_000,
 } as const;

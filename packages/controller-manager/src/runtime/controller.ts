@@ -96,7 +96,12 @@ const LOGGED_INPUTS_MAX = 100;
 const LOGGED_CAUSES_MAX = 8;
 /** A reconcile that takes longer is logged as a wait. */
 const SLOW_MS = 500;
-const SLOW_REQUESTS = { kind: 'timeout', reason: 'a controller waited for the answers to its requests' } as const;
+const SLOW_REQUESTS = {
+  kind: 'timeout',
+  awaits: 'api',
+  reason: 'a controller waited for the answers to its requests',
+} as const;
+const FIRST_LISTS = { kind: 'timeout', awaits: 'api', reason: 'the controller waited for its first lists' } as const;
 const START_INTERVAL = {
   kind: 'queue',
   reason: 'the controller waited for its turn to start',
@@ -180,7 +185,9 @@ export class Controller {
       logWaitFromNow(this.logger, { ...START_INTERVAL, ms: delayMs, controller: this.name });
       await clock.sleep(delayMs, signal);
     }
+    const askedMs = clock.monotonicMs();
     await Promise.all(informers.map((informer) => informer.synced(signal)));
+    logWait(this.logger, { ...FIRST_LISTS, ms: clock.monotonicMs() - askedMs, controller: this.name });
     this.#startedMs ??= clock.monotonicMs();
   }
 

@@ -40,7 +40,7 @@ export class NodeWaits {
     const grace = this.#grace(name, probedMs);
     if (hasReported) {
       // The grace period began only at the check that saw the last heartbeat.
-      this.monitorWrote(name, probedMs, []);
+      logWait(this.#logger, { ...this.#period(name, probedMs), kind: 'silence', awaits: 'node' });
       logWait(this.#logger, grace);
       return;
     }
@@ -55,16 +55,8 @@ export class NodeWaits {
    * @param read the objects that have decided that
    */
   monitorWrote(name: string, monitoredMs: number, read: readonly Stored[]): void {
-    logWait(this.#logger, {
-      kind: 'period',
-      reason: 'until the next check of the nodes',
-      setting: '--node-monitor-period',
-      ms: this.#options.nodeMonitorPeriodMs,
-      leftMs: monitoredMs - this.#clock.monotonicMs(),
-      controller: this.#name,
-      key: name,
-      causes: read.slice(0, CAUSES_MAX).map(({ metadata }) => metadata.resourceVersion),
-    });
+    const causes = read.slice(0, CAUSES_MAX).map(({ metadata }) => metadata.resourceVersion);
+    logWait(this.#logger, { ...this.#period(name, monitoredMs), causes });
   }
 
   /** @param isAllowed whether the zone's rate lets the node have its NoExecute taint now */
@@ -91,10 +83,23 @@ export class NodeWaits {
     this.#countdowns.stop(name);
   }
 
+  #period(name: string, monitoredMs: number): Wait {
+    return {
+      kind: 'period',
+      reason: 'until the next check of the nodes',
+      setting: '--node-monitor-period',
+      ms: this.#options.nodeMonitorPeriodMs,
+      leftMs: monitoredMs - this.#clock.monotonicMs(),
+      controller: this.#name,
+      key: name,
+    };
+  }
+
   #grace(name: string, probedMs: number): Wait & { readonly leftMs: number } {
     const ms = this.#options.nodeMonitorGracePeriodMs;
     return {
       kind: 'silence',
+      awaits: 'node',
       reason: "the node's Lease was not renewed",
       setting: '--node-monitor-grace-period',
       ms,

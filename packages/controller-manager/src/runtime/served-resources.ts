@@ -10,6 +10,7 @@ import { type DiscoveredResource, discover, isCollectable } from './discovery.ts
 const RESYNC_MS = 30_000;
 const NEXT_DISCOVERY = {
   kind: 'period',
+  awaits: ['customresourcedefinitions', 'apiservices'],
   reason: 'until the manager next looked for new kinds',
   ms: RESYNC_MS,
 } as const;

@@ -10,13 +10,27 @@ import type { Logger } from './logger.ts';
  * - `silence` starts with the last heartbeat, and a fault within it has stopped the next one.
  * - `period` lies between two checks, and what the second check finds has happened within it.
  * - `retry` follows a failure, and the next attempt succeeds if the obstacle has gone within it.
- * - `timeout` is that of a request, which does not end earlier when the obstacle goes.
+ * - `timeout` is that of one request. Unless it `awaits` something, it does not end earlier when the obstacle goes.
  * - `queue` holds up all work for as long as it lasts.
  */
 export type WaitKind = 'delay' | 'silence' | 'period' | 'retry' | 'timeout' | 'queue';
 
+/**
+ * What a wait is waiting for. The lab takes a fault or a write for its cause only if it names that.
+ * - `api`: an API server that answers this daemon.
+ * - `store`: a store that has a leader, and answers this daemon.
+ * - `network`: a path on which this daemon's packets arrive.
+ * - `runtime`: the container runtime of this node.
+ * - `node`: a heartbeat of the node that is its key.
+ * - `peer`: a sign of life from another daemon of its kind.
+ * - A list: a write to one of these objects, each as `resource/namespace/name`, or to any object below a shorter path.
+ */
+export type Awaited = 'api' | 'store' | 'network' | 'runtime' | 'node' | 'peer' | readonly string[];
+
 export interface WaitName {
   readonly kind: WaitKind;
+  /** Absent if it waits only for its own end. */
+  readonly awaits?: Awaited | undefined;
   /** What went on meanwhile, in the past tense: `the pod tolerated the taint`. */
   readonly reason: string;
   /** The flag or field that sets its length, if there is one. */

@@ -161,6 +161,7 @@ export class Endpoint {
     if (this.#nowMs - writtenMs >= RTO_MS_MIN) {
       this.#path.onWait({
         kind: 'timeout',
+        awaits: 'network',
         reason: 'TCP waited to retransmit a lost packet',
         ms: this.#nowMs - writtenMs,
       });
@@ -191,7 +192,8 @@ export class Endpoint {
   #timeOut(ms: number): void {
     // A server's timeout holds nobody up.
     if (this.#side === 'client') {
-      this.#path.onWait({ kind: 'timeout', reason: 'TCP waited for an acknowledgement until it gave up', ms });
+      const reason = 'TCP waited for an acknowledgement until it gave up';
+      this.#path.onWait({ kind: 'silence', awaits: 'network', reason, ms });
     }
     this.#fail('ETIMEDOUT');
   }

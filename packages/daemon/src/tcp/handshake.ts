@@ -93,7 +93,8 @@ export class Handshake {
   #end(result: SynAck | TcpError): void {
     this.cancel();
     const ms = this.#path.clock.monotonicMs() - this.#beganMs;
-    this.#path.onWait({ kind: 'timeout', reason: 'TCP waited to repeat the SYN of a new connection', ms });
+    const reason = 'TCP waited to repeat the SYN of a new connection';
+    this.#path.onWait({ kind: 'timeout', awaits: 'network', reason, ms });
     this.#onEnd(result);
   }
 }

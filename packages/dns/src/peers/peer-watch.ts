@@ -82,7 +82,7 @@ export class PeerWatch {
     const isGone = count >= FAILURES_MAX && (isRefused || nowMs - sinceMs >= silentMsMax);
     if (!isGone || signal.aborted) return;
     const reason = 'another name server did not answer';
-    logWait(this.#options.logger, { kind: 'silence', reason, ms: nowMs - sinceMs + PERIOD_MS, key });
+    logWait(this.#options.logger, { kind: 'silence', awaits: 'peer', reason, ms: nowMs - sinceMs + PERIOD_MS, key });
     await this.#remove(slice, signal);
   }
 

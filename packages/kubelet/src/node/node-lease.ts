@@ -30,7 +30,11 @@ const UNANSWERED = {
   reason: "a renewal of the node's Lease had no answer",
   setting: 'nodeStatusUpdateFrequency',
 } as const;
-const BACKED_OFF = { kind: 'retry', reason: "the kubelet backed off before it renewed the node's Lease" } as const;
+const BACKED_OFF = {
+  kind: 'retry',
+  awaits: 'api',
+  reason: "the kubelet backed off before it renewed the node's Lease",
+} as const;
 
 /** A write of the lease or of the node's status is given up after this time, so that one lost request costs no node. */
 export const heartbeatTimeoutMs = (statusCheckMs: number, leaseSeconds: number): number =>

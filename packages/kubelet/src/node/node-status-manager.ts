@@ -89,7 +89,7 @@ const IMAGES_WAIT_MS_MAX = 5_000;
 const IMAGES_READ_MS = 60_000;
 
 const NEXT_CHECK = {
-  kind: 'retry',
+  kind: 'period',
   reason: "until the kubelet's next check of the node's status",
   setting: 'nodeStatusUpdateFrequency',
 } as const;
@@ -100,7 +100,11 @@ const RUNTIME_CALL = {
   setting: 'runtimeRequestTimeout',
 } as const;
 const IMAGE_LIST = { kind: 'timeout', reason: "the node's status waited for the list of images" } as const;
-const NEXT_REGISTRATION = { kind: 'retry', reason: 'the kubelet backed off before it registered again' } as const;
+const NEXT_REGISTRATION = {
+  kind: 'retry',
+  awaits: 'api',
+  reason: 'the kubelet backed off before it registered again',
+} as const;
 
 export class NodeStatusManager {
   readonly #options: NodeStatusManagerOptions;
@@ -173,7 +177,8 @@ export class NodeStatusManager {
         await this.#report();
         const ready = getCondition(this.#conditions, 'Ready');
         if (ready?.status !== readyBefore?.status || ready?.message !== readyBefore?.message) {
-          this.#logWait({ ...NEXT_CHECK, ms: startedMs - endedMs, leftMs: startedMs - clock.monotonicMs() });
+          const awaits = failures > 0 ? 'api' : 'runtime';
+          this.#logWait({ ...NEXT_CHECK, awaits, ms: startedMs - endedMs, leftMs: startedMs - clock.monotonicMs() });
         }
         failures = 0;
       } catch (error) {

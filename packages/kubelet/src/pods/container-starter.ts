@@ -23,7 +23,7 @@ import { runHook } from './lifecycle-hooks.ts';
 import { podGraceSeconds } from './plan/termination.ts';
 import { orAborted, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { killContainer } from './pod-termination.ts';
-import { logPodWait, STARTING, startPodWait } from './pod-waits.ts';
+import { awaitedByPod, logPodWait, STARTING, startPodWait } from './pod-waits.ts';
 import { ERROR_BACKOFF_MS } from './queue/sync-pacing.ts';
 import { ensureResolvConf, writeHostsFile } from './sandbox.ts';
 import { logSyncError } from './sync-error.ts';
@@ -218,7 +218,8 @@ function creationFailed(
   if (!refused && !(error instanceof ContainerConfigError)) throw error;
   const reason = refused ? 'CreateContainerError' : 'CreateContainerConfigError';
   const retryMs = environment.pacing.afterError(ERROR_BACKOFF_MS);
-  logPodWait(state, environment, { ...NEXT_CREATION, ms: retryMs, leftMs: retryMs });
+  const awaits = refused ? 'runtime' : awaitedByPod(state, error);
+  logPodWait(state, environment, { ...NEXT_CREATION, awaits, ms: retryMs, leftMs: retryMs });
   return fail(state, container.name, { reason, message }, retryMs);
 }
 

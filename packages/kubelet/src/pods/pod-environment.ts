@@ -1,7 +1,7 @@
 // The dependencies of a pod worker, and the state that it keeps between two syncs.
 
 import type { BoundPod, PodStatus, Service } from '@wherry/api';
-import type { Clock, Logger } from '@wherry/daemon';
+import type { Awaited, Clock, Logger } from '@wherry/daemon';
 import type { PodEvents } from '../apiclient/pod-events.ts';
 import type { ClaimManager } from '../claims/claim-manager.ts';
 import type { ImagePuller } from '../images/image-puller.ts';
@@ -133,6 +133,8 @@ export interface PodState {
   /** Its volumes once they are set up. From then on a failed refresh does not block containers. */
   volumePaths: HostVolumes | undefined;
   volumeFailures: number;
+  /** What the latest of those failures has named. */
+  volumesAwait?: Awaited | undefined;
   /** The last volume failures were all VolumePending. */
   volumesPending: boolean;
   /** Failed attempts in a row to prepare its ResourceClaims. */

@@ -1,6 +1,9 @@
 // The log's record of what a pod has waited for on this node, and its wait for the PLEG.
-import { logWait, type Wait, type WaitName } from '@wherry/daemon';
+import { awaitedAfter } from '@wherry/client';
+import { type Awaited, logWait, type Wait, type WaitName } from '@wherry/daemon';
+import { ContainerConfigError } from '../podspec/container-config-error.ts';
 import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
+import { VolumeError } from '../volumes/plan/volume-payload.ts';
 import { orAborted, type PodEnvironment, type PodState } from './pod-environment.ts';
 
 type Host = Pick<PodEnvironment, 'clock' | 'logger'>;
@@ -14,6 +17,17 @@ const JUST_LISTED_MS = 100;
 
 export function logPodWait({ identity }: PodState, { logger }: Host, wait: Wait): void {
   logWait(logger, { ...wait, controller: 'kubelet', key: `${identity.namespace}/${identity.name}` });
+}
+
+/** What has to change before a pod's volume or container that failed with this error can be set up. */
+export function awaitedByPod(state: PodState, error: unknown): Awaited | undefined {
+  if (!(error instanceof VolumeError || error instanceof ContainerConfigError)) {
+    return awaitedAfter(error);
+  }
+  if (error.lacks !== undefined) {
+    return [`${error.lacks.resource}/${state.identity.namespace}/${error.lacks.name}`];
+  }
+  return error.cause === undefined ? undefined : awaitedByPod(state, error.cause);
 }
 
 /** @returns a function that logs the time since this call as a wait */

@@ -66,7 +66,8 @@ export class PeriodicRetries implements StatusRetries {
     if (nowMs > this.#nextSyncMs) {
       this.#nextSyncMs = nowMs + leftMs;
       const reason = "until the kubelet's next sync of its pods' statuses";
-      logWait(this.#logger, { kind, reason, ms: SYNC_PERIOD_MS, leftMs });
+      const awaits = kind === 'retry' ? 'api' : undefined;
+      logWait(this.#logger, { kind, awaits, reason, ms: SYNC_PERIOD_MS, leftMs });
     }
   }
 }

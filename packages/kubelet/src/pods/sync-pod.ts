@@ -56,7 +56,11 @@ const ACTIVE_DEADLINE = {
   reason: 'the pod was active until its deadline',
   setting: 'activeDeadlineSeconds',
 } as const;
-const NEXT_SANDBOX = { kind: 'retry', reason: "until the next attempt to create the pod's sandbox" } as const;
+const NEXT_SANDBOX = {
+  kind: 'retry',
+  awaits: 'runtime',
+  reason: "until the next attempt to create the pod's sandbox",
+} as const;
 
 export async function syncPod(
   state: PodState,

@@ -7,7 +7,7 @@ import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import { AttachLimitExceeded, VolumeInProgress, VolumePending } from '../volumes/plan/volume-payload.ts';
 import { volumeUse } from '../volumes/plan/volume-use.ts';
 import type { PodEnvironment, PodState } from './pod-environment.ts';
-import { logPodWait } from './pod-waits.ts';
+import { awaitedByPod, logPodWait } from './pod-waits.ts';
 import { logUnmountedVolumes, logVolumeFailure } from './sync-error.ts';
 
 export type VolumesSync =
@@ -44,7 +44,7 @@ export async function syncVolumes(
   const volumes = await setUpVolumes(state, pod, environment);
   if (volumes === undefined) {
     const ms = volumeRetryMs(state);
-    logPodWait(state, environment, { ...VOLUME_BACKOFF, ms, leftMs: ms });
+    logPodWait(state, environment, { ...VOLUME_BACKOFF, awaits: state.volumesAwait, ms, leftMs: ms });
     if (!pacing.isPrompt && !state.volumesPending) {
       state.volumeRetryAtMs = clock.monotonicMs() + ms;
     }
@@ -95,6 +95,7 @@ async function setUpVolumes(
   }
 
   state.volumesPending = failures.every((error) => error instanceof VolumePending);
+  state.volumesAwait = failures[0] && awaitedByPod(state, failures[0]);
   state.volumeFailures = failures.length === 0 ? 0 : state.volumeFailures + 1;
   if (state.volumePaths === undefined && hasWaitedForVolumes(state)) logUnmountedVolumes(logger, pod, ready);
   if (failures.length === 0) state.volumePaths = ready;

@@ -3,4 +3,11 @@
  */
 export class ContainerConfigError extends Error {
   override readonly name = 'ContainerConfigError';
+  /** The object in the pod's namespace that is missing. */
+  readonly lacks: { readonly resource: string; readonly name: string } | undefined;
+
+  constructor(message: string, options?: ErrorOptions & Partial<Pick<ContainerConfigError, 'lacks'>>) {
+    super(message, options);
+    this.lacks = options?.lacks;
+  }
 }

@@ -183,6 +183,11 @@ describe('containerEnvironment', () => {
       'environment variable key "empty" not found in file "f"',
     ],
   ])('reports the missing reference (%#)', (container, message) => {
-    expect(() => of(container)).toThrow(new ContainerConfigError(message));
+    expect(() => of(container)).toThrow(expect.objectContaining({ name: 'ContainerConfigError', message }));
+  });
+
+  it('names the object that is missing, for the record of the wait', () => {
+    const lacks = { resource: 'secrets', name: 'gone' };
+    expect(() => of({ envFrom: [{ secretRef: { name: 'gone' } }] })).toThrow(expect.objectContaining({ lacks }));
   });
 });

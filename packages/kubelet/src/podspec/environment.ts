@@ -53,7 +53,8 @@ const secrets: KeyedKind = {
 function referred({ kind, input }: KeyedKind, { name = '', optional }: ConfigMapEnvSource, inputs: EnvironmentInputs) {
   const object = inputs[input](name);
   if (object === undefined && optional !== true) {
-    throw new ContainerConfigError(`${kind.toLowerCase()} "${name}" not found`);
+    const lacks = { resource: `${kind.toLowerCase()}s`, name };
+    throw new ContainerConfigError(`${kind.toLowerCase()} "${name}" not found`, { lacks });
   }
   return object;
 }

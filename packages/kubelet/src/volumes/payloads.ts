@@ -46,14 +46,18 @@ function keyed(
 async function fromConfigMap(context: Context, name: string, source: Keyed): Promise<Payload> {
   const namespace = context.pod.metadata.namespace;
   const map = await context.sources.references.configMap(namespace, name, context.notOlderThanMs);
-  if (map === undefined && !source.optional) throw new VolumeError(`configmap "${name}" not found`);
+  if (map === undefined && !source.optional) {
+    throw new VolumeError(`configmap "${name}" not found`, { lacks: { resource: 'configmaps', name } });
+  }
   return map === undefined ? new Map() : configMapPayload(map, { what: 'config', ...source });
 }
 
 async function fromSecret(context: Context, name: string, source: Keyed): Promise<Payload> {
   const namespace = context.pod.metadata.namespace;
   const secret = await context.sources.references.secret(namespace, name, context.notOlderThanMs);
-  if (secret === undefined && !source.optional) throw new VolumeError(`secret "${name}" not found`);
+  if (secret === undefined && !source.optional) {
+    throw new VolumeError(`secret "${name}" not found`, { lacks: { resource: 'secrets', name } });
+  }
   return secret === undefined ? new Map() : secretPayload(secret, { what: 'secret', ...source });
 }
 

@@ -58,7 +58,7 @@ export const clusterControllerWaits: readonly UpstreamWait[] = [
     name: 'controller-cache-poll',
     source: 'staging/src/k8s.io/client-go/tools/cache/shared_informer.go, syncedPollPeriod',
     length: '100 ms',
-    reasons: [],
+    reasons: ['the controller waited for its first lists'],
     check: {
       kind: 'differs',
       why: "Wherry's controllers start as soon as their caches are filled, which is up to 0.1 s sooner.",

@@ -11,7 +11,7 @@ import {
   StatusError,
   type Stored,
 } from '@wherry/api';
-import { type ApiClient, logPlan, type PlanRecord, type SeriesRecorder } from '@wherry/client';
+import { type ApiClient, awaitedAfter, logPlan, type PlanRecord, type SeriesRecorder } from '@wherry/client';
 import { type Clock, type Logger, logWait } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -100,7 +100,7 @@ export class Binder {
       const level = isNotFound(error) || isConflict(error) ? 'debug' : 'warn';
       logger[level]({ err: error, pod: info.key, node: nodeName }, 'Error scheduling pod; retrying');
       queue.failed(queued, clock.monotonicMs());
-      if (queue.isQueued(queued)) logBackoff(logger, queued);
+      if (queue.isQueued(queued)) logBackoff(logger, queued, awaitedAfter(error));
       metrics.attempted(info.schedulerName, 'error', clock.monotonicMs() - attempt.startMs);
       // A nomination that stayed would send the pod to the same node again.
       failures.report(info, 'SchedulerError', messageOf(error), [], '');

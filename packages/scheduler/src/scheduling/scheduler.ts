@@ -250,7 +250,7 @@ export class Scheduler {
       queue.refused(queued, attempt.plugins, clock.monotonicMs());
     } else {
       queue.failed(queued, clock.monotonicMs());
-      logBackoff(logger, queued);
+      logBackoff(logger, queued, ['nodes']);
     }
     const onPoint = metrics.timePoints(info.schedulerName);
     const preemption = preempt();

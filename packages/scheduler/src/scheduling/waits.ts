@@ -1,5 +1,5 @@
 // The names of the waits in the scheduler's queue.
-import { type Logger, logWait, logWaitFromNow } from '@wherry/daemon';
+import { type Awaited, type Logger, logWait, logWaitFromNow } from '@wherry/daemon';
 import type { QueuedPod } from '../queue/scheduling-queue.ts';
 
 const BACKOFF = {
@@ -14,8 +14,8 @@ const UNSCHEDULABLE = {
 } as const;
 
 /** Call it when the back-off has just begun. */
-export function logBackoff(logger: Logger, { info, sinceMs, backoffUntilMs }: QueuedPod): void {
-  logWaitFromNow(logger, { ...BACKOFF, ms: backoffUntilMs - sinceMs, controller: 'scheduler', key: info.key });
+export function logBackoff(logger: Logger, { info, sinceMs, backoffUntilMs }: QueuedPod, awaits?: Awaited): void {
+  logWaitFromNow(logger, { ...BACKOFF, awaits, ms: backoffUntilMs - sinceMs, controller: 'scheduler', key: info.key });
 }
 
 /** Call it when the pod has found a node. Most timeouts change nothing, and are not logged. */

@@ -96,6 +96,7 @@ export class Liveness {
     const ms = this.#silentTicks * TICK_MS;
     logWait(this.#parts.logger, {
       kind: 'silence',
+      awaits: 'store',
       reason: 'a connection to the store was silent until it timed out',
       ms,
     });

@@ -66,7 +66,8 @@ export class Subchannel {
       if (failures > 0) {
         logger.info({ endpoint }, 'store endpoint is usable again');
         const reason = 'the API server backed off before it reconnected to the store';
-        logWait(logger, { kind: 'retry', reason, ms: paused.ms, leftMs: paused.untilMs - clock.monotonicMs() });
+        const leftMs = paused.untilMs - clock.monotonicMs();
+        logWait(logger, { kind: 'retry', awaits: 'store', reason, ms: paused.ms, leftMs });
       }
       failures = 0;
       if (signal.aborted) this.#ready.close(signal.reason);

@@ -3,7 +3,7 @@ import { isVoter, type RaftState } from '../raft/state.ts';
 import { NO_MEMBER } from '../raft/types.ts';
 import type { ReplicaOptions } from './options.ts';
 
-const SETTING = '--election-timeout';
+const TIMEOUT = { awaits: 'peer', setting: '--election-timeout' } as const;
 
 /** Logs a member's election timeouts and votes. One that campaigns in vain all day logs only its first timeout. */
 export class ElectionLog {
@@ -33,7 +33,7 @@ export class ElectionLog {
     if (state.leader === NO_MEMBER) {
       this.#repeated = { ms, atMs };
     } else {
-      logWait(this.#logger, { kind: 'silence', reason: 'a member heard no Raft leader', setting: SETTING, ms });
+      logWait(this.#logger, { ...TIMEOUT, kind: 'silence', reason: 'a member heard no Raft leader', ms });
     }
   }
 
@@ -41,7 +41,7 @@ export class ElectionLog {
     if (this.#ledInTerm === term && role !== 'leader') {
       // The check before the one that fails may still have counted an answer.
       const ms = 2 * this.#options.electionMs;
-      logWait(this.#logger, { kind: 'silence', reason: 'the Raft leader heard no quorum', setting: SETTING, ms });
+      logWait(this.#logger, { ...TIMEOUT, kind: 'silence', reason: 'the Raft leader heard no quorum', ms });
     }
     this.#ledInTerm = role === 'leader' ? term : undefined;
 
@@ -67,6 +67,6 @@ export class ElectionLog {
     const { ms, atMs } = this.#repeated;
     this.#repeated = undefined;
     const leftMs = atMs - this.#clock.monotonicMs();
-    logWait(this.#logger, { kind: 'retry', reason: 'a member waited to campaign', setting: SETTING, ms, leftMs });
+    logWait(this.#logger, { ...TIMEOUT, kind: 'retry', reason: 'a member waited to campaign', ms, leftMs });
   }
 }

@@ -403,7 +403,13 @@ export class Replica {
     // An API server renews its key by giving it a new lease, and leaves the old one empty.
     const [key] = ms <= LOGGED_TTL_MS_MAX ? leases.keysOf(id) : [];
     if (key === undefined) return;
-    logWait(this.#parts.logger, { kind: 'silence', reason: 'a lease in the store was not renewed', ms, key });
+    logWait(this.#parts.logger, {
+      kind: 'silence',
+      awaits: 'api',
+      reason: 'a lease in the store was not renewed',
+      ms,
+      key,
+    });
   }
 
   #takeSnapshot(): void {

@@ -89,7 +89,8 @@ export class SyncQueue {
       if (!signal.aborted) {
         const { logger } = this.#options;
         logger.warn({ podUid: uid, err: error, waitMs: afterMs }, 'Error syncing pod, skipping');
-        logWaitFromNow(logger, { kind: 'retry', reason: 'the kubelet backed off after a failed sync', ms: afterMs });
+        const reason = 'the kubelet backed off after a failed sync';
+        logWaitFromNow(logger, { kind: 'retry', awaits: 'runtime', reason, ms: afterMs });
       }
     } finally {
       this.#running--;

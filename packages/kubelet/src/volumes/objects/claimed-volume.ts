@@ -31,12 +31,13 @@ export async function claimedVolume(
   const name = claimNameOf(pod, volume);
   if (name === undefined) return undefined;
   const { namespace } = pod.metadata;
-  const failed = (reason: string) => new VolumeError(`error processing PVC ${namespace}/${name}: ${reason}`);
+  const lacks = { resource: 'persistentvolumeclaims', name };
+  const failed = (reason: string) => new VolumeError(`error processing PVC ${namespace}/${name}: ${reason}`, { lacks });
   const claim = await objects.claim(namespace, name, notOlderThanMs);
   if (claim === undefined) {
     const missing = failed(`failed to fetch PVC from API server: persistentvolumeclaims "${name}" not found`);
     // An ephemeral volume's claim is created after its pod.
-    throw volume.ephemeral === undefined ? missing : new VolumePending(missing.message);
+    throw volume.ephemeral === undefined ? missing : new VolumePending(missing.message, { lacks });
   }
   const foreign = volume.ephemeral === undefined ? undefined : foreignClaimProblem(pod, claim);
   if (foreign !== undefined) throw failed(foreign);
@@ -44,7 +45,7 @@ export async function claimedVolume(
   const isProtected = claim.metadata.finalizers?.includes('kubernetes.io/pvc-protection') === true;
   if (claim.metadata.deletionTimestamp !== undefined && !isProtected) throw failed('PVC is being deleted');
   if (claim.status?.phase !== 'Bound' || !claim.spec?.volumeName) {
-    throw new VolumePending(failed('PVC is not bound').message);
+    throw new VolumePending(failed('PVC is not bound').message, { lacks });
   }
   const persistent = await objects.volume(claim.spec.volumeName, notOlderThanMs);
   if (persistent === undefined) throw failed(`persistentvolumes "${claim.spec.volumeName}" not found`);

@@ -25,6 +25,13 @@ export type Payload = ReadonlyMap<string, PayloadFile>;
 /** A volume cannot be set up. Its pod waits and gets a FailedMount event. */
 export class VolumeError extends Error {
   override readonly name = 'VolumeError';
+  /** The object in the pod's namespace that is missing, or not ready. */
+  readonly lacks: { readonly resource: string; readonly name: string } | undefined;
+
+  constructor(message?: string, options?: ErrorOptions & Partial<Pick<VolumeError, 'lacks'>>) {
+    super(message, options);
+    this.lacks = options?.lacks;
+  }
 }
 
 /** An expected wait, such as for a claim that is being bound or a volume that is being attached. */
