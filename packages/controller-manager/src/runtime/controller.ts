@@ -161,6 +161,16 @@ export class Controller {
     this.watch(informer, (change) => [change.key]);
   }
 
+  /** Logs each deletion of an object, for the controllers that do so upstream. The object's key is logged as `field`. */
+  logDeletions(informer: Informer<ApiObject>, field: string, message: string): void {
+    const stop = informer.onChange(({ kind, key }) => {
+      if (kind === 'deleted') {
+        this.logger.info({ [field]: key }, message);
+      }
+    });
+    this.#context.scope.onClose(stop);
+  }
+
   /** Queues a key, and remembers the changed object as the cause for the plan log. */
   enqueue(key: string, changed: ApiObject | undefined, delay: Delay = 0): void {
     const version = changed?.metadata?.resourceVersion;

@@ -1,5 +1,6 @@
 import { type ApiObject, groupVersion, objectKey, type Resource, type Stored, splitKey } from '@wherry/api';
 import type { DeleteOptions, OwnWrites, PatchOptions, PlanRecord, WorkQueue, WriteOptions } from '@wherry/client';
+import type { Logger } from '@wherry/daemon';
 import type { SyncContext } from './sync-context.ts';
 
 /** A completed write, as the plan log records it. */
@@ -9,6 +10,7 @@ export type Action = PlanRecord['actions'][number];
 interface SyncOwner {
   readonly queue: WorkQueue;
   readonly ownWrites: OwnWrites;
+  readonly logger: Logger;
   logPlan(key: string, inputs: readonly ApiObject[], why: string, actions: readonly Action[]): void;
 }
 

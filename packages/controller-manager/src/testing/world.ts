@@ -3,6 +3,7 @@ import { type Node, type Pod, resources } from '@wherry/api';
 import { ApiClient, ClientThrottle, type PlanRecord, type RequestLimit, type Transport } from '@wherry/client';
 import {
   createMetrics,
+  type LogFields,
   type Logger,
   type Mitigation,
   parseFlags,
@@ -76,6 +77,8 @@ export class World {
   readonly plans: PlanRecord[] = [];
   /** The waits that they have logged. */
   readonly waits: Wait[] = [];
+  /** Their other lines at the default verbosity, with the message as `msg`. */
+  readonly lines: LogFields[] = [];
 
   constructor(...given: readonly string[] | readonly [WorldSettings]) {
     const [first] = given;
@@ -112,7 +115,9 @@ export class World {
     });
     const logger: Logger = {
       ...silentLogger,
-      info: ({ plan, wait }) => {
+      warn: (fields, msg) => this.lines.push({ ...fields, msg }),
+      info: ({ plan, wait, ...fields }, msg) => {
+        if (plan === undefined && wait === undefined) this.lines.push({ ...fields, msg });
         if (plan !== undefined) this.plans.push(plan as PlanRecord);
         if (wait !== undefined) this.waits.push(wait as Wait);
       },

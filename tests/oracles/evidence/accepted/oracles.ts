@@ -39,15 +39,13 @@ export const acceptedOfOracles: readonly Accepted[] = [
   },
   ofStep(/Unhandled Error: failed calling webhook "ignored/, 'Failed calling webhook, failing open'),
   {
-    signs:
-      /^controller-manager logs (.* has been deleted|Successfully rescaled|Forced deletion .* succeeded|Deleting ServiceCIDR|Waiting for an external)/,
+    signs: /^controller-manager logs (Deleting ServiceCIDR no longer|Waiting for an external)/,
     reason: 'These tell of no failure. Wherry logs its writes as plans, or has the event or condition alone',
   },
   {
     signs:
-      /^controller-manager logs (Failed to get node|Service using reserved|Unhandled Error: (ReplicaSet has no controller|daemonset-corners\/ID))/,
-    reason:
-      'Wherry handles these without an error: an unscheduled pod, a reserved label, an ownerless ReplicaSet and a long name',
+      /^controller-manager logs (Failed to get node|Unhandled Error: (ReplicaSet has no controller|daemonset-corners\/ID))/,
+    reason: 'Wherry handles these without an error: an unscheduled pod, an ownerless ReplicaSet and a long name',
   },
   reworded(/Unhandled Error: error syncing StatefulSet/, 'Error syncing StatefulSet, requeuing'),
   ofStep(/Unhandled Error: pods "refused-"/, 'daemonset-corners/refused failed with'),

@@ -122,6 +122,8 @@ describe('an exclusive disk', () => {
     expect(world.events()).toContain(
       `FailedAttachVolume: Multi-Attach error for volume "twin" Volume is already used by ${users}`,
     );
+    const msg = 'Multi-Attach error: volume is already used by pods';
+    expect(world.lines).toContainEqual({ msg, pod: `${within}/second`, pods: [`${namespace}/first`] });
   });
 
   it('is refused while a node without a pod has it mounted', async () => {

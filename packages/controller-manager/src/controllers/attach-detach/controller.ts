@@ -97,7 +97,10 @@ export function startAttachDetach(context: ControllerContext): void {
     // Before any write, so that the plan for another node cannot attach the same exclusive volume.
     for (const node of remember(known, key, plan.known)) controller.enqueue(node, undefined);
     if (plan.known.size === 0) deletedNodes.delete(key);
-    for (const { pod, type, reason, message } of plan.events) {
+    for (const { pod, type, reason, message, holders } of plan.events) {
+      if (holders !== undefined) {
+        controller.logger.info({ pod: objectKey(pod), pods: holders }, multiAttachLine(holders));
+      }
       recorder.event(referenceTo(resources.pods, pod), type, reason, message);
       if (type === 'Warning') controller.logFailure(key, new Error(message));
     }
@@ -122,6 +125,12 @@ export function startAttachDetach(context: ControllerContext): void {
   });
 }
 
+function multiAttachLine(holders: readonly string[]): string {
+  return holders.length === 0
+    ? "Multi-Attach error: volume is already exclusively attached and can't be attached to another node"
+    : 'Multi-Attach error: volume is already used by pods';
+}
+
 /** @returns the other nodes that may be waiting for a volume whose state has changed */
 function remember(known: Map<string, NodeVolumes>, node: string, next: NodeVolumes): readonly string[] {
   const changed = [...(known.get(node) ?? [])].filter(([name, { state }]) => next.get(name)?.state !== state);
@@ -141,6 +150,7 @@ async function execute(
   onRefused: (volume: string, message: string) => void,
 ): Promise<void> {
   const { context, key, signal } = sync;
+  const { logger } = sync.controller;
   if (attached !== undefined) {
     const status = { volumesAttached: attached };
     const written = await context.client.patch(resources.nodes, key, { status }, { subresource: 'status', signal });
@@ -150,8 +160,13 @@ async function execute(
   const safe = remove.filter(
     ({ uniqueName, isForced }) => isForced || live === undefined || !isInUse(live, uniqueName),
   );
+  for (const { uniqueName } of safe.filter(({ isForced }) => !isForced)) {
+    logger.info({ node: key, volumeName: uniqueName }, 'attacherDetacher.DetachVolume started');
+  }
   const attach = async (attachment: VolumeAttachment): Promise<void> => {
     try {
+      const volumeName = attachment.spec.source.persistentVolumeName;
+      logger.info({ volumeName, nodeName: key }, 'attacherDetacher.AttachVolume started');
       await sync.create(resources.volumeattachments, attachment);
     } catch (cause) {
       if (isAlreadyExists(cause) || signal.aborted) return;

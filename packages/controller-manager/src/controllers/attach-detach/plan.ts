@@ -4,6 +4,7 @@ import {
   type AttachedVolume,
   isConditionTrue,
   type Node,
+  objectKey,
   type Pod,
   type Stored,
   type VolumeAttachment,
@@ -33,6 +34,8 @@ export interface AttachInput extends ActualInput, DesiredInput {
 
 interface AttachEvent extends PlannedEvent {
   readonly pod: Pod;
+  /** For a volume that is attached elsewhere: the pods that use it there, of any namespace. */
+  readonly holders?: readonly string[];
 }
 
 interface Detachment {
@@ -189,9 +192,10 @@ function failure(pod: Pod, message: string): AttachEvent {
 
 function multiAttachEvents({ volume, pods }: Need, holders: readonly NodeVolume[]): readonly AttachEvent[] {
   const users = holders.flatMap(({ need }) => need?.pods ?? []);
-  return pods.map((pod) =>
-    failure(pod, `Multi-Attach error for volume "${volume.metadata.name}" ${describeUsers(users, pod)}`),
-  );
+  return pods.map((pod) => ({
+    ...failure(pod, `Multi-Attach error for volume "${volume.metadata.name}" ${describeUsers(users, pod)}`),
+    holders: users.map(objectKey),
+  }));
 }
 
 /** Pods of other namespaces are only counted, since the reader of the event may not see them. */

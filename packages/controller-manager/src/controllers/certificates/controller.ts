@@ -29,7 +29,7 @@ import {
   NODE_PREFIX,
   needsSigning,
   type RequestedSubject,
-  retentionLeftMs,
+  retentionOf,
   reviewAgainMs,
   stateOf,
   validationError,
@@ -167,8 +167,9 @@ export function startCertificateCleaning(context: ControllerContext): void {
   controller.run([requests], async (name, sync): Promise<Outcome | undefined> => {
     const request = requests.get(name);
     if (request === undefined) return undefined;
-    const leftMs = retentionLeftMs(request, clock.now());
+    const { leftMs, why } = retentionOf(request, clock.now());
     if (leftMs > 0) return { requeueAfterMs: untilCheckMs() ?? leftMs, waitsFor: isPrompt ? undefined : NEXT_CLEANING };
+    controller.logger.info({ csr: name }, `Cleaning CSR as ${why}.`);
     await sync.delete(resources.certificatesigningrequests, request).catch(ignoreErrors(isNotFound));
     sync.logPlan([request], `the request is ${stateOf(request)} and past its retention time`);
     return undefined;

@@ -1,4 +1,5 @@
 import type { CertificateSigningRequest } from '@wherry/api';
+import { newPrivateKey, seededRandom, selfSignedPair } from '@wherry/daemon';
 import { describe, expect, it } from 'vitest';
 import {
   durationMs,
@@ -6,7 +7,7 @@ import {
   kubeletRequests,
   needsSigning,
   type RequestedSubject,
-  retentionLeftMs,
+  retentionOf,
   reviewAgainMs,
   validationError,
 } from './plan.ts';
@@ -77,10 +78,19 @@ it.each([
 
 it('keeps requests for a while', () => {
   const at = (text: string) => Date.parse(text);
-  expect(retentionLeftMs(requestOf(), at('2025-01-01T23:00:00Z'))).toBe(3_600_000);
-  expect(retentionLeftMs(requestOf({}, ['Approved'], 'cert'), at('2025-01-01T10:30:00Z'))).toBe(1_800_000);
-  expect(retentionLeftMs(requestOf({}, ['Approved']), at('2025-01-02T09:00:00Z'))).toBe(3_600_000);
-  expect(retentionLeftMs(requestOf({}, ['Denied']), at('2025-01-01T12:00:00Z'))).toBe(0);
+  expect(retentionOf(requestOf(), at('2025-01-01T23:00:00Z')).leftMs).toBe(3_600_000);
+  expect(retentionOf(requestOf({}, ['Approved'], 'cert'), at('2025-01-01T10:30:00Z')).leftMs).toBe(1_800_000);
+  expect(retentionOf(requestOf({}, ['Approved']), at('2025-01-02T09:00:00Z')).leftMs).toBe(3_600_000);
+  expect(retentionOf(requestOf({}, ['Denied']), at('2025-01-01T12:00:00Z')).leftMs).toBe(0);
+});
+
+it('keeps a request no longer than its certificate is valid', () => {
+  // It is valid for a year, from an hour before it is made.
+  const { cert } = selfSignedPair(['a'], Date.parse('2024-01-02T11:10:00Z'), seededRandom(1), newPrivateKey());
+  expect(retentionOf(requestOf({}, ['Approved'], btoa(cert)), Date.parse('2025-01-01T10:00:00Z'))).toEqual({
+    leftMs: 600_000,
+    why: 'the associated certificate is expired',
+  });
 });
 
 it.each([

@@ -1,5 +1,5 @@
 import type { CertificateSigningRequest, CertificateSigningRequestCondition } from '@wherry/api';
-import { type AlternativeNames, parseApiTime, type Subject } from '@wherry/formats';
+import { type AlternativeNames, parseApiTime, parseCertificates, type Subject } from '@wherry/formats';
 
 const HOUR_MS = 3_600_000;
 /** How long a request is kept in each state, as upstream. */
@@ -31,14 +31,44 @@ export function stateOf(request: CertificateSigningRequest): State {
   return has('Approved') ? 'approved' : 'pending';
 }
 
-/** Milliseconds until a request is deleted; 0 when due. */
-export function retentionLeftMs(request: CertificateSigningRequest, nowMs: number): number {
+const cleaningReasons = {
+  pending: 'it is more than pendingExpiration duration old and unhandled',
+  approved: 'it is more than approvedExpiration duration old and approved',
+  denied: 'it is more than deniedExpiration duration old and denied',
+  failed: 'it is more than deniedExpiration duration old and failed',
+  unissued: 'it is approved but unissued for more than pendingExpiration duration',
+  expired: 'the associated certificate is expired',
+} as const;
+
+/**
+ * When a request is deleted, and upstream's words for why.
+ * Upstream: pkg/controller/certificates/cleaner/cleaner.go.
+ * @returns a `leftMs` of 0 when it is due
+ */
+export function retentionOf(
+  request: CertificateSigningRequest,
+  nowMs: number,
+): { readonly leftMs: number; readonly why: string } {
   const state = stateOf(request);
   const updatedMs = request.status?.conditions?.map(({ lastUpdateTime }) => parseApiTime(lastUpdateTime) ?? 0) ?? [];
   const created = parseApiTime(request.metadata?.creationTimestamp) ?? nowMs;
   const since = state === 'pending' || updatedMs.length === 0 ? created : Math.max(...updatedMs);
   const awaitsSigner = state === 'approved' && !request.status?.certificate;
-  return Math.max(0, since + RETENTION_MS[awaitsSigner ? 'pending' : state] - nowMs);
+  const leftMs = Math.max(0, since + RETENTION_MS[awaitsSigner ? 'pending' : state] - nowMs);
+  const validMs = state === 'approved' ? Math.max(0, expiryMs(request) - nowMs) : leftMs;
+  if (validMs < leftMs) {
+    return { leftMs: validMs, why: cleaningReasons.expired };
+  }
+  return { leftMs, why: cleaningReasons[awaitsSigner ? 'unissued' : state] };
+}
+
+function expiryMs({ status }: CertificateSigningRequest): number {
+  try {
+    return parseCertificates(atob(status?.certificate ?? ''))[0].notAfterMs;
+  } catch {
+    // As upstream, a certificate that is absent or cannot be parsed does not expire.
+    return Number.POSITIVE_INFINITY;
+  }
 }
 
 const REVIEW_AGAIN_MS_MIN = 200;

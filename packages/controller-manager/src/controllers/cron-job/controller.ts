@@ -20,7 +20,7 @@ import { type Workload, workloadReconciler } from '../../clients/workload.ts';
 import { BY_ACTIVE_JOB, BY_CONTROLLER } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { controllerKey } from '../../runtime/owner-keys.ts';
-import { type CronJobPlan, delayAfterChangeMs, planCronJob, withActive } from './plan.ts';
+import { type CronJobPlan, delayAfterChangeMs, planCronJob, TOO_MANY_MISSED, withActive } from './plan.ts';
 
 /** @param skewMs from when the run was due to its Job's creationTimestamp */
 type OnCreated = (skewMs: number) => void;
@@ -59,6 +59,9 @@ async function reconcile(workload: Workload<CronJob>, onCreated: OnCreated): Pro
   const listed = (cronJob.status?.active ?? []).flatMap(({ name }) => cache.get(`${owner.namespace}/${name}`) ?? []);
   const plan = planCronJob({ cronJob, owner, jobs, listed, nowMs: clock.now(), rfc3339 });
   workload.events(plan.events);
+  if (plan.events.includes(TOO_MANY_MISSED)) {
+    sync.controller.logger.info({ cronjob: sync.key }, 'too many missed times');
+  }
   await act(workload, plan, onCreated).finally(() => sync.logPlan([cronJob, ...jobs], plan.why));
   const waitsFor = { kind: 'delay', reason: "until the CronJob's next time", setting: 'schedule' } as const;
   return { requeueAfterMs: plan.requeueAfterMs, waitsFor };
@@ -94,8 +97,13 @@ async function createJob(
   } catch (error) {
     if (isNamespaceTerminating(error)) return undefined;
     if (isAlreadyExists(error)) {
-      const found = await workload.sync.get(resources.jobs, objectKey(job));
-      return controllerOf(found.metadata)?.uid === workload.owner.uid ? found : undefined;
+      const { sync, owner } = workload;
+      const found = await sync.get(resources.jobs, objectKey(job));
+      if (controllerOf(found.metadata)?.uid !== owner.uid) {
+        return undefined;
+      }
+      sync.controller.logger.info({ cronjob: sync.key, job: objectKey(job) }, 'Job already exists');
+      return found;
     }
     workload.event('Warning', 'FailedCreate', `Error creating job: ${messageOf(error)}`);
     throw error;

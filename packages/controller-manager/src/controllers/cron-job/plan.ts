@@ -11,7 +11,7 @@ const MISSED_MAX = 100;
 /** Added to delays, so that a timer never fires just before the scheduled minute. */
 const SLACK_MS = 100;
 
-const TOO_MANY_MISSED: PlannedEvent = {
+export const TOO_MANY_MISSED: PlannedEvent = {
   type: 'Warning',
   reason: 'TooManyMissedTimes',
   message: 'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew',

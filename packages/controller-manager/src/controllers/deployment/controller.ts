@@ -45,7 +45,10 @@ export function startDeployments(context: ControllerContext): void {
     const key = controllerKey(replicaSets.get(controllerKey(object, 'ReplicaSet') ?? ''), 'Deployment');
     return deployments.get(key ?? '')?.spec?.strategy?.type === 'Recreate' ? [key] : [];
   });
-  controller.run([deployments, replicaSets, caches.pods], reconciler);
+  // In a namespace that is being deleted no retry can succeed.
+  controller.run([deployments, replicaSets, caches.pods], (key, sync) =>
+    reconciler(key, sync).catch(ignoreErrors(isNamespaceTerminating)),
+  );
 }
 
 async function reconcile(workload: Workload<Deployment>, patched: PatchedReplicaSets): Promise<Outcome | undefined> {

@@ -32,6 +32,8 @@ export function startEndpointSliceMirroring(context: ControllerContext): void {
     if (mirrored && skipped > 0) {
       const message = `A max of ${ENDPOINTS_PER_SUBSET_MAX} addresses can be mirrored to EndpointSlices per Endpoints subset. ${skipped} addresses were skipped`;
       recorder.event(referenceTo(resources.endpoints, source), 'Warning', 'TooManyAddressesToMirror', message);
+      const fields = { skippedAddresses: skipped, endpoints: key };
+      controller.logger.info(fields, 'Addresses in Endpoints were skipped due to exceeding MaxEndpointsPerSubset');
     }
     const plan = mirrored ? planMirror(source, present) : { create: [], update: [], delete: present };
     await sliceControl

@@ -15,7 +15,8 @@ import { messageOf } from '@wherry/formats';
 import { SliceControl } from '../../clients/slice-control.ts';
 import { BY_LABEL, BY_NAMESPACE, BY_NODE, BY_SERVICE, type Caches, labelKey } from '../../runtime/caches.ts';
 import { type ControllerContext, recordEvents, referenceTo } from '../../runtime/context.ts';
-import { MANAGED_BY, MANAGED_BY_LABEL, planSlices, SERVICE_NAME_LABEL } from './plan.ts';
+import { lacksNode } from './desired.ts';
+import { MANAGED_BY, MANAGED_BY_LABEL, planSlices, RESERVED_LABELS, SERVICE_NAME_LABEL } from './plan.ts';
 import { affectsEndpoints, isSelecting, selects } from './selection.ts';
 import { isTopologyAware, ZONE_LABEL, zoneCapacity, zoneShares } from './zone-hints.ts';
 
@@ -61,6 +62,7 @@ export function startEndpointSlices(context: ControllerContext): void {
       nodeOf: (name) => nodes.get(name),
       zoneShares: () => zoneShares(nodes.list()),
     });
+    logSkipped(context, service, pods);
     const regarding = referenceTo(resources.services, service);
     recordEvents(recorder, regarding, plan.events);
     try {
@@ -77,6 +79,27 @@ export function startEndpointSlices(context: ControllerContext): void {
     }
     return undefined;
   });
+}
+
+/** Logs the pods and the labels that the Service's slices leave out, since nothing in the API tells why. */
+function logSkipped(
+  { caches, controller }: ControllerContext,
+  service: Stored<Service>,
+  pods: readonly Stored<Pod>[],
+): void {
+  const nodeOf = (name: string) => caches.of(resources.nodes).get(name);
+  const key = objectKey(service);
+  for (const pod of pods) {
+    if (lacksNode(service, pod, nodeOf)) {
+      const fields = { pod: objectKey(pod), service: key, node: pod.spec?.nodeName };
+      controller.logger.info(fields, 'skipping Pod for Service, Node not found');
+    }
+  }
+  for (const [skipping, label] of Object.entries(service.metadata.labels ?? {})) {
+    if (RESERVED_LABELS.includes(skipping)) {
+      controller.logger.info({ service: key, skipping, label }, 'Service using reserved endpoint slices label');
+    }
+  }
 }
 
 /**

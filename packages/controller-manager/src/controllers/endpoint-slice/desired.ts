@@ -53,9 +53,8 @@ export function desiredGroups(
   for (const pod of pods) {
     const addresses = podAddresses(pod).filter((address) => familyOf(address) === addressType);
     if (addresses.length === 0 || isPodTerminal(pod)) continue;
+    if (lacksNode(service, pod, nodeOf)) continue;
     const node = nodeOf(pod.spec?.nodeName ?? '');
-    // Skip pods whose node is gone. If the node returns, its watch event requeues the Service.
-    if (node === undefined && service.spec?.publishNotReadyAddresses !== true) continue;
     const ports = endpointPorts(service, pod);
     const group = groups.get(portsKey(ports)) ?? { ports, endpoints: new Map<string, DesiredEndpoint>() };
     const endpoint = podEndpoint(service, pod, node, addresses);
@@ -63,6 +62,14 @@ export function desiredGroups(
     groups.set(portsKey(ports), group);
   }
   return groups;
+}
+
+/** Whether a pod gets no endpoint only because its node is gone. If the node returns, its watch event queues the Service. */
+export function lacksNode(service: Service, pod: Pod, nodeOf: (name: string) => Node | undefined): boolean {
+  if (service.spec?.publishNotReadyAddresses === true || nodeOf(pod.spec?.nodeName ?? '') !== undefined) {
+    return false;
+  }
+  return podAddresses(pod).length > 0 && !isPodTerminal(pod);
 }
 
 export function portsKey(ports: readonly DiscoveryV1EndpointPort[]): string {

@@ -71,7 +71,14 @@ class GarbageCollector {
     });
     scope.run('garbage collector', async (signal) => {
       const lists = (await served.caches()).map((cache) => cache.synced(signal));
-      await Promise.race([Promise.all(lists), pause(clock, FIRST_SYNC_MS_MAX, signal)]);
+      const isLate = await Promise.race([
+        Promise.all(lists).then(() => false),
+        pause(clock, FIRST_SYNC_MS_MAX, signal),
+      ]);
+      if (isLate) {
+        const message = 'Garbage collector: not all resource monitors could be synced, proceeding anyways';
+        this.#deleteController.logger.info({}, message);
+      }
       this.#deleteController.run([], (uid, sync) => this.#attemptToDelete(uid, sync.signal));
       this.#orphanController.run([], (uid, sync) => this.#attemptToOrphan(uid, sync.signal));
     });

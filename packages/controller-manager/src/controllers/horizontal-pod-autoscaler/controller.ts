@@ -85,6 +85,7 @@ class HorizontalPodAutoscalerReconciler {
       (_, { kind }) => (kind === 'deleted' ? 0 : delay),
     );
     const needed = [this.#autoscalers, caches.pods];
+    this.#controller.logDeletions(this.#autoscalers, 'HPA', 'Horizontal Pod Autoscaler has been deleted');
     this.#controller.run(needed, (key, { signal }) => this.#reconcile(key, signal));
   }
 
@@ -309,6 +310,8 @@ class HorizontalPodAutoscalerReconciler {
       await this.#writeFailedStatus(autoscaler, { ...plan.status, conditions, desiredReplicas }, signal);
       throw new Error(`failed to rescale ${targetName(autoscaler)}`, { cause: error });
     }
+    const fields = { HPA: key, currentReplicas: scale.spec?.replicas ?? 0, desiredReplicas: replicas, reason };
+    this.#controller.logger.info(fields, 'Successfully rescaled');
     const after = afterRescale(input, plan, replicas);
     this.#histories.set(key, after.history);
     const message = `New size: ${replicas}; reason: ${reason}`;

@@ -57,6 +57,7 @@ export function startNamespaces(context: ControllerContext): void {
     }
   });
   scope.onClose(stop);
+  controller.logDeletions(namespaces, 'namespace', 'Namespace has been deleted');
   if (isPrompt) {
     // A terminating namespace waits for the deletion of its last object.
     served.onChange((_, { kind, object }) => {

@@ -53,6 +53,7 @@ export function startNodeIpam(context: ControllerContext): void {
         // The resourceVersion makes the patch conflict if another writer has assigned a CIDR.
         const patch = { metadata: { resourceVersion }, spec: { podCIDR: podCIDRs[0], podCIDRs } };
         await sync.patch(resources.nodes, node, 'allocate', patch);
+        controller.logger.info({ node: name, podCIDRs }, 'Set node PodCIDR');
       } catch (error) {
         if (isNotFound(error)) return;
         if (sync.signal.aborted) throw error;

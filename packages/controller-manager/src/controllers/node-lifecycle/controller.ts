@@ -29,7 +29,7 @@ import type { Sync } from '../../runtime/sync.ts';
 import { type Health, observe } from './health.ts';
 import { type Limiter, newLimiter, swapLimiter, takeToken, untilTokenMs, withRate } from './limiter.ts';
 import { betaLabels, isBeingEvicted, type NodePlan, planNode, withEviction } from './plan.ts';
-import { assessZones, type Zones } from './zones.ts';
+import { assessZones, type Zones, zoneStateNames } from './zones.ts';
 
 const LEASE_NAMESPACE = 'kube-node-lease';
 /** A check takes time, so a grace period that is a multiple of the monitor's period has passed at that check. */
@@ -164,7 +164,8 @@ class NodeLifecycle {
       if (isSilent || !isReady) unready.add(name);
       if (isReady) this.#waits.monitored(name, this.#cachedLease(name), probedMs);
     }
-    const wasDown = this.#zones.allDown;
+    const before = this.#zones;
+    const wasDown = before.allDown;
     const formerZones = [...this.#zones.counts.keys()];
     this.#zones = assessZones(nodes, ({ metadata }) => !unready.has(metadata?.name ?? ''), options);
     this.#unready = unready;
@@ -173,11 +174,7 @@ class NodeLifecycle {
     this.#setRates(monotonicMs);
     if (emptyZones.length > 0) this.#metrics.removeEmptyZones();
     for (const zone of this.#zones.counts.keys()) this.#metrics.addEvictions(zone, 0);
-    const { logger } = this.#controller;
-    if (!wasDown && this.#zones.allDown)
-      logger.info({}, 'Controller detected that all Nodes are not-Ready. Entering master disruption mode');
-    if (wasDown && !this.#zones.allDown)
-      logger.info({}, 'Controller detected that some Nodes are Ready. Exiting master disruption mode');
+    this.#logZoneChanges(before);
     // Upstream counts a node only once its status is written, so an outage in which that failed is no disruption.
     const isMarked = (node: Node) => !isConditionTrue(node.status?.conditions, 'Ready');
     if (wasDown && !this.#zones.allDown && nodes.some(isMarked)) {
@@ -189,6 +186,25 @@ class NodeLifecycle {
       if (!unready.has(name) && this.#settled.has(node)) continue;
       this.#queuedByMonitor.add(name);
       this.#controller.queue.add(name);
+    }
+  }
+
+  /** A zone's state sets its eviction rate, and nothing in the API shows it. */
+  #logZoneChanges(before: Zones): void {
+    const { logger } = this.#controller;
+    const { allDown, states } = this.#zones;
+    if (allDown && !before.allDown) {
+      logger.info({}, 'Controller detected that all Nodes are not-Ready. Entering master disruption mode');
+      return;
+    }
+    if (before.allDown && !allDown) {
+      logger.info({}, 'Controller detected that some Nodes are Ready. Exiting master disruption mode');
+      return;
+    }
+    for (const [zone, state] of states) {
+      if (state !== before.states.get(zone)) {
+        logger.info({ zone, newState: zoneStateNames[state] }, 'Controller detected that zone is now in new state');
+      }
     }
   }
 
@@ -212,6 +228,9 @@ class NodeLifecycle {
     const lease = this.#cachedLease(name);
     const health = observe(this.#health.get(name), { node, lease, nowMs: this.#context.clock.now(), monotonicMs });
     if (isKept) {
+      if (!this.#health.has(name)) {
+        this.#controller.logger.info({ node: name }, 'Missing timestamp for Node. Assuming now as a timestamp');
+      }
       this.#health.set(name, health);
     }
     return health;

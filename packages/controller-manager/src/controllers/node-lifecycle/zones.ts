@@ -2,6 +2,13 @@ import { type Node, zoneKeyOf } from '@wherry/api';
 
 export type ZoneState = 'normal' | 'partial' | 'full';
 
+/** As upstream logs them. */
+export const zoneStateNames: Readonly<Record<ZoneState, string>> = {
+  normal: 'Normal',
+  partial: 'PartialDisruption',
+  full: 'FullDisruption',
+};
+
 /** A zone needs more than this many unready nodes to count as partially disrupted. */
 const UNREADY_MIN = 2;
 const EXCLUDE_DISRUPTION = 'node.kubernetes.io/exclude-disruption';

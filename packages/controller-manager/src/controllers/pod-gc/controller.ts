@@ -26,6 +26,11 @@ const CHECK_MS = 1;
 /** A node must be missing for this long before its pods are deleted: it may only be re-registering. */
 const QUARANTINE_MS = 40_000;
 
+const deletedMessages: Partial<Record<PodGcAction['reason'], string>> = {
+  orphaned: 'Forced deletion of orphaned Pod succeeded',
+  unscheduled: 'Forced deletion of unscheduled terminating Pod succeeded',
+};
+
 export function startPodGc(context: ControllerContext): void {
   const { caches, clock, scope } = context;
   const nodes = caches.of(resources.nodes);
@@ -41,6 +46,10 @@ export function startPodGc(context: ControllerContext): void {
         const terminatedMax = context.options.terminatedPodGcThreshold;
         const actions = planPodGc({ pods: caches.pods.list(), nodes: known, goneNodes, terminatedMax });
         for (const { pod } of actions) logWaits(context, pod, known, missing);
+        const numPods = actions.filter(({ reason }) => reason === 'terminated').length;
+        if (numPods > 0) {
+          context.controller.logger.info({ numPods }, 'Garbage collecting pods');
+        }
         await forEachConcurrently(actions, (action) => collect(action, signal));
       } catch (error) {
         if (signal.aborted) return;
@@ -118,6 +127,8 @@ async function remove(context: ControllerContext, action: PodGcAction, signal: A
   const { client, clock, controller, logger } = context;
   const { name, namespace = '', uid, generation: observedGeneration } = action.pod.metadata;
   const key = `pods/${objectKey(action.pod)}`;
+  const fields = { pod: objectKey(action.pod) };
+  controller.logger.info(fields, 'PodGC is force deleting Pod');
   if (!isPodTerminal(action.pod)) {
     const condition = action.disruption && {
       type: 'DisruptionTarget',
@@ -135,6 +146,10 @@ async function remove(context: ControllerContext, action: PodGcAction, signal: A
     await client.patch(resources.pods, name, { metadata: { uid }, status }, options);
   }
   await client.delete(resources.pods, name, { namespace, gracePeriodSeconds: 0, preconditions: { uid }, signal });
+  const message = deletedMessages[action.reason];
+  if (message !== undefined) {
+    controller.logger.info(fields, message);
+  }
   logPlan(logger, {
     controller: controller.name,
     key: objectKey(action.pod),

@@ -37,6 +37,7 @@ export function startResourceQuotas(context: ControllerContext): void {
       controller.enqueue(objectKey(quota), change.object);
     }
   });
+  controller.logDeletions(quotas, 'key', 'Resource quota has been deleted');
   controller.run([quotas], (_, sync) => reconcile(sync, context));
 }
 

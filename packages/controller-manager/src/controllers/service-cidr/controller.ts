@@ -2,7 +2,7 @@
 import { isBeingDeleted, objectKey, resources } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { planServiceCidr, SERVICE_CIDR_FINALIZER } from './plan.ts';
+import { blockingAddress, planServiceCidr, SERVICE_CIDR_FINALIZER } from './plan.ts';
 
 const DELETION_GRACE = { kind: 'delay', reason: 'API servers might still have allocated from the range' } as const;
 
@@ -22,6 +22,10 @@ export function startServiceCidrs(context: ControllerContext): void {
     if (plan.kind === 'none') return undefined;
     if (plan.kind === 'wait') return { requeueAfterMs: plan.afterMs, waitsFor: DELETION_GRACE };
     if (plan.kind === 'report') {
+      if (plan.condition.status === 'False') {
+        const fields = { IPAddress: blockingAddress(range, ranges.list(), addresses.list()) };
+        controller.logger.info(fields, 'Deleting ServiceCIDR blocked by IP address');
+      }
       const patch = { status: { conditions: [plan.condition] } };
       await sync.patch(resources.servicecidrs, range, plan.kind, patch, { subresource: 'status', type: 'strategic' });
     } else {

@@ -43,20 +43,24 @@ export function planServiceCidr(
   };
   if (deletionTimestamp === undefined) return isProtected ? report(READY) : { kind: 'protect' };
   if (!isProtected) return { kind: 'none' };
-  if (isNeeded(range, all, addresses)) return report(TERMINATING);
+  if (blockingAddress(range, all, addresses) !== undefined) return report(TERMINATING);
   const leftMs = Date.parse(deletionTimestamp) + DELETION_GRACE_MS - nowMs;
   return leftMs > 0 ? { kind: 'wait', afterMs: leftMs } : { kind: 'release' };
 }
 
-/** Whether some IPAddress of the API server's allocator is in this ServiceCIDR and in no other that remains. */
-function isNeeded(range: ServiceCIDR, all: readonly ServiceCIDR[], addresses: readonly Stored<IPAddress>[]): boolean {
+/** An IPAddress of the API server's allocator that is in this ServiceCIDR and in no other that remains. */
+export function blockingAddress(
+  range: ServiceCIDR,
+  all: readonly ServiceCIDR[],
+  addresses: readonly Stored<IPAddress>[],
+): string | undefined {
   const staying = all.filter(
     ({ metadata }) => metadata?.name !== range.metadata?.name && metadata?.deletionTimestamp === undefined,
   );
   const ofServices = addresses.filter(({ metadata }) => metadata.labels?.[MANAGED_BY_LABEL] === 'ipallocator.k8s.io');
-  return ofServices.some(
+  return ofServices.find(
     ({ metadata }) => contains(range, metadata.name) && !staying.some((other) => contains(other, metadata.name)),
-  );
+  )?.metadata.name;
 }
 
 function contains({ spec }: ServiceCIDR, text: string): boolean {

@@ -49,6 +49,7 @@ export function startStatefulSets(context: ControllerContext): void {
     const waiting = sets.list().filter((set) => set.metadata.namespace === namespace && isClaimOf(set, name));
     return waiting.map(objectKey);
   });
+  controller.logDeletions(sets, 'key', 'StatefulSet has been deleted');
   controller.run([sets, caches.pods, revisions, claims], reconciler);
 }
 

@@ -5,6 +5,9 @@ import { pick } from '@wherry/formats';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { timeToLiveMs } from './plan.ts';
 
+const FINISHED_IN_FUTURE =
+  'Warning: Found Job finished in the future. This is likely due to time skew in the cluster. Job cleanup will be deferred.';
+
 /** Deletes finished Jobs after their ttlSecondsAfterFinished. */
 export function startTtlAfterFinished(context: ControllerContext): void {
   const { caches, clock, controller } = context;
@@ -17,6 +20,9 @@ export function startTtlAfterFinished(context: ControllerContext): void {
     const job = isExpired ? await sync.get(resources.jobs, key).catch(ignoreErrors(isNotFound)) : cached;
     const leftMs = job === undefined ? undefined : timeToLiveMs(job, clock.now());
     if (job === undefined || leftMs === undefined) return undefined;
+    if (leftMs > (job.spec?.ttlSecondsAfterFinished ?? 0) * 1000) {
+      controller.logger.info({ job: key }, FINISHED_IN_FUTURE);
+    }
     if (leftMs > 0) {
       const waitsFor = {
         kind: 'delay',
