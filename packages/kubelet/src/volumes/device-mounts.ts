@@ -5,7 +5,7 @@ import { mkdir, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { CommandError, type RunCommand } from '../host/commands.ts';
 import { namesIn } from '../host/files.ts';
-import { mountsBelow, mountTable } from './mount/mounts.ts';
+import { mountsBelow, mountTable, unmount } from './mount/mounts.ts';
 import { podPaths, podsRoot } from './mount/paths.ts';
 import { VolumeError } from './plan/volume-payload.ts';
 
@@ -56,7 +56,7 @@ export async function releaseDevices(run: RunCommand, rootDirectory: string): Pr
     const device = table.find(({ point }) => point === shared)?.device;
     if (device !== undefined) {
       if (table.some((entry) => entry.device === device && entry.point.startsWith(pods))) continue;
-      await run('umount', [shared]);
+      await unmount(run, shared);
     }
     await rmdir(shared);
   }

@@ -1,6 +1,9 @@
 // The kernel's table of mounts (/proc/<pid>/mountinfo, proc(5)).
 
 export interface MountEntry {
+  readonly id: string;
+  /** The mount that holds its mount point. */
+  readonly parentId: string;
   readonly point: string;
   /** `major:minor` of the file system. */
   readonly device: string;
@@ -25,9 +28,11 @@ export function parseMountTable(text: string): readonly MountEntry[] {
     .filter((line) => line !== '')
     .map((line) => {
       const [before = '', after = ''] = line.split(' - ');
-      const [, , device = '', root = '', point = '', , ...optional] = before.split(' ');
+      const [id = '', parentId = '', device = '', root = '', point = '', , ...optional] = before.split(' ');
       const [type = '', source = '', options = ''] = after.split(' ');
       return {
+        id,
+        parentId,
         point: unescaped(point),
         device,
         root: unescaped(root),
@@ -38,6 +43,26 @@ export function parseMountTable(text: string): readonly MountEntry[] {
         options: options.split(',').map(unescaped),
       };
     });
+}
+
+/**
+ * Leaves out the mounts that no path leads to, because a later mount covers a folder above them. The kernel still lists
+ * them, but their mount points are ordinary folders now. Mounts that are stacked on one point all stay.
+ */
+export function reachableMounts(table: readonly MountEntry[]): readonly MountEntry[] {
+  const byId = new Map(table.map((entry) => [entry.id, entry]));
+  const places = new Set(table.map(({ parentId, point }) => `${parentId} ${point}`));
+  const isHidden = (entry: MountEntry): boolean => {
+    // A process keeps its root, so a mount on `/` hides nothing.
+    for (let end = entry.point.lastIndexOf('/'); end > 0; end = entry.point.lastIndexOf('/', end - 1)) {
+      if (places.has(`${entry.parentId} ${entry.point.slice(0, end)}`)) {
+        return true;
+      }
+    }
+    const parent = byId.get(entry.parentId);
+    return parent !== undefined && parent !== entry && isHidden(parent);
+  };
+  return table.filter((entry) => !isHidden(entry));
 }
 
 /** The mount that holds a path: the innermost one, and the last of several on one mount point. */

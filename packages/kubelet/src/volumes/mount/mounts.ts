@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { endOfTurn } from '@wherry/daemon';
 import { CommandError, type RunCommand } from '../../host/commands.ts';
-import { type MountEntry, mountAt, parseMountTable } from '../../host/plan/mount-table.ts';
+import { type MountEntry, mountAt, parseMountTable, reachableMounts } from '../../host/plan/mount-table.ts';
 
 let nextTable: Promise<readonly MountEntry[]> | undefined;
 
@@ -13,7 +13,7 @@ let nextTable: Promise<readonly MountEntry[]> | undefined;
 export function mountTable(): Promise<readonly MountEntry[]> {
   nextTable ??= endOfTurn().then(() => {
     nextTable = undefined;
-    return parseMountTable(readFileSync('/proc/self/mountinfo', 'utf8'));
+    return reachableMounts(parseMountTable(readFileSync('/proc/self/mountinfo', 'utf8')));
   });
   return nextTable;
 }
@@ -45,11 +45,17 @@ export async function unmountBelow(run: RunCommand, path: string, table = mountT
   for (const point of await mountsBelow(path, table)) await unmount(run, point);
 }
 
-/** Retries with --force if the unmount hangs on an unresponsive server. */
+/**
+ * Retries with --force if the unmount hangs on an unresponsive server. As upstream, it succeeds if nothing is mounted
+ * there any more: k8s.io/mount-utils/mount_linux.go, checkUmountError.
+ */
 export async function unmount(run: RunCommand, point: string): Promise<void> {
   try {
     await run('umount', [point]);
   } catch (error) {
+    if (error instanceof CommandError && error.message.includes('not mounted')) {
+      return;
+    }
     if (!(error instanceof CommandError && error.timedOut)) throw error;
     await run('umount', ['--force', point]);
   }

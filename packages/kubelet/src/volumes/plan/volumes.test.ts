@@ -1,6 +1,6 @@
 import type { Container, PersistentVolume, Pod } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { mountAt, parseMountTable } from '../../host/plan/mount-table.ts';
+import { mountAt, parseMountTable, reachableMounts } from '../../host/plan/mount-table.ts';
 import { memoryBytes } from '../empty-dir.ts';
 import { capabilityOf, changesGroup, persistentSource } from './csi-request.ts';
 import { subPathOf } from './sub-path.ts';
@@ -25,6 +25,17 @@ describe('the table of mounts', () => {
     expect(mountAt(table, path)).toMatchObject({ point, shared, follows });
   });
   it('has names with spaces', () => expect(table[1]?.root).toBe('/a b'));
+
+  // Each mount is its ID, its parent's and its point.
+  it.each([
+    ['below a later mount', ['2 1 /pods/a', '3 2 /pods/a/in', '4 1 /pods', '5 4 /pods/b'], ['4', '5']],
+    ['below a mount that has another on top', ['2 1 /pods', '3 2 /pods/a', '4 2 /pods'], ['2', '4']],
+    ['none beside a mount with a similar name', ['2 1 /pods2/a', '3 1 /pods'], ['2', '3']],
+    ['none below a mount on the root', ['2 1 /pods', '3 1 /'], ['2', '3']],
+  ])('leaves out the mounts that no path leads to: %s', (_, mounts, kept) => {
+    const lines = ['1 1 /', ...mounts].map((mount) => `${mount.replace(' /', ' 0:1 / /')} rw - tmpfs tmpfs rw`);
+    expect(reachableMounts(parseMountTable(lines.join('\n'))).map(({ id }) => id)).toEqual(['1', ...kept]);
+  });
 });
 
 describe('a volume in memory', () => {
