@@ -16,7 +16,7 @@ import { podTimings } from './metrics/pod-timings.ts';
 import { primaryFirst } from './network/plan/ip-family.ts';
 import { followRuntimeNetwork } from './network/runtime-network.ts';
 import { syncRoutes } from './network/sync-routes.ts';
-import { heartbeatTimeoutMs, keepNodeLease } from './node/node-lease.ts';
+import { heartbeatTimeoutMs, keepLeaseUnregistered, keepNodeLease } from './node/node-lease.ts';
 import { NodeStatusManager } from './node/node-status-manager.ts';
 import { newNode, nodeResources } from './node/plan/node-object.ts';
 import { MergedPodSource } from './pods/merged-pod-source.ts';
@@ -87,12 +87,14 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     isPrompt: choices.isPrompt,
     // Service environment variables need the list of Services, and admission needs the Node.
     async apiReady(signal: AbortSignal) {
+      logger.info({}, 'Waiting for node sync before watching apiserver pods');
       await informers.nodes.synced(signal);
       if (!choices.isPrompt) {
         const ms = NODE_SYNC_POLL_MS - ((clock.monotonicMs() - startedAtMs) % NODE_SYNC_POLL_MS);
         logWaitFromNow(logger, { kind: 'delay', reason: 'the kubelet had not begun to read its pods', ms });
         await clock.sleep(ms, signal);
       }
+      logger.info({}, 'Watching apiserver');
       await informers.services.synced(signal);
     },
     services: () => informers.services.list(),
@@ -153,7 +155,9 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     else adapters.onNode?.(object);
   });
   const onConditions = () => nodeStatus.checkNow();
-  pressures = adapters.startEviction?.({ workers, cache, events, onConditions, scope }) ?? pressures;
+  const nodeProblem = () => nodeStatus.nodeProblem;
+  const evicting = { workers, cache, events, onConditions, scope, ...(!choices.registersAgain && { nodeProblem }) };
+  pressures = adapters.startEviction?.(evicting) ?? pressures;
   if (adapters.inhibitor !== undefined) {
     const shutdown = new GracefulShutdown({
       inhibitor: adapters.inhibitor,
@@ -182,15 +186,18 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   const lease = { nodeName: config.nodeName, durationSeconds: config.leaseSeconds, node: () => nodeStatus.node };
   scope.run('node status', (signal) => nodeStatus.run(signal));
   scope.run('node lease', async (signal) => {
-    await nodeStatus.registered;
-    await keepNodeLease({ clock, logger, ...lease, ...heartbeat, retry: choices.leaseRetry }, signal);
+    const options = { clock, logger, ...lease, ...heartbeat, retry: choices.leaseRetry };
+    if (await nodeStatus.failsToRegister) {
+      await keepLeaseUnregistered(options, nodeStatus.registered);
+    }
+    await keepNodeLease(options, signal);
   });
   status.start();
   cache.start();
   if (statics !== undefined) {
     const isTerminating = (key: string) => workers.isRemovedAndTerminating(key);
     const node = () => nodeStatus.node;
-    keepMirrorPods({ client, pods: informers.pods, statics, isTerminating, node, clock, logger, scope });
+    keepMirrorPods({ client, pods: informers.pods, statics, isTerminating, node, nodeProblem, clock, logger, scope });
     scope.run('static pods', (signal) => statics.run(signal));
   }
   scope.run('pods', (signal) => workers.start(signal));

@@ -35,6 +35,8 @@ export interface EvictionDependencies {
   readonly events: EventSink;
   /** Called when the node's pressure conditions change. */
   readonly onConditions: () => void;
+  /** Why the kubelet has no Node. Upstream's measures nothing without it, and so evicts no pod. */
+  readonly nodeProblem?: (() => string | undefined) | undefined;
   readonly scope: Scope;
 }
 
@@ -73,14 +75,22 @@ export function startEviction(
   };
   const manager = new EvictionManager({
     ...eviction,
-    observe: () => observe(rootDirectory, runtime),
+    async observe() {
+      const problem = parts.nodeProblem?.();
+      if (problem !== undefined) {
+        throw new Error(`failed to get node info: ${problem}`);
+      }
+      return observe(rootDirectory, runtime);
+    },
     pods: () => workers.active(),
     usage,
     evict: (uid, termination, graceMs) => workers.evict(uid, { ...termination, isEviction: true }, graceMs),
     isTerminated: (uid) => workers.isOver(uid),
     reclaimDisk: async () => {
       // Containers first, because a container keeps its image in use.
+      logger.info({}, 'Attempting to delete unused containers');
       await workers.removeTerminated();
+      logger.info({}, 'Attempting to delete unused images');
       await images.removeUnused();
     },
     onConditions,

@@ -61,7 +61,7 @@ async function startServices(config: KubeletConfig, base: Base, parts: ServicePa
   const { rootDirectory, nodeName } = config;
   const { isOver, scope } = parts;
   const drivers = new DraDrivers({ client, nodeName, clock, logger, scope });
-  const checkpoint = claimCheckpoint(rootDirectory);
+  const checkpoint = claimCheckpoint(rootDirectory, config.hasUpstreamFiles);
   const claims = new ClaimManager({ client, findDriver: (name) => drivers.find(name), checkpoint });
   const devices = new DeviceManager({ rootDirectory, isOver, clock, logger, scope });
   await devices.start();

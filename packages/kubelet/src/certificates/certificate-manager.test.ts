@@ -169,6 +169,7 @@ it.each([
     const clock = new VirtualClock();
     const stop = new AbortController();
     let isLockedOut = false;
+    const warnings: string[] = [];
     const manager = new CertificateManager({
       template,
       withClient: () => Promise.reject(error),
@@ -178,7 +179,7 @@ it.each([
       metrics: { renewalFailed() {} },
       clock,
       random: seededRandom(1),
-      logger: silentLogger,
+      logger: { ...silentLogger, warn: (_, message) => warnings.push(message) },
     });
     const running = manager.obtain(stop.signal);
     await clock.advance(290_000);
@@ -187,5 +188,6 @@ it.each([
     stop.abort();
     await running;
     expect(isLockedOut).toBe(isReported);
+    expect(warnings.join().includes('is found but the server is not responsive')).toBe(!isReported);
   },
 );

@@ -77,13 +77,28 @@ export class CertificateManager {
         if (signal.aborted) return;
         this.#options.metrics.renewalFailed();
         const withoutMs = clock.now() - Math.max(startedMs, this.#current?.info.notAfterMs ?? 0);
-        if (error instanceof StatusError && withoutMs > LOCKED_OUT_MS) this.#options.onLockedOut?.();
+        if (withoutMs > LOCKED_OUT_MS) this.#lockedOut(error);
         logger.warn(
           { err: error, certificate: name },
           'Failed while requesting a signed certificate from the control plane',
         );
       }
       await pause(clock, jitter(random, waitMs, RETRY_JITTER), signal);
+    }
+  }
+
+  /** Upstream: pkg/kubelet/certificate/transport.go. */
+  #lockedOut(error: unknown): void {
+    const { onLockedOut, logger } = this.#options;
+    if (error instanceof StatusError) {
+      onLockedOut?.();
+    } else if (onLockedOut !== undefined) {
+      const state =
+        this.#current === undefined
+          ? 'No valid client certificate is found'
+          : 'The currently active client certificate has expired,';
+      const advice = 'A restart may be necessary to retrieve new initial credentials.';
+      logger.warn({}, `${state} but the server is not responsive. ${advice}`);
     }
   }
 

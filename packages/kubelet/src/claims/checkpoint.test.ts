@@ -42,3 +42,13 @@ it('merges the file of release 0.5.0 into that', async () => {
   expect(await readdir(folder)).toEqual(['dra_manager_state']);
   expect(await claimCheckpoint(folder).read()).toEqual(expected);
 });
+
+it.each([
+  [true, ['dra_manager_state']],
+  [false, []],
+])("a kubelet without claims; it keeps upstream's files: %s", async (isAlwaysWritten, files) => {
+  const folder = await folderWith({});
+  await claimCheckpoint(folder, isAlwaysWritten).read();
+  expect(await readdir(folder)).toEqual(files);
+  expect(await claimCheckpoint(folder).read()).toEqual([]);
+});

@@ -2,7 +2,7 @@
 // Upstream: pkg/kubelet/cm/dra/state/checkpoint.go and state.go.
 
 import { rm } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { readTextIfExists, writeAtomically } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
@@ -29,14 +29,19 @@ interface StoredDevice {
   readonly CDIDeviceIDs: readonly string[] | null;
 }
 
-export function claimCheckpoint(rootDirectory: string): ClaimCheckpoint {
+/** @param isAlwaysWritten whether a kubelet without claims has the file too, as upstream's has */
+export function claimCheckpoint(rootDirectory: string, isAlwaysWritten = false): ClaimCheckpoint {
   const path = join(rootDirectory, FILE);
   const formerPath = join(rootDirectory, FORMER_FILE);
   const write = (records: readonly ClaimRecord[]) => writeAtomically(path, formatCheckpoint(records));
   return {
     write,
     async read() {
-      const records = readRecords(path, parseCheckpoint) ?? [];
+      const stored = readRecords(path, parseCheckpoint);
+      if (stored === undefined && isAlwaysWritten) {
+        await write([]);
+      }
+      const records = stored ?? [];
       const former = readRecords(formerPath, parseFormerCheckpoint);
       if (former === undefined) return records;
       // Both exist where that release has followed the official kubelet.
@@ -56,8 +61,8 @@ function readRecords(
   try {
     return text === undefined ? undefined : parse(text);
   } catch (cause) {
-    const advice = 'drain the node and delete the file';
-    throw new Error(`Cannot read the checkpoint ${path}: ${messageOf(cause)}; ${advice}`, { cause });
+    const advice = `drain the node and delete ${path}`;
+    throw new Error(`failed to get checkpoint ${basename(path)}: ${messageOf(cause)}; ${advice}`, { cause });
   }
 }
 

@@ -101,7 +101,7 @@ describe('ClaimManager', () => {
 
   it('refuses a damaged checkpoint', async () => {
     await writeFile(join(folder, 'dra_manager_state'), '{"cla');
-    await expect(setUp().start()).rejects.toThrow(/^Cannot read the checkpoint .*drain the node/);
+    await expect(setUp().start()).rejects.toThrow(/^failed to get checkpoint dra_manager_state: .*drain the node/);
   });
 });
 

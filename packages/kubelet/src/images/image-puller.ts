@@ -3,7 +3,7 @@
 // Upstream: pkg/kubelet/images/image_manager.go, EnsureImageExists.
 
 import { type BoundPod, objectKey } from '@wherry/api';
-import type { Clock, Logger } from '@wherry/daemon';
+import { type Clock, inGoWording, type Logger } from '@wherry/daemon';
 import { formatDuration, messageOf, setNewest } from '@wherry/formats';
 import type { References } from '../apiclient/object-cache.ts';
 import type { EventType, PodEvents } from '../apiclient/pod-events.ts';
@@ -87,7 +87,14 @@ export class ImagePuller {
       return { kind: 'failed', failure: { reason: 'InvalidImageName', message }, retryAfterMs: NEVER_PULL_RETRY_MS };
     }
     const policy = pullPolicy(name, request.pullPolicy);
-    const present = policy === 'Always' ? undefined : await runtime.image(reference.text);
+    let present: ImageInfo | undefined;
+    try {
+      present = policy === 'Always' ? undefined : await runtime.image(reference.text);
+    } catch (error) {
+      const message = `Failed to inspect image "${name}": ${inGoWording(messageOf(error))}`;
+      this.#recordEvent(pod, request, 'Warning', 'InspectFailed', message);
+      return { kind: 'failed', failure: { reason: 'ImageInspectError', message }, retryAfterMs: FAILURE_SHOWN_MS };
+    }
     if (present !== undefined && (request.hasRun === true || (await this.#mayUse(pod, present, reference)))) {
       const text = `Container image "${name}" already present on machine and can be accessed by the pod`;
       this.#recordEvent(pod, request, 'Normal', 'Pulled', text);

@@ -12,7 +12,7 @@ import { removeLog } from '../runtime/cri/log-rotation.ts';
 import type { RuntimeContainer, RuntimePod } from '../runtime/plan/runtime-state.ts';
 import { LOG_CHECK_MS, type LogLimits, type PodIdentity, podLogsName, type Runtime } from '../runtime/runtime.ts';
 import { LogCopy } from './log-copy.ts';
-import { type LogDirectories, linkName, logPathForPods } from './plan/log-layout.ts';
+import { type LogDirectories, linkName, logPathForPods, runCountOf } from './plan/log-layout.ts';
 
 export interface PodLogsSettings {
   readonly directories: LogDirectories;
@@ -155,6 +155,18 @@ export class PodLogs {
 
   #pathOf(pod: PodIdentity, { name, attempt }: RuntimeContainer): string {
     return join(this.#options.directories.pods, podLogsName(pod), name, `${attempt}.log`);
+  }
+
+  /** How many runs of a container have left a log. That outlasts the runtime's own state. */
+  async runCount(pod: PodIdentity, containerName: string): Promise<number> {
+    const { directories, logger } = this.#options;
+    const logDir = join(directories.pods, podLogsName(pod), containerName);
+    try {
+      return runCountOf(await namesIn(logDir));
+    } catch (error) {
+      logger.info({ err: error, logDir }, 'Cannot calculate restartCount from the log directory');
+      return 0;
+    }
   }
 
   /** Call after the runtime has removed the container. A collector that has the file open still gets its last lines. */

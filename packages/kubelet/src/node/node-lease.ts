@@ -157,6 +157,18 @@ export async function keepNodeLease(options: NodeLeaseOptions, signal: AbortSign
   }
 }
 
+/**
+ * Upstream's kubelet does not wait for its registration before it renews the lease. So the log of one that cannot
+ * register also tells why it gets no lease.
+ * @param registered ends the attempts
+ */
+export async function keepLeaseUnregistered(options: NodeLeaseOptions, registered: Promise<void>): Promise<void> {
+  const ended = new AbortController();
+  const retry: LeaseRetry = (failures) => exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, failures - 1);
+  const attempts = keepNodeLease({ ...options, retry, onRepeatedFailure: undefined }, ended.signal);
+  await Promise.all([attempts, registered.then(() => ended.abort())]);
+}
+
 /** A round is five updates, then reads until one succeeds, and five more updates. The first renewal ends it. */
 class LeaseKeeper {
   readonly #options: NodeLeaseOptions;

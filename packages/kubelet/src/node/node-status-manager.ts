@@ -120,6 +120,8 @@ export class NodeStatusManager {
   #wake = Promise.withResolvers<void>();
   #nextReport = Promise.withResolvers<void>();
   readonly #registration = Promise.withResolvers<void>();
+  readonly #firstAttempt = Promise.withResolvers<boolean>();
+  #hasAttempted = false;
 
   constructor(options: NodeStatusManagerOptions) {
     this.#options = options;
@@ -136,6 +138,18 @@ export class NodeStatusManager {
   /** Resolves once the Node object exists, or `run` was aborted. */
   get registered(): Promise<void> {
     return this.#registration.promise;
+  }
+
+  /** Resolves after the first attempt to register, to whether it has failed. */
+  get failsToRegister(): Promise<boolean> {
+    return this.#firstAttempt.promise;
+  }
+
+  /** Upstream's error for a Node that the kubelet does not have. A kubelet that has only just started has none. */
+  get nodeProblem(): string | undefined {
+    return this.#hasAttempted && this.node === undefined
+      ? `node "${this.#options.description.name}" not found`
+      : undefined;
   }
 
   get hasReported(): boolean {
@@ -161,6 +175,7 @@ export class NodeStatusManager {
   async run(signal: AbortSignal): Promise<void> {
     const { clock, checkMs, logger } = this.#options;
     await this.#register(signal);
+    this.#attempted(false);
     this.#registration.resolve();
     signal.addEventListener('abort', () => this.#wake.resolve(), { once: true });
     let failures = 0;
@@ -215,10 +230,19 @@ export class NodeStatusManager {
         return;
       } catch (error) {
         logger.warn({ err: error, node: this.#options.description.name }, 'Unable to register node with API server');
+        this.#attempted(true);
+        if (this.nodeProblem !== undefined) {
+          logger.warn({ err: this.nodeProblem }, 'Error getting the current node from lister');
+        }
         this.#logWait({ ...NEXT_REGISTRATION, ms: waitMs, leftMs: waitMs });
         await pause(retryClock, waitMs, signal);
       }
     }
+  }
+
+  #attempted(hasFailed: boolean): void {
+    this.#hasAttempted = true;
+    this.#firstAttempt.resolve(hasFailed);
   }
 
   #limited<T>(work: () => Promise<T>): Promise<T> {
@@ -238,6 +262,7 @@ export class NodeStatusManager {
       }
     }
     const present = this.#options.nodes.get(description.name) ?? (await client.get(resources.nodes, description.name));
+    this.#options.logger.info({ node: description.name }, 'Node was previously registered');
     const labels = nodeLabels(description);
     const missing = Object.entries(labels).filter(([key, value]) => present.metadata?.labels?.[key] !== value);
     const isAnnotated = present.metadata?.annotations?.[CONTROLLER_ATTACHES_ANNOTATION] === 'true';

@@ -2,12 +2,12 @@
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go, startContainer.
 
 import type { BoundPod, Container } from '@wherry/api';
-import { formatDuration, messageOf } from '@wherry/formats';
+import { inGoWording } from '@wherry/daemon';
+import { formatDuration, messageOf, rethrowBrokenInvariant } from '@wherry/formats';
 import { podDescription } from '../apiclient/pod-events.ts';
 import type { ImageOutcome } from '../images/image-puller.ts';
 import type { ContainerType } from '../metrics/pod-counters.ts';
 import { isHashOf } from '../podspec/container-hash.ts';
-import { ContainerConfigError } from '../podspec/environment.ts';
 import { everyStatus } from '../podspec/pod-containers.ts';
 import { type BackoffEntry, backoffLeftMs, defaultBackoff, nextBackoff } from '../runtime/plan/backoff.ts';
 import {
@@ -16,7 +16,7 @@ import {
   type RuntimePod,
   type StartFailure,
 } from '../runtime/plan/runtime-state.ts';
-import { RuntimeError } from '../runtime/runtime.ts';
+import { identityOf, RuntimeError } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import { type ImageVolumesOutcome, withImageVolumes } from './image-volumes.ts';
 import { runHook } from './lifecycle-hooks.ts';
@@ -150,7 +150,7 @@ export async function startContainer(
   pulled({ kind: 'delay', reason: 'the image was pulled, or waited for the pulls before it', setting: 'image' });
   if (image.kind === 'failed') return imageFailed(image);
   const backoffMs = exited === undefined ? 0 : nextBackoff(entry, failedAtMs, nowMs, restartBackoffMsMax).backoffMs;
-  const attempt = nextAttempt(pod, name, previous);
+  const attempt = previous === undefined ? await firstAttempt(pod, name, environment) : previous.attempt + 1;
   const resolved = { volumes: volumes.volumes, image: image.image, imageReference: image.reference };
   const started = startPodWait(state, environment);
   let created: string;
@@ -193,16 +193,22 @@ export async function startContainer(
   return postStart(state, inputs, created, environment, signal);
 }
 
-/** If the runtime has lost all earlier runs, the count continues from the API's restartCount. */
-function nextAttempt(pod: BoundPod, name: string, previous: RuntimeContainer | undefined): number {
-  if (previous !== undefined) return previous.attempt + 1;
+/**
+ * The restart count of a container of which the runtime has no run, since it may have lost them. As upstream, the names
+ * of its logs tell, so that no run appends to the log of another. The pod's status tells where there are no such files.
+ */
+async function firstAttempt(pod: BoundPod, name: string, { logs }: PodEnvironment): Promise<number> {
   const known = everyStatus(pod).find((status) => status.name === name);
-  return known?.containerID === undefined ? 0 : known.restartCount + 1;
+  // The status has already counted the restart of a container that was lost while it ran, and has dropped its ID.
+  const lastId = known?.containerID ?? known?.lastState?.terminated?.containerID;
+  const byStatus = (known?.restartCount ?? 0) + (lastId === undefined ? 0 : 1);
+  const byLogs = (await logs?.runCount(identityOf(pod), name)) ?? 0;
+  return Math.max(byStatus, byLogs);
 }
 
 /**
- * Records a failed creation.
- * @throws unexpected errors
+ * Records a failed creation. As upstream, whatever fails before the runtime is asked counts as the configuration's fault:
+ * a missing ConfigMap, but also a file of the kubelet's that cannot be written.
  */
 function creationFailed(
   state: PodState,
@@ -212,10 +218,10 @@ function creationFailed(
   signal: AbortSignal,
 ): StartOutcome {
   if (signal.aborted) throw error;
-  const message = messageOf(error);
+  rethrowBrokenInvariant(error);
+  const message = inGoWording(messageOf(error));
   environment.events.container(pod, container.name, 'Warning', 'Failed', `Error: ${message}`);
   const refused = error instanceof RuntimeError;
-  if (!refused && !(error instanceof ContainerConfigError)) throw error;
   const reason = refused ? 'CreateContainerError' : 'CreateContainerConfigError';
   const retryMs = environment.pacing.afterError(ERROR_BACKOFF_MS);
   const awaits = refused ? 'runtime' : awaitedByPod(state, error);

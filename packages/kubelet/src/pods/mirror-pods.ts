@@ -18,6 +18,8 @@ export interface MirrorPodsOptions {
   readonly isTerminating: (key: string) => boolean;
   /** undefined until it is registered. */
   readonly node: () => Node | undefined;
+  /** Why there is no node; undefined while the kubelet has only just started. */
+  readonly nodeProblem: () => string | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly scope: Scope;
@@ -72,15 +74,27 @@ async function reconcileMirror(
       queue.addAfter(key, TERMINATION_CHECK_MS);
       return;
     }
+    logger.info({ pod: key, podUID: mirror.metadata.uid }, 'Trying to delete pod');
     await remove(client, mirror).catch(logAs('Failed deleting a mirror pod'));
-    // The next reconcile of this key creates the new mirror, and waits for this one to finish.
-    if (staticPod !== undefined) await pause(clock, RECREATE_DELAY_MS, signal);
+    if (staticPod !== undefined) {
+      logger.info({ pod: key }, "Deleted mirror pod as it didn't match the static Pod");
+      // The next reconcile of this key creates the new mirror, and waits for this one to finish.
+      await pause(clock, RECREATE_DELAY_MS, signal);
+    }
     return;
   }
   if (staticPod === undefined) return;
   const present = node();
-  if (present?.metadata?.uid === undefined) queue.addAfter(key, NODE_RETRY_MS);
-  else await client.create(resources.pods, mirrorOf(staticPod, present)).catch(logAs('Failed creating a mirror pod'));
+  if (present?.metadata?.uid === undefined) {
+    const err = options.nodeProblem();
+    if (err !== undefined) {
+      logger.warn({ err }, 'No need to create a mirror pod, since failed to get node info from the cluster');
+    }
+    queue.addAfter(key, NODE_RETRY_MS);
+    return;
+  }
+  logger.info({ pod: key }, 'Creating a mirror pod for static pod');
+  await client.create(resources.pods, mirrorOf(staticPod, present)).catch(logAs('Failed creating a mirror pod'));
 }
 
 /** The deletion triggers another reconcile, which creates a new mirror if needed. */

@@ -1,6 +1,7 @@
 // Cleans up the directories, mounts, logs and ResourceClaims of pods that were deleted while the kubelet was down.
 // Upstream: pkg/kubelet/kubelet_volumes.go, cleanupOrphanedPodDirs.
-import { pause } from '@wherry/daemon';
+import { inGoWording, pause } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
 import type { PodEnvironment } from './pod-environment.ts';
 
 const RETRY_MS = 10_000;
@@ -25,8 +26,11 @@ export async function removeOrphanedVolumes(
         await logs?.removePod(uid);
         await volumes.tearDown(uid);
         await claims.tearDown(uid);
+        logger.info({ podUID: uid }, 'Cleaned up orphaned pod volumes dir');
       } catch (error) {
-        logger.warn({ err: error, podUid: uid }, 'cannot remove the volumes of a pod that is gone yet');
+        const why = inGoWording(messageOf(error));
+        const err = `orphaned pod "${uid}" found, but error occurred when trying to remove the volumes dir: ${why}`;
+        logger.warn({ err, podUID: uid }, 'Failed to remove orphaned pod dir');
         failed.push(uid);
       }
     };

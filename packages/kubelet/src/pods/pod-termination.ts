@@ -183,6 +183,9 @@ export async function syncTerminatingPod(
     'terminating pod',
   );
   await stopAllContainers(state, before, { graceMs: state.graceMs, drain: deleted }, environment, signal);
+  if (state.termination?.reason === 'Preempting') {
+    logger.info({ pod: state.identity }, 'Pod evicted successfully');
+  }
   probes.removePod(uid);
   const after = await readRuntimeState(state, environment);
   await network?.detachByCni(uid).catch((error: Error) => {

@@ -16,7 +16,7 @@
 //
 // Upstream: pkg/kubelet/pod_workers.go.
 
-import { type BoundPod, getCondition, isPodActive } from '@wherry/api';
+import { type BoundPod, type Container, getCondition, isPodActive } from '@wherry/api';
 import { pause, type Scope } from '@wherry/daemon';
 import { assert, jsonEqual, parseApiTime } from '@wherry/formats';
 import type { PodSource } from '../apiclient/pod-source.ts';
@@ -39,6 +39,7 @@ import {
 import { expectNextList, waitForNextList } from './pod-waits.ts';
 import { SyncQueue } from './queue/sync-queue.ts';
 import type { StaticPods } from './static-pods.ts';
+import { SyncFailure } from './sync-error.ts';
 import { reportProbes, syncPod } from './sync-pod.ts';
 
 export interface PodWorkersOptions {
@@ -339,12 +340,28 @@ export class PodWorkers {
       return outcome.kind === 'terminated' ? undefined : outcome.afterMs;
     } catch (error) {
       if (state.cancelSync.signal.aborted && !stop.aborted) return undefined;
+      if (!stop.aborted) this.#recordFailure(pod, error);
       throw error;
     } finally {
       record();
       // Upstream waits for the volumes within one sync.
       if (state.volumePaths !== undefined || state.volumeFailures === 0) expectNextList(state, this.#environment);
     }
+  }
+
+  /**
+   * Most steps of a sync record their own failures. This is for the others, so that a pod that cannot start always has
+   * an event that says why. A pod whose containers all run loses nothing by a failed sync.
+   */
+  #recordFailure(pod: BoundPod, error: unknown): void {
+    const { cache, events } = this.#environment;
+    const found = cache.get(pod.metadata.uid)?.containers ?? [];
+    const runs = ({ name }: Container) => found.some((run) => run.name === name && run.phase === 'running');
+    if (pod.spec?.containers.every(runs) === true) {
+      return;
+    }
+    const failure = error instanceof SyncFailure ? error : new SyncFailure('FailedSync', 'error syncing pod', error);
+    events.pod(pod, 'Warning', failure.reason, failure.message);
   }
 
   /** @returns a function that records the sync's duration, and that of the pod's start if it now runs */

@@ -127,12 +127,13 @@ export async function beginSandbox(
 }
 
 async function createSandbox(pod: BoundPod, attempt: number, environment: PodEnvironment, signal: AbortSignal) {
-  const { runtime, network, dns, hostIps } = environment;
+  const { runtime, network, dns, hostIps, logger } = environment;
   if (pod.spec?.hostUsers === false) {
     // Docker maps users for all of its containers or for none.
     throw new Error("can't set `spec.hostUsers: false`, runtime does not support user namespaces");
   }
   const handler = await environment.runtimeHandler(pod);
+  logTruncatedHostname(pod, environment);
   const { uid } = pod.metadata;
   const hasOwnNetwork = pod.spec?.hostNetwork !== true;
   const cni = hasOwnNetwork ? await network?.cniNetwork() : undefined;
@@ -150,7 +151,10 @@ async function createSandbox(pod: BoundPod, attempt: number, environment: PodEnv
     if (wired !== undefined) return { id, podIps: wired, started: Promise.resolve() };
     if (hasOwnNetwork && ips === undefined) throw new Error(`failed to find network info for sandbox "${id}"`);
   } catch (error) {
-    await runtime.remove(id);
+    // The next sync removes a sandbox that is left. The pod's event must have the first error.
+    await runtime
+      .remove(id)
+      .catch((err: unknown) => logger.warn({ err, podSandboxID: id }, 'Failed to remove sandbox'));
     throw error;
   }
   const start = async (): Promise<void> => {
@@ -158,6 +162,14 @@ async function createSandbox(pod: BoundPod, attempt: number, environment: PodEnv
     if (ips !== undefined) await network?.attach(pod, { id, pid, ips });
   };
   return { id, podIps, started: start() };
+}
+
+function logTruncatedHostname(pod: BoundPod, { dns, logger }: PodEnvironment): void {
+  const { name: podName } = pod.metadata;
+  const { hostname: truncatedHostname } = podHostname(pod, dns.domain);
+  if (truncatedHostname !== (pod.spec?.hostnameOverride ?? (pod.spec?.hostname || podName))) {
+    logger.warn({ podName, truncatedHostname }, 'Hostname for pod was too long, truncated it');
+  }
 }
 
 /** The resolver of a new sandbox. Its problems become events. Undefined on hollow nodes. */

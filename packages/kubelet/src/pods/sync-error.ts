@@ -1,7 +1,20 @@
 import type { BoundPod } from '@wherry/api';
-import type { Logger } from '@wherry/daemon';
+import { inGoWording, type Logger } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
 import { identityOf, type PodIdentity } from '../runtime/runtime.ts';
 import { volumeUse } from '../volumes/plan/volume-use.ts';
+
+/** An error that has ended a sync, with the reason and the message of its event. */
+export class SyncFailure extends Error {
+  readonly reason: string;
+
+  /** @param step what has failed, in upstream's words */
+  constructor(reason: string, step: string, cause: unknown) {
+    super(`${step}: ${inGoWording(messageOf(cause))}`);
+    this.name = 'SyncFailure';
+    this.reason = reason;
+  }
+}
 
 /** While the API server is down, this line is the only place that tells why a static pod does not run. */
 export function logSyncError(logger: Logger, { namespace, name, uid }: PodIdentity, err: string): void {

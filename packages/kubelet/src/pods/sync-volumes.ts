@@ -8,7 +8,7 @@ import { AttachLimitExceeded, VolumeInProgress, VolumePending } from '../volumes
 import { volumeUse } from '../volumes/plan/volume-use.ts';
 import type { PodEnvironment, PodState } from './pod-environment.ts';
 import { awaitedByPod, logPodWait } from './pod-waits.ts';
-import { logUnmountedVolumes, logVolumeFailure } from './sync-error.ts';
+import { logUnmountedVolumes, logVolumeFailure, SyncFailure } from './sync-error.ts';
 
 export type VolumesSync =
   | { readonly kind: 'ready'; readonly volumes: HostVolumes }
@@ -75,7 +75,10 @@ async function setUpVolumes(
   // A retry must not get the answer that has made the last attempt fail.
   const shareMs = state.volumeFailures > 0 ? 0 : SHARE_MS;
   const notOlderThanMs = Math.max(state.changedAtMs, isFirst ? 0 : clock.monotonicMs() - shareMs);
-  const { ready, failures } = await volumes.setUp(pod, notOlderThanMs);
+  const { ready, failures } = await volumes.setUp(pod, notOlderThanMs).catch((cause: unknown) => {
+    logger.warn({ err: cause, pod: state.identity }, 'Unable to make pod data directories for pod');
+    throw new SyncFailure('Failed', 'error making pod data directories', cause);
+  });
 
   const overLimit = failures.find(({ cause }) => cause instanceof AttachLimitExceeded);
   if (overLimit !== undefined) {

@@ -59,7 +59,10 @@ async function writeVersion(root: string, payload: Payload, group: number | unde
 
 /** Brings the volume to exactly these files. Safe to repeat after a crash at any point. */
 export async function writeAtomically(directory: string, payload: Payload, options: AtomicWriteOptions): Promise<void> {
-  await makeFolder(directory, options.sticky === true ? 0o1777 : 0o777, options.group);
+  // As upstream, an update keeps a mode that somebody has given the volume's folder, unless the pod has an fsGroup.
+  if (options.group !== undefined || (await currentVersion(directory)) === undefined) {
+    await makeFolder(directory, options.sticky === true ? 0o1777 : 0o777, options.group);
+  }
   await rm(join(directory, options.version), { recursive: true, force: true });
   try {
     await writeVersion(join(directory, options.version), payload, options.group);

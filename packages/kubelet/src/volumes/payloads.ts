@@ -2,6 +2,7 @@
 // Upstream: pkg/volume/projected/projected.go, collectData.
 
 import type { BoundPod, Volume, VolumeProjection } from '@wherry/api';
+import { inGoWording } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { References } from '../apiclient/object-cache.ts';
 import type { NodeAllocatable } from '../podspec/resource-ref.ts';
@@ -118,7 +119,7 @@ export async function volumePayload(
 
 /** The error for a pod's FailedMount event. */
 export function setUpFailure(volume: Volume, error: unknown): VolumeError {
-  const reason = messageOf(error);
+  const reason = inGoWording(messageOf(error));
   const message = `MountVolume.SetUp failed for volume "${volume.name}" : ${reason}`;
   return isExpectedWait(error)
     ? new VolumePending(message, { cause: error })

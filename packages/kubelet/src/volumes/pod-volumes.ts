@@ -1,7 +1,7 @@
 // A pod's volumes: set up before its containers start, refreshed while they run, and removed afterwards.
 // Upstream: pkg/kubelet/volumemanager/volume_manager.go.
 
-import { chmod, mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
+import { chmod, mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { BoundPod, Volume } from '@wherry/api';
 import type { Clock, Logger, Metrics } from '@wherry/daemon';
@@ -23,7 +23,7 @@ import { podPaths, podsRoot, secretRoot } from './mount/paths.ts';
 import { MountMetrics } from './mount-metrics.ts';
 import { type PayloadSources, setUpFailure, volumePayload } from './payloads.ts';
 import type { OnClaimed, PersistentVolumes } from './persistent-volumes.ts';
-import { type Payload, type PayloadFile, samePayload, type VolumeError } from './plan/volume-payload.ts';
+import { type Contents, type Payload, samePayload, type VolumeError } from './plan/volume-payload.ts';
 import { volumeUse } from './plan/volume-use.ts';
 
 export interface VolumesOutcome {
@@ -34,7 +34,10 @@ export interface VolumesOutcome {
 
 /** The volume operations of the pod workers. Hollow nodes implement them with no-ops. */
 export interface PodVolumes {
-  /** Sets up or refreshes all volumes. One that fails does not stop the others. */
+  /**
+   * Sets up or refreshes all volumes. One that fails does not stop the others.
+   * @throws if the pod's own directory cannot be made
+   */
   setUp(pod: BoundPod, notOlderThanMs: number): Promise<VolumesOutcome>;
   /** Releases the volumes of a terminated pod, since other pods may be waiting for them or their space. */
   release(podUid: string): Promise<void>;
@@ -279,16 +282,15 @@ function readableByGroup(payload: Payload): Payload {
 }
 
 /** The volume's current files; undefined if it was never written. */
-async function readPayload(directory: string): Promise<Payload | undefined> {
+async function readPayload(directory: string): Promise<Contents | undefined> {
   const version = await currentVersion(directory);
   if (version === undefined) return undefined;
-  const found = new Map<string, PayloadFile>();
+  const found = new Map<string, { readonly content: Buffer }>();
   const root = join(directory, version);
   for (const entry of await readdir(root, { recursive: true, withFileTypes: true })) {
     if (!entry.isFile()) continue;
     const path = join(entry.parentPath, entry.name);
-    const [content, stats] = await Promise.all([readFile(path), stat(path)]);
-    found.set(path.slice(root.length + 1), { content, mode: stats.mode & 0o7777 });
+    found.set(path.slice(root.length + 1), { content: await readFile(path) });
   }
   return found;
 }

@@ -31,3 +31,19 @@ export function realLogPath(path: string, { node }: LogDirectories): string {
 export function logPathForPods(path: string, { node }: LogDirectories): string {
   return path.startsWith(`${node}/`) ? VAR_LOG + path.slice(node.length) : path;
 }
+
+/**
+ * How many runs a container has had, by the names of the files in its log directory. A rotated file counts too.
+ * Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go, calcRestartCountByLogDir.
+ */
+export function runCountOf(fileNames: readonly string[]): number {
+  let count = 0;
+  for (const name of fileNames) {
+    // A restart count is an int32.
+    const attempt = /^(\d{1,9})\.log/.exec(name)?.[1];
+    if (attempt !== undefined) {
+      count = Math.max(count, Number(attempt) + 1);
+    }
+  }
+  return count;
+}

@@ -152,7 +152,7 @@ function otherMounts(table: readonly MountEntry[], path: string, rootDirectory: 
 async function readRecords(rootDirectory: string, logger: Logger): Promise<readonly VolumeRecord[]> {
   const records: VolumeRecord[] = [];
   const skip = (path: string) => (error: unknown) => {
-    logger.warn({ err: error, path }, 'cannot read the record of a CSI volume');
+    logger.warn({ err: error, path }, 'Could not construct volume information');
     return undefined;
   };
   const list = async (folder: string) => (await namesIn(folder).catch(skip(folder))) ?? [];

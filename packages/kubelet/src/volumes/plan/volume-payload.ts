@@ -142,12 +142,14 @@ export function mergePayloads(payloads: readonly Payload[]): Payload {
   return new Map(payloads.flatMap((payload) => [...payload]));
 }
 
-/** Whether two payloads would look the same in a volume. */
-export function samePayload(left: Payload | undefined, right: Payload): boolean {
+export type Contents = ReadonlyMap<string, Pick<PayloadFile, 'content'>>;
+
+/** Whether a volume has these files. As upstream, only contents count, so nothing undoes a `chmod` on the node. */
+export function samePayload(left: Contents | undefined, right: Payload): boolean {
   if (left === undefined || left.size !== right.size) return false;
   for (const [path, file] of right) {
     const other = left.get(path);
-    if (other === undefined || other.mode !== file.mode || !sameContent(other.content, file.content)) return false;
+    if (other === undefined || !sameContent(other.content, file.content)) return false;
   }
   return true;
 }
