@@ -5,7 +5,7 @@ import { Cluster } from '../../harness/cluster.ts';
 import { flagsOfSuite, runGivenSuite } from './given-suite.ts';
 import { ensureImages } from './images.ts';
 import { ensurePrograms, folder } from './programs.ts';
-import { beyondRun, conformanceRun } from './selections.ts';
+import { beyondRun, conformanceRun, wantedBy } from './selections.ts';
 import { runSuite } from './suite.ts';
 
 const words = process.argv.slice(2);
@@ -17,7 +17,7 @@ const { values, positionals } = parseArgs({
 });
 if (values.e2e === undefined ? end < words.length : values.beyond)
   throw new Error('Flags after -- need --e2e, and --beyond cannot be used with it');
-const wanted = positionals.length === 0 ? '' : `(${positionals.join('|')})`;
+const wanted = wantedBy(positionals);
 
 async function onCluster(name, flags, test) {
   const cluster = new Cluster({ name, nodes: 3, port: 17_560, flags });

@@ -14,6 +14,17 @@ const conformance = '\\[Conformance\\]';
 /** Beyond conformance, which any cluster with one IP family passes. */
 const dualStack = '\\[Feature:IPv6DualStack';
 
+/**
+ * A regular expression for the tests whose names have one of these texts; empty without any. A whole name can be pasted
+ * from a report, which puts `[It]` before it. The focus has `[Conformance]` after the text.
+ */
+export function wantedBy(texts: readonly string[]): string {
+  const parts = texts.map((text) => text.replace(/^\[It\] |\s*\[Conformance\].*/g, ''));
+  // Go's regexp.QuoteMeta.
+  const quoted = parts.map((part) => part.replace(/[\\.+*?()|[\]{}^$]/g, '\\$&'));
+  return quoted.length === 0 ? '' : `(${quoted.join('|')})`;
+}
+
 /** @param wanted a regular expression for a part of the tests' names */
 export const conformanceRun = (wanted: string): Run => ({
   name: 'conformance',
