@@ -160,7 +160,7 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
   },
   DetectCacheInconsistency: {
     state: 'absent',
-    notice: 'There is no metric `apiserver_storage_consistency_checks_total`',
+    notice: 'No `Cache consistency check` is logged or counted',
   },
   DisableAllocatorDualWrite: { state: 'inapplicable' },
   DisableCPUQuotaWithExclusiveCPUs: { state: 'absent', notice: '`cpuManagerPolicy: static` is refused' },

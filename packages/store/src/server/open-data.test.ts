@@ -6,6 +6,7 @@
 // `refused` is the database that etcd 3.4.23 leaves in a directory of the store.
 // The expected revisions, IDs and alarms are those that etcd reports for them.
 import {
+  chmodSync,
   cpSync,
   existsSync,
   mkdirSync,
@@ -62,7 +63,7 @@ let dataDir: string;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'wherry-data-'));
   dataDir = join(folder, 'data');
-  mkdirSync(dataDir);
+  mkdirSync(dataDir, { mode: 0o700 });
 });
 afterEach(() => {
   stopWatching();
@@ -365,4 +366,17 @@ describe('a directory with the store’s data', () => {
     remove('member/0000000000000001.snap');
     await expectRefusal('is missing');
   });
+});
+
+// The words are those of etcd 3.5.
+it.each([
+  [0o700, []],
+  [0o755, ['drwxr-xr-x']],
+])('warns of a data directory that others may read: mode %i', async (mode, texts) => {
+  chmodSync(dataDir, mode);
+  const warn = vi.fn();
+  await (await openData(flagsOf(), { ...parts, logger: { ...silentLogger, warn } })).close();
+  const advice = 'The recommended permission is "-rwx------" to prevent possible unprivileged access to the data';
+  const errors = texts.map((text) => `directory "${dataDir}" exist, but the permission is "${text}". ${advice}`);
+  expect(warn.mock.calls).toEqual(errors.map((err) => [{ err }, 'check file permission']));
 });

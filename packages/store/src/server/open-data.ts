@@ -4,6 +4,7 @@ import { type Logger, systemClock, systemRandom } from '@wherry/daemon';
 import { ETCD_SNAP, listed, MEMBER, readContents, SLABS } from '../directory/contents.ts';
 import { lockDirectory, waitForDirectory } from '../directory/data-lock.ts';
 import { guardAgainstEtcd } from '../directory/etcd-guard.ts';
+import { checkPermissions } from '../directory/permissions.ts';
 import { createSnap, isPurged, keepsSnap } from '../directory/purge-mark.ts';
 import type { ClusterFlags } from '../replica/identity.ts';
 import { type Disk, isDiskFull } from '../wal/disk.ts';
@@ -35,6 +36,8 @@ export async function openData(flags: ClusterFlags, parts: DataParts): Promise<M
   try {
     const { kind, unknown, leftByEtcd } = await readContents(dataDir, startsAsEtcd);
     const real = await openRealDisk(join(dataDir, MEMBER));
+    await checkPermissions(dataDir, logger);
+    await checkPermissions(real.path, logger);
     if (kind === 'etcd' || kind === 'imported') {
       const { importRestored, finishImport } = await import('../import/import.ts');
       if (kind === 'etcd') await importRestored(real, flags, logger);
