@@ -1,5 +1,5 @@
 // Pod lifecycle features of the kubelet, tested on one set of pods that start together.
-import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
+import { rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Container, Pod, PodSpec } from '@wherry/api';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -134,7 +134,6 @@ describe('pod lifecycle', () => {
   it('runs a static pod regardless of changes to its mirror pod', async () => {
     const folder = cluster.path('data', 'node-1', 'manifests');
     const file = join(folder, 'static.json');
-    await mkdir(folder, { recursive: true });
     const { metadata: _, ...pod } = podOf('', { containers: [{ name: 'main', ...node(untilTold) }] });
     // The kubelet would report a half-written manifest as an error.
     const draft = join(folder, '.static.json');

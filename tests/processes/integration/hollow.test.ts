@@ -73,6 +73,10 @@ describe('fifty hollow nodes in one process', () => {
     },
   };
 
+  test('the API server does not warn that the metrics-server has no endpoint yet', () => {
+    expect(readFileSync(cluster.path('logs', 'apiserver-1.jsonl'), 'utf8')).not.toMatch(/failed with: .*endpoint/);
+  });
+
   test('all are Ready, each with a name, labels, an address and pod addresses of its own', async () => {
     const found = await nodes();
     expect(found.filter(isReady)).toHaveLength(count);

@@ -86,6 +86,12 @@ function hasCondition({ status }: APIService, availability: Availability): boole
   );
 }
 
+/** An APIService is usually created together with its server, and so before that has an endpoint. */
+function isStarting({ status }: APIService, { reason }: Availability): boolean {
+  const lacksEndpoints = reason === 'EndpointsNotFound' || reason === 'MissingEndpoints';
+  return lacksEndpoints && getCondition(status?.conditions, 'Available')?.status !== 'True';
+}
+
 async function setAvailability(
   server: ControllerContext,
   service: Stored<APIService>,
@@ -94,7 +100,8 @@ async function setAvailability(
 ): Promise<void> {
   const isNew = !hasCondition(service, availability);
   // As upstream, a server that does not answer is logged at each check.
-  if (availability.status === 'False' && (isNew || availability.reason === 'FailedDiscoveryCheck')) {
+  const isLogged = availability.reason === 'FailedDiscoveryCheck' || (isNew && !isStarting(service, availability));
+  if (availability.status === 'False' && isLogged) {
     const err = { message: `${service.metadata.name} failed with: ${availability.message}` };
     server.registry.logger.warn({ err }, 'Unhandled Error');
   }

@@ -7,7 +7,7 @@ import { type Backend, Pool } from './pool.ts';
 
 const silent: CheckResult = { kind: 'silent', why: 'no answer' };
 
-function world() {
+function world(logger = silentLogger) {
   const address = (port: number) => ({ host: '127.0.0.1', port, text: formatHostPort('127.0.0.1', port) });
   const pool = new Pool({
     backends: [address(1), address(2)],
@@ -15,7 +15,7 @@ function world() {
     unreadyFallback: true,
     endStreamsWhenDown: true,
     random: seededRandom(1),
-    logger: silentLogger,
+    logger,
     metrics: createBalancerMetrics(createMetrics()),
   });
   const backends = pool.backends as readonly [Backend, Backend];
@@ -53,4 +53,17 @@ test('a backend that refuses connections is down, whatever the state of the othe
   const { pool, backends, ended } = world();
   for (const backend of backends) pool.observe(backend, { kind: 'refused', why: 'nobody listens' });
   expect(ended()).toEqual([true, true]);
+});
+
+test('a backend that is down causes a warning only once it has been ready', () => {
+  const warnings: string[] = [];
+  const { pool, backends } = world({ ...silentLogger, warn: (_, message) => warnings.push(message) });
+  const refused: CheckResult = { kind: 'refused', why: 'nobody listens' };
+  pool.replace([backends[0].address]);
+  const [fresh] = pool.backends;
+  pool.observe(fresh, refused);
+  expect(warnings).toEqual([]);
+  pool.observe(fresh, { kind: 'ready' });
+  pool.observe(fresh, refused);
+  expect(warnings).toEqual(['backend is down']);
 });

@@ -42,6 +42,7 @@ export interface PoolOptions {
 export class Pool {
   readonly #options: PoolOptions;
   #backends: readonly Backend[] = [];
+  readonly #everReady = new WeakSet<Backend>();
 
   constructor(options: PoolOptions) {
     this.#options = options;
@@ -103,8 +104,13 @@ export class Pool {
     if (state === before) return;
     metrics.up.set({ backend: backend.address.text }, state === 'ready' ? 1 : 0);
     const fields = { backend: backend.address.text, from: before, to: state, streams: backend.streams.size };
-    if (state === 'ready') logger.info(fields, 'backend is ready');
-    else logger.warn({ ...fields, why }, `backend is ${state}`);
+    if (state === 'ready') {
+      this.#everReady.add(backend);
+      logger.info(fields, 'backend is ready');
+    } else {
+      // A balancer usually starts together with its backends.
+      logger[this.#everReady.has(backend) ? 'warn' : 'info']({ ...fields, why }, `backend is ${state}`);
+    }
     if (state !== 'down') return;
     for (const stream of [...backend.streams]) stream.backendDied(endStreamsWhenDown);
   }

@@ -35,6 +35,7 @@ import { checkOfficialFlags } from '../official/refusals.ts';
 import { apiAddresses, LOOPBACK, publicAddress } from '../specs/addresses.ts';
 import { ensureIdentities } from '../specs/certificates.ts';
 import { readHostInfo } from '../specs/host-info.ts';
+import { manifestsFolder } from '../specs/node-specs.ts';
 import { isFree, portInUse } from '../specs/ports.ts';
 import { daemonSpecs, isServer } from '../specs/specs.ts';
 import { type ClusterConfig, nodeNames, nodeNetwork, nodeNetworks, type UpFlags } from '../state/config.ts';
@@ -239,6 +240,9 @@ class Startup {
     if (config.etcd === undefined && isStoreEmpty(layout) && existsSync(logPath(layout, 'apiserver-1')))
       progress.note(`the store has no data in ${layout.data}, and starts empty`);
     await mkdir(layout.data, { recursive: true, mode: 0o700 });
+    for (const node of nodeNames(config)) {
+      await mkdir(manifestsFolder(layout, node), { recursive: true, mode: 0o750 });
+    }
     if (!(await readIfExists(layout.auditPolicy))) await writeAtomically(layout.auditPolicy, auditPolicy);
     if (!config.secretsEncryption) return;
     const keys = await ensureEncryptionConfig(layout, () => newEncryptionKey(context.random, context.clock.now()));

@@ -113,7 +113,7 @@ function kubelet(config: ClusterConfig, layout: ClusterLayout, host: HostInfo, n
       `--healthz-port=${node.healthPort}`,
       ...(node.isVirtual ? [`--healthz-socket=${socket}`] : []),
       `--capacity-divisor=${config.nodes}`,
-      `--pod-manifest-path=${join(layout.data, node.name, 'manifests')}`,
+      `--pod-manifest-path=${manifestsFolder(layout, node.name)}`,
       `--eviction-hard=${Object.entries(evictionThresholds).map((threshold) => threshold.join('<'))}`,
       ...timings[config.profile].kubelet,
       ...configOverrides(Object.keys(config.extraFlags?.kubelet ?? {})),
@@ -147,4 +147,9 @@ function proxies(config: ClusterConfig, layout: ClusterLayout, node: NodeEndpoin
       probe: { scheme: 'http', host: node.address, port: PROXY_HEALTH_PORT },
     },
   ];
+}
+
+/** Where a node's kubelet reads its static pods. */
+export function manifestsFolder(layout: ClusterLayout, node: string): string {
+  return join(layout.data, node, 'manifests');
 }
