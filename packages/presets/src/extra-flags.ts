@@ -3,7 +3,7 @@ import { listSeparator, splitRepeated } from './list-flags.ts';
 /** Flags that the user set for all daemons of a kind: by kind, then by flag name without dashes. */
 export type ExtraFlags = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
-/** The options of `up` that set them, named as in k3s, which has no balancer. */
+/** The options of `up` that set them, named as in k3s, which has no balancer and no hollow nodes. */
 export const extraFlagOptions = [
   { option: 'etcd-arg', key: 'etcdArg', kind: 'store' },
   { option: 'kube-apiserver-arg', key: 'kubeApiserverArg', kind: 'apiserver' },
@@ -12,6 +12,7 @@ export const extraFlagOptions = [
   { option: 'kubelet-arg', key: 'kubeletArg', kind: 'kubelet' },
   { option: 'kube-proxy-arg', key: 'kubeProxyArg', kind: 'proxy' },
   { option: 'balancer-arg', key: 'balancerArg', kind: 'balancer' },
+  { option: 'hollow-nodes-arg', key: 'hollowNodesArg', kind: 'hollow-nodes' },
 ] as const;
 
 /** Each entry is `name=value`, or `name-` to remove a flag. */

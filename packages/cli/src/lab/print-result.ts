@@ -8,12 +8,14 @@ import { upstreamText } from './measured.ts';
 const PROBLEMS_SHOWN_MAX = 10;
 
 export function stepLine({ what, startedMs, endedMs, momentMs, problem, ignoredProblem }: StepResult): string {
-  if (ignoredProblem !== undefined) return `  - ${what} (optional): ${ignoredProblem}`;
+  if (ignoredProblem !== undefined) return `  - ${what} (optional): ${indented(ignoredProblem)}`;
   // A condition has taken until its event, which a poll sees later.
   const doneMs = what.startsWith('until ') ? (momentMs ?? endedMs) : endedMs;
   const took = formatDuration(Math.max(0, doneMs - startedMs));
-  return problem === undefined ? `  ✓ ${what} (${took})` : `  ✗ ${what}: ${problem}`;
+  return problem === undefined ? `  ✓ ${what} (${took})` : `  ✗ ${what}: ${indented(problem)}`;
 }
+
+const indented = (problem: string): string => problem.replaceAll('\n', '\n    ');
 
 function invariantLine(invariant: RunResult['invariants'][number]): string {
   const { what, unchecked, isViolationExpected } = invariant;

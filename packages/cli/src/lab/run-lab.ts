@@ -283,11 +283,16 @@ async function start(
   // Suppress the "Next:" hints of `up`.
   const quiet: Context = { ...context, terminal: { ...context.terminal, out: () => undefined } };
   // The official kubelet has some of these only in its configuration file.
-  const kubeletArg = cluster.kubeletArg?.filter((flag) => !defaultFlags.includes(flag));
+  const given = cluster.kubeletArg?.filter((flag) => !defaultFlags.includes(flag));
+  const hasOfficialKubelet = chosenComponents(official).includes('kubelet');
+  const kubeletArg = given?.filter((flag) => !(hasOfficialKubelet && /^(cpu|memory)=/.test(flag)));
+  if (kubeletArg?.length !== given?.length) {
+    context.terminal.err("Warning: The official kubelet reports this host's CPU and memory, and not the experiment's.");
+  }
   await runUp(quiet, layout.name, {
     ...cluster,
     ...withoutUndefined({ official, officialDir, yes, kubeletArg }),
-    ...(chosenComponents(official).includes('kubelet') && { runtime: 'containerd' }),
+    ...(hasOfficialKubelet && { runtime: 'containerd' }),
     profile,
     mitigation: cluster.mitigations,
     bug,

@@ -53,6 +53,8 @@ export type Fault =
   | { readonly kind: 'watch'; readonly effect: 'drop' }
   /** Whenever the API server stores the object (`resource/namespace/name`), this field is overwritten with `value`. */
   | { readonly kind: 'field'; readonly object: string; readonly path: readonly string[]; readonly value: unknown }
+  /** These hollow nodes, by their numbers, reach no API server. */
+  | { readonly kind: 'nodes'; readonly numbers: readonly number[] }
   | ClientFault;
 
 export type FaultKind = Fault['kind'];
@@ -106,11 +108,18 @@ export function parseFault(input: unknown): Fault {
       }
       return { kind: 'field', object, path, value };
     }
+    case 'nodes': {
+      const { numbers } = input;
+      if (!Array.isArray(numbers) || numbers.length === 0 || !numbers.every(Number.isInteger)) {
+        throw new Error('A fault of nodes needs their "numbers"');
+      }
+      return { kind: 'nodes', numbers };
+    }
     case 'client':
       return parseClientFault(input);
     default:
       throw new Error(
-        `A fault's kind must be link, clock, disk, cache, watch, field or client, not ${text(input['kind'])}`,
+        `A fault's kind must be link, clock, disk, cache, watch, field, nodes or client, not ${text(input['kind'])}`,
       );
   }
 }

@@ -10,7 +10,16 @@ import {
   type RequestLimit,
   type Transport,
 } from '@wherry/client';
-import { type Clock, Health, type Logger, type Metrics, type Mitigated, type Random, type Scope } from '@wherry/daemon';
+import {
+  type Clock,
+  type FaultInjector,
+  Health,
+  type Logger,
+  type Metrics,
+  type Mitigated,
+  type Random,
+  type Scope,
+} from '@wherry/daemon';
 import { boundPods } from '../apiclient/pod-source.ts';
 import { failureChoices } from '../assembly/mitigations.ts';
 import { Semaphore } from '../concurrency/semaphore.ts';
@@ -31,6 +40,7 @@ import { podProjection } from './pod-projection.ts';
 import { PodsByNode, podIndexers } from './pods-by-node.ts';
 import { type EventBudget, RateLimitedEvents } from './rate-limited-events.ts';
 import { rateLimitedLogger } from './rate-limited-logger.ts';
+import { SilentNodes } from './silent-nodes.ts';
 
 export interface HollowNodesConfig {
   readonly count: number;
@@ -60,6 +70,7 @@ export interface HollowNodesAdapters extends Mitigated {
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly scope: Scope;
+  readonly faults?: FaultInjector | undefined;
   /** What all nodes report is that of the machine that simulates them. */
   readonly architecture: string;
   readonly systemInfo: () => Promise<NodeSystemInfo>;
@@ -89,11 +100,19 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
     logger.error({ err: error, work }, 'background work failed'),
   );
   const names = Array.from({ length: config.count }, (_, index) => `${config.prefix}-${index + 1}`);
-  const clients = new Map(names.map((name) => [name, impersonateNode(transport, name)]));
+  const silent = new SilentNodes(adapters.faults?.registry, config.prefix, (name) =>
+    kubelets.get(name)?.nodeChanged(nodes.get(name)),
+  );
+  const clientOn = (shared: Transport, name: string) => impersonateNode(silent.transportOf(name, shared), name);
+  const clients = new Map(names.map((name) => [name, clientOn(transport, name)]));
   const own = new ApiClient(transport);
   const clientOf = (name: string): ApiClient => clients.get(name) ?? own;
-  const limited = limitedClients(names, statusTransport, config.requestLimit, { clock, logger, metrics });
-  const statusClientOf = (name: string): ApiClient => limited.get(name) ?? impersonateNode(statusTransport, name);
+  const limited = limitedClients(names, (name) => clientOn(statusTransport, name), config.requestLimit, {
+    clock,
+    logger,
+    metrics,
+  });
+  const statusClientOf = (name: string): ApiClient => limited.get(name) ?? clientOn(statusTransport, name);
   const isOurs = (name: string): boolean => clients.has(name);
   const factory = new InformerFactory({ ...adapters, client: new ApiClient(adapters.transport), logger, scope });
   const pods = factory.informer(boundPods, {
@@ -148,9 +167,9 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
     await nodes.synced(signal);
     for (const [index, name] of names.entries()) {
       const ip = hollowAddress(config.network, index);
-      const sink = events.limit((regarding, type, reason, message) =>
-        recorder.event(regarding, type, reason, message, name),
-      );
+      const sink = events.limit((regarding, type, reason, message) => {
+        if (!silent.has(name)) recorder.event(regarding, type, reason, message, name);
+      });
       const kubelet = await startHollowKubelet({
         ...common,
         config: kubeletConfig(config, name, ip),
@@ -172,13 +191,13 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
 /** A client with a token bucket for each node, or none if there is no limit. */
 function limitedClients(
   names: readonly string[],
-  transport: Transport,
+  clientOf: (name: string) => ApiClient,
   limit: RequestLimit | undefined,
   host: Pick<HollowNodesAdapters, 'clock' | 'logger' | 'metrics'>,
 ): ReadonlyMap<string, ApiClient> {
   if (limit === undefined) return new Map();
   const throttle = new ClientThrottle(host);
-  return new Map(names.map((name) => [name, throttle.limited(impersonateNode(transport, name), limit)]));
+  return new Map(names.map((name) => [name, throttle.limited(clientOf(name), limit)]));
 }
 
 /** Ready once all nodes have been Ready at the same time. Later failures of single nodes show in the API. */

@@ -15,7 +15,7 @@ type Flags = FlagValues<typeof hollowFlags>;
 /** Longer than the five minutes between the scrapes of 5,000 nodes. A resumed handshake takes 2 ms instead of 5. */
 const SESSION_SECONDS = 3_600;
 
-runDaemon({ name: 'hollow-nodes', flags: hollowFlags, cachesPods: true, start });
+runDaemon({ name: 'hollow-nodes', flags: hollowFlags, cachesPods: true, faultKinds: ['nodes'], start });
 
 async function start(flags: Flags, host: Host): Promise<void> {
   const { scope } = host;

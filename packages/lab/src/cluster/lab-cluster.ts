@@ -15,6 +15,8 @@ export interface Member {
   readonly node?: string;
   /** In kubeadm's simulated topology, the machine that it shares with other daemons of the control plane. */
   readonly machine?: string;
+  /** How many hollow nodes it runs, if it is their daemon. */
+  readonly hollowNodes?: number;
   /** `host:port` of each listener. */
   readonly addresses: readonly string[];
   readonly state: 'running' | 'paused' | 'gone';

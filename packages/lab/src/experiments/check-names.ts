@@ -12,7 +12,7 @@ import { isClientFault } from '../faults/client-faults.ts';
 import { targetedPod } from '../faults/request.ts';
 import { checkResource, isCustomGroup } from '../faults/resources.ts';
 import { suggest } from '../faults/suggest.ts';
-import { allSteps, type ClusterSize, type Experiment, type Step } from './experiment.ts';
+import { allSteps, CHOSEN_NODES, type ClusterSize, type Experiment, type Step } from './experiment.ts';
 import type { ErrorAt, Path } from './read-file.ts';
 
 const addOns = ['dns', 'metrics-server', 'local-path', 'ingress', 'vertical-pod-autoscaler', 'balancer'];
@@ -44,6 +44,8 @@ function targetNames({
     ...(nodes > 0 ? ['kubelet', 'proxy', 'docker'] : []),
     ...['node', 'kubelet-node', 'proxy-node'].flatMap((kind) => numbered(kind, nodes)),
     ...(hollowNodes > 0 ? ['hollow-nodes'] : []),
+    ...(nodes + hollowNodes > 0 ? [CHOSEN_NODES] : []),
+    ...numbered('hollow-node', hollowNodes),
   ];
 }
 
@@ -99,6 +101,11 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
     const isSaved = target?.includes('{{') === true;
     if (step.kind === 'fault' && !isSaved && targetedPod(step.request) === undefined && !isClientFault(step.request))
       requireTarget(target, [...path, 'target']);
+    if (step.kind === 'fault') {
+      checkSelector(step.nodes?.selector?.replace(/\{\{[a-z]+\}\}/g, 'saved'), [...path, 'selector'], errorAt);
+      const problem = mayGrow ? undefined : targetProblem(step, experiment.cluster);
+      if (problem !== undefined) throw errorAt([...path, 'target'], problem);
+    }
     try {
       if (step.kind === 'fault') checkResource(step.request, definitions);
     } catch (error) {
@@ -145,6 +152,20 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
     require(resource, Object.keys(resources), [...path, 'resource'], 'there is no built-in resource');
     checkSelector(selector, [...path, 'selector'], errorAt);
   }
+}
+
+/** What would keep a fault from beginning in a cluster of this size. */
+function targetProblem({ request, nodes: choice }: Step & { kind: 'fault' }, size: ClusterSize): string | undefined {
+  const [from = '', to] = request.targets;
+  const { count = 0 } = choice ?? {};
+  const nodes = size.nodes + size.hollowNodes;
+  if (count > nodes) {
+    return `"count" is ${count}, but the cluster has ${nodes} nodes`;
+  }
+  const isMesh = from === 'store' ? size.stores > 1 : /^store-(followers$|.*,)/.test(from);
+  return from === to && !isMesh
+    ? `"${from}" has no links within itself: only several members of the store have those`
+    : undefined;
 }
 
 function checkSelector(selector: string | undefined, path: Path, errorAt: ErrorAt): void {

@@ -28,6 +28,15 @@ export interface ClusterFailures {
   readonly mitigations?: readonly string[] | undefined;
 }
 
+/** What the nodes are like, hollow ones too. */
+export interface NodeTraits {
+  /** The nodes are in `zone-1`, `zone-2` and so on, in turn. */
+  readonly zones?: number;
+  /** Quantities. `readExperiment` adds them to the flags of the kubelets. */
+  readonly nodeCpu?: string | number;
+  readonly nodeMemory?: string;
+}
+
 /** The options of `wherry up` that give flags to all daemons of a kind, in camel case. */
 export const daemonFlagKeys = [
   'etcdArg',
@@ -36,6 +45,7 @@ export const daemonFlagKeys = [
   'kubeControllerManagerArg',
   'kubeletArg',
   'kubeProxyArg',
+  'hollowNodesArg',
 ] as const;
 
 /** Each entry is `name=value`. */
@@ -114,6 +124,16 @@ export type StepPhase = (typeof stepPhases)[number];
 /** A duration, optionally different for each timing profile. */
 export type ProfileTime = number | { readonly upstream: number; readonly fast: number };
 
+/** The target that stands for the nodes of a `NodeChoice`. */
+export const CHOSEN_NODES = 'nodes';
+
+/** Some of the cluster's nodes, which are chosen when their step runs. */
+export interface NodeChoice {
+  readonly selector?: string;
+  /** The seed decides which. By default all that match. */
+  readonly count?: number;
+}
+
 interface AnyStep {
   /** The step's `name` in the file. It names the step's moment, for use in expectations. */
   readonly as?: string;
@@ -126,7 +146,7 @@ interface AnyStep {
 export type Step = AnyStep &
   (
     | { readonly kind: 'wait'; readonly fromMs: number; readonly toMs: number }
-    | { readonly kind: 'fault'; readonly request: FaultRequest }
+    | { readonly kind: 'fault'; readonly request: FaultRequest; readonly nodes?: NodeChoice }
     /** Ends the named fault, clients or traffic early. */
     | { readonly kind: 'stop'; readonly step: string }
     /** With `fails`, objects are applied in order until one is rejected. */
@@ -234,7 +254,7 @@ export interface Experiment {
   /** What it teaches, in a few plain sentences. */
   readonly learn: string;
   readonly incident?: Incident;
-  readonly cluster: ClusterSize & ClusterFailures & DaemonFlags;
+  readonly cluster: ClusterSize & ClusterFailures & DaemonFlags & NodeTraits;
   readonly steps: readonly Step[];
   readonly expect: readonly Expectation[];
   /** The invariants that the run must violate to pass. */

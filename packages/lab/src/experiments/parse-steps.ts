@@ -3,7 +3,14 @@ import { messageOf, parseDuration, withoutUndefined } from '@wherry/formats';
 import type { ClientOptions } from '../faults/client-faults.ts';
 import { FAULT_MS_MAX } from '../faults/flags.ts';
 import { checkRequest, type FaultRequest, faultCalled } from '../faults/request.ts';
-import type { Condition, ProfileTime, Step, StepPhase } from './experiment.ts';
+import {
+  CHOSEN_NODES,
+  type Condition,
+  type NodeChoice,
+  type ProfileTime,
+  type Step,
+  type StepPhase,
+} from './experiment.ts';
 import { parseClients, type RawClients } from './parse-clients.ts';
 import type { ErrorAt, Path } from './read-file.ts';
 
@@ -12,7 +19,7 @@ const WITHIN_MS = 60_000;
 type Duration = string | { readonly upstream: string; readonly fast: string };
 
 /** A step as written in a file, after `readFile` has checked it against `stepsSchema`. */
-export interface RawStep extends ClientOptions, RawClients {
+export interface RawStep extends ClientOptions, RawClients, NodeChoice {
   readonly note?: string;
   readonly phase?: StepPhase;
   readonly optional?: boolean;
@@ -84,12 +91,14 @@ function parseStep(step: RawStep): Step {
     throw new Error('a condition on clients needs either "status" or "are"');
   if (/^(kubectl|wherry) /.test(step.run ?? ''))
     throw new Error('"run" takes a command without the program\'s name, such as "get pods"');
+  if (/^(["'])\S+\s.*\1$/.test(step.run ?? ''))
+    throw new Error('a value stays within one argument of a command, so a parameter cannot hold the whole command');
   const fails = step.fails === true;
   if (step.wait !== undefined) {
     const [from, to] = typeof step.wait === 'string' ? [step.wait, step.wait] : step.wait;
     return { kind: 'wait', fromMs: durationMs(from), toMs: durationMs(to) };
   }
-  if (step.fault !== undefined) return { kind: 'fault', request: parseFault(step, step.fault) };
+  if (step.fault !== undefined) return { kind: 'fault', request: parseFault(step, step.fault), ...nodeChoiceOf(step) };
   if (step.stop !== undefined) return { kind: 'stop', step: step.stop };
   if (step.apply !== undefined) return { kind: 'apply', objects: expandObjects(step.apply, step), fails };
   if (step.run !== undefined)
@@ -114,6 +123,18 @@ function parseStep(step: RawStep): Step {
 function expandObjects(objects: readonly ApiObject[], { times = 1, padding = 0 }: RawStep): readonly ApiObject[] {
   const text = JSON.stringify(objects).replaceAll('$padding', 'x'.repeat(padding * 1024));
   return Array.from({ length: times }, (_, index) => JSON.parse(text.replaceAll('$n', String(index + 1)))).flat();
+}
+
+function nodeChoiceOf({ target, selector, count }: RawStep): { readonly nodes?: NodeChoice } {
+  const nodes = withoutUndefined({ selector, count });
+  if ([target].flat().includes(CHOSEN_NODES)) {
+    return { nodes };
+  }
+  const [key] = Object.keys(nodes);
+  if (key !== undefined) {
+    throw new Error(`"${key}" chooses among the nodes, so it needs "target: ${CHOSEN_NODES}"`);
+  }
+  return {};
 }
 
 function parseFault(step: RawStep, name: string): FaultRequest {

@@ -45,13 +45,23 @@ export function readExperiment(
     ...(Object.keys(parameters).length > 0 && { parameters }),
     ...(hasOtherValues && { hasOtherValues }),
     learn: description.trim(),
-    cluster: { ...defaultClusterSize, ...content.cluster },
+    cluster: withNodeSize({ ...defaultClusterSize, ...content.cluster }),
     steps: parseSteps(steps, ['steps'], errorAt),
     ...withoutUndefined({ summary: summary?.trim(), incident, allowDataLoss, expectViolations }),
     expect: expect.map((each, index) => parseExpectation(each, ['expect', index], errorAt)),
   };
   checkNames(experiment, isSized, errorAt);
   return experiment;
+}
+
+function withNodeSize(cluster: Experiment['cluster']): Experiment['cluster'] {
+  const { nodeCpu: cpu, nodeMemory: memory, nodes, hollowNodes, kubeletArg = [], hollowNodesArg = [] } = cluster;
+  const size = Object.entries(withoutUndefined({ cpu, memory })).map((flag) => flag.join('='));
+  return {
+    ...cluster,
+    ...(size.length > 0 && nodes > 0 && { kubeletArg: [...size, ...kubeletArg] }),
+    ...(size.length > 0 && hollowNodes > 0 && { hollowNodesArg: [...size, ...hollowNodesArg] }),
+  };
 }
 
 function forOtherValues({

@@ -75,6 +75,8 @@ const simpleSteps = [
       target: { oneOf: [text, listOf(text, 1, 2)] },
     },
     {
+      selector: text,
+      count: integer(0, 5000),
       for: duration,
       delay: duration,
       jitter: duration,
@@ -132,6 +134,9 @@ export const clusterSchema = shape('cluster', {
   controllerManagers: replicas,
   nodes: count,
   hollowNodes: integer(0, 5000),
+  zones: integer(1, 100),
+  nodeCpu: { oneOf: [matching('^(\\d+m|\\d+(\\.\\d+)?)$', 'a quantity such as 4 or 500m'), number(0.1, 1000)] },
+  nodeMemory: matching('^\\d+(\\.\\d+)?[MGT]i?$', 'a quantity such as 16Gi'),
   dns: integer(1, 3),
   topology: { enum: ['kubeadm'] },
   ...failureKeys,

@@ -24,6 +24,7 @@ const isApiClient = (member: Member): boolean => !['store', 'apiserver'].include
 export function linkSteps(request: FaultRequest, members: readonly Member[], id: string): readonly LinkStep[] {
   const [from = '', to = ''] = request.targets;
   const first = running(members, withMachines(members, from));
+  if (from === to) return meshSteps(request, select(members, withMachines(members, from)), id);
   const second = select(members, withMachines(members, to)).filter((member) => !first.includes(member));
   if (second.length === 0) throw new Error(`"${to}" has no daemon other than "${from}"`);
   const senders = second.some(isApiClient) ? withBalancer(members, first, second) : first;
@@ -36,19 +37,37 @@ export function linkSteps(request: FaultRequest, members: readonly Member[], id:
       `"${from}" and "${to}" have no connection that this fault could hit. It works among store members, between API servers and the store, and between other daemons and ${api}`,
     );
   }
-  const side = (ends: readonly Member[], others: readonly Member[], direction: 'in' | 'out'): readonly LinkStep[] => {
-    const peers = others.flatMap(({ addresses }) => addresses);
-    const directions = request.oneWay === true ? [direction] : (['in', 'out'] as const);
-    const fault: Fault = { kind: 'link', peers, directions, ...linkEffect(request) };
-    return ends
-      .filter(({ state }) => state === 'running')
-      .map(({ name, group }) => {
-        if (group === undefined) return { act: 'inject', member: name, fault };
-        const loss = { fault: id, connections: { group, peers, directions }, percent: request.percent ?? 100 };
-        return { act: 'lose', member: name, loss };
-      });
-  };
-  return [...side(senders, receivers, 'out'), ...side(receivers, senders, 'in')];
+  return [...sideSteps(request, id, senders, receivers, 'out'), ...sideSteps(request, id, receivers, senders, 'in')];
+}
+
+/** A target that is at both ends stands for all links between its daemons, or between their machines. */
+function meshSteps(request: FaultRequest, daemons: readonly Member[], id: string): readonly LinkStep[] {
+  if (daemons.filter(({ kind }) => kind === 'store').length < 2) {
+    throw new Error(`"${request.targets[0]}" has no links within itself: only several members of the store have those`);
+  }
+  return [...Map.groupBy(daemons, ({ name, machine }) => machine ?? name).values()].flatMap((own) => {
+    const others = daemons.filter((daemon) => !own.includes(daemon));
+    return sideSteps({ ...request, oneWay: false }, id, own, others, 'out');
+  });
+}
+
+function sideSteps(
+  request: FaultRequest,
+  id: string,
+  ends: readonly Member[],
+  others: readonly Member[],
+  direction: 'in' | 'out',
+): readonly LinkStep[] {
+  const peers = others.flatMap(({ addresses }) => addresses);
+  const directions = request.oneWay === true ? [direction] : (['in', 'out'] as const);
+  const fault: Fault = { kind: 'link', peers, directions, ...linkEffect(request) };
+  return ends
+    .filter(({ state }) => state === 'running')
+    .map(({ name, group }) => {
+      if (group === undefined) return { act: 'inject', member: name, fault };
+      const loss = { fault: id, connections: { group, peers, directions }, percent: request.percent ?? 100 };
+      return { act: 'lose', member: name, loss };
+    });
 }
 
 /** Whether the client opens connections to the server, and a fault can break them. */

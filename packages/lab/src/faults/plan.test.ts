@@ -77,7 +77,7 @@ test.each([
   [{ kind: 'pause', targets: ['store-9'] }, 'There is no "store-9" in this cluster: it has store-1, '],
   [{ kind: 'pause', targets: ['proxy-leader'] }, 'no proxy says that it leads'],
   [{ kind: 'unplug', targets: ['store-1'] }, '"store-1" is not a node'],
-  [{ kind: 'cut', targets: ['store-1', 'store-1'] }, '"store-1" has no daemon other than "store-1"'],
+  [{ kind: 'cut', targets: ['store-1', 'store-1'] }, '"store-1" has no links within itself'],
   [{ kind: 'cut', targets: ['scheduler', 'store'] }, 'have no connection'],
   [{ kind: 'cut', targets: ['kubelet', 'proxy'] }, 'have no connection'],
   [{ kind: 'cut', targets: ['store', 'docker'] }, 'no kubelet that runs its pods on Docker'],

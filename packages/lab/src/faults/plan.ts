@@ -5,7 +5,7 @@ import { type LimitStep, memoryLimit } from './limits.ts';
 import { DOCKER, engineLinkSteps, type LinkStep, linkSteps } from './links.ts';
 import type { PacketLoss } from './packet-loss.ts';
 import { checkRequest, type FaultRequest, readField } from './request.ts';
-import { killable, running, select } from './select.ts';
+import { hollowNumberOf, killable, running, select } from './select.ts';
 
 /** One reversible action of a fault. It is written to disk before it runs, so that it can be undone after a crash. */
 export type FaultStep =
@@ -60,11 +60,8 @@ export function planFault(
       return found.map(({ name }) => ({ act: 'move', member: name }));
     }
     case 'kill-node':
-    case 'unplug': {
-      const nodes = new Set(select(members, first).map((member) => member.node ?? member.machine));
-      if (nodes.has(undefined)) throw new Error(`"${first}" is not a node`);
-      return [...nodes].map((node = '') => ({ act: request.kind === 'unplug' ? 'unplug' : 'killNode', node }));
-    }
+    case 'unplug':
+      return nodeSteps(members, first, request.kind === 'unplug' ? 'unplug' : 'killNode');
     case 'cut':
     case 'delay':
     case 'drop':
@@ -112,3 +109,20 @@ export const killsEngine = ({ kind, targets }: FaultRequest): boolean => kind ==
 
 const injectSteps = (members: readonly Member[], target: string, fault: Fault): readonly FaultStep[] =>
   running(members, target).map(({ name }) => ({ act: 'inject', member: name, fault }));
+
+/** A hollow node has no machine, so either fault only makes it silent. */
+function nodeSteps(members: readonly Member[], target: string, act: 'killNode' | 'unplug'): readonly FaultStep[] {
+  const names = target.split(',');
+  const others = names.filter((name) => hollowNumberOf(name) === undefined);
+  const nodes = new Set(others.flatMap((name) => select(members, name)).map(({ node, machine }) => node ?? machine));
+  if (nodes.has(undefined)) throw new Error(`"${target}" is not a node`);
+  const steps = [...nodes].map((node = '') => ({ act, node }));
+
+  const numbers = names.flatMap((name) => hollowNumberOf(name) ?? []);
+  const { hollowNodes = 0 } = members.find(({ kind }) => kind === 'hollow-nodes') ?? {};
+  const missing = numbers.find((number) => number > hollowNodes);
+  if (missing !== undefined) {
+    throw new Error(`There is no "hollow-node-${missing}" in this cluster: it has ${hollowNodes} hollow nodes`);
+  }
+  return numbers.length === 0 ? steps : [...steps, ...injectSteps(members, 'hollow-nodes', { kind: 'nodes', numbers })];
+}

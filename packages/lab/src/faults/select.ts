@@ -36,6 +36,12 @@ export function withMachines(members: readonly Member[], target: string): string
   return [...new Set([target, ...machines])].join(',');
 }
 
+/** 3 for `hollow-node-3`, and undefined for any other target. */
+export function hollowNumberOf(name: string): number | undefined {
+  const digits = /^hollow-node-([1-9]\d*)$/.exec(name)?.[1];
+  return digits === undefined ? undefined : Number(digits);
+}
+
 function matchTarget(members: readonly Member[], name: string): readonly Member[] {
   const role = /^(.+)-(leader|followers?)$/.exec(name);
   const found = members.filter((member) => {
@@ -46,6 +52,9 @@ function matchTarget(members: readonly Member[], name: string): readonly Member[
   if (found.length > 0) return role?.[2] === 'follower' ? found.slice(0, 1) : found;
   if (role?.[2] === 'leader' && members.some(({ kind }) => kind === role[1])) {
     throw new Error(`There is no "${name}" at the moment: no ${role[1]} says that it leads`);
+  }
+  if (hollowNumberOf(name) !== undefined) {
+    throw new Error(`${name} has no daemon of its own: it takes only the faults kill-node and disconnect-node`);
   }
   const names = members.map((member) => member.name).join(', ');
   throw new Error(`There is no "${name}" in this cluster: it has ${names === '' ? 'no daemons' : names}`);

@@ -1,7 +1,7 @@
 // Why a measurement has no value.
 import { formatDuration } from '@wherry/formats';
 import type { Expectation } from '../experiments/experiment.ts';
-import { NOT_WITHIN } from '../steps/polling.ts';
+import { hasGivenUp } from '../steps/giving-up.ts';
 import type { Absence, StepResult } from './result.ts';
 
 /** For an expectation of which one step has no moment. */
@@ -17,8 +17,9 @@ export function absenceOf(
     return { kind: 'not-reached' };
   }
   // Any other failure of the step, such as a refused command, says nothing of how long the thing takes.
-  const hasWaited = problem.startsWith(NOT_WITHIN) || /timed out|timeout reached/.test(problem);
-  return hasWaited ? { kind: 'not-within', ms: Math.round(last.endedMs - fromMs) } : { kind: 'not-measurable' };
+  return hasGivenUp(problem)
+    ? { kind: 'not-within', ms: Math.round(last.endedMs - fromMs) }
+    : { kind: 'not-measurable' };
 }
 
 /** @param absence undefined in old records, which do not tell the kinds apart */

@@ -1,6 +1,6 @@
 import { formatDuration } from '@wherry/formats';
 import type { ApiLoadRequest } from '../clients/request.ts';
-import { type Condition, type Step, timeFor } from '../experiments/experiment.ts';
+import { CHOSEN_NODES, type Condition, type NodeChoice, type Step, timeFor } from '../experiments/experiment.ts';
 import { type FaultRequest, standardFaultName } from '../faults/request.ts';
 
 /** A one-line description of a step, for the terminal and the report. */
@@ -10,8 +10,10 @@ export function describeStep(step: Step): string {
       return step.fromMs === step.toMs
         ? `wait ${formatDuration(step.fromMs)}`
         : `wait ${formatDuration(step.fromMs)} to ${formatDuration(step.toMs)}`;
-    case 'fault':
-      return describeFault(step.request);
+    case 'fault': {
+      const targets = step.request.targets.map((each) => (each === CHOSEN_NODES ? describeNodes(step.nodes) : each));
+      return describeFault({ ...step.request, targets });
+    }
     case 'stop':
       return `end "${step.step}"`;
     case 'apply':
@@ -35,6 +37,10 @@ export function describeStep(step: Step): string {
     case 'parallel':
       return `${step.branches.length} branches in parallel`;
   }
+}
+
+function describeNodes({ selector, count }: NodeChoice = {}): string {
+  return `${count === undefined ? 'all' : `${count} of the`} nodes${selector === undefined ? '' : ` with ${selector}`}`;
 }
 
 function describeClients({

@@ -6,6 +6,8 @@ import { select, withMachines } from '../faults/select.ts';
 import { describeFault } from './describe.ts';
 import type { Outage, StepResult } from './result.ts';
 
+const NODES_NAMED_MAX = 8;
+
 /** @param members the cluster just before the fault, when `store-leader` and the like still mean what they meant to it */
 export function faultOutage(
   request: FaultRequest,
@@ -15,24 +17,29 @@ export function faultOutage(
 ): Outage {
   const names = (found: readonly Member[]) => found.map(({ name }) => name);
   const hit = steps.flatMap((step) => {
-    if ('pod' in step) return [];
+    if ('pod' in step || (step.act === 'inject' && step.fault.kind === 'nodes')) return [];
     return 'member' in step ? [step.member] : names(select(members, step.node));
   });
   const { kind, forMs, oneWay, targets, delayMs } = request;
+  const nodes = steps.flatMap((step) => {
+    const numbers = step.act === 'inject' && step.fault.kind === 'nodes' ? step.fault.numbers : [];
+    return 'node' in step ? step.node : numbers.map((number) => `hollow-node-${number}`);
+  });
   const outage = {
-    what: describeFault(request),
+    what: describeFault(nodes.length > NODES_NAMED_MAX ? { ...request, targets: [`${nodes.length} nodes`] } : request),
     kind,
     members: hit,
     fromMs,
     toMs: fromMs + forMs,
     ...(delayMs && { delayMs }),
+    ...(nodes.length > 0 && { nodes }),
   };
   if (kind === 'limit-memory') {
     const limits = steps.filter(isLimitStep).map(({ member, amount }) => [member, amount]);
     return { ...outage, memoryBytes: Object.fromEntries(limits) };
   }
-  if (faultNames[kind].targets === 1) return outage;
   const [from = '', to = ''] = targets;
+  if (faultNames[kind].targets === 1 || from === to) return outage;
   const first = names(select(members, withMachines(members, from)));
   const second =
     to === 'docker' ? [to] : names(select(members, withMachines(members, to))).filter((name) => !first.includes(name));

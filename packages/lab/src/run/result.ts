@@ -6,6 +6,7 @@ import type { Exit, Facts } from '../facts/facts.ts';
 import type { Observation } from '../facts/observations.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import type { HostLoad } from '../record/host-load.ts';
+import type { Obstacle } from '../steps/obstacles.ts';
 
 /** The result of a run. It is stored as JSON, and the report is rendered from it alone. */
 export interface RunResult extends ClusterFailures {
@@ -115,6 +116,8 @@ export interface StepResult {
   readonly problem?: string;
   /** Why an optional step failed. It then has no `problem`. */
   readonly ignoredProblem?: string;
+  /** Who was not ready when it gave up waiting, and why. Its problem names the first of them. */
+  readonly obstacles?: readonly Obstacle[];
   /** The end of what the step's last command printed. */
   readonly output?: string;
   /** Set on the step from which the first expectation is measured. */
@@ -127,6 +130,8 @@ export interface Outage {
   readonly kind?: string;
   /** Names of daemons. */
   readonly members: readonly string[];
+  /** The nodes that have lost their power or their network. Absent in old records. */
+  readonly nodes?: readonly string[];
   /** For a network fault, the daemons at each end. With `oneWay`, only traffic from the first to the second suffers. */
   readonly sides?: readonly [readonly string[], readonly string[]];
   readonly oneWay?: true;

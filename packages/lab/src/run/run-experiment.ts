@@ -17,6 +17,7 @@ import { Pace } from '../load/pace.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { type Cpus, measureLoad } from '../record/host-load.ts';
 import { removeLeftovers } from '../steps/leftovers.ts';
+import { giveZones } from '../steps/nodes.ts';
 import { pollUntil } from '../steps/polling.ts';
 import { reportWaits } from '../steps/report-waits.ts';
 import { CurveSampler } from './curves.ts';
@@ -161,6 +162,10 @@ class Run {
       await during('remove what an earlier run has left', this.#until(remove, LEFTOVERS_MS_MAX));
     }
     const server = await fetchServerVersion(this.#client);
+    const { zones } = this.#experiment.cluster;
+    // The nodes of another Kubernetes are not the lab's to label.
+    const isOwn = zones !== undefined && (await this.#options.cluster.members()).length > 0;
+    const removeZones = isOwn ? await giveZones(this.#client, zones) : undefined;
     try {
       await during('start the background load', this.#warmUp());
       const startedMs = clock.now();
@@ -184,6 +189,7 @@ class Run {
       await sampling;
       await during('stop the background load', this.#checker.stopLoad());
       const result = await during('check the invariants', this.#result(startedMs, server));
+      if (this.#options.marksObjectsAs !== undefined) await removeZones?.();
       const host = await load;
       const more = { ...(host && { host }), ...(sampler && { curves: sampler.curves }) };
       return { ...result, facts: factsOf(result), ...more, verdict: runVerdict(result, host) };

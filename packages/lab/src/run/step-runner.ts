@@ -1,12 +1,12 @@
 import type { ApiObject, Resource } from '@wherry/api';
-import type { ApiClient } from '@wherry/client';
+import { type ApiClient, withTimeout } from '@wherry/client';
 import type { Random } from '@wherry/daemon';
 import { messageOf, withoutUndefined } from '@wherry/formats';
 import { ApiLoad } from '../clients/api-load.ts';
 import type { ApiLoadRequest } from '../clients/request.ts';
 import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
 import type { Member } from '../cluster/lab-cluster.ts';
-import { type Condition, type Step, timeFor } from '../experiments/experiment.ts';
+import { CHOSEN_NODES, type Condition, type NodeChoice, type Step, timeFor } from '../experiments/experiment.ts';
 import type { Observations } from '../facts/observations.ts';
 import { observedClients } from '../facts/observed-transport.ts';
 import type { FaultRequest } from '../faults/request.ts';
@@ -14,19 +14,26 @@ import { FULL_RATE_MS, type Pace } from '../load/pace.ts';
 import { Traffic } from '../load/traffic.ts';
 import { splitArguments, substituteInObject, substituteVariables } from '../steps/command-line.ts';
 import { type ConditionContext, checkCondition } from '../steps/conditions.ts';
+import { concernOf, excerptOf, hasGivenUp } from '../steps/giving-up.ts';
 import { withMark } from '../steps/leftovers.ts';
+import { chooseNodes, nameOfNode, nodesMatching } from '../steps/nodes.ts';
 import { applyAll, findObject } from '../steps/objects.ts';
+import { describeObstacles, findObstacles, type Obstacle } from '../steps/obstacles.ts';
 import { planSteps } from '../steps/plan-steps.ts';
 import { pollMs, pollMsMin, pollUntil } from '../steps/polling.ts';
 import { reportWaits, type WaitOptions } from '../steps/report-waits.ts';
 import { dateCondition, type RunRecord } from './date-condition.ts';
 import { describeStep } from './describe.ts';
+import { NAMESPACE } from './invariant-checker.ts';
 import { faultOutage } from './outages.ts';
 import type { DoneStep } from './perform-fault.ts';
 import { needsApi, RestartedDaemons } from './restarted-daemons.ts';
 import type { Outage, StepResult } from './result.ts';
 
 const OUTPUT_CHARACTERS_MAX = 4_000;
+const LIST_MS_MAX = 10_000;
+/** Short, because the next step waits for it, also while the API is down. */
+const OBSTACLES_MS_MAX = 2_000;
 const kindsWithLeader = ['store', 'scheduler', 'controller-manager'];
 
 /** Starts and ends faults. A fault ends with this process at the latest. */
@@ -80,6 +87,7 @@ interface Attempt {
   readonly signal: AbortSignal;
   /** What its latest command printed. */
   output?: string | undefined;
+  obstacles?: readonly Obstacle[];
 }
 
 /** Runs steps against a cluster. Faults, clients and traffic that they start go on until a `stop` step or `stopAll`. */
@@ -149,19 +157,35 @@ export class StepRunner {
         if (step.as !== undefined && step.kind !== 'fault') await onMoment?.(step);
       } catch (error) {
         signal.throwIfAborted();
-        problem = messageOf(error);
+        problem = await this.#withObstacles(messageOf(error), step, attempt);
       }
       overMs = momentMs === undefined || step.kind === 'fault' ? clock.now() : Math.max(overMs, momentMs);
       // A fault may have run out long before its `stop`.
       sinceMs = step.kind === 'stop' ? (momentMs ?? overMs) : overMs;
-      const { startedMs, output } = attempt;
+      const { startedMs, output, obstacles } = attempt;
       const failure = step.optional === true ? { ignoredProblem: problem } : { problem };
-      const more = withoutUndefined({ note: step.note, phase: step.phase, ...failure, output, momentMs });
+      const more = withoutUndefined({ note: step.note, phase: step.phase, ...failure, obstacles, output, momentMs });
       const result: StepResult = { what: describeStep(step), startedMs, endedMs: clock.now(), ...more };
       onStep(result, step);
       if (result.problem !== undefined) return result;
     }
     return undefined;
+  }
+
+  async #withObstacles(problem: string, step: Step, attempt: Attempt): Promise<string> {
+    const { client, clock } = this.#options;
+    try {
+      const isConcerned = hasGivenUp(problem) ? concernOf(step, NAMESPACE) : undefined;
+      if (isConcerned === undefined) return problem;
+      const obstacles = await withTimeout(clock, OBSTACLES_MS_MAX, (signal) =>
+        findObstacles(client, isConcerned, signal),
+      );
+      if (obstacles.length === 0) return problem;
+      attempt.obstacles = obstacles;
+      return `${problem}\n${describeObstacles(obstacles)}`;
+    } catch (error) {
+      return `${problem}\nThe API did not tell which pods are not ready: ${messageOf(error)}`;
+    }
   }
 
   #noteMoment(name: string, { kind }: Step, momentMs: number, previousOverMs: number): void {
@@ -183,7 +207,14 @@ export class StepRunner {
         await clock.sleep(Math.min(step.fromMs, FULL_RATE_MS), signal);
         break;
       case 'fault': {
-        const targets = step.request.targets.map((target) => substituteVariables(target, this.variables));
+        const nodes = step.nodes && (await this.#chooseNodes(step.nodes, signal));
+        if (nodes?.length === 0) {
+          this.#active.set(name, async () => undefined);
+          break;
+        }
+        const targets = step.request.targets.map((target) =>
+          target === CHOSEN_NODES ? String(nodes) : substituteVariables(target, this.variables),
+        );
         return this.#beginFault({ ...step.request, targets }, step.as);
       }
       case 'stop': {
@@ -294,6 +325,14 @@ export class StepRunner {
     signal.throwIfAborted();
   }
 
+  async #chooseNodes(choice: NodeChoice, signal: AbortSignal): Promise<readonly string[]> {
+    const { client, clock, random } = this.#options;
+    const selector = substituteVariables(choice.selector ?? '', this.variables);
+    const list = (timeout: AbortSignal) => nodesMatching(client, selector, AbortSignal.any([signal, timeout]));
+    const nodes = await withTimeout(clock, LIST_MS_MAX, list);
+    return chooseNodes(nodes.map(nameOfNode), choice, random);
+  }
+
   async #beginFault(request: FaultRequest, name: string | undefined): Promise<number> {
     const { cluster, clock, faults } = this.#options;
     const members = await cluster.members();
@@ -326,12 +365,12 @@ export class StepRunner {
 
   async #runAndMatch({ command, fails, matches, saveAs }: Step & { kind: 'run' }, attempt: Attempt): Promise<void> {
     const { code, output } = await this.#command(splitArguments(substituteVariables(command, this.variables)), attempt);
-    if ((code !== 0) !== fails) throw new Error(`the command exited with code ${code}: ${output.trim().slice(-500)}`);
+    if ((code !== 0) !== fails) throw new Error(`the command exited with code ${code}: ${excerptOf(output)}`);
     const found =
       matches === undefined
         ? [output.trim()]
         : new RegExp(substituteVariables(matches, this.variables), 'm').exec(output);
-    if (found === null) throw new Error(`unexpected output: ${output.trim().slice(-500)}`);
+    if (found === null) throw new Error(`unexpected output: ${excerptOf(output)}`);
     if (saveAs !== undefined) this.variables.set(saveAs, found[1] ?? found[0] ?? '');
   }
 

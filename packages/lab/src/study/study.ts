@@ -102,7 +102,7 @@ export type RunSummary = Pick<
   | 'endedAt'
 >;
 
-const PROBLEM_CHARACTERS_MAX = 500;
+const PROBLEM_CHARACTERS_MAX = 2_000;
 
 /** A name that a parameter or an earlier expectation has too gets a number, as in `outage (2)`. */
 export function measurementsOf({ expect, parameters = {} }: Pick<Experiment, 'expect' | 'parameters'>): Measurement[] {

@@ -111,6 +111,7 @@ export class SimulatedCluster {
         leader,
         ...(node !== undefined && { node }),
         ...(machine && { machine }),
+        ...(kind === 'hollow-nodes' && { hollowNodes: this.settings.hollowNodes }),
         ...restarts,
       });
     }
@@ -122,10 +123,11 @@ export class SimulatedCluster {
     const all = this.#specs().map(({ name }) => this.process(name));
     const isNewCluster = all.every(({ log }) => log.count === 0);
     for (const process of all.filter(isServer)) process.start();
-    await untilNoProblem(this.world.clock, async () => {
+    const apiProblem = async () => {
       const response = await this.client.raw({ method: 'GET', path: '/readyz' });
       return response.status === 200 ? undefined : `the API server is not ready: ${await readBody(response)}`;
-    });
+    };
+    await untilNoProblem(this.world.clock, apiProblem, all.filter(isServer));
     await checkAlarm(all.filter(({ spec }) => spec.kind === 'store'));
     await ensureAddons(this.client, this.settings, isNewCluster);
     for (const process of all) process.start();

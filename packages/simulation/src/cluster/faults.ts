@@ -132,6 +132,7 @@ const ownFaults: Readonly<Record<string, string>> = {
   watch: 'apiserver',
   field: 'apiserver',
   client: 'apiserver',
+  nodes: 'hollow-nodes',
 };
 
 function faultTarget(cluster: SimulatedCluster): SimulatedFaults['target'] {

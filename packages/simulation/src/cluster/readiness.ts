@@ -1,11 +1,18 @@
 import type { Clock } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
+import { levels } from '../process/log.ts';
 import type { SimulatedProcess } from '../process/process.ts';
 
 const READY_MS_MAX = 120_000;
 const POLL_MS = 100;
 const HEALTH_CHECK_MS_MAX = 12_000;
 const ALARM = 'NOSPACE alarm';
+
+interface LogRecord {
+  readonly level: number;
+  readonly msg?: string;
+  readonly err?: { readonly message?: string };
+}
 
 /** The alarm is part of the store's data: neither waiting nor other flags end it. */
 export class StoreAlarm extends Error {}
@@ -18,9 +25,17 @@ export async function checkAlarm(processes: readonly SimulatedProcess[]): Promis
   }
 }
 
+/** In the words of its last error. */
+function endOf({ name, log }: SimulatedProcess): string {
+  const records = log.lines().map((line) => JSON.parse(line) as LogRecord);
+  const last = records.findLast(({ level }) => level >= levels.error) ?? records.at(-1);
+  return `${name} has ended: ${last?.err?.message ?? last?.msg}`;
+}
+
 /** Why a daemon is not ready; undefined if it is. */
-export async function unreadiness({ name, host, log, state }: SimulatedProcess): Promise<string | undefined> {
-  if (host === undefined) return `${name} has ended: ${log.lines().at(-1)}`;
+export async function unreadiness(process: SimulatedProcess): Promise<string | undefined> {
+  const { name, host, state } = process;
+  if (host === undefined) return endOf(process);
   if (state === 'paused') return `${name} is paused`;
   if (host.hasStarted === undefined) return `${name} is starting`;
   // A daemon that dies during its check never answers.
@@ -48,14 +63,22 @@ export async function untilReady(clock: Clock, process: SimulatedProcess): Promi
 
 /**
  * @param problem says what is still missing
+ * @param needed if one of these has ended in the end, that is the cause
  * @throws Error after two minutes
  */
-export async function untilNoProblem(clock: Clock, problem: () => Promise<string | undefined>): Promise<void> {
+export async function untilNoProblem(
+  clock: Clock,
+  problem: () => Promise<string | undefined>,
+  needed: readonly SimulatedProcess[] = [],
+): Promise<void> {
   const endMs = clock.now() + READY_MS_MAX;
   for (;;) {
     const found = await problem().catch(messageOf);
     if (found === undefined) return;
-    if (clock.now() > endMs) throw new Error(`The simulated cluster is not ready: ${found}`);
+    if (clock.now() > endMs) {
+      const ended = needed.find(({ host }) => host === undefined);
+      throw new Error(`The simulated cluster is not ready: ${ended === undefined ? found : endOf(ended)}`);
+    }
     await clock.sleep(POLL_MS);
   }
 }

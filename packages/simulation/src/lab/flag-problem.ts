@@ -2,7 +2,7 @@ import { flags as apiserverFlags } from '@wherry/apiserver';
 import { flags as managerFlags } from '@wherry/controller-manager';
 import { FlagError, type FlagSpec, parseFlags } from '@wherry/daemon';
 import { ownValue } from '@wherry/formats';
-import { kubeletFlags } from '@wherry/kubelet';
+import { hollowFlags, kubeletFlags } from '@wherry/kubelet';
 import type { Experiment } from '@wherry/lab';
 import { proxyFlags } from '@wherry/proxy';
 import { flags as schedulerFlags } from '@wherry/scheduler';
@@ -15,6 +15,7 @@ const specs = {
   kubeControllerManagerArg: managerFlags,
   kubeletArg: kubeletFlags,
   kubeProxyArg: proxyFlags,
+  hollowNodesArg: hollowFlags,
 } satisfies Record<string, FlagSpec>;
 
 /**

@@ -163,6 +163,7 @@ async function members(context: Context, layout: ClusterLayout): Promise<readonl
       restarts: statuses[index]?.restarts,
       backingOff: statuses[index]?.backingOff,
       group: groupOf(context, daemon.record.spec),
+      hollowNodes: daemon.record.spec.kind === 'hollow-nodes' ? requireConfig(layout).hollowNodes : undefined,
     }),
     addresses: daemon.record.spec.addresses,
     leader: statuses[index]?.leader === true,
