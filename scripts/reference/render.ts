@@ -174,7 +174,7 @@ const flagOf = (option: Option): Flag => ({
   meaning: new Help().optionDescription(option),
 });
 
-/** What `addHelpText('after', …)` appends. Commander offers it only as part of the printed help. */
+/** What `addHelpText` adds. Commander offers it only as part of the printed help. */
 function textAfterHelp(command: Command): string {
   let printed = '';
   command.configureOutput({
@@ -184,7 +184,10 @@ function textAfterHelp(command: Command): string {
     getOutHasColors: () => false,
   });
   command.outputHelp();
-  return printed.replace(command.helpInformation(), '').replace(/^\n+|\s+$/g, '');
+  return printed
+    .replace(command.helpInformation(), '')
+    .replace(/\n{3,}/g, '\n\n')
+    .replace(/^\n+|\s+$/g, '');
 }
 
 /** The flags that exactly these daemons have. */

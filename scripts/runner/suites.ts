@@ -451,6 +451,12 @@ const full: Queue = [
     needsKubectl: true,
   },
   {
+    name: 'containers/own-host',
+    what: "a host's limits, the routes of a VPN, and Docker's restart and prune, with an engine of the test's own",
+    load: 'waits',
+    packages: nodes,
+  },
+  {
     name: 'containers/compose/tour',
     formerName: 'compose-tour',
     what: 'docker-compose.yml starts and serves a Deployment',

@@ -37,9 +37,12 @@ export const inCheckout = (command: readonly string[]): readonly string[] => [
 export class OwnMachine {
   readonly clusterName: string;
   readonly #folder: string;
+  readonly #expectedErrors: readonly string[];
   #holder: ChildProcess | undefined;
 
-  constructor(name = 'lab-nodes') {
+  /** @param expectedErrors messages that the test makes daemons log on purpose */
+  constructor(name = 'lab-nodes', expectedErrors: readonly string[] = []) {
+    this.#expectedErrors = [ENGINE_IS_DOWN, ...expectedErrors];
     this.clusterName = name;
     this.#folder = join(tmpdir(), `wherry-test-${name}`);
   }
@@ -110,7 +113,7 @@ export class OwnMachine {
 
   async remove(): Promise<void> {
     if (this.#holder === undefined) return;
-    reportDaemonLogs(this.clusterName, logsIn(this.logsOf(this.clusterName)), [ENGINE_IS_DOWN]);
+    reportDaemonLogs(this.clusterName, logsIn(this.logsOf(this.clusterName)), this.#expectedErrors);
     try {
       // Cgroups are shared with the real machine.
       await this.wherry('down', '--delete');

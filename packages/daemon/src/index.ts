@@ -140,6 +140,7 @@ export { type IsGone, onSeriesRemoval, removeSeries } from './ops/remove-series.
 export { shortSocketPath } from './ops/socket-path.ts';
 export { KUBERNETES_VERSION, registerBuildInfo, type VersionInfo, versionInfo } from './ops/version.ts';
 export { type ZPage, ZPages } from './ops/z-pages.ts';
+export { startProgram } from './programs/start-program.ts';
 export { jitter, type Random, randomSuffix, seededRandom, shuffled } from './random/random.ts';
 export { allSettledOrThrow } from './scope/all-settled.ts';
 export { keepReloading } from './scope/keep-reloading.ts';

@@ -1,4 +1,3 @@
-import { networkInterfaces } from 'node:os';
 import { nodePlatform } from '@wherry/client';
 import {
   commandRunner,
@@ -15,6 +14,7 @@ import { completeFlags, proxyCommandLine } from './command-line.ts';
 import { awaitChange } from './config-change.ts';
 import { proxyConfigFormat } from './config-format.ts';
 import type { ProxyMode } from './dataplane/dataplane.ts';
+import { localAddresses } from './dataplane/local-addresses.ts';
 import { enforceOnly } from './enforce-only.ts';
 import { type Flags, proxyFlags } from './flags.ts';
 import { failureChoices, flagsInForce } from './mitigations.ts';
@@ -115,10 +115,4 @@ async function serve(
     },
   });
   scope.onClose(() => ops.close());
-}
-
-function localAddresses(): ReadonlySet<string> {
-  return new Set(
-    Object.values(networkInterfaces()).flatMap((addresses) => (addresses ?? []).map(({ address }) => address)),
-  );
 }

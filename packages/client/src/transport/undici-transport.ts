@@ -86,12 +86,25 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
       const headers = Object.assign(headersOf(connection), proxyHeaders, request.headers);
       if (isTls && request.multiplexed === true && !isClosed) {
         // Most commands need no HTTP/2, which takes 15 ms to load.
-        shared ??= import('./shared-connections.ts').then((loaded) => new loaded.SharedConnections(sharedOptions));
+        shared ??= import('./shared-connections.ts').then(
+          (loaded) => new loaded.SharedConnections(sharedOptions),
+          (error: unknown) => {
+            // Loading fails at the limit of open files, and the next request must try it again.
+            shared = undefined;
+            throw error;
+          },
+        );
         const response = await (await shared).request({ ...request, path, headers });
         if (response !== undefined) return response;
       }
       if (isClosed) throw new Error('The client is closed');
-      agent ??= import('./agent.ts').then(({ createAgent }) => createAgent(options));
+      agent ??= import('./agent.ts').then(
+        ({ createAgent }) => createAgent(options),
+        (error: unknown) => {
+          agent = undefined;
+          throw error;
+        },
+      );
       // By default undici closes the connection after a DELETE with a body, which costs a TLS handshake.
       const sent = { origin, method, path, headers, body: body ?? null, reset: false };
       const pool = await agent;

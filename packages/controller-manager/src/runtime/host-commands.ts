@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { startProgram } from '@wherry/daemon';
 
 const OUTPUT_BYTES_MAX = 1 << 20;
 
@@ -11,7 +11,7 @@ export type RunHostCommand = (program: string, args: readonly string[], input?: 
 
 export const runHostCommand: RunHostCommand = (program, args, input = '') =>
   new Promise((resolve, reject) => {
-    const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'pipe'] });
+    const child = startProgram(program, args);
     const output = { stdout: '', stderr: '' };
     for (const name of ['stdout', 'stderr'] as const) {
       child[name].setEncoding('utf8');

@@ -1,10 +1,11 @@
+import v8 from 'node:v8';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { collectWhenIdle } from './idle-heap.ts';
 
 let usedBytes = 0;
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout'] });
-  vi.spyOn(process, 'memoryUsage').mockImplementation((() => ({ heapUsed: usedBytes })) as never);
+  vi.spyOn(v8, 'getHeapStatistics').mockImplementation((() => ({ used_heap_size: usedBytes })) as never);
   vi.spyOn(performance, 'eventLoopUtilization').mockImplementation(() => ({ idle: 1, active: 0, utilization }));
 });
 afterEach(() => {

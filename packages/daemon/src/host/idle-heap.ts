@@ -1,4 +1,5 @@
 import { performance } from 'node:perf_hooks';
+import { heapStatistics } from './v8-flags.ts';
 
 /** Check intervals before and after the first collection, which frees the garbage of startup. */
 const FIRST_CHECK_MS = 5_000;
@@ -31,13 +32,13 @@ export function collectWhenIdle(collect: () => void, isPatient = false): void {
   const collectIfWorthIt = (): void => {
     const busy = performance.eventLoopUtilization(before).utilization;
     before = performance.eventLoopUtilization();
-    const { heapUsed } = process.memoryUsage();
+    const heapUsed = heapStatistics().used_heap_size;
     if (heapUsed > (isPatient ? PATIENT_HEAP_BYTES_MAX : HEAP_BYTES_MAX)) return;
     isLarge = heapUsed > HEAP_BYTES_MAX;
     const garbageBytesMin = isLarge ? heapUsed * LARGE_GARBAGE_RATIO_MIN : GARBAGE_BYTES_MIN;
     if (busy > BUSY_RATIO_MAX || heapUsed < keptBytes + garbageBytesMin) return;
     collect();
-    keptBytes = process.memoryUsage().heapUsed;
+    keptBytes = heapStatistics().used_heap_size;
   };
   setTimeout(check, FIRST_CHECK_MS).unref();
 }

@@ -1,6 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
 import { Counter, Gauge, type Registry } from '@prometheus-io/client';
+import { isOutOfFiles, openFilesMax } from './open-files.ts';
+import { heapStatistics } from './v8-flags.ts';
 
 /**
  * Registers upstream's process metrics and Node's heap metrics, all read at scrape time. The library's default set is
@@ -14,8 +16,13 @@ export function addProcessMetrics(registry: Registry): void {
       help,
       registers,
       collect() {
-        const value = read();
-        if (value !== undefined) this.set(value);
+        try {
+          const value = read();
+          if (value !== undefined) this.set(value);
+        } catch (error) {
+          // The gauge keeps its last value: the other metrics are needed most at such a time.
+          if (!isOutOfFiles(error)) throw error;
+        }
       },
     });
   };
@@ -26,9 +33,9 @@ export function addProcessMetrics(registry: Registry): void {
   gauge('process_virtual_memory_bytes', 'Virtual memory size in bytes.', () => statusBytes('VmSize'));
   gauge('process_open_fds', 'Number of open file descriptors.', openFiles);
   gauge('process_max_fds', 'Maximum number of open file descriptors.', openFilesMax);
-  gauge('nodejs_heap_size_total_bytes', 'Size of the heap in bytes.', () => process.memoryUsage().heapTotal);
-  gauge('nodejs_heap_size_used_bytes', 'Used part of the heap in bytes.', () => process.memoryUsage().heapUsed);
-  gauge('nodejs_external_memory_bytes', 'Memory beside the heap in bytes.', () => process.memoryUsage().external);
+  gauge('nodejs_heap_size_total_bytes', 'Size of the heap in bytes.', () => heapStatistics().total_heap_size);
+  gauge('nodejs_heap_size_used_bytes', 'Used part of the heap in bytes.', () => heapStatistics().used_heap_size);
+  gauge('nodejs_external_memory_bytes', 'Memory beside the heap in bytes.', () => heapStatistics().external_memory);
   gauge('nodejs_eventloop_utilization_ratio', 'Part of its life that the event loop was busy.', () => {
     return performance.eventLoopUtilization().utilization;
   });
@@ -51,11 +58,6 @@ function cpuSeconds(registers: Registry[]): void {
 function statusBytes(field: string): number | undefined {
   const kilobytes = new RegExp(`^${field}:\\s+(\\d+) kB$`, 'm').exec(proc('status') ?? '')?.[1];
   return kilobytes === undefined ? undefined : Number(kilobytes) * 1024;
-}
-
-function openFilesMax(): number | undefined {
-  const soft = /^Max open files\s+(\d+)/m.exec(proc('limits') ?? '')?.[1];
-  return soft === undefined ? undefined : Number(soft);
 }
 
 function openFiles(): number | undefined {

@@ -18,6 +18,7 @@ import type { Random } from '../random/random.ts';
 import { Scope } from '../scope/scope.ts';
 import { type CommandLine, readCommandLine, type Settings } from './command-line.ts';
 import { collectWhenIdle } from './idle-heap.ts';
+import { guardOpenFiles } from './open-files.ts';
 import { createLogger, withoutStack } from './pino-logger.ts';
 import { platformName } from './platform-name.ts';
 import { addProcessMetrics } from './process-metrics.ts';
@@ -143,6 +144,7 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
   leaveWebAssemblyUnoptimized();
   collectWhenIdle(collectGarbage, daemon.cachesPods === true);
   if (daemon.cachesPods !== undefined) limitHeapGrowth();
+  guardOpenFiles({ clock: systemClock, logger, scope });
   // Process-wide, like the thread pool it protects: every socket without its own `lookup` uses this.
   Object.assign(dns, { lookup: sharedLookup(dns.lookup, systemClock) });
   if (daemon.hasBuildInfo) logger.info({ version: KUBERNETES_VERSION }, 'Starting');

@@ -3,6 +3,9 @@
 
 const setFlags = (flags: string): void => process.getBuiltinModule('node:v8').setFlagsFromString(flags);
 
+/** Unlike `process.memoryUsage`, this opens no file, and so works at the limit of open files. */
+export const heapStatistics = () => process.getBuiltinModule('node:v8').getHeapStatistics();
+
 /** The defaults of the flags that were changed, by their new values. */
 const changed = new Map<string, string>();
 
@@ -48,7 +51,7 @@ export function limitHeapGrowth(): void {
   const timer = setInterval(() => {
     const [next] = steps;
     if (next === undefined) return clearInterval(timer);
-    if (process.memoryUsage().heapUsed < next.fromBytes) return;
+    if (heapStatistics().used_heap_size < next.fromBytes) return;
     steps.shift();
     changeFlags(next.flags, next.defaults);
   }, HEAP_CHECK_MS).unref();

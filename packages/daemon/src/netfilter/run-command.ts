@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { startProgram } from '../programs/start-program.ts';
 import { readAtMost } from '../streams/read-at-most.ts';
 
 /** Limit on a command's output. */
@@ -29,7 +29,7 @@ export function commandRunner(prefix: readonly string[] = []): RunCommand {
     const script = `${LOOK_UP}; ${input === undefined ? 'exec "$@" </dev/null' : 'cat | "$@"'}`;
     const [command = '', ...rest] = [...prefix, '/bin/sh', '-c', script, 'sh', ...argv];
     // Use a separate process group, so that the whole pipeline can be killed.
-    const child = spawn(command, rest, { stdio: 'pipe', detached: true });
+    const child = startProgram(command, rest, { detached: true });
     const done = Promise.withResolvers<number>();
     const overdue = AbortSignal.timeout(COMMAND_MS_MAX);
     const abandon = () => done.reject(new Error(`${argv.join(' ')} has not ended after ${COMMAND_MS_MAX} ms`));

@@ -1,5 +1,5 @@
 // Runs the few programs of the host that the kubelet needs: ip, nft, nsenter, mount.
-import { spawn } from 'node:child_process';
+import { startProgram } from '@wherry/daemon';
 
 export interface CommandOptions {
   readonly stdin?: string;
@@ -42,7 +42,7 @@ const KILL_MS_MAX = 1_000;
  */
 export const runCommand: RunCommand = (program, args, { stdin = '', timeoutMs = TIMEOUT_MS_DEFAULT } = {}) =>
   new Promise((resolve, reject) => {
-    const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'pipe'], timeout: timeoutMs, killSignal: 'SIGKILL' });
+    const child = startProgram(program, args, { timeout: timeoutMs, killSignal: 'SIGKILL' });
     const overdue = AbortSignal.timeout(timeoutMs + KILL_MS_MAX);
     const abandon = () => {
       child.unref();

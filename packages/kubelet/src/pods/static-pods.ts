@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { type BoundPod, objectKey } from '@wherry/api';
 import { readYaml } from '@wherry/client';
 import { type Clock, type Logger, pause, readBytes } from '@wherry/daemon';
-import { type Json, jsonEqual, messageOf } from '@wherry/formats';
+import { hasCode, type Json, jsonEqual, messageOf } from '@wherry/formats';
 import { unlessMissing } from '../host/errors.ts';
 import { fetchManifests, MANIFEST_BYTES_MAX } from './manifest-url.ts';
 import { notAPod } from './plan/pod-manifest.ts';
@@ -45,6 +45,7 @@ export class StaticPods {
   #ofFiles: readonly BoundPod[] | undefined;
   #ofUrl: readonly BoundPod[] | undefined;
 
+  #hasReportedInotify = false;
   readonly #firstAttempt = Promise.withResolvers<void>();
   readonly #firstRead = Promise.withResolvers<void>();
 
@@ -125,8 +126,12 @@ export class StaticPods {
   async #changed(path: string, signal: AbortSignal): Promise<void> {
     try {
       for await (const { filename } of watch(path, { signal })) if (!filename?.startsWith('.')) return;
-    } catch {
+    } catch (error) {
       // The path does not exist yet, inotify is used up, or the wait was aborted.
+      if (hasCode(error, 'EMFILE', 'ENOSPC') && !this.#hasReportedInotify) {
+        this.#hasReportedInotify = true;
+        this.#options.logger.warn({ err: error, path }, 'Unable to read config path');
+      }
       await pause(this.#options.clock, MISSING_CHECK_MS, signal);
     }
   }

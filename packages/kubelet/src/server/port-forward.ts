@@ -1,8 +1,9 @@
 // Port forwarding over a WebSocket's channels: for the i-th port, channel 2i carries data and 2i + 1 errors,
 // and both begin with the port number as two little-endian bytes.
-import { spawn } from 'node:child_process';
+
 import { connect } from 'node:net';
 import { type Duplex, duplexPair } from 'node:stream';
+import { startProgram } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { ChannelSocket } from './channel-socket.ts';
 import { HttpError } from './http-error.ts';
@@ -64,7 +65,7 @@ dial('127.0.0.1', (error) => dial('::1', () => fail(error)));
 
 /** Reaches servers that listen only on the pod's loopback, with one process for each connection. */
 function dialInside(pid: number, port: number): Duplex {
-  const child = spawn('nsenter', [`--net=/proc/${pid}/ns/net`, process.execPath, '-e', relayProgram(port)]);
+  const child = startProgram('nsenter', [`--net=/proc/${pid}/ns/net`, process.execPath, '-e', relayProgram(port)]);
   const [outer, inner] = duplexPair();
   // Only the relay's exit code tells whether the stream ended normally.
   child.stdout.pipe(inner, { end: false });

@@ -1,11 +1,11 @@
 // Takes an inhibitor lock from systemd-logind and listens for PrepareForShutdown on the system bus. A lock is a file
 // descriptor, which Node.js cannot receive, so systemd's own programs hold it and listen.
-import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { createInterface } from 'node:readline';
-import { writeAtomically } from '@wherry/daemon';
+import { startProgram, writeAtomically } from '@wherry/daemon';
 import type { RunCommand } from '../host/commands.ts';
 import type { ShutdownInhibitor } from './graceful-shutdown.ts';
 
@@ -30,7 +30,7 @@ export class Logind implements ShutdownInhibitor {
     // systemd-inhibit runs the command only once it has the lock. `cat` exits when its input closes, so the lock is
     // released however this process exits.
     const held = ['sh', '-c', 'echo held; exec cat'];
-    const child = spawn('systemd-inhibit', [...lock, ...held], { stdio: ['pipe', 'pipe', 'pipe'] });
+    const child = startProgram('systemd-inhibit', [...lock, ...held]);
     await waitForLock(child);
     return () => child.stdin.end();
   }
@@ -38,7 +38,7 @@ export class Logind implements ShutdownInhibitor {
   async follow(onChange: (isShuttingDown: boolean) => void, signal: AbortSignal): Promise<void> {
     const match = `type='signal',interface='${manager[2]}',member='PrepareForShutdown'`;
     const args = ['monitor', '--system', '--json=short', `--match=${match}`];
-    const child = spawn('busctl', args, { stdio: ['ignore', 'pipe', 'pipe'], signal, killSignal: 'SIGKILL' });
+    const child = startProgram('busctl', args, { signal, killSignal: 'SIGKILL' });
     child.on('error', () => undefined);
     for await (const line of createInterface({ input: child.stdout })) {
       const isShuttingDown = parseShutdownSignal(line);

@@ -1,9 +1,10 @@
 // Copies an image's files from a container export, for engines that do not expose image layers.
-import { spawn } from 'node:child_process';
+
 import { once } from 'node:events';
 import { lstat, mkdir, rm, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import { startProgram } from '@wherry/daemon';
 import { hasCode } from '@wherry/formats';
 import { CommandError } from '../host/commands.ts';
 
@@ -28,9 +29,8 @@ export async function unpackImage(archive: AsyncIterable<Buffer>, folder: string
   // Removes the leftovers of an earlier attempt.
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true, mode: 0o755 });
-  const tar = spawn('tar', ['--extract', '--numeric-owner', '--directory', folder], {
-    stdio: ['pipe', 'ignore', 'pipe'],
-  });
+  const tar = startProgram('tar', ['--extract', '--numeric-owner', '--directory', folder]);
+  tar.stdout.resume();
   let stderr = '';
   tar.stderr.setEncoding('utf8').on('data', (text: string) => {
     stderr = (stderr + text).slice(0, 1_000);

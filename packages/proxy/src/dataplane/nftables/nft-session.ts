@@ -1,5 +1,5 @@
-import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
-import { type Clock, type Logger, loadNft, type RunCommand } from '@wherry/daemon';
+import type { ChildProcessWithoutNullStreams } from 'node:child_process';
+import { type Clock, type Logger, loadNft, type RunCommand, startProgram } from '@wherry/daemon';
 
 /** Larger transactions get their own `nft -f`, because `nft -i` reads its input byte by byte. */
 const INTERACTIVE_BYTES_MAX = 64 * 1024;
@@ -88,14 +88,14 @@ export class NftSession {
   #start(): ChildProcessWithoutNullStreams {
     // Without a home directory nft writes no history file when it ends.
     const [command = '', ...rest] = [...this.#options.prefix, 'env', 'HOME=/nonexistent', 'TERM=dumb', 'nft', '-i'];
-    const child = spawn(command, rest, { stdio: 'pipe' });
+    const child = startProgram(command, rest);
     this.#child = child;
     this.#transactions = 0;
     this.#output = '';
     const ended = (reason: string) => {
       if (this.#child === child) this.#child = undefined;
       // An nft built without line editing has no interactive mode: each transaction then gets its own process.
-      if (!this.#hasAnswered && this.#interactive) {
+      if (child.pid !== undefined && !this.#hasAnswered && this.#interactive) {
         this.#interactive = false;
         this.#options.logger.warn({ output: this.#output }, 'nft has no interactive mode, changes will be slower');
       }
