@@ -1,102 +1,127 @@
-title: How does your Service do when a node is drained, or dies?
+title: How do your workloads do when nodes are drained, or die?
 summary: >-
-  A node with a pod of the Service {{service}} was drained. Then the manifests were applied anew, and such a node lost power.
+  All nodes were drained, one by one. Then the manifests were loaded anew and a node lost power, and then the same with a zone.
 description: |
-  This applies your manifests, and sends twenty requests a second for "/" to the first port of one of their Services. Its
-  pods must belong to Deployments or StatefulSets. Requests enter at node-1, which stands for a load balancer and gets no pods.
+  This loads your manifests: a file, a folder, a kustomization, the output of "helm template" or of "kubectl get -o yaml".
+  For each workload it gives the fewest ready pods, and the time without any. A pod on a dead node counts as lost at once.
+  The node and the zone that die are those that do most harm, and a workload that is "not hit" had no pod there.
 
-  A value that does not come in time is an answer too: a PodDisruptionBudget can block the drain, and a StatefulSet's pod on a dead node is not replaced.
-  In a simulation only some images answer requests. With any other, only the times of the drain and of the pods are measured.
+  It also sends twenty requests a second for "/" to the first port of one Service, if its pods answer. They enter at node-1,
+  which stands for a load balancer and gets no pods. It finds hazards, but cannot show that an application is safe.
 
   wherry lab run own-service --simulate --set manifests=app.yaml --set service=web --seeds 5
 parameters:
-  manifests: examples/echo.yaml # a file or a folder; list several to compare them
-  service: echo
-  namespace: default # that of the manifests
-  nodes: 3 # with node-1
+  manifests: examples/echo.yaml # list several to compare them
+  service: echo # it gets the requests
+  namespace: default # for objects that name none
+  nodes: 7 # with node-1
+  zones: 3
+  cpu: 4 # of each node
+  memory: 8Gi
+  reboot: { upstream: 1m, fast: 2s } # for how long a drained node stays away
   toleration: { upstream: 300, fast: 2 } # the seconds for which a pod stays on a dead node, unless it says otherwise
+  patience: { upstream: 10m, fast: 2m } # how long each wait may take
 cluster:
   nodes: '{{nodes}}'
+  zones: '{{zones}}'
+  nodeCpu: '{{cpu}}'
+  nodeMemory: '{{memory}}'
   failures: upstream
   kubeApiserverArg: ['default-unreachable-toleration-seconds={{toleration}}']
 steps:
   - run: cordon node-1
-  - &apply
-    run: apply -f {{manifests}}
-  - &expose
-    run: >-
-      patch service {{service}} -n {{namespace}} -p '{"spec":{"type":"NodePort"}}'
-  # No line has a READY such as 2/3.
-  - until: &whole { run: 'get deployments,statefulsets -n {{namespace}}', matches: '^(?![^]*\s(\d+)/(?!\1\s))[^]*\s\d+/\d' }
-    within: 5m
-  - traffic: '{{namespace}}/{{service}}'
-    name: users
-  - until: { traffic: users, is: succeeding }
-    within: 20s
+  - run: label node node-1 topology.kubernetes.io/zone-
+    name: begun
+  - &load
+    load: '{{manifests}}'
+    namespace: '{{namespace}}'
+    expose: &service '{{namespace}}/{{service}}'
+    name: loaded
+  - until: { workloads: ready }
+    within: &patience '{{patience}}'
     optional: true
-  - run: &nodes get endpointslices -n {{namespace}} -l kubernetes.io/service-name={{service}} -o jsonpath={..nodeName}
-    matches: &worker node-(?!1\b)\d+
-    saveAs: drained
-  - wait: [1s, 2s]
+    name: started
+  - traffic: *service
+    optional: true
+    name: users
+  - wait: [2s, 3s]
     name: draining
     phase: setup
-    note: The Service {{service}} has all its pods, and users send requests to it.
+    note: The workloads have their pods.
 
-  - run: drain {{drained}} --ignore-daemonsets --delete-emptydir-data --force --timeout=2m
+  - drain: nodes
+    selector: &workers kubernetes.io/hostname!=node-1
+    for: '{{reboot}}'
+    within: *patience
     optional: true
     name: drained
     phase: fault
-    note: A node with one of its pods is drained.
-  - until: *whole
-    within: 2m
+    note: A rolling drain begins.
+  - &recover
+    until: { workloads: recovered }
+    within: *patience
     optional: true
   - wait: 5s
     note: requests that hang have timed out by now
+    name: drain-over
   - until: { traffic: users, is: succeeding }
     within: 20s
     optional: true
     name: served
   - stop: users
-  - run: uncordon {{drained}}
 
-  # The drain has left the pods on fewer nodes.
-  - run: delete -f {{manifests}} --cascade=foreground --timeout=5m
-  - *apply
-  - *expose
-  - until: *whole
-    within: 5m
-  - traffic: '{{namespace}}/{{service}}'
-    name: later-users
-  - until: { traffic: later-users, is: succeeding }
-    within: 20s
+  # Each fault leaves the pods on other nodes than those which the scheduler would choose.
+  - stop: loaded
+  - *load
+  - *recover
+  - traffic: *service
     optional: true
-  - run: *nodes
-    matches: *worker
-    saveAs: dead
-  - wait: [1s, 11s]
-
+    name: later-users
+  - wait: [2s, 12s]
   - fault: kill-node
-    target: '{{dead}}'
+    target: nodes
+    selector: *workers
+    worst: kubernetes.io/hostname
     name: died
     phase: fault
-    note: A node with one of its pods loses power.
-  - run: wait node/{{dead}} --for=condition=Ready=Unknown --timeout=2m
-  - wait: 5s
-  - until: *whole
-    within: 10m
-    optional: true
+    note: A node loses power.
+  - <<: *recover
     name: replaced
     phase: recovery
-    note: All pods are ready again.
+    note: All workloads have their pods again.
   - wait: 5s
+    name: death-over
   - until: { traffic: later-users, is: succeeding }
     within: 20s
     optional: true
     name: rerouted
   - stop: later-users
-    phase: cleanup
   - stop: died
-  - run: delete -f {{manifests}} --wait=false
+  - &nodes
+    run: wait nodes --all --for=condition=Ready --timeout=2m
+  - wait: 10s
+    note: the node has lost its taints by now
+
+  - stop: loaded
+  - *load
+  - *recover
+  - wait: [2s, 12s]
+  - fault: kill-node
+    target: nodes
+    worst: topology.kubernetes.io/zone
+    name: zone-lost
+    phase: fault
+    note: All nodes of a zone lose power.
+  - <<: *recover
+    name: zone-replaced
+    phase: recovery
+    note: All workloads have their pods again.
+  - wait: 5s
+    name: zone-over
+  - stop: zone-lost
+    phase: cleanup
+  - *nodes
+  - stop: loaded
   - run: uncordon node-1
 expect:
   - name: drain takes
@@ -116,3 +141,22 @@ expect:
   - name: 'death: pods are back'
     from: died
     to: replaced
+  - name: 'zone: pods are back'
+    from: zone-lost
+    to: zone-replaced
+  - name: 'drain: longest without a pod'
+    measure: workloads
+    from: draining
+    to: drain-over
+  - name: 'death: longest without a pod'
+    measure: workloads
+    from: died
+    to: death-over
+  - name: 'zone: longest without a pod'
+    measure: workloads
+    from: zone-lost
+    to: zone-over
+  - name: all pods are ready at first
+    from: begun
+    to: started
+    atMost: 1h

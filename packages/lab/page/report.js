@@ -148,12 +148,11 @@ function expectations() {
   return [make('h2', {}, 'Expected and observed'), make('table', {}, make('tr', {}, ...header), ...rows), load()];
 }
 
-/** Counts and metrics against time. They come as SVG in which all text is escaped. */
+/** The table of workloads, and counts and metrics against time. They come as HTML in which all text is escaped. */
 function overTime() {
-  if (!run.curvesHtml) return [];
-  const figures = make('div', {});
-  figures.innerHTML = run.curvesHtml;
-  return [make('h2', {}, 'Over time'), figures];
+  const section = make('div', {});
+  section.innerHTML = run.workloadsHtml + (run.curvesHtml && `<h2>Over time</h2>${run.curvesHtml}`);
+  return section.childElementCount === 0 ? [] : [section];
 }
 
 /** One bar for each measured time, and under it the parts in the same order. */

@@ -96,6 +96,7 @@ export type { Outage, RunResult, StepResult } from './run/result.ts';
 export { playExperiment, type RunOptions } from './run/run-experiment.ts';
 export type { Faults } from './run/step-runner.ts';
 export { splitArguments, substituteVariables } from './steps/command-line.ts';
+export { describeObstacles } from './steps/obstacles.ts';
 export { listed } from './story/bands.ts';
 export { tellObserved } from './story/observed.ts';
 export { overloadCaveat, pointOf, sentenceOf } from './story/point.ts';
@@ -123,3 +124,4 @@ export {
   type StudyRun,
 } from './study/study.ts';
 export { fitColumns, rowsOf, studyCsv, studyRows, summaryTable } from './study/tables.ts';
+export { runWorkloadTables, studyWorkloadTables, type WorkloadTable } from './study/workload-tables.ts';

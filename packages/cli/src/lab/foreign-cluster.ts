@@ -1,5 +1,6 @@
 import { tmpdir } from 'node:os';
 import { readConnection } from '@wherry/client';
+import { nodeMachine } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { allSteps, type Experiment, type Faults, type LabCluster } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
@@ -42,6 +43,7 @@ export function foreignCluster(context: Context, kubeconfig: string): LabCluster
     inject: unsupported,
     withdraw: unsupported,
     command: (words) => runWherry(context, words, { KUBECONFIG: kubeconfig }),
+    readSource: (source, recursive) => nodeMachine.readSource(source, recursive, context.environment),
     connection: async () => readConnection(kubeconfig),
     logs: async () => [],
   };

@@ -1,8 +1,17 @@
 // What `wherry lab run` prints about each step and each check: into a pipe, or with --verbose.
 import { formatDuration } from '@wherry/formats';
-import { describeObserved, isAsExpected, isMeasurement, partLines, type RunResult, type StepResult } from '@wherry/lab';
+import {
+  describeObserved,
+  isAsExpected,
+  isMeasurement,
+  partLines,
+  type RunResult,
+  runWorkloadTables,
+  type StepResult,
+} from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { upstreamText } from './measured.ts';
+import { workloadsText } from './print-workloads.ts';
 
 /** How many problems are printed for each invariant. */
 const PROBLEMS_SHOWN_MAX = 10;
@@ -47,6 +56,7 @@ export function printResult({ terminal }: Context, result: RunResult): void {
     ...invariants.flatMap(invariantLines),
   ])
     terminal.out(line);
+  for (const table of runWorkloadTables(result)) terminal.out(`\n${workloadsText(table)}`);
   if (facts !== undefined) terminal.out(`\nObserved: ${facts.observed.join('; ') || 'none of the facts'}`);
   if (simulated) terminal.out(`\nSimulated: all times are virtual. Seed ${seed}, trace ${trace}`);
   if (verdict !== 'inconclusive') terminal.out(`\nThe run ${verdict}.`);

@@ -3,6 +3,7 @@ import { wrapAfter } from '@wherry/kubectl';
 import {
   counted,
   describeObserved,
+  describeObstacles,
   type Experiment,
   isAsExpected,
   isMeasurement,
@@ -10,12 +11,14 @@ import {
   pointOf,
   type RunResult,
   roughly,
+  runWorkloadTables,
   sentenceOf,
   tellStory,
 } from '@wherry/lab';
 import { bugs, mitigations } from '@wherry/presets';
 import { shellWord } from '../host/shell-quote.ts';
 import { expectationLine, invariantLines, stepLine } from './print-result.ts';
+import { workloadsText } from './print-workloads.ts';
 
 /** Longer lines are hard to read. */
 const WIDTH_MAX = 110;
@@ -38,6 +41,8 @@ export function storyText(result: RunResult, options: StoryOptions): string {
     whereTimeWent(result, width),
     teaching(result, width),
     measurements(result),
+    runWorkloadTables(result).map((table) => workloadsText(table, width)),
+    vainWaits(result, width),
     checks(result, width),
     suggestions(result, options, width),
   ];
@@ -83,6 +88,19 @@ function teaching({ learn, held }: RunResult, width: number): readonly string[] 
 function measurements({ expectations }: RunResult): readonly string[] {
   const lines = expectations.filter(isMeasurement).map((each) => `  ${expectationLine(each)}`);
   return lines.length === 0 ? [] : ['What was measured', ...lines];
+}
+
+/** The optional steps that gave up, unless the table of workloads has their reasons. */
+function vainWaits({ steps, expectations }: RunResult, width: number): readonly string[] {
+  const told = expectations.flatMap(({ workloads = [] }) => workloads.flatMap(({ causes }) => causes));
+  const lines = steps.flatMap(({ what, ignoredProblem, obstacles = [] }) => {
+    const untold = ignoredProblem === undefined ? [] : obstacles.filter(({ why }) => !told.includes(why));
+    const reasons = describeObstacles(untold).split('\n');
+    return untold.length === 0
+      ? []
+      : [wrapAfter('  ', what, width), ...reasons.map((line) => wrapAfter('    • ', line, width))];
+  });
+  return lines.length === 0 ? [] : ['Where the lab gave up waiting', ...lines];
 }
 
 /** Each check that failed, and one line for those that held. */

@@ -1,3 +1,4 @@
+import type { Container } from '@wherry/api';
 import type { ApiClient, Transport } from '@wherry/client';
 import type { ContainerRun } from '../checks/container-runs.ts';
 import type { Visit } from '../load/traffic.ts';
@@ -16,6 +17,7 @@ export interface ExperimentCluster
     | 'daemons'
     | 'isStarting'
     | 'command'
+    | 'readSource'
     | 'metrics'
     | 'storeHashes'
     | 'storedObjects'
@@ -31,6 +33,8 @@ export interface ExperimentCluster
    * @throws Error if they cannot
    */
   reach(service: string, client: ApiClient): Promise<Visit>;
+  /** Only a simulated cluster has it: what it lacks to run a container, as the subject of a sentence. */
+  readonly whatIsNotSimulated?: (container: Container) => string | undefined;
   /** Only a simulated cluster shows them. */
   readonly internals?: ClusterInternals;
   /** Undefined if the containers are out of reach. */

@@ -1,5 +1,5 @@
 import type { ApiObject } from '@wherry/api';
-import type { ServerConnection } from '@wherry/client';
+import type { ServerConnection, Source } from '@wherry/client';
 import type { Fault } from '@wherry/daemon';
 import type { Containers } from '../checks/container-observer.ts';
 import type { StoreHash } from '../checks/store-hashes.ts';
@@ -36,6 +36,12 @@ export interface Member {
 
 export type DaemonState = Pick<Member, 'name' | 'kind' | 'state' | 'memoryBytes'>;
 
+/** The contents of a file, a folder, a URL, `-` or a kustomization, each with its name, as `apply` reads them. */
+export type ReadSource = (
+  source: string | { readonly kustomization: string },
+  recursive: boolean,
+) => Promise<readonly (readonly [string, Source])[]>;
+
 /** The operations that the lab needs on a cluster. The CLI implements them, because it manages the processes. */
 export interface LabCluster {
   readonly name: string;
@@ -69,6 +75,7 @@ export interface LabCluster {
   withdraw(member: string, id: string): Promise<void>;
   /** Runs a `wherry` command against this cluster. */
   command(words: readonly string[]): Promise<{ readonly code: number; readonly output: string }>;
+  readonly readSource?: ReadSource;
   /** An admin connection to the API server. */
   connection(): Promise<ServerConnection>;
   /**

@@ -84,6 +84,11 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
   const plurals = [...Object.keys(resources), ...definitions.flatMap(({ spec }) => spec?.names?.plural ?? [])];
   const variables = ['folder', ...steps.flatMap((step) => ('saveAs' in step ? (step.saveAs ?? []) : []))];
 
+  const requireLoad = (path: Path): void => {
+    if (!steps.some(({ kind }) => kind === 'load'))
+      throw errorAt(path, 'this is about the workloads of a "load" step, and there is none');
+  };
+
   const checkStep = (step: Step, path: Path): void => {
     const condition = 'condition' in step ? step.condition : undefined;
     const given: Partial<Record<'object' | 'command' | 'run' | 'daemon' | 'traffic' | 'clients' | 'since', string>> &
@@ -111,11 +116,14 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
     } catch (error) {
       throw errorAt(path, messageOf(error));
     }
+    if (step.kind === 'drain') checkSelector(step.selector, [...path, 'selector'], errorAt);
+    if ((condition && 'workloads' in condition) || (step.kind === 'fault' && step.nodes?.worst)) requireLoad(path);
     if (step.kind === 'stop')
       require(step.step, namesOf(
         'fault',
         'clients',
         'traffic',
+        'load',
       ), path, 'no fault, clients or traffic step has the name');
     // With `times`, later objects repeat the first ones.
     for (const [index, { apiVersion = '', kind }] of step.kind === 'apply' ? step.objects.entries() : []) {
@@ -145,6 +153,7 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
       'of',
     ], 'no traffic or clients step has the name');
     requireTarget(expectation.daemon, ['expect', index, 'daemon']);
+    if (expectation.measure === 'workloads') requireLoad(['expect', index]);
     const { resource, selector } = expectation.count ?? {};
     const path = ['expect', index, 'count'];
     if (resource === 'events')

@@ -91,6 +91,8 @@ export type Condition =
     }
   /** The nodes, and the workloads of this namespace with their containers, are as their specs ask. */
   | { readonly settled: string }
+  /** Each workload of a `load` step has the ready pods that it wants. `recovered` asks for no more than it ever had. */
+  | { readonly workloads: 'ready' | 'recovered' }
   /** In a simulation: no daemon has anything left to do, by the models of `models/duties`. */
   | { readonly converged: true }
   /** The number of ready endpoints of a Service (`namespace/name`). */
@@ -132,6 +134,8 @@ export interface NodeChoice {
   readonly selector?: string;
   /** The seed decides which. By default all that match. */
   readonly count?: number;
+  /** A label. Only the nodes with the value whose loss does the loaded workloads most harm are chosen. */
+  readonly worst?: string;
 }
 
 interface AnyStep {
@@ -147,7 +151,16 @@ export type Step = AnyStep &
   (
     | { readonly kind: 'wait'; readonly fromMs: number; readonly toMs: number }
     | { readonly kind: 'fault'; readonly request: FaultRequest; readonly nodes?: NodeChoice }
-    /** Ends the named fault, clients or traffic early. */
+    /** Creates a user's manifests, leniently. `expose` is the Service (`namespace/name`) of a later `traffic` step. */
+    | { readonly kind: 'load'; readonly path: string; readonly namespace: string; readonly expose?: string }
+    /** Drains the nodes one by one. Each stays cordoned for `forMs` after its drain. */
+    | {
+        readonly kind: 'drain';
+        readonly selector?: string;
+        readonly forMs: ProfileTime;
+        readonly withinMs: ProfileTime;
+      }
+    /** Ends the named fault, clients or traffic early, or removes what was loaded. */
     | { readonly kind: 'stop'; readonly step: string }
     /** With `fails`, objects are applied in order until one is rejected. */
     | { readonly kind: 'apply'; readonly objects: readonly ApiObject[]; readonly fails: boolean }
@@ -202,12 +215,14 @@ export interface Expectation extends Partial<MetricQuery> {
   /** May be absent for a `value`, which is read at `to`. */
   readonly from?: string;
   readonly to: string;
-  /** `writeGap` is the longest time between acknowledged writes. Those from `value` on are of a metric or a count. */
+  /** `writeGap` is the longest time between acknowledged writes, and `workloads` the longest that a loaded workload
+   * had no ready pod. Those from `value` on are of a metric or a count. */
   readonly measure:
     | 'time'
     | 'writeGap'
     | 'latency'
     | 'errorRate'
+    | 'workloads'
     | 'value'
     | 'increase'
     | 'least'

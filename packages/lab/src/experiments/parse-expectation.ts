@@ -33,6 +33,7 @@ const measures = {
   writeGap: { ...time, keys: [] },
   latency: { ...time, keys: ['of', 'percentile'] },
   errorRate: { ...percent, keys: ['of'] },
+  workloads: { ...time, keys: [] },
   value: { ...amount, keys: sourceKeys },
   increase: { ...amount, keys: sourceKeys },
   least: { ...amount, keys: sourceKeys },

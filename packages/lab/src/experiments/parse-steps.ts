@@ -36,6 +36,10 @@ export interface RawStep extends ClientOptions, RawClients, NodeChoice {
   readonly oneWay?: boolean;
   readonly field?: string;
   readonly memory?: string;
+  readonly load?: string;
+  readonly namespace?: string;
+  readonly expose?: string;
+  readonly drain?: string;
   readonly stop?: string;
   readonly apply?: readonly ApiObject[];
   readonly padding?: number;
@@ -99,6 +103,11 @@ function parseStep(step: RawStep): Step {
     return { kind: 'wait', fromMs: durationMs(from), toMs: durationMs(to) };
   }
   if (step.fault !== undefined) return { kind: 'fault', request: parseFault(step, step.fault), ...nodeChoiceOf(step) };
+  const withinMs = step.within === undefined ? WITHIN_MS : parseProfileTime(step.within);
+  const forMs = parseProfileTime(step.for ?? '0s');
+  const { namespace = 'default', expose, selector } = step;
+  if (step.load !== undefined) return { kind: 'load', path: step.load, namespace, ...withoutUndefined({ expose }) };
+  if (step.drain !== undefined) return { kind: 'drain', forMs, withinMs, ...withoutUndefined({ selector }) };
   if (step.stop !== undefined) return { kind: 'stop', step: step.stop };
   if (step.apply !== undefined) return { kind: 'apply', objects: expandObjects(step.apply, step), fails };
   if (step.run !== undefined)
@@ -113,11 +122,8 @@ function parseStep(step: RawStep): Step {
   if (step.certificate !== undefined)
     return { kind: 'certificate', service: step.certificate, saveAs: step.saveAs ?? '' };
   if (step.delete !== undefined) return { kind: 'delete', object: step.delete };
-  if (step.until !== undefined) {
-    const withinMs = step.within === undefined ? WITHIN_MS : parseProfileTime(step.within);
-    return { kind: 'until', condition: step.until, withinMs };
-  }
-  return { kind: 'assert', condition: step.assert as Condition, forMs: parseProfileTime(step.for ?? '0s') };
+  if (step.until !== undefined) return { kind: 'until', condition: step.until, withinMs };
+  return { kind: 'assert', condition: step.assert as Condition, forMs };
 }
 
 function expandObjects(objects: readonly ApiObject[], { times = 1, padding = 0 }: RawStep): readonly ApiObject[] {
@@ -125,8 +131,8 @@ function expandObjects(objects: readonly ApiObject[], { times = 1, padding = 0 }
   return Array.from({ length: times }, (_, index) => JSON.parse(text.replaceAll('$n', String(index + 1)))).flat();
 }
 
-function nodeChoiceOf({ target, selector, count }: RawStep): { readonly nodes?: NodeChoice } {
-  const nodes = withoutUndefined({ selector, count });
+function nodeChoiceOf({ target, selector, count, worst }: RawStep): { readonly nodes?: NodeChoice } {
+  const nodes = withoutUndefined({ selector, count, worst });
   if ([target].flat().includes(CHOSEN_NODES)) {
     return { nodes };
   }

@@ -4,7 +4,7 @@ import { patterns } from '../clients/request.ts';
 import { FACT_PATTERN } from '../facts/names.ts';
 import { REQUESTS_MAX } from '../faults/client-faults.ts';
 import { standardFaultNames } from '../faults/request.ts';
-import { daemonFlagKeys, stepPhases } from './experiment.ts';
+import { CHOSEN_NODES, daemonFlagKeys, stepPhases } from './experiment.ts';
 import {
   flag,
   integer,
@@ -44,6 +44,7 @@ const condition = {
     conditionKind({ node: text, ready: flag }),
     conditionKind({ pods: text, ready: count }, { namespace: text, onNode: text, notOnNode: text }),
     conditionKind({ settled: text }),
+    conditionKind({ workloads: { enum: ['ready', 'recovered'] } }),
     conditionKind({ converged: { enum: [true] } }),
     conditionKind({ endpoints: service, count }),
     conditionKind({ object }, { exists: flag, contains: mapping }),
@@ -77,6 +78,7 @@ const simpleSteps = [
     {
       selector: text,
       count: integer(0, 5000),
+      worst: text,
       for: duration,
       delay: duration,
       jitter: duration,
@@ -94,6 +96,8 @@ const simpleSteps = [
       expire: flag,
     },
   ),
+  stepKind({ load: text }, { namespace: text, expose: service }),
+  stepKind({ drain: { enum: [CHOSEN_NODES] } }, { selector: text, for: byProfile, within: byProfile }),
   stepKind({ stop: text }),
   stepKind({ apply: listOf(apiObject, 1, 1000) }, { times: integer(1, 1000), padding: integer(1, 1000), fails: flag }),
   stepKind({ run: text }, { fails: flag, matches: text, saveAs: variable }),

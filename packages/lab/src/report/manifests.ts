@@ -11,7 +11,8 @@ const applyingCommands = ['apply', 'create', 'replace'];
 /** The files, folders and URLs that the commands of these steps apply. A path that a step saves is not known yet. */
 export function manifestPaths(steps: readonly Step[]): readonly string[] {
   const commands = allSteps(steps).flatMap((step) => (step.kind === 'run' ? [step.command] : []));
-  const paths = commands.map(splitArguments).flatMap(pathsIn);
+  const loaded = allSteps(steps).flatMap((step) => (step.kind === 'load' ? step.path.split(',') : []));
+  const paths = [...commands.map(splitArguments).flatMap(pathsIn), ...loaded];
   return [...new Set(paths)].filter((path) => path !== '-' && !/\{\{[a-z]+\}\}/.test(path));
 }
 

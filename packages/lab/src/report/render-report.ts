@@ -7,8 +7,10 @@ import { votesOf } from '../story/elections.ts';
 import { mainPeriod } from '../story/marked-steps.ts';
 import { overloadCaveat, pointOf, sentenceOf } from '../story/point.ts';
 import { tellStory } from '../story/story.ts';
+import { runWorkloadTables } from '../study/workload-tables.ts';
 import type { Comparison } from './compare.ts';
 import { type PageAssets, page } from './html-page.ts';
+import { workloadsHtml } from './render-study.ts';
 import { curvesHtml } from './study-figures.ts';
 
 /** The timeline shows this much of the set-up's end, so that the fault has something to stand out from. */
@@ -44,6 +46,7 @@ function shown(result: RunResult): object {
       observedText: describeObserved(each),
       shownParts: shownParts(each.parts ?? []),
     })),
+    workloadsHtml: runWorkloadTables(result).map(workloadsHtml).join(''),
     curvesHtml: curvesHtml(runCurveFigures(result.expectations)),
     votes: votesOf(result.events),
     point: pointOf(result, story),

@@ -13,6 +13,7 @@ import { resultsOf } from '../study/results.ts';
 import { absenceIn, formatFigure } from '../study/statistics.ts';
 import { loadWarnings, type Study, type StudyRun } from '../study/study.ts';
 import { rowsOf, summaryTable } from '../study/tables.ts';
+import { studyWorkloadTables, type WorkloadTable } from '../study/workload-tables.ts';
 import { escapeHtml, type PageAssets, page } from './html-page.ts';
 import { curvesHtml, figureHtml, legendHtml, partBarsHtml } from './study-figures.ts';
 
@@ -36,6 +37,7 @@ export function renderStudy(study: Study, assets: PageAssets): string {
     ...loadWarnings(study).map((warning) => paragraph('warn', warning)),
     paragraph('answer', resultsOf(study).join('\n')),
     ...basisOf(study).map((text) => paragraph('basis', text)),
+    ...studyWorkloadTables(study).map(workloadsHtml),
     plotsHtml([study], study.varied),
     overTimeHtml([study], study.varied),
     partsHtml(study),
@@ -110,6 +112,18 @@ function plotsHtml(studies: readonly Study[], varied: readonly string[]): string
   return `${legendHtml(series, hasFailures)}
 <div class="figures">\n${figures.map((figure) => figureHtml(figure, drawing)).join('\n')}\n</div>
 ${paragraph('soft small', 'Each dot leads to the report of its run, or to the command that repeats it. Lines connect medians.')}`;
+}
+
+export function workloadsHtml({ title, headings, rows, causes, assumptions }: WorkloadTable): string {
+  const list = (heading: string, items: readonly string[]) =>
+    items.length === 0
+      ? ''
+      : `<h3>${heading}</h3><ul>${items.map((item) => `<li>${escapeHtml(item)}</li>`).join('')}</ul>`;
+  const cells = tableHtml(
+    headings,
+    rows.map((row) => rowHtml(row.map(escapeHtml))),
+  );
+  return `<section class="workloads"><h2>${escapeHtml(title)}</h2>${cells}${list('Why', causes)}${list('What was assumed or left out', assumptions)}</section>`;
 }
 
 function overTimeHtml(studies: readonly Study[], varied: readonly string[]): string {

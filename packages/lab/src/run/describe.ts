@@ -14,6 +14,10 @@ export function describeStep(step: Step): string {
       const targets = step.request.targets.map((each) => (each === CHOSEN_NODES ? describeNodes(step.nodes) : each));
       return describeFault({ ...step.request, targets });
     }
+    case 'load':
+      return `load ${step.path}`;
+    case 'drain':
+      return `drain ${describeNodes(step)}, one by one`;
     case 'stop':
       return `end "${step.step}"`;
     case 'apply':
@@ -39,8 +43,9 @@ export function describeStep(step: Step): string {
   }
 }
 
-function describeNodes({ selector, count }: NodeChoice = {}): string {
-  return `${count === undefined ? 'all' : `${count} of the`} nodes${selector === undefined ? '' : ` with ${selector}`}`;
+function describeNodes({ selector, count, worst }: NodeChoice = {}): string {
+  const which = `${count === undefined ? 'all' : `${count} of the`} nodes${selector === undefined ? '' : ` with ${selector}`}`;
+  return worst === undefined ? which : `the worst ${worst} among ${which}`;
 }
 
 function describeClients({
@@ -128,6 +133,8 @@ function describeCondition(condition: Condition): string {
     return `${ready} pods ${pods} are ready${where}`;
   }
   if ('settled' in condition) return `namespace ${condition.settled} has settled`;
+  if ('workloads' in condition)
+    return `the workloads ${condition.workloads === 'ready' ? 'are ready' : 'have recovered'}`;
   if ('converged' in condition) return 'the cluster has converged';
   if ('endpoints' in condition) return `${condition.endpoints} has ${condition.count} endpoints`;
   if ('run' in condition) return `wherry ${condition.run} prints ${condition.matches}`;

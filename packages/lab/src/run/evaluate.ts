@@ -5,12 +5,16 @@ import { DEFAULT_DAEMON, metricValue, type Scrape } from '../counts/metrics.ts';
 import { between, curveOf, extremeOf, type Series, timeAtOrBelowMs, valueAt } from '../counts/series.ts';
 import { type Expectation, type Experiment, timeFor } from '../experiments/experiment.ts';
 import type { HostLoad } from '../record/host-load.ts';
+import type { WorkloadResult } from '../workloads/harm.ts';
 import { absenceOf, describeAbsence } from './absence.ts';
 import { judgeInvariant } from './invariants.ts';
 import type { ExpectationResult, InvariantResult, RunResult, StepResult } from './result.ts';
 
 /** Two steps can end so close together that no request is between them. Then those of this long after the first count. */
 const SHORT_PERIOD_MS = 1_000;
+
+/** How the problem of an expectation begins whose requests could not be sent. */
+export const NOT_MEASURED = 'not measured';
 
 /** What was observed during a run. */
 export interface Observations {
@@ -22,6 +26,9 @@ export interface Observations {
   readonly requests: (step: string | undefined) => readonly RequestOutcome[];
   /** A daemon's metrics at a named step. */
   readonly scrape: (daemon: string, step: string) => Scrape;
+  /** Why a `traffic` step sent no requests, by its name. */
+  readonly noTraffic?: ReadonlyMap<string, string>;
+  readonly workloads?: (fromMs: number, toMs: number) => readonly WorkloadResult[];
   /** See `Gauges`, for both. */
   readonly series?: (expectation: Expectation) => Series | undefined;
   readonly listed?: (expectation: Expectation) => number | Error | undefined;
@@ -89,6 +96,7 @@ function checkExpectation(
   // A measurement has no bound to miss, even if its value never comes.
   const holdsWithoutValue = isMeasurement(description);
   try {
+    rejectWithoutTraffic(expectation, observed);
     const series = seriesBetweenSteps(expectation, moments, observed);
     const of = expectation.count?.resource ?? expectation.metric ?? '';
     const drawn = series !== undefined && expectation.from !== undefined && { curve: curveOf(of, from, series) };
@@ -97,6 +105,17 @@ function checkExpectation(
       return { ...description, ...drawn, absence, held: holdsWithoutValue };
     }
     if (Math.max(toMs, observed.afterMs?.get(to) ?? toMs) < fromMs) throw new Error(`"${to}" came before "${from}"`);
+    if (measure === 'workloads') {
+      const workloads = observed.workloads?.(fromMs, toMs) ?? [];
+      const { isOver, ms } = longestWithoutPods(workloads);
+      const held = isOver ? isWithinBounds(expectation, profile, ms) : holdsWithoutValue;
+      return {
+        ...description,
+        ...(isOver ? { observedMs: ms } : { absence: { kind: 'not-within', ms } }),
+        workloads,
+        held,
+      };
+    }
     const exact =
       measure === 'time'
         ? Math.max(0, toMs - fromMs)
@@ -108,6 +127,22 @@ function checkExpectation(
   } catch (error) {
     return { ...description, absence: { kind: 'not-measurable' }, problem: messageOf(error), held: holdsWithoutValue };
   }
+}
+
+/** @throws Error with the reason if the expectation is about requests that could not be sent */
+function rejectWithoutTraffic({ of = '', to }: Expectation, { noTraffic, steps = [] }: Observations): void {
+  const last = steps.findLast(({ name }) => name === to);
+  const reason = [...(noTraffic ?? [])].find(
+    ([name, why]) => name === of || why === (last?.problem ?? last?.ignoredProblem),
+  );
+  if (reason !== undefined) throw new Error(`${NOT_MEASURED}: ${reason[1]}`);
+}
+
+/** A workload that had no ready pod before the period says nothing about it. */
+function longestWithoutPods(workloads: readonly WorkloadResult[]): { readonly isOver: boolean; readonly ms: number } {
+  const running = workloads.filter(({ before }) => before > 0);
+  if (running.length === 0) throw new Error('no workload had a ready pod');
+  return { isOver: running.every(({ after }) => after > 0), ms: Math.max(...running.map((each) => each.withoutAnyMs)) };
 }
 
 /** If the last step has given up waiting, the series goes on until then. */
@@ -188,7 +223,7 @@ function measureBetween(expectation: Expectation, fromMs: number, toMs: number, 
 }
 
 export const isTime = (measure: Expectation['measure']): boolean =>
-  ['time', 'writeGap', 'latency', 'timeAtOrBelow'].includes(measure);
+  ['time', 'writeGap', 'latency', 'workloads', 'timeAtOrBelow'].includes(measure);
 
 export function formatMeasured(measure: Expectation['measure'], value: number): string {
   if (isTime(measure)) return formatDuration(value);

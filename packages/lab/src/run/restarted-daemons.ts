@@ -31,7 +31,7 @@ export function needsApi(step: Step): boolean {
   if (step.kind === 'assert') {
     return asksApi(step.condition);
   }
-  return ['apply', 'certificate', 'delete', 'run', 'traffic'].includes(step.kind);
+  return ['apply', 'certificate', 'delete', 'load', 'run', 'traffic'].includes(step.kind);
 }
 
 const asksApi = (condition: Condition): boolean => 'run' in condition || objectQuery(condition) !== undefined;

@@ -7,6 +7,7 @@ import type { Observation } from '../facts/observations.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import type { HostLoad } from '../record/host-load.ts';
 import type { Obstacle } from '../steps/obstacles.ts';
+import type { WorkloadResult } from '../workloads/harm.ts';
 
 /** The result of a run. It is stored as JSON, and the report is rendered from it alone. */
 export interface RunResult extends ClusterFailures {
@@ -32,6 +33,8 @@ export interface RunResult extends ClusterFailures {
   /** Milliseconds since the Unix epoch, like all times in a result. */
   readonly startedMs: number;
   readonly endedMs: number;
+  /** What a `load` step has assumed about its manifests, or left out of them. */
+  readonly assumptions?: readonly string[];
   readonly steps: readonly StepResult[];
   readonly expectations: readonly ExpectationResult[];
   readonly invariants: readonly InvariantResult[];
@@ -189,6 +192,8 @@ export interface ExpectationResult {
   readonly observed?: number;
   /** A count between two steps, or a metric that was read between them. */
   readonly curve?: ValueCurve;
+  /** For the measure `workloads`: what the period did to each. */
+  readonly workloads?: readonly WorkloadResult[];
   /** Set if there is no value. Absent in old records. */
   readonly absence?: Absence;
   /** Why nothing was measured although both steps completed. */

@@ -20,6 +20,7 @@ import { removeLeftovers } from '../steps/leftovers.ts';
 import { giveZones } from '../steps/nodes.ts';
 import { pollUntil } from '../steps/polling.ts';
 import { reportWaits } from '../steps/report-waits.ts';
+import { harmIn, type WorkloadResult } from '../workloads/harm.ts';
 import { CurveSampler } from './curves.ts';
 import { evaluateRun, periodOf, runVerdict } from './evaluate.ts';
 import { ownExits } from './exits.ts';
@@ -287,6 +288,8 @@ class Run {
       requests: (step) => this.#requestsOf(step),
       scrape: (daemon, step) => this.#gauges.scrapeAt(daemon, step),
       series: (expectation) => this.#gauges.seriesOf(expectation),
+      noTraffic: this.#runner.noTraffic,
+      workloads: (fromMs, toMs) => this.#harmIn(fromMs, toMs),
       listed: (expectation) => this.#gauges.listedFor(expectation),
       invariants: await this.#checker.invariants({
         startedMs,
@@ -334,7 +337,7 @@ class Run {
       ...(summary && { summary }),
       ...(incident && { incident }),
       steps: this.#steps,
-      ...withoutUndefined({ endedAt: this.#endedAt() }),
+      ...withoutUndefined({ endedAt: this.#endedAt(), assumptions: this.#runner.loader.application?.assumptions }),
       ...outcome,
       ...this.#explain({ ...outcome, ...load, startedMs, events, outages, exits, lanes }),
       ...load,
@@ -389,6 +392,13 @@ class Run {
     } finally {
       await client.close();
     }
+  }
+
+  #harmIn(fromMs: number, toMs: number): readonly WorkloadResult[] {
+    const record = { changes: this.#changes.of(['pods']) ?? [], outages: this.#outages() };
+    const during = this.#steps.filter(({ endedMs }) => endedMs > fromMs && endedMs <= toMs);
+    const obstacles = during.flatMap((step) => step.obstacles ?? []);
+    return harmIn({ fromMs, toMs }, this.#runner.loader.application?.wanted ?? new Map(), record, obstacles);
   }
 
   #requestsOf(step: string | undefined): readonly RequestOutcome[] {

@@ -22,6 +22,9 @@ import { describeObstacles, findObstacles, type Obstacle } from '../steps/obstac
 import { planSteps } from '../steps/plan-steps.ts';
 import { pollMs, pollMsMin, pollUntil } from '../steps/polling.ts';
 import { reportWaits, type WaitOptions } from '../steps/report-waits.ts';
+import { drainSteps } from '../steps/rolling-drain.ts';
+import { recoveredMs } from '../workloads/harm.ts';
+import { Loader } from '../workloads/loader.ts';
 import { dateCondition, type RunRecord } from './date-condition.ts';
 import { describeStep } from './describe.ts';
 import { NAMESPACE } from './invariant-checker.ts';
@@ -31,9 +34,13 @@ import { needsApi, RestartedDaemons } from './restarted-daemons.ts';
 import type { Outage, StepResult } from './result.ts';
 
 const OUTPUT_CHARACTERS_MAX = 4_000;
+/** For a rolling drain without a name. */
+const DRAIN_NAME = 'rolling drain';
 const LIST_MS_MAX = 10_000;
 /** Short, because the next step waits for it, also while the API is down. */
 const OBSTACLES_MS_MAX = 2_000;
+/** How long the requests to a loaded application may take to succeed. */
+const FIRST_ANSWERS_MS_MAX = 20_000;
 const kindsWithLeader = ['store', 'scheduler', 'controller-manager'];
 
 /** Starts and ends faults. A fault ends with this process at the latest. */
@@ -105,6 +112,9 @@ export class StepRunner {
   members: readonly Member[] | undefined;
   /** What `{{name}}` stands for in commands. */
   readonly variables: Map<string, string>;
+  readonly loader: Loader;
+  /** Why a `traffic` step sends no requests, by its name. */
+  readonly noTraffic = new Map<string, string>();
   readonly #options: StepOptions;
   /** How to stop what is active, by step name or fault ID. A fault returns the time of its end. */
   readonly #active = new Map<string, () => Promise<number> | Promise<void>>();
@@ -113,6 +123,7 @@ export class StepRunner {
 
   constructor(options: StepOptions) {
     this.#options = options;
+    this.loader = new Loader(options);
     this.#restarted = new RestartedDaemons(this.outages, options);
     this.variables = new Map([['folder', options.cluster.folder]]);
   }
@@ -126,10 +137,14 @@ export class StepRunner {
     return this.#runInOrder(planSteps(steps, profile, random), signal);
   }
 
-  /** Stops clients and traffic, and then ends the faults. */
+  /** Stops clients and traffic, and then ends the faults. From a cluster that stays, it deletes what is loaded. */
   async stopAll(): Promise<void> {
     for (const name of [...this.traffic.keys(), ...this.clients.keys(), ...this.#active.keys()])
       if (this.#active.has(name)) await this.#stop(name);
+    const { clock, marksObjectsAs } = this.#options;
+    if (marksObjectsAs !== undefined) {
+      await withTimeout(clock, LIST_MS_MAX, (signal) => this.loader.unload(signal, { waits: false }));
+    }
   }
 
   async #runInOrder(steps: readonly Step[], signal: AbortSignal): Promise<StepResult | undefined> {
@@ -138,6 +153,13 @@ export class StepRunner {
     let overMs = clock.now();
     let sinceMs = overMs;
     for (const step of steps) {
+      if (step.kind === 'drain') {
+        const failed = await this.#drain(step, signal);
+        if (failed !== undefined) return failed;
+        overMs = clock.now();
+        sinceMs = overMs;
+        continue;
+      }
       const held = beforeStep?.(step);
       if (held !== undefined) {
         await held;
@@ -170,6 +192,59 @@ export class StepRunner {
       if (result.problem !== undefined) return result;
     }
     return undefined;
+  }
+
+  /**
+   * Runs the commands as steps of their own. As an upgrade does, it ends at the first node that cannot be drained.
+   * @returns the step that has failed, if it was not optional
+   */
+  async #drain(step: Step & { kind: 'drain' }, signal: AbortSignal): Promise<StepResult | undefined> {
+    const { profile, clock, onStep } = this.#options;
+    const startedMs = clock.now();
+    const nodes = await this.#chooseNodes(step, signal).catch(messageOf);
+    if (typeof nodes === 'string') {
+      const result = { what: describeStep(step), startedMs, endedMs: clock.now(), problem: nodes };
+      onStep(result, step);
+      return result;
+    }
+    const name = step.as ?? DRAIN_NAME;
+    for (const [index, node] of nodes.entries()) {
+      const { drain, wait, uncordon } = drainSteps({ ...step, as: name }, node, index === 0, profile);
+      this.moments.delete(name);
+      const failed = await this.#runInOrder([drain], signal);
+      const isDrained = this.moments.has(name);
+      const last = failed ?? (await this.#runInOrder(isDrained ? [wait, uncordon] : [uncordon], signal));
+      if (last !== undefined || !isDrained) return last;
+    }
+    return undefined;
+  }
+
+  /** Requests that fail before any fault say nothing about faults, so those to a loaded application must succeed first. */
+  async #startTraffic(name: string, service: string, attempt: Attempt): Promise<void> {
+    const { cluster, client, clock } = this.#options;
+    if (this.traffic.has(name)) throw new Error(`there is traffic called "${name}" already`);
+    try {
+      const entry = this.loader.entryFor(service);
+      const visit = await cluster.reach(entry ?? service, client);
+      const isAnswered = async () => (await withTimeout(clock, OBSTACLES_MS_MAX, visit)) !== undefined;
+      const endMs = clock.now() + FIRST_ANSWERS_MS_MAX;
+      while (entry !== undefined && !(await isAnswered())) {
+        if (clock.now() > endMs) throw new Error('even before a fault, the Service does not answer "GET /" with 200');
+        await clock.sleep(FULL_RATE_MS, attempt.signal);
+      }
+      const traffic = new Traffic(visit, clock);
+      this.traffic.set(name, traffic);
+      this.#active.set(name, () => traffic.stop());
+    } catch (error) {
+      this.noTraffic.set(name, messageOf(error));
+      this.#active.set(name, async () => undefined);
+      throw error;
+    }
+  }
+
+  #lostNodes(): ReadonlySet<string> {
+    const nowMs = this.#options.clock.now();
+    return new Set([...this.outages.values()].flatMap(({ nodes = [], toMs }) => (toMs > nowMs ? nodes : [])));
   }
 
   async #withObstacles(problem: string, step: Step, attempt: Attempt): Promise<string> {
@@ -217,7 +292,16 @@ export class StepRunner {
         );
         return this.#beginFault({ ...step.request, targets }, step.as);
       }
+      case 'load':
+        await this.loader.load(step, signal);
+        break;
+      case 'drain':
+        throw new Error('a rolling drain runs as steps of its own');
       case 'stop': {
+        if (this.loader.isActive(step.step)) {
+          await this.loader.unload(signal, { waits: true });
+          break;
+        }
         const endedMs = await this.#stop(step.step);
         if (step.optional !== true) await this.#restarted.untilServingIfUnhindered(signal);
         return endedMs;
@@ -251,13 +335,9 @@ export class StepRunner {
       case 'clients':
         await this.#startClients(name, step.request);
         break;
-      case 'traffic': {
-        if (this.traffic.has(name)) throw new Error(`there is traffic called "${name}" already`);
-        const traffic = new Traffic(await cluster.reach(step.service, client), clock);
-        this.traffic.set(name, traffic);
-        this.#active.set(name, () => traffic.stop());
+      case 'traffic':
+        await this.#startTraffic(name, step.service, attempt);
         break;
-      }
       case 'delete': {
         const { resource, name: object, ...where } = await findObject(client, step.object, signal);
         await client.delete(resource, object, where);
@@ -296,6 +376,13 @@ export class StepRunner {
     const polling = { ...this.#options, signal: attempt.signal, hasChanged };
     await pollUntil(check, timeFor(withinMs, profile), polling, pollMsMin(condition, this.#options));
     this.#restarted.noteConditionMet(condition);
+    if ('workloads' in condition) {
+      const changes = record?.changes.of(['pods']) ?? [];
+      return recoveredMs(this.loader.application?.wanted.keys() ?? [], {
+        changes,
+        outages: [...this.outages.values()],
+      });
+    }
     const sighting = { sinceMs: attempt.sinceMs, missedMs, seenMs: clock.now() };
     return record && dateCondition(condition, sighting, this.#context(attempt), record);
   }
@@ -330,7 +417,11 @@ export class StepRunner {
     const selector = substituteVariables(choice.selector ?? '', this.variables);
     const list = (timeout: AbortSignal) => nodesMatching(client, selector, AbortSignal.any([signal, timeout]));
     const nodes = await withTimeout(clock, LIST_MS_MAX, list);
-    return chooseNodes(nodes.map(nameOfNode), choice, random);
+    const { worst } = choice;
+    const names =
+      worst === undefined ? nodes.map(nameOfNode) : await this.loader.application?.worstOf(nodes, worst, signal);
+    if (names === undefined) throw new Error('nothing is loaded');
+    return chooseNodes(names, choice, random);
   }
 
   async #beginFault(request: FaultRequest, name: string | undefined): Promise<number> {
@@ -385,10 +476,13 @@ export class StepRunner {
   }
 
   #context(attempt: Attempt): ConditionContext {
+    const { application } = this.loader;
     return {
       ...this.#options,
       clients: this.clients,
       traffic: this.traffic,
+      noTraffic: this.noTraffic,
+      ...(application && { checkWorkloads: (goal, signal) => application.check(goal, this.#lostNodes(), signal) }),
       variables: this.variables,
       afterMs: this.afterMs,
       cluster: { members: () => this.#options.cluster.members(), command: (words) => this.#command(words, attempt) },

@@ -37,6 +37,12 @@ export interface ConditionContext {
   readonly afterMs?: ReadonlyMap<string, number>;
   readonly containers?: Pick<ContainerRuns, 'runs'> | undefined;
   readonly variables: ReadonlyMap<string, string>;
+  readonly checkWorkloads?: (
+    goal: ConditionOn<'workloads'>['workloads'],
+    signal: AbortSignal,
+  ) => Promise<true | string>;
+  /** Why a `traffic` step sends no requests, by its name. */
+  readonly noTraffic?: ReadonlyMap<string, string>;
   /** Only a simulated run has them. */
   readonly models?: Pick<ModelChecker, 'progress'> | undefined;
 }
@@ -88,6 +94,10 @@ async function check(
     return judgePods(condition, items);
   }
   if ('settled' in condition) return checkSettled(condition.settled, context, signal);
+  if ('workloads' in condition) {
+    if (context.checkWorkloads === undefined) throw new NeverHolds('nothing is loaded');
+    return context.checkWorkloads(condition.workloads, signal);
+  }
   if ('converged' in condition) return checkConverged(context);
   if ('endpoints' in condition) {
     const { items } = await client.list(resources.endpointslices, { ...slicesOf(condition.endpoints), signal });
@@ -98,6 +108,8 @@ async function check(
     return new RegExp(condition.matches).test(output) || `output: ${output.trim().slice(-500)}`;
   }
   if ('traffic' in condition) {
+    const reason = context.noTraffic?.get(condition.traffic);
+    if (reason !== undefined) throw new NeverHolds(reason);
     const failures = context.traffic.get(condition.traffic)?.recentFailures;
     if (failures === undefined) return `there is no traffic "${condition.traffic}" yet`;
     return (failures === 0) === (condition.is === 'succeeding') || `${failures} of the last requests failed`;

@@ -59,6 +59,10 @@ export function objectQuery(condition: Condition): ObjectQuery | undefined {
       holds: ([object]) => judgeObject(condition, object) === true,
     };
   }
+  if ('workloads' in condition) {
+    // It also depends on the faults, so `recoveredMs` dates it.
+    return { resources: ['pods'], selects: () => true, holds: () => false };
+  }
   if ('settled' in condition) {
     return {
       resources: settledResources.map(({ resource }) => resource),

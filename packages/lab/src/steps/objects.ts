@@ -74,7 +74,13 @@ async function customResourceNamed(client: ApiClient, plural: string, signal: Ab
   return definedBy(definition, definition.spec.versions.find(({ served }) => served)?.name ?? '');
 }
 
-async function resourceOf(client: ApiClient, object: ApiObject, clock: Clock, signal: AbortSignal): Promise<Resource> {
+/** Waits for a definition that is not established yet. */
+export async function resourceOf(
+  client: ApiClient,
+  object: ApiObject,
+  clock: Clock,
+  signal: AbortSignal,
+): Promise<Resource> {
   const builtIn = builtInResourceOf(object);
   if (builtIn !== undefined) return builtIn;
   const endMs = clock.monotonicMs() + ESTABLISHED_MS_MAX;

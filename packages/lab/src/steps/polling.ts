@@ -68,7 +68,7 @@ export function pollMs(waitedMs: number, { slowsDown }: Pick<PollOptions, 'slows
 
 export function pollMsMin(condition: Condition, { slowsDown }: Pick<PollOptions, 'slowsDown'>): number {
   // It lists a dozen resources.
-  if ('settled' in condition) return POLL_MS_MAX;
+  if ('settled' in condition || 'workloads' in condition) return POLL_MS_MAX;
   if ('converged' in condition) return CHECK_EVERY_MS;
   return 'run' in condition && slowsDown !== true ? REAL_COMMAND_PAUSE_MS : 0;
 }

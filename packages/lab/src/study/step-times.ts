@@ -18,6 +18,11 @@ function timesOf(step: Step, profile: 'upstream' | 'fast'): Times {
       return { leastMs: step.fromMs, mostMs: step.toMs };
     case 'assert':
       return { leastMs: timeFor(step.forMs, profile), mostMs: timeFor(step.forMs, profile) };
+    case 'drain':
+      return {
+        leastMs: timeFor(step.forMs, profile),
+        mostMs: timeFor(step.forMs, profile) + timeFor(step.withinMs, profile),
+      };
     case 'until':
       return { leastMs: 0, mostMs: timeFor(step.withinMs, profile) };
     case 'parallel': {

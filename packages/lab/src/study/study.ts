@@ -5,8 +5,9 @@ import type { Expectation, Experiment } from '../experiments/experiment.ts';
 import type { ParameterValues } from '../experiments/parameters.ts';
 import type { TimePart } from '../explain/chain.ts';
 import { partsByReason } from '../explain/part-lines.ts';
-import { describeObserved, isAsExpected, isTime } from '../run/evaluate.ts';
+import { describeObserved, isAsExpected, isTime, NOT_MEASURED } from '../run/evaluate.ts';
 import type { Absence, Manifest, RunResult } from '../run/result.ts';
+import type { WorkloadResult } from '../workloads/harm.ts';
 import type { Sought } from './sought.ts';
 
 /** It is stored as JSON, and every output is made from it alone. */
@@ -73,6 +74,9 @@ export interface StudyRun {
   readonly parts?: readonly (readonly TimePart[] | null)[];
   /** For each of them, its values over time. Absent if none has any. */
   readonly curves?: readonly (ValueCurve | null)[];
+  /** For each of them, what it found of each workload. Absent like `curves`. */
+  readonly workloads?: readonly (readonly WorkloadResult[] | null)[];
+  readonly assumptions?: readonly string[];
   readonly facts: readonly string[];
   /** See `RunResult`. Such a run does not show that a fact is absent. */
   readonly endedAt?: string;
@@ -100,6 +104,7 @@ export type RunSummary = Pick<
   | 'endedMs'
   | 'host'
   | 'endedAt'
+  | 'assumptions'
 >;
 
 const PROBLEM_CHARACTERS_MAX = 2_000;
@@ -131,6 +136,10 @@ export function outcomeOf(result: RunSummary): Outcome {
   const measured = expectations.map(({ observedMs, observed }) =>
     observedMs === undefined ? (observed ?? null) : observedMs / 1000,
   );
+  const unmeasured = expectations.flatMap(({ problem }) =>
+    problem?.startsWith(NOT_MEASURED) ? `Requests are ${problem}.` : [],
+  );
+  const notes = [...new Set([...(result.assumptions ?? []), ...unmeasured])];
   return {
     verdict,
     ...(!held && { problem: firstProblem(result).slice(0, PROBLEM_CHARACTERS_MAX) }),
@@ -138,6 +147,10 @@ export function outcomeOf(result: RunSummary): Outcome {
     absences: expectations.map(({ absence }) => absence ?? null),
     parts: expectations.map(({ parts }) => (parts === undefined ? null : partsByReason(parts))),
     ...(expectations.some(({ curve }) => curve) && { curves: expectations.map(({ curve }) => curve ?? null) }),
+    ...(expectations.some(({ workloads }) => workloads) && {
+      workloads: expectations.map(({ workloads }) => workloads ?? null),
+    }),
+    ...(notes.length > 0 && { assumptions: notes }),
     facts: facts?.observed ?? [],
     ...(endedAt !== undefined && { endedAt }),
     ...(trace !== undefined && { trace }),
@@ -168,7 +181,8 @@ function firstProblem({ steps, expectations, invariants }: RunSummary): string {
   }
   const missed = expectations.find(({ held }) => !held);
   if (missed !== undefined) {
-    return `${missed.what}: ${describeObserved(missed)} (${missed.wanted})`;
+    const gaveUp = steps.find(({ obstacles }) => obstacles !== undefined)?.ignoredProblem;
+    return [`${missed.what}: ${describeObserved(missed)} (${missed.wanted})`, gaveUp].filter(Boolean).join('\n');
   }
   return 'the violation that the experiment expects did not occur';
 }

@@ -108,14 +108,17 @@ export function studyCsv(study: Study): string {
 export function studyRows(study: Study, name: string): readonly object[] {
   const names = columnNames(study);
   return study.runs.map((each) => {
-    const { facts, problem, trace, run, command } = each;
+    const { assumptions, facts, problem, trace, run, command } = each;
     const columns = cellsOf(study, each).map((cell, index) => [names[index], cell]);
     const byName = <T>(all: readonly T[] = []) =>
       Object.fromEntries(study.measurements.map((measurement, index) => [measurement.name, all[index] ?? null]));
     const curves = each.curves && byName(each.curves.map((curve) => curve?.points));
+    const workloads = each.workloads && byName(each.workloads);
     const more = Object.entries({
       parts: byName(each.parts),
       curves,
+      workloads,
+      assumptions,
       facts,
       problem,
       trace,

@@ -9,6 +9,15 @@ import type { SimulatedCluster } from './cluster.ts';
  */
 export async function reach({ nodes }: SimulatedCluster, service: string, client: ApiClient): Promise<Visit> {
   const url = await nodePortUrl(client, service);
+  const [namespace] = service.split('/');
+  if (nodes.machines.some(({ runtime }) => runtime.notes.some(({ pod }) => pod.namespace === namespace))) {
+    // Failed requests would look like an outage.
+    const note = await nodes.request({ url }).then(
+      () => undefined,
+      (error: { readonly note?: string }) => error.note,
+    );
+    if (note !== undefined) throw new Error(note);
+  }
   return async (signal) => {
     const response = await nodes.request({ url, signal }).catch(() => undefined);
     nodes.onVisit?.(service, response?.status === 200);

@@ -5,6 +5,7 @@ import { readAtMost } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { HttpTransport, type Identity } from '../network/http.ts';
 import type { SimulatedHost } from '../process/process.ts';
+import { isAdmissionReview, pretendedWebhookAddress } from './pretended-webhook.ts';
 
 /** The API server's connections to kubelets, pods, extension API servers and webhooks: to their `HttpService`s. */
 export function simulatedOutbound(host: SimulatedHost): Outbound {
@@ -20,7 +21,6 @@ export function simulatedOutbound(host: SimulatedHost): Outbound {
 function connections(host: SimulatedHost, identity: Identity | undefined): Connections {
   return {
     async send({ host: ip, port, method, path, headers, body, signal }) {
-      const transport = new HttpTransport(host.world.network, host, formatHostPort(ip, port), identity);
       const lowered = Object.entries(headers).map(([name, values]) => [name.toLowerCase(), values]);
       const request = {
         method: method as ApiRequest['method'],
@@ -29,6 +29,11 @@ function connections(host: SimulatedHost, identity: Identity | undefined): Conne
         body: typeof body === 'object' ? await readAtMost(body, BODY_BYTES_MAX, 'the body is too long') : (body ?? ''),
         signal,
       };
+      const { network } = host.world;
+      const asked = formatHostPort(ip, port);
+      const pretended = pretendedWebhookAddress(ip);
+      const isPretended = !network.listens(asked) && network.listens(pretended) && isAdmissionReview(request.body);
+      const transport = new HttpTransport(network, host, isPretended ? pretended : asked, identity);
       const response = await transport.request(request).catch((error) => {
         // As Node's, the error of a refused connection has the address, which a webhook's message shows.
         throw error?.code === 'ECONNREFUSED' ? Object.assign(error, { address: ip, port }) : error;

@@ -3,6 +3,7 @@ import type { DaemonState, ExperimentCluster } from '@wherry/lab';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
 import { reach } from '../cluster/reach.ts';
 import { isStarting } from '../cluster/readiness.ts';
+import { whatIsNotSimulated } from '../containers/foresee.ts';
 import { serviceCertificate } from '../daemons/keys.ts';
 import type { SimulatedProcess } from '../process/process.ts';
 import { internalsOf } from './internals.ts';
@@ -20,6 +21,8 @@ export function experimentCluster(cluster: SimulatedCluster, signal: AbortSignal
     daemons: () => [...cluster.processes.values()].map(stateOf),
     isStarting: (member) => isStarting(cluster.process(member)),
     command: (words) => runCommand(cluster, words, signal, files),
+    ...(files && { readSource: (...args) => cluster.world.timeline.held(files.readSource(...args)) }),
+    whatIsNotSimulated,
     connect: async ({ server } = {}) => cluster.transport(server?.addresses[0]),
     async metrics(member) {
       const { host, state } = cluster.process(member);

@@ -11,6 +11,7 @@ import type { ContainerHost } from '../containers/host.ts';
 import { commandLine, type Image, imageOf } from '../containers/images.ts';
 import { rootFiles } from '../containers/root-files.ts';
 import { file, Volume } from '../containers/volume.ts';
+import { admitAll, pretendedWebhookAddress } from '../daemons/pretended-webhook.ts';
 import type { HttpService } from '../network/http.ts';
 import type { NetworkHost } from '../network/network.ts';
 import type { World } from '../process/world.ts';
@@ -108,6 +109,12 @@ export class ContainerRun {
       (code) => this.#options.exit(code),
       (error: unknown) => this.#failed(error, true),
     );
+  }
+
+  /** In the place of `start`, if it only pretends to run. */
+  pretend(): void {
+    const { world, node, sandbox } = this.#options;
+    world.network.listen({ life: this.life, machine: node }, pretendedWebhookAddress(sandbox.ip), admitAll);
   }
 
   /** Sends the stop signal. */

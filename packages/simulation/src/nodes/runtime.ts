@@ -220,6 +220,7 @@ export class NodeRuntime extends HollowRuntime {
     const isOverLimit = memoryBytes > 0 && neededBytes > memoryBytes;
     if (isOverLimit) life.setTimer(PROGRAM_START_MS, () => this.exit(id, KILLED_CODE, OOM_KILLED));
     else if (run.notSimulated === undefined) life.setTimer(PROGRAM_START_MS, () => run.start());
+    else run.pretend();
     if (isAnnotated)
       run.write(`simulation: ${run.notSimulated} is not run: the pod's annotations say what the container does\n`);
     else if (run.notSimulated !== undefined) this.#report(container, standIn(run.notSimulated));

@@ -5,6 +5,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { readConnection } from '@wherry/client';
 import { withoutUndefined } from '@wherry/formats';
+import { nodeMachine } from '@wherry/kubectl';
 import type { DaemonState, LabCluster, Member } from '@wherry/lab';
 import { commandLineFile } from '../../bundles/programs.ts';
 import type { Context } from '../../context/context.ts';
@@ -88,6 +89,7 @@ export function labCluster(context: Context, layout: ClusterLayout): LabCluster 
         WHERRY_CLUSTER: name,
         KUBECONFIG: layout.kubeconfig,
       }),
+    readSource: (source, recursive) => nodeMachine.readSource(source, recursive, context.environment),
     connection: async () => readConnection(layout.kubeconfig),
     async metrics(member) {
       const probe = findDaemon(layout, member)?.record.spec.probe;

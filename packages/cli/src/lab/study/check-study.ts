@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { jsonEqual } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import {
+  allSteps,
   describeMode,
   describePrograms,
   describeValues,
@@ -140,6 +141,9 @@ async function checkCombinations(
       requireWorksAnywhere(name, experiment);
     } else if (!simulation) {
       checkOfficialExperiment(context, experiment, chosenComponents(flags.official));
+    }
+    if (allSteps(experiment.steps).some((step) => step.kind === 'load' && step.path === '-')) {
+      throw new Failure('The runs of a study cannot all read standard input: save the manifests in a file');
     }
     const missing = manifestPaths(experiment.steps).find((path) => !/^https?:/.test(path) && !existsSync(path));
     if (missing !== undefined) {

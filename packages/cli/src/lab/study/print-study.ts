@@ -9,9 +9,11 @@ import {
   rowsOf,
   type Study,
   type StudyRun,
+  studyWorkloadTables,
   summaryTable,
 } from '@wherry/lab';
 import { shellWord } from '../../host/shell-quote.ts';
+import { workloadsText } from '../print-workloads.ts';
 
 /** As `table` lays out its columns. */
 const COLUMN_GAP = 3;
@@ -30,7 +32,8 @@ export function studyText(study: Study, name: string, width: number | undefined)
   );
   const warnings = [...loadWarnings(study), ...caveats(study)];
   const prose = [...resultsOf(study), ...warnings, ...basisOf(study)].map((text) => wrapped(text, width));
-  const parts = [...prose, ...tables, ...problems(study)];
+  const workloads = studyWorkloadTables(study).map((each) => workloadsText(each, width));
+  const parts = [...prose, ...tables, ...workloads, ...problems(study)];
   return [...parts, `Plot: wherry lab report ${shellWord(name)} --open`].join('\n\n');
 }
 

@@ -1,0 +1,23 @@
+import { formatDuration } from '@wherry/formats';
+import { type Step, timeFor } from '../experiments/experiment.ts';
+
+/**
+ * The steps of one node in a rolling drain. Each drain has the name of the whole, so its moment is that of the last.
+ * @param isFirst the first drain has the step's note
+ */
+export function drainSteps(
+  { as, phase, note, optional, forMs, withinMs }: Step & { kind: 'drain' },
+  node: string,
+  isFirst: boolean,
+  profile: 'upstream' | 'fast',
+): { readonly drain: Step; readonly wait: Step; readonly uncordon: Step } {
+  const timeout = formatDuration(timeFor(withinMs, profile));
+  const command = `drain ${node} --ignore-daemonsets --delete-emptydir-data --force --timeout=${timeout}`;
+  const told = phase && { phase, note: `${(isFirst && note) || ''} ${node} is drained.`.trim() };
+  const awayMs = timeFor(forMs, profile);
+  return {
+    drain: { kind: 'run', command, fails: false, ...(as && { as }), ...(optional && { optional }), ...told },
+    wait: { kind: 'wait', fromMs: awayMs, toMs: awayMs },
+    uncordon: { kind: 'run', command: `uncordon ${node}`, fails: false },
+  };
+}

@@ -1,0 +1,54 @@
+import type { Step } from '../experiments/experiment.ts';
+import { Application, type ApplicationOptions } from './application.ts';
+
+type LoadStep = Step & { kind: 'load' };
+
+/** Performs a run's `load` steps and their `stop`. One application is loaded at a time. */
+export class Loader {
+  /** That of the latest `load` step. It stays after its `stop`. */
+  application: Application | undefined;
+  readonly #options: ApplicationOptions;
+  #latest: LoadStep | undefined;
+  #isLoaded = false;
+
+  constructor(options: ApplicationOptions) {
+    this.#options = options;
+  }
+
+  isActive(name: string): boolean {
+    return this.#isLoaded && this.#latest?.as === name;
+  }
+
+  /** The same manifests are read only once, so they may come from a pipe. */
+  async load(step: LoadStep, signal: AbortSignal): Promise<void> {
+    if (this.#isLoaded) {
+      throw new Error(`${this.#latest?.path} is still loaded: stop that step first`);
+    }
+    const isSame = (['path', 'namespace', 'expose'] as const).every((key) => step[key] === this.#latest?.[key]);
+    if (!isSame || this.application === undefined) {
+      this.application = await Application.read(step, this.#options);
+    }
+    this.#latest = step;
+    this.#isLoaded = true;
+    await this.application.create(signal);
+  }
+
+  /** Deletes what is loaded, if anything is. */
+  async unload(signal: AbortSignal, { waits }: { readonly waits: boolean }): Promise<void> {
+    const application = this.#isLoaded ? this.application : undefined;
+    this.#isLoaded = false;
+    await application?.delete(signal);
+    if (waits) {
+      await application?.untilGone(signal);
+    }
+  }
+
+  /**
+   * The Service that takes the requests for another one.
+   * @returns undefined unless the `load` step exposes that one
+   * @throws Error if its pods cannot answer
+   */
+  entryFor(service: string): string | undefined {
+    return this.#isLoaded && this.#latest?.expose === service ? this.application?.entry() : undefined;
+  }
+}

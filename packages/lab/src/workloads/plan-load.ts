@@ -1,0 +1,220 @@
+// Decides which objects of a user's manifests are created, and in what form.
+import {
+  type ApiObject,
+  allContainers,
+  type Container,
+  controllerOf,
+  type Deployment,
+  type HorizontalPodAutoscaler,
+  objectKey,
+  type PodTemplateSpec,
+  type Resource,
+  resources,
+  type Service,
+} from '@wherry/api';
+import { omit, pick } from '@wherry/formats';
+import { isCustomApiVersion } from '../experiments/check-names.ts';
+import { labelOf } from '../steps/workload-of.ts';
+import { type Assumptions, someOf } from './assumptions.ts';
+import { templateOf } from './pod-templates.ts';
+import { standInsFor } from './stand-ins.ts';
+
+export interface LoadRequest {
+  /** For objects that name none. */
+  readonly namespace: string;
+  /** The Service that is to get requests, as `namespace/name`. */
+  readonly expose?: string | undefined;
+  /** Only a simulation has it. */
+  readonly whatIsNotSimulated?: ((container: Container) => string | undefined) | undefined;
+}
+
+export interface LoadPlan {
+  /** In the order of their creation. */
+  readonly objects: readonly ApiObject[];
+  /** A NodePort Service for the pods of the exposed one, or why there is none. */
+  readonly entry: Service | string;
+}
+
+/** What a cluster makes by itself, and an export has all the same. */
+const recordKinds = ['Event', 'Node', 'Lease', 'Endpoints', 'EndpointSlice', 'ControllerRevision', 'PodMetrics'];
+const controlledKinds = ['Pod', 'ReplicaSet', 'Job'];
+/** These are of use only to an application whose own code runs. */
+const kindsForCode = ['Job', 'CronJob', 'Pod', 'APIService', 'CustomResourceDefinition'];
+/** They could refuse the pods that serve them, so they come last. */
+export const isWebhook = ({ kind = '' }: ApiObject): boolean => kind.endsWith('WebhookConfiguration');
+
+/** @throws Error if there is no workload */
+export function planLoad(manifests: readonly ApiObject[], request: LoadRequest, notes: Assumptions): LoadPlan {
+  const { namespace, whatIsNotSimulated } = request;
+  const wanted = distinct(
+    manifests.filter((object) => isWanted(object, notes)).map((object) => asNew(object, namespace)),
+    notes,
+  );
+  const scaled = withoutAutoscalers(wanted, notes);
+  const templates = scaled.flatMap((object) => templateOf(object) ?? []);
+  if (templates.length === 0) {
+    const kinds = [...new Set(manifests.map(({ kind = '' }) => kind))];
+    throw new Error(
+      `the manifests have no Deployment, StatefulSet, DaemonSet or Pod that keeps running, but only: ${someOf(kinds)}`,
+    );
+  }
+
+  const lackOf = ({ spec }: PodTemplateSpec) => allContainers(spec).flatMap((each) => whatIsNotSimulated?.(each) ?? []);
+  const pretends = templates.some((template) => lackOf(template).length > 0);
+  const entry = entryFor(scaled, request, notes);
+  const serving = typeof entry === 'string' ? [] : scaled.filter((object) => selects(entry, object));
+  const [lack] = serving.flatMap((object) => lackOf(templateOf(object) ?? {}));
+  // A container that does run would wait in vain for those that do not.
+  for (const object of pretends ? scaled : []) {
+    const template = templateOf(object);
+    if (template !== undefined) {
+      pretend(template, lack === undefined && serving.includes(object));
+    }
+  }
+  if (pretends) {
+    const what =
+      'Containers only pretend to run: they start and stop at once, pass probes after their initial delay, and admit all as webhooks. Not simulated';
+    notes.add(what, ...templates.flatMap(lackOf).map((text) => text.replace(/^the image "(.*?)(@.*)?"$/, '$1')));
+  }
+
+  const kept = scaled.filter((object) => whatIsNotSimulated === undefined || isOfUseWithoutCode(object, notes));
+  const objects = [...standInsFor(kept, pretends, notes), ...kept].sort((a, b) => rankOf(a) - rankOf(b));
+  return { objects, entry: lack === undefined ? entry : `${lack} is not simulated, so no pod answers requests` };
+}
+
+function rankOf(object: ApiObject): number {
+  const early = ['Namespace', 'CustomResourceDefinition'].indexOf(object.kind ?? '');
+  const isLate = templateOf(object) !== undefined || ['Job', 'CronJob'].includes(object.kind ?? '');
+  return early === -1 ? 2 + Number(isLate) : early;
+}
+
+function isWanted(object: ApiObject, notes: Assumptions): boolean {
+  const { kind = '', metadata } = object;
+  const hooks = metadata?.annotations?.['helm.sh/hook'];
+  if (hooks !== undefined && !/install/.test(hooks)) {
+    notes.add('Left out, as Helm hooks that are no part of an installation', `${kind} ${metadata?.name}`);
+    return false;
+  }
+  if (recordKinds.includes(kind) || (controlledKinds.includes(kind) && controllerOf(metadata) !== undefined)) {
+    notes.add('Left out, as a cluster makes them itself', kind);
+    return false;
+  }
+  return true;
+}
+
+function isOfUseWithoutCode(object: ApiObject, notes: Assumptions): boolean {
+  const { kind = '', apiVersion = '' } = object;
+  if (isCustomApiVersion(apiVersion)) {
+    notes.add(
+      'No operator runs, so these custom resources are left out, and with them any pods that they stand for',
+      kind,
+    );
+    return false;
+  }
+  if (kindsForCode.includes(kind) && templateOf(object) === undefined) {
+    notes.add('Left out, as they need code that runs', kind);
+    return false;
+  }
+  return true;
+}
+
+/** A copy without what another cluster has added. */
+function asNew(original: ApiObject, defaultNamespace: string): ApiObject {
+  const object: ApiObject & { spec?: object } = structuredClone(
+    omit(original as ApiObject & { status?: unknown }, 'status'),
+  );
+  const { name, generateName = '', namespace, labels, annotations, uid } = object.metadata ?? {};
+  const all: readonly Resource[] = Object.values(resources);
+  const isGlobal = all.some(({ kind, namespaced }) => kind === object.kind && !namespaced);
+  const own = Object.entries(annotations ?? {}).filter(
+    ([key]) => !/^(pv|volume(\.beta)?|kubectl|deployment)\.kubernetes\.io\//.test(key),
+  );
+  const metadata = {
+    name: name ?? `${generateName}1`,
+    ...(!isGlobal && { namespace: namespace || defaultNamespace }),
+    ...(labels && { labels }),
+    annotations: Object.fromEntries(own),
+  };
+  const assigned: Readonly<Record<string, readonly string[]>> = {
+    Pod: ['nodeName', 'priority'],
+    PersistentVolume: ['claimRef', 'nodeAffinity'],
+  };
+  const fields = uid === undefined ? [] : (assigned[object.kind ?? ''] ?? []);
+  const spec =
+    object.kind === 'Service'
+      ? serviceSpec(object as Service)
+      : object.spec && omit(object.spec as Record<string, unknown>, ...fields);
+  return { ...object, metadata, ...(spec && { spec }) };
+}
+
+/** Addresses and ports of another cluster may be taken here, or be out of range. */
+function serviceSpec({ spec = {} }: Service): object {
+  const rest = omit(spec, 'clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy', 'healthCheckNodePort');
+  const ports = spec.ports?.map((port) => omit(port, 'nodePort'));
+  return { ...rest, ports, ...(spec.clusterIP === 'None' && { clusterIP: 'None' }) };
+}
+
+/** As when they are applied in order, the last of two with one name holds. */
+function distinct(objects: readonly ApiObject[], notes: Assumptions): readonly ApiObject[] {
+  const byLabel = Map.groupBy(objects, (object) => labelOf(object.kind, object));
+  const repeated = [...byLabel].filter(([, same]) => same.length > 1 && same[0]?.kind !== 'Namespace');
+  notes.add('Given more than once, and taken from the last file', ...repeated.map(([label]) => label));
+  return [...byLabel.values()].flatMap((same) => same.at(-1) ?? []);
+}
+
+/** Changes the replicas in place. */
+function withoutAutoscalers(objects: readonly ApiObject[], notes: Assumptions): readonly ApiObject[] {
+  const autoscalers = objects.filter(
+    ({ kind }) => kind === 'HorizontalPodAutoscaler',
+  ) as readonly HorizontalPodAutoscaler[];
+  for (const { metadata, spec } of autoscalers) {
+    const label = `${spec?.scaleTargetRef?.kind} ${metadata?.namespace}/${spec?.scaleTargetRef?.name}`;
+    const target = objects.find((object) => labelOf(object.kind, object) === label) as Deployment | undefined;
+    if (target?.spec !== undefined) {
+      Object.assign(target.spec, { replicas: spec?.minReplicas ?? 1 });
+      notes.add("Fixed at their autoscaler's minReplicas, as without load", label);
+    }
+  }
+  return objects.filter(({ kind }) => kind !== 'HorizontalPodAutoscaler');
+}
+
+/** The annotations of hollow nodes take the place of a container's program. */
+function pretend(template: PodTemplateSpec, isOnlyInit: boolean): void {
+  const init = template.spec?.initContainers?.map(({ name }) => `exit-code.${name}`) ?? [];
+  const entries = [...init, ...(isOnlyInit ? [] : ['exit-code'])].map((setting) => [
+    `hollow.wherry.io/${setting}`,
+    '0',
+  ]);
+  const annotations = { ...Object.fromEntries(entries), ...template.metadata?.annotations };
+  Object.assign(template, { metadata: { ...template.metadata, annotations } });
+}
+
+export function selects({ metadata, spec }: Service, workload: ApiObject): boolean {
+  const labels = templateOf(workload)?.metadata?.labels;
+  const selector = Object.entries(spec?.selector ?? {});
+  const isNear = metadata?.namespace === workload.metadata?.namespace;
+  return isNear && selector.length > 0 && selector.every(([key, value]) => labels?.[key] === value);
+}
+
+/** A Service of its own leaves the user's as it is, which may be headless or have a local traffic policy. */
+function entryFor(objects: readonly ApiObject[], { expose = '' }: LoadRequest, notes: Assumptions): LoadPlan['entry'] {
+  const all = objects.filter(({ kind, apiVersion }) => kind === 'Service' && apiVersion === 'v1') as readonly Service[];
+  const services = all.filter((each) => each.spec?.ports?.length && objects.some((object) => selects(each, object)));
+  const [, name] = expose.split('/');
+  const named =
+    services.find((each) => objectKey(each) === expose) ?? services.find((each) => each.metadata?.name === name);
+  const service = named ?? (services.length === 1 && expose !== '' ? services[0] : undefined);
+  if (service === undefined) {
+    const names = services.map(({ metadata }) => metadata?.name ?? '');
+    return services.length === 0
+      ? 'no Service has pods'
+      : `no Service is chosen for requests: there are ${someOf(names)}`;
+  }
+  if (named === undefined) {
+    notes.add('Requests are for the only Service', objectKey(service));
+  }
+  const { selector, ports = [] } = service.spec ?? {};
+  const spec = { type: 'NodePort', selector, ports: ports.slice(0, 1).map((port) => pick(port, 'port', 'targetPort')) };
+  const metadata = { name: 'wherry-lab-entry', namespace: service.metadata?.namespace };
+  return { apiVersion: 'v1', kind: 'Service', metadata, spec } as Service;
+}

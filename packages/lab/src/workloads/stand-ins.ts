@@ -1,0 +1,131 @@
+// The objects that workloads need, and that a real cluster would have had beside the manifests.
+import type { ApiObject, PersistentVolumeClaim, PodSpec, StatefulSet } from '@wherry/api';
+import { isObject, omit } from '@wherry/formats';
+import { labelOf } from '../steps/workload-of.ts';
+import type { Assumptions } from './assumptions.ts';
+import { templateOf } from './pod-templates.ts';
+
+const LOCAL_PATH = { provisioner: 'wherry.io/local-path', volumeBindingMode: 'WaitForFirstConsumer' };
+const MISSING = 'Made up, because the manifests need them and lack them';
+
+const objectOf = (
+  apiVersion: string,
+  kind: string,
+  name: string,
+  namespace?: string,
+  rest: object = {},
+): ApiObject => ({
+  apiVersion,
+  kind,
+  metadata: { name, ...(namespace !== undefined && { namespace }) },
+  ...rest,
+});
+
+/**
+ * Changes claims and StorageClasses in place.
+ * @param makesUpData whether missing Secrets and ConfigMaps are made up. No container may then read them
+ */
+export function standInsFor(
+  objects: readonly ApiObject[],
+  makesUpData: boolean,
+  notes: Assumptions,
+): readonly ApiObject[] {
+  const given = new Set(objects.map((object) => labelOf(object.kind, object)));
+  const made = new Map<string, ApiObject & { data?: object }>();
+  const need = (object: ApiObject & { data?: object }, note?: string): void => {
+    const label = labelOf(object.kind, object);
+    if (!given.has(label)) {
+      const data = object.data && { data: { ...made.get(label)?.data, ...object.data } };
+      made.set(label, { ...object, ...data });
+      if (note !== undefined) notes.add(note, label);
+    }
+  };
+
+  for (const object of objects) {
+    const namespace = object.metadata?.namespace;
+    const spec = templateOf(object)?.spec;
+    if (namespace !== undefined) need(objectOf('v1', 'Namespace', namespace));
+    if (spec === undefined) {
+      continue;
+    }
+    const { serviceAccount, serviceAccountName = serviceAccount, priorityClassName, volumes } = spec;
+    const account = serviceAccountName || 'default';
+    need(objectOf('v1', 'ServiceAccount', account, namespace), account === 'default' ? undefined : MISSING);
+    if (priorityClassName && !priorityClassName.startsWith('system-')) {
+      need(objectOf('scheduling.k8s.io/v1', 'PriorityClass', priorityClassName, undefined, { value: 0 }), MISSING);
+    }
+    const templates = (object as StatefulSet).spec?.volumeClaimTemplates?.map(({ metadata }) => metadata?.name) ?? [];
+    for (const { name, persistentVolumeClaim: claim } of volumes ?? []) {
+      const asked = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+      if (claim && !templates.includes(name)) {
+        need(objectOf('v1', 'PersistentVolumeClaim', claim.claimName, namespace, { spec: asked }), MISSING);
+      }
+    }
+    for (const { kind, name, keys } of makesUpData ? dataReferences(spec) : []) {
+      const data = Object.fromEntries(keys.map((key) => [key, '']));
+      if (name !== 'kube-root-ca.crt') need(objectOf('v1', kind, name, namespace, { data }), MISSING);
+    }
+  }
+  for (const object of storageFor([...objects, ...made.values()], notes)) {
+    need(object);
+  }
+  return [...made.values()];
+}
+
+/** The Secrets and ConfigMaps without which the pod does not start. */
+function dataReferences(part: PodSpec | unknown): readonly { kind: string; name: string; keys: readonly string[] }[] {
+  const entries = isObject(part) || Array.isArray(part) ? Object.entries(part) : [];
+  return entries.flatMap(([field, value]) => {
+    const source = /^(secret|configMap)(KeyRef|Ref)?$/.exec(field)?.[1];
+    if (source === undefined || !isObject(value)) {
+      return dataReferences(value);
+    }
+    const { secretName, name = secretName, key, items, optional } = value;
+    const keys = [key, ...(Array.isArray(items) ? items.map((item) => item?.key) : [])];
+    const kind = source === 'secret' ? 'Secret' : 'ConfigMap';
+    return optional === true || typeof name !== 'string'
+      ? []
+      : { kind, name, keys: keys.filter((each) => typeof each === 'string') };
+  });
+}
+
+/** A claim for one node gets a folder of that node. One for many nodes gets a volume that all of them reach. */
+function storageFor(objects: readonly ApiObject[], notes: Assumptions): readonly ApiObject[] {
+  const volumes = objects.filter(({ kind }) => kind === 'PersistentVolume') as readonly PersistentVolumeClaim[];
+  for (const each of objects.filter(({ kind }) => kind === 'StorageClass')) {
+    Object.assign(each, LOCAL_PATH, { parameters: {}, allowedTopologies: [] });
+  }
+  return objects.flatMap((object) => {
+    const isClaim = object.kind === 'PersistentVolumeClaim';
+    const claims = isClaim
+      ? [object as PersistentVolumeClaim]
+      : ((object as StatefulSet).spec?.volumeClaimTemplates ?? []);
+    return claims.flatMap((claim) => {
+      const { volumeName, storageClassName, accessModes, resources } = claim.spec ?? {};
+      const isGiven = ({ metadata, spec }: PersistentVolumeClaim) =>
+        metadata?.name === volumeName ||
+        (storageClassName !== undefined && spec?.storageClassName === storageClassName);
+      if (volumes.some(isGiven)) {
+        return [];
+      }
+      const spec = omit(claim.spec ?? {}, 'volumeName', 'selector', 'dataSource', 'dataSourceRef', 'storageClassName');
+      if (isClaim && accessModes?.some((mode) => mode.endsWith('Many'))) {
+        const name = `wherry-lab-${object.metadata?.namespace}-${object.metadata?.name}`;
+        const volume = { accessModes, capacity: resources?.requests, hostPath: { path: `/tmp/${name}` } };
+        Object.assign(claim, { spec: { ...spec, storageClassName: '', volumeName: name } });
+        notes.add('Every node reaches the volumes of', labelOf(object.kind, object));
+        return objectOf('v1', 'PersistentVolume', name, undefined, { spec: volume });
+      }
+      Object.assign(claim, {
+        spec: { ...spec, accessModes: ['ReadWriteOnce'], ...(storageClassName && { storageClassName }) },
+      });
+      notes.add(
+        'These have volumes on the disk of a node, so their pods cannot move as they might with network storage',
+        labelOf(object.kind, object),
+      );
+      return storageClassName
+        ? objectOf('storage.k8s.io/v1', 'StorageClass', storageClassName, undefined, LOCAL_PATH)
+        : [];
+    });
+  });
+}
