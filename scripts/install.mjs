@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import './platform.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 /** A copy of the lock that the installed modules belong to. The script `wherry` reads it too. */
