@@ -45,17 +45,25 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .command('run <experiment>')
     .description('run an experiment, by name or from a YAML file; with several values or seeds, as a study')
     .addOption(
-      new Option('--profile <name>', "timing profile of the cluster: upstream's defaults, or shortened ones")
-        .choices(['upstream', 'fast'])
-        .default('upstream'),
-    )
-    .addOption(
       new Option(
         '--simulate',
         'run the cluster in this process on virtual time: in seconds, without root or Docker',
       ).conflicts(['cluster', 'kubeconfig', 'official', 'keep']),
     )
     .option('--seed <number>', 'seed of the random waits, and with --simulate of everything, to repeat an earlier run')
+    .addOption(
+      new Option('--profile <name>', "timing profile of the cluster: upstream's defaults, or shortened ones")
+        .choices(['upstream', 'fast'])
+        .default('upstream'),
+    )
+    .option('--verbose', 'list every step and check in place of the story, as is done anyway without a terminal')
+    .addOption(
+      new Option(
+        '-o, --output <format>',
+        'print the result, or a row for each run of a study, and the rest to stderr',
+      ).choices(['json', 'csv']),
+    )
+    .optionsGroup('Studies:')
     .option(
       '--set <name=value>',
       'give a parameter a value, several as in name=a,b,c, or for --find a range as in name=1s..2m; can be repeated',
@@ -70,6 +78,15 @@ export const labCommands: CommandDefinition = (parent, context) => {
       'search the range for the value at which a fact begins, or the failure of a named step or expectation',
     )
     .option('--parallel <count>', 'play this many simulated runs of a study at once (default: one for each core)')
+    .optionsGroup('How the cluster fails:')
+    .addOption(failures.conflicts(['cluster', 'kubeconfig']))
+    .addOption(mitigation.conflicts(['cluster', 'kubeconfig']))
+    .addOption(bugOption().conflicts(['cluster', 'kubeconfig']))
+    .optionsGroup('The official programs:')
+    .addOption(official.conflicts(['cluster', 'kubeconfig']))
+    .addOption(officialDir)
+    .option('-y, --yes', 'install missing programs without asking, as is done anyway without a terminal')
+    .optionsGroup('The cluster:')
     .option('--cluster <name>', 'use this running cluster instead of creating one')
     .addOption(
       new Option(
@@ -77,22 +94,10 @@ export const labCommands: CommandDefinition = (parent, context) => {
         'use any Kubernetes cluster; only for experiments that need nothing but the API',
       ).conflicts('cluster'),
     )
-    .addOption(failures.conflicts(['cluster', 'kubeconfig']))
-    .addOption(mitigation.conflicts(['cluster', 'kubeconfig']))
-    .addOption(bugOption().conflicts(['cluster', 'kubeconfig']))
-    .addOption(official.conflicts(['cluster', 'kubeconfig']))
-    .addOption(officialDir)
-    .option('-y, --yes', 'install missing programs without asking, as is done anyway without a terminal')
     .option('--keep', 'leave the cluster running afterwards')
-    .option('--verbose', 'list every step and check in place of the story, as is done anyway without a terminal')
-    .addOption(
-      new Option(
-        '-o, --output <format>',
-        'print the result, or a row for each run of a study, and the rest to stderr',
-      ).choices(['json', 'csv']),
-    )
     .addOption(new Option('--own-cluster').hideHelp())
     .addOption(new Option('--print-clients').hideHelp())
+    .addHelpText('before', examples)
     .addHelpText('after', outcome)
     .action(async (name: string, flags: RunFlags, command) => {
       const { isStudy } = await import('../lab/study/check-study.ts');
@@ -163,8 +168,18 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .action(async () => (await actions()).schema(context));
 };
 
+const examples = `Examples:
+  wherry lab run node-dies --simulate    on virtual time, in seconds
+  wherry lab run node-dies               on a new cluster of real processes
+  wherry lab run mine.yaml --simulate    your own experiment
+  wherry lab run api-outage --simulate --set outage=2s,20s,5m --seeds 3
+                                         a study of nine runs
+  wherry lab list                        the names of the experiments
+`;
+
 const outcome = `
-Exit code: 0 if all checks passed, 2 if one failed, 1 if the experiment could not run.
-A study exits with 2 if one of its runs failed or crashed; with --find, a failed run does not count.
-A run that only misses times on an overloaded host is inconclusive; load does not change the exit code.
+Exit code: 0 if all checks passed, 2 if one failed, 1 if it could not run.
+A study exits with 2 if one of its runs failed or crashed; with --find, a failed
+run does not count. A run that only misses times on an overloaded host is
+inconclusive; load does not change the exit code.
 The report is a self-contained HTML file; "wherry lab report" prints its path.`;

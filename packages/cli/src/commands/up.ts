@@ -170,22 +170,25 @@ const examples = `Examples:
 
 const profiles = `
 With --kubeadm:
-  --nodes counts the workers (default: 2); without any, pods run on the control planes.
+  --nodes counts the workers (default: 2); with 0, control planes run the pods.
   --official also takes kubelet and proxy, and "all" includes them.
   --cni none leaves the pod network to an add-on such as Flannel (default: ptp).
-  Of the other flags, --port, --publish, --official-dir, --yes and --timeout apply.
+  Other flags that apply: --port, --publish, --official-dir, --yes, --timeout.
 
 Profiles:
-  upstream  Kubernetes' defaults: an unreachable node is NotReady after 50 s, its pods are evicted after 300 s more;
-            a dead scheduler or controller-manager is replaced by a standby after 15 s.
-  fast      For tests and demos: NotReady after 4 s (checked every 0.5 s), evicted after 2 s more,
-            node leases renewed every second, node status every second; standbys take over after 6 s;
-            a deleted namespace is emptied after 1 s instead of 5 s.
+  upstream  Kubernetes' defaults: an unreachable node is NotReady after 50 s,
+            its pods are evicted after 300 s more; a dead scheduler or
+            controller-manager is replaced by a standby after 15 s.
+  fast      For tests and demos: NotReady after 4 s (checked every 0.5 s),
+            evicted after 2 s more; node leases and node status are renewed
+            every second; standbys take over after 6 s; a deleted namespace is
+            emptied after 1 s instead of 5 s.
 
 Flags for daemons:
-  --etcd-arg pre-vote=false  sets a flag, replacing a generated one; later runs keep it.
-                             The values of a repeated list flag are joined. Of any other flag the last holds.
+  --etcd-arg pre-vote=false  sets a flag, replacing a generated one; later runs
+                             keep it. The values of a repeated list flag are
+                             joined. Of any other flag the last holds.
   --etcd-arg pre-vote-       removes it. Use absolute paths for files.
 
-"wherry up" is idempotent: it starts what is not running, restarts what changed, and leaves the rest alone.
-Omitted flags keep their previous values.`;
+"wherry up" is idempotent: it starts what is not running, restarts what changed,
+and leaves the rest alone. Omitted flags keep their previous values.`;
