@@ -2,12 +2,14 @@ import { realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { systemClock, systemRandom } from '@wherry/daemon';
-import { nodeMachine, normalizeArguments, processTerminal } from '@wherry/kubectl';
+import { CommandError, nodeMachine, normalizeArguments, processTerminal } from '@wherry/kubectl';
 import { Exit, Failure } from '@wherry/kubectl/failure';
 import { DEFAULT_CLUSTER } from '@wherry/presets';
 import { takesClusterName } from './clusters/choosing-a-cluster.ts';
+import { fitError } from './context/columns.ts';
 import type { Context } from './context/context.ts';
 import { failureText } from './context/failure-text.ts';
+import { adviceForHabit } from './context/habits.ts';
 import { rejectCopy } from './daemons/origin.ts';
 import { createProgram } from './program.ts';
 import { checkFormat } from './state/format-version.ts';
@@ -87,6 +89,12 @@ try {
 function report(error: unknown): number {
   if (error instanceof Exit) return error.code;
   const isInterrupted = interruption.signal.aborted;
-  terminal.err(isInterrupted ? 'wherry: interrupted' : failureText(error, cluster));
+  const text = isInterrupted ? 'wherry: interrupted' : failureText(error, cluster);
+  // The errors of kubectl's commands stay as kubectl prints them.
+  terminal.err(text.startsWith('wherry: ') ? fitError(context, text) : text);
+  const advice = error instanceof CommandError ? adviceForHabit(context.words) : undefined;
+  if (advice !== undefined) {
+    terminal.err(fitError(context, advice));
+  }
   return isInterrupted ? INTERRUPTED : 1;
 }

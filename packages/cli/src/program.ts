@@ -1,10 +1,12 @@
-import { Command } from 'commander';
+import { Command, Help } from 'commander';
 import { explainName, takesClusterName } from './clusters/choosing-a-cluster.ts';
 import { warnAboutHollowNodes } from './clusters/open.ts';
 import type { ClusterFlag } from './commands/options.ts';
 import { commands, commandsByUse } from './commands/registry.ts';
 import { envtestCommand, withClusterCommand } from './commands/with-cluster.ts';
+import { fitError } from './context/columns.ts';
 import type { Context } from './context/context.ts';
+import { adviceForHabit } from './context/habits.ts';
 import { checkFormat } from './state/format-version.ts';
 import { clusterLayout } from './state/layout.ts';
 
@@ -15,7 +17,14 @@ export function createProgram(context: Context): Command {
     .helpOption('-h, --help', 'show help')
     .showHelpAfterError('(add --help for help)')
     .configureOutput({
-      outputError: (text, write) => write(explainName(text, program, context).replace(/^error: /, 'wherry: ')),
+      outputError: (text, write) =>
+        write(fitError(context, explainUsage(text, program, context).replace(/^error: /, 'wherry: '))),
+    })
+    .configureHelp({
+      // Commander's least width of 40 leaves the descriptions beside long flags unwrapped at 80 columns.
+      minWidthToWrap: 30,
+      // The arguments of the longest command would take half of each line of the first list.
+      subcommandTerm: (command) => (command.parent === program ? command.name() : new Help().subcommandTerm(command)),
     });
   const { words = [] } = context;
   const [first = 'help'] = words;
@@ -33,4 +42,10 @@ export function createProgram(context: Context): Command {
     else if (!withOwnCluster.some((command) => command === action || command === action.parent))
       warnAboutHollowNodes(context, clusterLayout(context.home, 'default'));
   });
+}
+
+/** Adds advice to an error of commander. That for a habit replaces commander's guess, which would be "store" for "start". */
+function explainUsage(text: string, program: Command, context: Context): string {
+  const advice = adviceForHabit(context.words ?? []);
+  return advice === undefined ? explainName(text, program, context) : `${text.split('\n')[0]}\n${advice}\n`;
 }

@@ -40,6 +40,7 @@ export { ReverseWriter } from './protobuf/reverse-writer.ts';
 export { putUnsigned, VARINT_BYTES_MAX, varintLength } from './protobuf/varint.ts';
 export { MalformedBytes, WireReader } from './protobuf/wire-reader.ts';
 export { counted } from './text/counted.ts';
+export { didYouMean, editDistance, suggest } from './text/suggest.ts';
 export * from './time/age.ts';
 export * from './time/backoff.ts';
 export * from './time/duration.ts';

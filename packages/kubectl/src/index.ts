@@ -48,4 +48,4 @@ export { withKubeconfigLocks } from './session/kubeconfig-lock.ts';
 export { Progress } from './terminal/progress.ts';
 export { fitTable } from './terminal/table.ts';
 export { processTerminal } from './terminal/terminal.ts';
-export { wrapAfter } from './terminal/wrap.ts';
+export { columnsOf, wrapAfter } from './terminal/wrap.ts';

@@ -55,7 +55,6 @@ export {
   standardFaultNames,
   targetedPod,
 } from './faults/request.ts';
-export { editDistance, suggest } from './faults/suggest.ts';
 export { historyText } from './history/history-text.ts';
 export { type ObjectHistory, objectHistory } from './history/object-history.ts';
 export { checkLinearizable, type Verdict } from './linearizability/check.ts';

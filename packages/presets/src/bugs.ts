@@ -1,3 +1,5 @@
+import { didYouMean } from '@wherry/formats';
+
 /** The bugs of `--bug`: the daemon that has it, the experiment that shows it, and the invariant that it violates there. */
 export const bugs = [
   {
@@ -78,7 +80,10 @@ export const bugs = [
  */
 export function changeBugs(recorded: readonly string[] = [], changes: readonly string[] = []): readonly string[] {
   const unknown = changes.find((change) => !bugs.some(({ name }) => change === name || change === `${name}-`));
-  if (unknown !== undefined) throw new Error(`There is no bug "${unknown}": see "wherry lab bugs"`);
+  if (unknown !== undefined) {
+    const names = bugs.map(({ name }) => name);
+    throw new Error(`There is no bug "${unknown}"${didYouMean(unknown, names) ?? ': see "wherry lab bugs"'}`);
+  }
   const named = new Set([...recorded, ...changes]);
   const isSwitchedOff = (name: string): boolean => changes.includes(`${name}-`);
   return [...named].filter((name) => !name.endsWith('-') && !isSwitchedOff(name));

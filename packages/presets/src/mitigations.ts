@@ -1,4 +1,5 @@
 import type { FailureMode, Mitigation } from '@wherry/daemon';
+import { didYouMean } from '@wherry/formats';
 import { DEFAULT_CLUSTER, hintFor, type NamedCluster } from './hints.ts';
 
 export interface MitigationRow {
@@ -233,8 +234,10 @@ export function changeFailures(recorded: FailureSettings, changes: FailureChange
   const chosen = new Set(recorded.mitigations);
   for (const change of named) {
     const name = change.replace(/-$/, '');
-    if (!mitigations.some((known) => known.name === name))
-      throw new Error(`There is no mitigation "${name}": see "wherry lab mitigations"`);
+    const names: readonly string[] = mitigations.map((known) => known.name);
+    if (!names.includes(name)) {
+      throw new Error(`There is no mitigation "${name}"${didYouMean(name, names) ?? ': see "wherry lab mitigations"'}`);
+    }
     if (failures !== 'upstream')
       throw new Error(`--mitigation ${change} needs --failures upstream: a mitigated cluster has every mitigation`);
     if (name === change) chosen.add(name);

@@ -18,6 +18,7 @@ import { removeSharedKubeconfig } from '../lifecycle/sudo-user.ts';
 import { hasClusterData, hasRecord } from '../state/folder-contents.ts';
 import { isForeignFolder, rejectSecondLink } from '../state/foreign-folder.ts';
 import { unlessDamaged } from '../state/format-version.ts';
+import { similarCluster } from '../state/kubeconfig-cluster.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 
@@ -33,7 +34,7 @@ export async function runDown(context: Context, name: string, remove: boolean): 
   const hasFolder = existsSync(layout.folder) && !isForeign;
   // With --delete, continue: the engine may hold leftovers of a cluster whose folder was deleted by hand.
   if (!hasFolder && !remove) {
-    terminal.err(noCluster);
+    terminal.err(noCluster + similarCluster(layout));
     return;
   }
   if (remove) rejectSecondLink(join(context.home, name), layout, 'down --delete');
@@ -61,7 +62,7 @@ export async function runDown(context: Context, name: string, remove: boolean): 
     if (killed.length > 0) terminal.err(`  ! did not exit on SIGTERM, and were killed: ${killed.join(', ')}`);
   };
   await withLock(layout, context.pid, stopCluster, { freesSpace: true });
-  if (!hasFolder) terminal.err(noCluster);
+  if (!hasFolder) terminal.err(noCluster + similarCluster(layout));
   else
     terminal.err(
       remove ? `Cluster "${name}" is removed` : `Cluster "${name}" is down; ${hintFor({ name }, 'up')} resumes it`,

@@ -1,3 +1,4 @@
+import { didYouMean } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { daemonKinds } from '../state/daemon-spec.ts';
@@ -11,7 +12,10 @@ import { daemonProgram } from './start.ts';
  */
 export async function execDaemon(context: Context, kind: string, flags: readonly string[]): Promise<never> {
   const known = daemonKinds.find((name) => name === kind);
-  if (known === undefined) throw new Failure(`There is no daemon "${kind}": it is one of ${daemonKinds.join(', ')}`);
+  if (known === undefined) {
+    const advice = didYouMean(kind, daemonKinds) ?? `: it is one of ${daemonKinds.join(', ')}`;
+    throw new Failure(`There is no daemon "${kind}"${advice}`);
+  }
   const program = await daemonProgram(context, known);
   if (process.execve === undefined)
     throw new Failure(`Cannot run ${kind}: Node.js has no execve on ${context.platform}`);

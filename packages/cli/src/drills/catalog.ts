@@ -21,18 +21,20 @@ function drillFiles({ root }: Root): ReadonlyMap<string, string> {
 const isFileName = (word: string): boolean => /\.ya?ml$/.test(word);
 const nameOf = (path: string): string => basename(path).replace(/^\d+-|\.ya?ml$/g, '');
 
+export const drillNames = (context: Root): readonly string[] => [...drillFiles(context).keys()];
+
 /** Whether the argument of `start` means a drill, and not a challenge on hollow nodes. */
 export const isDrillName = (context: Root, word: string): boolean =>
   word === RANDOM || isFileName(word) || drillFiles(context).has(word);
 
 /** The name of a built-in drill or the absolute path of a file, for the argument of `start`. */
 export function sourceOf(context: Root, word: string, seed: number): string {
-  if (word === RANDOM) return randomDrill([...drillFiles(context).keys()], seed) ?? word;
+  if (word === RANDOM) return randomDrill(drillNames(context), seed) ?? word;
   return isFileName(word) ? resolve(word) : word;
 }
 
 export const allDrills = (context: Root): readonly Drill[] =>
-  [...drillFiles(context).keys()].map((name) => loadDrill(context, name, 0));
+  drillNames(context).map((name) => loadDrill(context, name, 0));
 
 /**
  * @param cluster without it, the drill's scripts lack the machines' addresses

@@ -3,7 +3,7 @@ import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { findChallenge } from '../lab/challenges/catalog.ts';
 import { start as startChallenge } from '../lab/challenges/lifecycle.ts';
-import { isDrillName, RANDOM } from './catalog.ts';
+import { drillNames, isDrillName, RANDOM } from './catalog.ts';
 import { removeCluster, type StartFlags, start as startDrill } from './lifecycle.ts';
 import { drillCluster } from './progress.ts';
 
@@ -15,7 +15,7 @@ export async function start(context: Context, name: string, flags: StartFlags): 
     throw new Failure(`--difficulty is for "${RANDOM}", and cannot be used with "${name}"`);
   if (isDrillName(context, name)) return startDrill(context, name, flags);
   // First, so that a mistyped name removes nothing.
-  findChallenge(context, name);
+  findChallenge(context, name, [...drillNames(context), RANDOM]);
   if (flags.seed !== undefined || flags.official !== undefined)
     throw new Failure(`--seed and --official are for drills, and "${name}" is a challenge on hollow nodes`);
   const machines = drillCluster(context);

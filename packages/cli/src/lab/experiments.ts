@@ -1,5 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { didYouMean } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { BadExperiment, describeValues, type Experiment, type GivenValues, readExperiment } from '@wherry/lab';
 import type { Profile } from '@wherry/presets';
@@ -48,9 +49,8 @@ export function findExperimentFile(context: Checkout, name: string): ExperimentF
   const all = builtInFiles(context);
   const found = all.find((path) => nameOf(path) === name);
   if (found !== undefined) return builtInFile(context, found);
-  throw new Failure(
-    `There is no experiment "${name}": there are ${all.map(nameOf).join(', ')}. The name of a file must end in .yaml, .yml or .json`,
-  );
+  const listed = ': "wherry lab list" lists them. The name of a file must end in .yaml, .yml or .json';
+  throw new Failure(`There is no experiment "${name}"${didYouMean(name, all.map(nameOf)) ?? listed}`);
 }
 
 /** A default that names one of Wherry's examples must work in any folder. */

@@ -137,12 +137,12 @@ async function saveFinding(
 
   await save(found);
   say(`\nShrinking. If you interrupt that, this replays the whole trial:\n  ${command}`);
-  const onRun = (steps: number) => terminal.status(`${steps} steps are left`);
+  const onRun = (steps: number) => terminal.status(`${counted(steps, 'step')} left`);
   const shrunk = await shrink(found, { play, onRun }).finally(() => terminal.status(''));
   const { run, page } = await save(shrunk);
 
   const { lines, result, violations } = shrunk;
-  say(`From ${found.lines.length} steps to ${lines.length}:`);
+  say(`From ${counted(found.lines.length, 'step')} to ${lines.length}:`);
   for (const { what } of result.steps) say(`  ${what}`);
   for (const { invariant, problem } of violations) say(`\n✗ ${invariant}: ${problem}`);
   say(`\nReport: ${page}\nReplay: ${command}`);

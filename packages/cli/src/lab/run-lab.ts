@@ -3,7 +3,7 @@ import { rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { seededRandom, writeAtomically } from '@wherry/daemon';
 import { formatDuration, omit, withoutUndefined } from '@wherry/formats';
-import { wrapAfter } from '@wherry/kubectl';
+import { columnsOf, wrapAfter } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import {
   allSteps,
@@ -30,7 +30,6 @@ import { type FailureSettings, failureOptions, hintFor, mitigatedNote, replacedV
 import { loadSimulation } from '../bundles/simulation.ts';
 import { providerOf } from '../clusters/open.ts';
 import type { Entry } from '../clusters/provider.ts';
-import { columnsOf } from '../context/columns.ts';
 import type { Context } from '../context/context.ts';
 import { rejectDisplaced } from '../daemons/origin.ts';
 import { requireOwnEngine } from '../engine/crash.ts';

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
-import { hasCode, isObject, messageOf } from '@wherry/formats';
+import { didYouMean, hasCode, isObject, messageOf } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { type GivenValues, type PageAssets, type RunResult, renderReport, type Study } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
@@ -126,8 +126,9 @@ export function findSaved(context: Context, name: string | undefined): Saved {
   const found = name === undefined ? all.at(-1) : all.find((each) => each.name === name);
   if (found !== undefined) return found;
   if (all.length === 0) throw new Failure('There is no run yet: see "wherry lab list"');
-  const latest = all.slice(-NAMES_LISTED_MAX).map((each) => each.name);
-  throw new Failure(`There is no run "${name}": the latest are ${latest.join(', ')}. "wherry lab runs" lists all`);
+  const names = all.map((each) => each.name);
+  const latest = `: the latest are ${names.slice(-NAMES_LISTED_MAX).join(', ')}. "wherry lab runs" lists all`;
+  throw new Failure(`There is no run "${name}"${didYouMean(name ?? '', names) ?? latest}`);
 }
 
 /** @throws Failure if the record is damaged */

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
+import { didYouMean } from '@wherry/formats';
 import type { ManifestSource, StartRequest } from './protocol.ts';
 import type { ClusterOptions, FaultOptions } from './types.ts';
 
@@ -135,8 +136,10 @@ function checkNames(functionName: string, options: unknown, known: readonly stri
   if (typeof options !== 'object' || options === null || Array.isArray(options))
     throw badValue(`The options of ${functionName}`, 'an object', options);
   const unknown = Object.keys(options).find((name) => !known.includes(name));
-  if (unknown !== undefined)
-    throw new TypeError(`${functionName} has no option "${unknown}": it has ${known.join(', ')}`);
+  if (unknown !== undefined) {
+    const advice = didYouMean(unknown, known) ?? `: it has ${known.join(', ')}`;
+    throw new TypeError(`${functionName} has no option "${unknown}"${advice}`);
+  }
 }
 
 function badValue(name: string, wanted: string, value: unknown): TypeError {

@@ -1,5 +1,7 @@
 // What `up` does about a cluster.json that is missing or damaged.
+
 import { renameDurably } from '@wherry/daemon';
+import { counted } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { UpFlags } from '../state/config.ts';
@@ -18,7 +20,7 @@ export function flagsFromRemains({ config }: ClusterLayout, remains: Remains, fl
   const refuse = (problem: string) => new Failure(`Cannot write ${config} anew: ${problem}. Nothing was changed`);
   if (flags.etcdServers !== undefined) return { nodes, ...(port && { port }), ...flags };
   if (stores !== undefined && (flags.stores ?? stores) !== stores)
-    throw refuse(`the data is that of a store with ${stores} members, so leave out --stores`);
+    throw refuse(`the data is that of a store with ${counted(stores, 'member')}, so leave out --stores`);
   if (stores !== undefined && isEtcdData !== chosenComponents(flags.official).includes('etcd'))
     throw refuse(isEtcdData ? "the data is etcd's, so add --official etcd" : "the data is not etcd's, but Wherry's");
   return { nodes, ...(stores && { stores }), ...(port && { port }), ...flags };

@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type PersistentVolume, PROVISIONED_BY, resources, StatusError } from '@wherry/api';
 import { type ApiClient, unlessNotFound } from '@wherry/client';
-import { omit } from '@wherry/formats';
+import { counted, omit } from '@wherry/formats';
 import { hintFor, hollowNodeNames } from '@wherry/presets';
 import { getOrCreate } from '@wherry/presets/addons';
 import { shellWord } from '../host/shell-quote.ts';
@@ -74,7 +74,9 @@ export async function moveVolumes(
       await move(volume);
     }
     if (displaced.length > 0) {
-      notes.unshift(`${displaced.length} PersistentVolumes named another folder, and now name ${layout.folder}`);
+      notes.unshift(
+        `${counted(displaced.length, 'PersistentVolume')} named another folder, which is now changed to ${layout.folder}`,
+      );
     }
     notes.push(...(await hostPathNotes(client, folders, signal)));
     await writeFormerPlace(layout, { folders: [] });

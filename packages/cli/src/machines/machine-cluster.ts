@@ -1,3 +1,4 @@
+import { didYouMean } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type Docker from 'dockerode';
@@ -55,8 +56,9 @@ export class MachineCluster {
   machine(name: string): Machine {
     const found = this.machines.find((machine) => machine.name === name);
     if (found !== undefined) return found;
-    const names = this.machines.map((machine) => machine.name).join(', ');
-    throw new Failure(`Cluster "${this.layout.name}" has no node "${name}": it has ${names}`);
+    const names = this.machines.map((machine) => machine.name);
+    const advice = didYouMean(name, names) ?? `: it has ${names.join(', ')}`;
+    throw new Failure(`Cluster "${this.layout.name}" has no node "${name}"${advice}`);
   }
 
   async running(): Promise<readonly Machine[]> {

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { type Lease, resources } from '@wherry/api';
-import { fitTable } from '@wherry/kubectl';
+import { columnsOf, fitTable } from '@wherry/kubectl';
 import { Exit } from '@wherry/kubectl/failure';
 import { NOT_HEALTHY_CODE, statusColumns, statusRow } from '@wherry/presets';
 import { hostPorts } from '../container/record.ts';
-import { columnsOf, printWrapped } from '../context/columns.ts';
+import { printWrapped } from '../context/columns.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
 import { activeFaults, faultLines } from '../operations/active-faults.ts';
 import { LOOPBACK } from '../specs/addresses.ts';

@@ -1,4 +1,5 @@
 // The programs of other makers that a machine has, and where each comes from.
+import { didYouMean } from '@wherry/formats';
 import type { Architecture } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import { standIns, type UpstreamProgram } from '../daemons/stand-ins.ts';
@@ -108,8 +109,10 @@ export function parseOfficial(flag = 'none'): readonly UpstreamProgram[] {
   const known = upstreamPrograms.map(short);
   const names = flag.split(',').map(short);
   const unknown = names.find((name) => name !== 'all' && !known.includes(name));
-  if (unknown !== undefined)
-    throw new Failure(`--official has no "${unknown}": name some of ${known.join(',')}, or all, or none`);
+  if (unknown !== undefined) {
+    const advice = didYouMean(unknown, known) ?? `: name some of ${known.join(',')}, or all, or none`;
+    throw new Failure(`--official has no "${unknown}"${advice}`);
+  }
   return upstreamPrograms.filter((program) => names.includes('all') || names.includes(short(program)));
 }
 

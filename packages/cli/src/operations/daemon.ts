@@ -1,3 +1,4 @@
+import { didYouMean } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor, noDataMessage, notRunningMessage, startMessage } from '@wherry/presets';
@@ -103,7 +104,7 @@ export function select(specs: readonly DaemonSpec[], name: string, layout: Pick<
   const names = (ofKind.length > 0 ? ofKind : specs).map((spec) => spec.name).join(', ');
   if (ofKind.length > 1)
     throw new Failure(`Cluster "${layout.name}" has several of kind "${name}": name one of ${names}`);
-  throw new Failure(
-    `Cluster "${layout.name}" has no daemon "${name}"${names === '' ? ': it is down' : `: it has ${names}`}`,
-  );
+  const choices = specs.flatMap((spec) => [spec.name, spec.kind]);
+  const advice = didYouMean(name, choices) ?? (names === '' ? ': it is down' : `: it has ${names}`);
+  throw new Failure(`Cluster "${layout.name}" has no daemon "${name}"${advice}`);
 }

@@ -1,4 +1,4 @@
-import { counted } from '@wherry/formats';
+import { counted, didYouMean } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { isBackingOff, observeDaemons } from '../daemons/records.ts';
@@ -64,9 +64,8 @@ function requireNode(
   const config = requireConfig(layout);
   const names = nodeNames(config);
   if (!names.includes(node)) {
-    throw new Failure(
-      `Cluster "${cluster}" has no node "${node}"${names.length === 0 ? '' : `: it has ${names.join(', ')}`}`,
-    );
+    const advice = didYouMean(node, names) ?? (names.length === 0 ? '' : `: it has ${names.join(', ')}`);
+    throw new Failure(`Cluster "${cluster}" has no node "${node}"${advice}`);
   }
   return { config, layout };
 }

@@ -1,4 +1,4 @@
-import { fitTable } from '@wherry/kubectl';
+import { columnsOf, fitTable } from '@wherry/kubectl';
 import { Exit } from '@wherry/kubectl/failure';
 import {
   describeFailures,
@@ -9,7 +9,7 @@ import {
   statusColumns,
   statusRow,
 } from '@wherry/presets';
-import { columnsOf, printWrapped } from '../context/columns.ts';
+import { printWrapped } from '../context/columns.ts';
 import type { Context } from '../context/context.ts';
 import { dataPlaneNotes } from '../daemons/data-plane.ts';
 import { daemonStatuses } from '../daemons/health.ts';

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { didYouMean } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { clientIdentities, nodeClientName, readPair, renderMergeableKubeconfig } from '@wherry/pki';
 import { hintFor } from '@wherry/presets';
@@ -44,8 +45,9 @@ function resolveIdentity(identityName: string): { readonly certificate: string; 
   }
   const known = Object.entries(clientIdentities).find(([name]) => name === identityName)?.[1];
   if (known === undefined) {
-    const names = [...Object.keys(clientIdentities), 'node/<name>'].join(', ');
-    throw new Failure(`Unknown identity "${identityName}": a kubeconfig is for one of ${names}`);
+    const names = Object.keys(clientIdentities);
+    const advice = didYouMean(identityName, names) ?? `: a kubeconfig is for one of ${names.join(', ')}, node/<name>`;
+    throw new Failure(`Unknown identity "${identityName}"${advice}`);
   }
   return { certificate: known.name, user: known.commonName };
 }

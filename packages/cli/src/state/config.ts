@@ -237,7 +237,7 @@ function checkStores(stores: number | undefined, recorded: ClusterConfig | undef
     throw new Failure(`Cannot start ${counted(stores, 'store')}: a store has 1, 3, 5 or 7 members (--stores 3)`);
   if (recorded === undefined || stores === recorded.stores) return;
   throw new Failure(
-    `Cannot change the store of cluster "${recorded.name}" from ${recorded.stores} to ${stores} members: its members are fixed when it is made. Use another --name, or start over with ${hintFor(recorded, 'down --delete')}`,
+    `Cannot change the store of cluster "${recorded.name}" from ${recorded.stores} to ${counted(stores, 'member')}: its members are fixed when it is made. Use another --name, or start over with ${hintFor(recorded, 'down --delete')}`,
   );
 }
 

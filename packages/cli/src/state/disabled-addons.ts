@@ -1,3 +1,4 @@
+import { didYouMean } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 
 /** The add-ons of `up --disable`. Each is a kind of daemon, and a file in deploy/addons. */
@@ -24,9 +25,9 @@ export function changeDisabled(
     const name = change.replace(/-$/, '');
     const addon = optionalAddons.find((known) => known === (k3sNames.get(name) ?? name));
     if (addon === undefined) {
-      throw new Failure(
-        `Cannot use --disable ${JSON.stringify(change)}: the add-ons are ${optionalAddons.join(', ')}, and "dns-" enables one again`,
-      );
+      const listed = `: the add-ons are ${optionalAddons.join(', ')}, and "dns-" enables one again`;
+      const guess = name.endsWith('-') ? undefined : didYouMean(name, optionalAddons);
+      throw new Failure(`Cannot use --disable ${JSON.stringify(change)}${guess ?? listed}`);
     }
     if (name === change) disabled.add(addon);
     else disabled.delete(addon);

@@ -1,7 +1,7 @@
 import { basename, dirname, join, resolve } from 'node:path';
-import { byBytes } from '@wherry/formats';
+import { byBytes, didYouMean } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
-import { namesIn } from './folder-contents.ts';
+import { hasAnyRecord, namesIn } from './folder-contents.ts';
 import { type ClusterLayout, clusterLayout } from './layout.ts';
 
 /**
@@ -23,4 +23,11 @@ export function layoutsIn(home: string): readonly ClusterLayout[] {
   const layouts = namesIn(home).flatMap((name) => layoutOfKubeconfig(join(home, name, 'kubeconfig')) ?? []);
   const byFolder = new Map(layouts.map((layout) => [layout.folder, layout]));
   return [...byFolder.values()].sort((a, b) => byBytes(a.name, b.name));
+}
+
+/** Ends a message about a cluster that does not exist. It is empty unless one beside it has a similar name. */
+export function similarCluster({ name, folder }: ClusterLayout): string {
+  const others = layoutsIn(dirname(folder)).filter((other) => other.name !== name && hasAnyRecord(other));
+  const names = others.map((other) => other.name);
+  return didYouMean(name, names) ?? '';
 }

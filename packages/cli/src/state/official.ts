@@ -1,3 +1,4 @@
+import { didYouMean } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type { DaemonKind, DaemonSpec } from './daemon-spec.ts';
 
@@ -38,8 +39,10 @@ export function chosenComponents(
   if (flag === 'none') return [];
   const names = flag.split(',').map((name) => name.trim());
   const unknown = names.find((name) => name !== 'all' && !Object.hasOwn(officialComponents, name));
-  if (unknown !== undefined)
-    throw new Failure(`--official has no "${unknown}": name some of ${components.join(',')}, or all, or none`);
+  if (unknown !== undefined) {
+    const advice = didYouMean(unknown, components) ?? `: name some of ${components.join(',')}, or all, or none`;
+    throw new Failure(`--official has no "${unknown}"${advice}`);
+  }
   return components.filter(
     (component) => names.includes(component) || (names.includes('all') && component !== 'kubelet'),
   );

@@ -12,6 +12,7 @@ import {
   writeVersioned,
 } from './format-version.ts';
 import type { Shape } from './json-file.ts';
+import { similarCluster } from './kubeconfig-cluster.ts';
 import type { ClusterLayout } from './layout.ts';
 
 /** `up` checks the whole schema, which takes too long for every command. */
@@ -54,9 +55,8 @@ export function requireConfig(layout: ClusterLayout): ClusterConfig {
   const config = readConfig(layout);
   if (config !== undefined) return config;
   if (hasClusterData(layout)) throw new Damaged(`${layout.config} is missing. ${recoveryAdvice(layout)}`);
-  throw new Failure(
-    `There is no cluster "${layout.name}" in ${layout.folder}: start one with ${hintFor(layout, 'up')}`,
-  );
+  const advice = similarCluster(layout) || `: start one with ${hintFor(layout, 'up')}`;
+  throw new Failure(`There is no cluster "${layout.name}" in ${layout.folder}${advice}`);
 }
 
 export async function writeConfig(layout: ClusterLayout, config: ClusterConfig): Promise<void> {

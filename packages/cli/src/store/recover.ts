@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { renameDurably } from '@wherry/daemon';
+import { counted } from '@wherry/formats';
 import {
   confirmRecovery,
   inspectDataDir,
@@ -132,7 +133,7 @@ async function forceNewCluster(
   const { revision, keys } = await operate<{ revision: number; keys: number }>(context, request);
   await replace(draft, suffix);
   context.terminal.out(
-    `${name} continues with ${keys} keys at revision ${revision}; its previous data is in ${dataDir}${suffix}`,
+    `${name} continues with ${counted(keys, 'key')} at revision ${revision}; its previous data is in ${dataDir}${suffix}`,
   );
 }
 

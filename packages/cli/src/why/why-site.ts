@@ -27,9 +27,9 @@ export function whySite(context: Context, flags: ConnectionFlags): WhySite {
     schedulers: official.scheduler === undefined ? schedulers : undefined,
     connect: async (server, session) =>
       undiciTransport({ ...(await session.authenticate()), headers: {}, proxyUrl: undefined, server }),
-    async history(resource, object, all) {
+    async history(resource, object, all, isCompact) {
       const history = await loggedHistory(layout, resource, object);
-      return { changes: history.changes, lines: historyText(history, all) };
+      return { changes: history.changes, lines: historyText(history, all, isCompact) };
     },
   };
 }

@@ -1,6 +1,6 @@
 import type { ApiClient } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
-import { formatDuration } from '@wherry/formats';
+import { counted, formatDuration } from '@wherry/formats';
 import { listed } from '@wherry/lab';
 import { type ConsoleCluster, Refused } from '../cluster/console-cluster.ts';
 import { SAMPLE_MS_MAX } from '../history/daemon-samples.ts';
@@ -116,7 +116,7 @@ export class Monitor {
       ],
       delays: this.#delays(),
       ...(load?.overloaded && {
-        overload: `This machine is overloaded: ${load.load} threads want its ${load.cores} cores. Daemons may look unhealthy, and timeouts may expire, without any fault.`,
+        overload: `This machine is overloaded: ${load.load} threads want its ${counted(load.cores, 'core')}. Daemons may look unhealthy, and timeouts may expire, without any fault.`,
       }),
       stale: this.isStale(mapped, false),
       daemons: daemons ?? [],

@@ -1,3 +1,4 @@
+import { counted } from '@wherry/formats';
 import type { DaemonView } from '../view/view.ts';
 
 const names = (daemons: readonly DaemonView[]): string => daemons.map(({ name }) => name).join(', ');
@@ -37,7 +38,7 @@ function storeProblems(members: readonly DaemonView[]): readonly string[] {
   const alive = running.filter((member) => voters.includes(member)).length;
   if (alive < quorum) {
     return [
-      `The store has no quorum: it needs ${quorum} of ${voters.length} members and has ${alive}. No write succeeds.`,
+      `The store has no quorum: it needs ${quorum} of ${counted(voters.length, 'member')} and has ${alive}. No write succeeds.`,
     ];
   }
   const leaders = running.filter(({ raft }) => raft?.role === 'leader');

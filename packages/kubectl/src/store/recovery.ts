@@ -1,4 +1,5 @@
 // The steps of `store recover` and `store snapshot restore` that do not depend on where the members run.
+import { counted } from '@wherry/formats';
 import { Failure } from '../errors/failure.ts';
 import { table } from '../terminal/table.ts';
 import type { Terminal } from '../terminal/terminal.ts';
@@ -91,5 +92,7 @@ export function reportRestore(
   file: string,
   { revision, keys }: { readonly revision: number; readonly keys?: number },
 ): void {
-  terminal.out(`Restored ${keys ?? 'all'} keys from ${file}, the store continues at revision ${revision}`);
+  terminal.out(
+    `Restored ${keys === undefined ? 'all keys' : counted(keys, 'key')} from ${file}, the store continues at revision ${revision}`,
+  );
 }

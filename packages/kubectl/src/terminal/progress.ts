@@ -1,5 +1,6 @@
 import type { Clock } from '@wherry/daemon';
 import type { Terminal } from './terminal.ts';
+import { wrapAfter } from './wrap.ts';
 
 /**
  * Reports concurrent steps: one line per finished step, and on an interactive terminal a status line of the running
@@ -24,7 +25,7 @@ export class Progress {
       const result = await work();
       const text = outcome(result);
       const seconds = ((this.#clock.monotonicMs() - startedMs) / 1000).toFixed(1);
-      if (text !== undefined) this.#terminal.err(`  ✓ ${text} (${seconds} s)`);
+      if (text !== undefined) this.#say('  ✓ ', `${text} (${seconds} s)`);
       return result;
     } finally {
       this.#open.delete(title);
@@ -39,8 +40,13 @@ export class Progress {
 
   /** Prints a permanent line, for example before a slow operation. */
   note(text: string): void {
-    this.#terminal.err(`  · ${text}`);
+    this.#say('  · ', text);
     this.#show();
+  }
+
+  #say(label: string, text: string): void {
+    const { columns } = this.#terminal;
+    this.#terminal.err(columns === undefined ? label + text : wrapAfter(label, text, columns));
   }
 
   #show(): void {

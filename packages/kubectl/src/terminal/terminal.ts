@@ -60,7 +60,8 @@ export function processTerminal(): Terminal {
     status: (text) => {
       if (!interactive) return;
       clear();
-      process.stderr.write(escapeControls(text));
+      // Only one row can be erased, so a longer text would leave its beginning behind.
+      process.stderr.write(shorten(escapeControls(text), (process.stderr.columns || 80) - 1));
       hasStatus = true;
     },
     ask: async (question) => {
@@ -78,3 +79,5 @@ export function processTerminal(): Terminal {
     },
   };
 }
+
+const shorten = (text: string, width: number): string => (text.length > width ? `${text.slice(0, width - 1)}…` : text);

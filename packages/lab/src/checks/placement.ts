@@ -12,7 +12,7 @@ import {
   toleratesTaint,
   untoleratedTaint,
 } from '@wherry/api';
-import { getOrInsert } from '@wherry/formats';
+import { counted, getOrInsert } from '@wherry/formats';
 import type { ObservedEvent } from './watch-history.ts';
 
 /** A scheduler may still know a node as it was this long before the pod was created. */
@@ -67,7 +67,7 @@ export function misplacedPods(
 export function unfitReason(pod: Pod, node: Node, others: readonly Pod[]): string | undefined {
   const { tolerations, nodeSelector = {}, affinity } = pod.spec ?? {};
   const room = amounts(node.status?.allocatable);
-  if (others.length >= (room['pods'] ?? 0)) return `has ${others.length} pods already`;
+  if (others.length >= (room['pods'] ?? 0)) return `has ${counted(others.length, 'pod')} already`;
   for (const [resource, amount = 0] of Object.entries(podRequests(pod))) {
     const sum = others.reduce((total, other) => total + (podRequests(other)[resource] ?? 0), amount);
     if (amount > 0 && sum > (room[resource] ?? 0))

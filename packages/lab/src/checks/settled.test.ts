@@ -12,7 +12,7 @@ it.each([
     1,
     [],
   ],
-  ['too few successes', { completions: 2 }, 1, ['Job default/j succeeded 1 times, not 2']],
+  ['too few successes', { completions: 2 }, 1, ['Job default/j succeeded 1 time, not 2']],
 ])('a complete Job with %s', (_, spec, succeeded, unmet) => {
   const status = { succeeded, conditions: [{ type: 'Complete', status: 'True' }] };
   const job = { kind: 'Job', metadata: { namespace: 'default', name: 'j' }, spec, status };

@@ -21,6 +21,7 @@ import {
   type Service,
   type StatefulSet,
 } from '@wherry/api';
+import { counted } from '@wherry/formats';
 
 /** Objects by kind. */
 export interface Objects {
@@ -132,7 +133,7 @@ function checkReplicaSet(objects: Objects, set: ReplicaSet, say: Say): void {
   const replicas = set.spec?.replicas ?? 1;
   const pods = objects.list<Pod>('Pod').filter(({ metadata }) => controllerOf(metadata)?.uid === set.metadata?.uid);
   const active = pods.filter((pod) => !isPodTerminal(pod)).length;
-  if (active !== replicas) say(`has ${active} pods, not ${replicas}`);
+  if (active !== replicas) say(`has ${counted(active, 'pod')}, not ${replicas}`);
   const { generation: observedGeneration } = set.metadata ?? {};
   compare(say, set.status ?? {}, {
     observedGeneration,
@@ -172,14 +173,15 @@ function checkJob(pods: readonly Pod[], job: Job, say: Say): void {
   if (!isComplete && !isConditionTrue(status?.conditions, 'Failed')) say('has not ended');
   // As upstream, more pods can succeed than are needed, for example after a lost response to a pod's creation.
   const needed = spec?.successPolicy === undefined ? (spec?.completions ?? 1) : 1;
-  if (isComplete && (status?.succeeded ?? 0) < needed) say(`succeeded ${status?.succeeded ?? 0} times, not ${needed}`);
+  if (isComplete && (status?.succeeded ?? 0) < needed)
+    say(`succeeded ${counted(status?.succeeded ?? 0, 'time')}, not ${needed}`);
   compare(say, status ?? {}, { active: 0, ready: 0, terminating: 0 });
   const { succeeded = [], failed = [] } = status?.uncountedTerminatedPods ?? {};
   if (succeeded.length + failed.length > 0) say('has pods that it has not counted');
   const held = pods.filter(
     (pod) => controllerOf(pod.metadata)?.uid === metadata?.uid && (pod.metadata?.finalizers ?? []).length > 0,
   );
-  if (held.length > 0) say(`holds ${held.length} pods`);
+  if (held.length > 0) say(`holds ${counted(held.length, 'pod')}`);
 }
 
 function checkEndpoints(objects: Objects, pods: readonly Pod[], service: Service, say: Say): void {

@@ -1,5 +1,5 @@
 import { controllerOf, isPodActive, type Pod, type ReplicaSet } from '@wherry/api';
-import { getOrInsert } from '@wherry/formats';
+import { counted, getOrInsert } from '@wherry/formats';
 import type { ObservedEvent } from './watch-history.ts';
 
 /**
@@ -33,7 +33,7 @@ export function surplusPods(
     if (own.size > most) {
       problems.set(
         owner.uid,
-        `ReplicaSet ${owner.name} asked for at most ${most} pods, and had ${own.size} at ${revision}`,
+        `ReplicaSet ${owner.name} asked for at most ${counted(most, 'pod')}, and had ${own.size} at ${revision}`,
       );
     }
   }

@@ -60,7 +60,7 @@ test('a pod is surplus unless another has gone before', () => {
   const second = seen('ADDED', 4, pod('b'));
   expect(surplusPods([first, gone, second], sets, () => true)).toEqual({ problems: [], judged: 2 });
   expect(surplusPods([first, second], sets, () => true).problems).toEqual([
-    'ReplicaSet set asked for at most 1 pods, and had 2 at 4',
+    'ReplicaSet set asked for at most 1 pod, and had 2 at 4',
   ]);
 });
 

@@ -1,6 +1,6 @@
+import { suggest } from '@wherry/formats';
 import { type ErrorAt, type Path, readFile } from '../experiments/read-file.ts';
 import { SubstitutionLimit } from '../experiments/substitution.ts';
-import { suggest } from '../faults/suggest.ts';
 import type { Drill, DrillScript, DrillSize, DrillStep } from './drill.ts';
 import { type DrillFile, drillSchema, type FileScript, type FileStep, type Place } from './schema.ts';
 import { chooseBySeed } from './seed.ts';

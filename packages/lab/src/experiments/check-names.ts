@@ -7,11 +7,10 @@ import {
   type Resource,
   resources,
 } from '@wherry/api';
-import { messageOf } from '@wherry/formats';
+import { messageOf, suggest } from '@wherry/formats';
 import { isClientFault } from '../faults/client-faults.ts';
 import { targetedPod } from '../faults/request.ts';
 import { checkResource, isCustomGroup } from '../faults/resources.ts';
-import { suggest } from '../faults/suggest.ts';
 import { allSteps, CHOSEN_NODES, type ClusterSize, type Experiment, type Step } from './experiment.ts';
 import type { ErrorAt, Path } from './read-file.ts';
 

@@ -1,8 +1,7 @@
 // Puts the values of parameters into a parsed experiment file. A value never becomes syntax: it is not YAML, it stays
 // within one argument of a command, a regular expression matches it literally, and nothing in it is substituted again.
 import { facts, parseGroupVersion, type SchemaNode } from '@wherry/api';
-import { isObject } from '@wherry/formats';
-import { editDistance, suggest } from '../faults/suggest.ts';
+import { editDistance, isObject, suggest } from '@wherry/formats';
 import { PARAMETER_NAME, type ParameterValue, type ParameterValues, scalarOf } from './parameters.ts';
 import { type ErrorAt, type Path, UntypedValue } from './read-file.ts';
 import { protectInObject, SubstitutionLimit } from './substitution.ts';

@@ -1,6 +1,5 @@
 // The parameters of an experiment file, and their values in one run.
-import { isObject, parseDuration } from '@wherry/formats';
-import { suggest } from '../faults/suggest.ts';
+import { isObject, parseDuration, suggest } from '@wherry/formats';
 
 type ErrorAt = (path: readonly string[], problem: string) => Error;
 

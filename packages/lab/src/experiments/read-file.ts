@@ -1,7 +1,6 @@
 import { readDocuments, readYaml, yamlProblem } from '@wherry/client';
-import { isObject } from '@wherry/formats';
+import { isObject, suggest } from '@wherry/formats';
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import { suggest } from '../faults/suggest.ts';
 import { renamed, type Schema } from './file-schema.ts';
 import { keysOfAnyOldStep } from './old-names.ts';
 import { scalarOf } from './parameters.ts';

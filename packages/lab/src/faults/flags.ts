@@ -1,4 +1,4 @@
-import { parseDuration } from '@wherry/formats';
+import { didYouMean, parseDuration } from '@wherry/formats';
 import { REQUESTS_MAX } from './client-faults.ts';
 import { checkRequest, type FaultRequest, faultCalled, standardFaultNames } from './request.ts';
 
@@ -27,7 +27,8 @@ export const FAULT_MS_MAX = 3_600_000;
 export function parseFaultFlags(kind: string, targets: readonly string[], flags: FaultFlags): FaultRequest {
   const fault = faultCalled(kind);
   if (fault === undefined) {
-    throw new Error(`There is no fault "${kind}": there are ${standardFaultNames.join(', ')}`);
+    const advice = didYouMean(kind, standardFaultNames) ?? `: there are ${standardFaultNames.join(', ')}`;
+    throw new Error(`There is no fault "${kind}"${advice}`);
   }
   const forMs = parseDurationFlag('--for', flags.for);
   if (forMs <= 0 || forMs > FAULT_MS_MAX) throw new Error('--for must be more than 0 and at most 1h');

@@ -1,8 +1,9 @@
 // Whether the resource of `--resource` or `--field` is one that a fault can hit.
+
 import { type CustomResourceDefinition, facts, resourceTable, type SchemaNode } from '@wherry/api';
+import { didYouMean, editDistance } from '@wherry/formats';
 import { verbsOf } from './client-faults.ts';
 import { type FaultRequest, readField } from './request.ts';
-import { editDistance } from './suggest.ts';
 
 interface KnownResource {
   readonly group: string;
@@ -91,7 +92,8 @@ function checkRequests(
     subresource === undefined ? [...found, ...subresources] : subresources.filter(({ name }) => name === subresource);
   if (matched.length === 0) {
     const names = [...new Set(subresources.map(({ name }) => name))];
-    throw new Error(`There is no subresource "${resource}": that resource has ${names.join(', ') || 'none'}`);
+    const advice = didYouMean(subresource ?? '', names) ?? `: that resource has ${names.join(', ') || 'none'}`;
+    throw new Error(`There is no subresource "${resource}"${advice}`);
   }
   const served = new Set(matched.flatMap(({ verbs }) => verbs));
   const wanted = verb === undefined ? verbsOf(kind) : [verb];

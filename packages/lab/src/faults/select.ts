@@ -1,3 +1,4 @@
+import { didYouMean } from '@wherry/formats';
 import type { Member } from '../cluster/lab-cluster.ts';
 
 /**
@@ -57,5 +58,10 @@ function matchTarget(members: readonly Member[], name: string): readonly Member[
     throw new Error(`${name} has no daemon of its own: it takes only the faults kill-node and disconnect-node`);
   }
   const names = members.map((member) => member.name).join(', ');
-  throw new Error(`There is no "${name}" in this cluster: it has ${names === '' ? 'no daemons' : names}`);
+  const choices = members.flatMap((member) =>
+    [member.name, member.kind, member.node ?? [], member.machine ?? []].flat(),
+  );
+  const leaders = members.filter(({ leader }) => leader === true).map(({ kind }) => `${kind}-leader`);
+  const advice = didYouMean(name, [...choices, ...leaders]) ?? `: it has ${names === '' ? 'no daemons' : names}`;
+  throw new Error(`There is no "${name}" in this cluster${advice}`);
 }

@@ -1,9 +1,9 @@
-import { formatDuration } from '@wherry/formats';
+import { counted, formatDuration } from '@wherry/formats';
 import type { TimelineEvent } from '../record/event.ts';
 import { actionsOf, actorOf, type Episode, isStatusChange } from './episodes.ts';
 import type { ObjectHistory } from './object-history.ts';
 
-/** Shown besides the first episode: the latest that a client began, and the latest that a daemon began. */
+/** Shown besides the creation: the latest that a client began, and the latest that a daemon began. */
 const CLIENTS_SHOWN = 4;
 const DAEMONS_SHOWN = 2;
 /** How many rows are shown at the start and at the end of a long episode. */
@@ -12,13 +12,19 @@ const LAST_ROWS_SHOWN = 4;
 const TENTHS_PER_SECOND = 10;
 const NAMES_SHOWN = 3;
 
-/** Each change with what followed from it. Unless `all` is set, status changes and repetitions are folded. */
-export function historyText({ key, episodes }: ObjectHistory, all: boolean): readonly string[] {
+/**
+ * Each change with what followed from it. Unless `all` is set, status changes and repetitions are folded.
+ * @param isCompact for a terminal: the margin is narrower, and what every new pod goes through is only counted
+ */
+export function historyText({ key, episodes }: ObjectHistory, all: boolean, isCompact = false): readonly string[] {
   if (episodes.length === 0) return ['The logs on this machine record no changes to it'];
-  const { clients = [], daemons = [] } = Object.groupBy(episodes.slice(1), ({ first }) =>
+  // An earlier episode may be about another object, as when one plan gives several new nodes their addresses.
+  const creation = episodes.find(({ first }) => first.text.endsWith(`: create ${key}`)) ?? episodes[0];
+  const others = episodes.filter((episode) => episode !== creation);
+  const { clients = [], daemons = [] } = Object.groupBy(others, ({ first }) =>
     first.kind === 'request' && !first.text.startsWith('system:') ? 'clients' : 'daemons',
   );
-  const shown = new Set([episodes[0], ...clients.slice(-CLIENTS_SHOWN), ...daemons.slice(-DAEMONS_SHOWN)]);
+  const shown = new Set([creation, ...clients.slice(-CLIENTS_SHOWN), ...daemons.slice(-DAEMONS_SHOWN)]);
   const lines = ['Changes, and what followed from them:'];
   let skipped = 0;
   for (const episode of episodes) {
@@ -28,7 +34,7 @@ export function historyText({ key, episodes }: ObjectHistory, all: boolean): rea
     }
     if (skipped > 0) lines.push('', `  … ${skipped} more (--all shows them)`);
     skipped = 0;
-    lines.push('', ...episodeText(episode, key, all));
+    lines.push('', ...episodeText(episode, key, all, isCompact && !all));
   }
   return lines;
 }
@@ -36,21 +42,24 @@ export function historyText({ key, episodes }: ObjectHistory, all: boolean): rea
 /** A row's time is that since the episode began, in tenths of a second. */
 type Row = readonly [tenths: number | undefined, text: string];
 
-function episodeText(episode: Episode, key: string, all: boolean): readonly string[] {
+function episodeText(episode: Episode, key: string, all: boolean, isCompact: boolean): readonly string[] {
   const { first, followed } = episode;
   const rows = all
     ? inOrderOfTime(followed).map((event): Row => [since(first, event), describe(event, key, all)])
-    : foldedRows(episode, key);
-  const timeOfDay = new Date(first.atMs).toISOString().slice(11, 23);
-  const lines = [`  ${timeOfDay}  ${describe(first, key, all)}`];
+    : foldedRows(episode, key, isCompact);
+  const timeOfDay = new Date(first.atMs).toISOString().slice(11, isCompact ? 19 : 23);
+  const indent = isCompact ? '' : '  ';
+  const lines = [`${indent}${timeOfDay}  ${isCompact ? shortly(first, key) : describe(first, key, all)}`];
   let shownTenths = 0;
+  let shownTime = '';
   for (const [rowTenths, text] of rows) {
     const tenths = rowTenths ?? shownTenths;
     // An effect may be logged shortly before its cause.
     const isNew = tenths > shownTenths || tenths < shownTenths - TENTHS_PER_SECOND;
     if (isNew) shownTenths = tenths;
-    const time = isNew ? timeText(tenths) : '';
-    lines.push(`  ${time.padStart(timeOfDay.length)}    ${text}`);
+    const time = isNew && timeText(tenths) !== shownTime ? timeText(tenths) : '';
+    shownTime = time || shownTime;
+    lines.push(`${indent}${time.padStart(timeOfDay.length)}  ${indent}${text}`);
   }
   return lines;
 }
@@ -60,12 +69,13 @@ const since = (first: TimelineEvent, { atMs }: TimelineEvent): number =>
 
 function timeText(tenths: number): string {
   const seconds = tenths / TENTHS_PER_SECOND;
-  return seconds < 60 ? `+${seconds.toFixed(1)}s` : `+${formatDuration(Math.round(seconds) * 1000)}`;
+  return seconds < 60 ? `+${seconds.toFixed(1)}s` : `+${wholeSeconds(seconds * 1000)}`;
 }
 
-function foldedRows({ first, followed }: Episode, key: string): readonly Row[] {
+function foldedRows({ first, followed }: Episode, key: string, isCompact: boolean): readonly Row[] {
   const steps = followed.filter((event) => !isStatusChange(event));
-  const rows = [...Map.groupBy(steps, (event) => describe(event, key, false))].map(([text, events]): Row => {
+  const textOf = isCompact ? compactTexts(steps, key) : (event: TimelineEvent) => describe(event, key, false);
+  const rows = [...Map.groupBy(steps, textOf)].map(([text, events]): Row => {
     const from = since(first, events[0] ?? first);
     if (events.length === 1) return [from, text];
     const until = since(first, events.at(-1) ?? first);
@@ -79,9 +89,44 @@ function foldedRows({ first, followed }: Episode, key: string): readonly Row[] {
   if (last === undefined) return rows;
   const outcome = statuses.findLast(({ kind, objects }) => kind === 'plan' && objects?.includes(key));
   const state = outcome?.text.replace(/^.*?: (status changed(: |$))?/, '');
-  const count = statuses.length === 1 ? '1 status change' : `${statuses.length} status changes`;
+  const count = counted(statuses.length, 'status change');
   return [...rows, [since(first, last), state ? `${count}, ending with: ${state}` : count]];
 }
+
+/** Gives the routine steps of one kind the same text, so that they fold into a row. A single one keeps its details. */
+function compactTexts(steps: readonly TimelineEvent[], key: string): (event: TimelineEvent) => string {
+  const isRollout = steps.filter((step) => actorOf(step).startsWith('deployment-controller ')).length > 1;
+  const routines = Map.groupBy(steps, (step) => routineOf(step, isRollout));
+  return (event) => {
+    const routine = routineOf(event, isRollout);
+    const objects = new Set(routines.get(routine)?.map((step) => actionsOf(step)[0]?.key));
+    return routine !== undefined && objects.size > 1 ? routine : shortly(event, key);
+  };
+}
+
+/** @returns undefined unless every new pod has such an event, or it only carries out a step of a rollout */
+function routineOf(event: TimelineEvent, isRollout: boolean): string | undefined {
+  const [actor] = actorOf(event).split(' ');
+  const verbs = actionsOf(event).map(({ verb }) => verb);
+  if (actor === 'scheduler' && verbs.includes('bind')) {
+    return 'scheduler: binds a pod to a node';
+  }
+  if (actor === 'kubelet' && verbs.includes('create-sandbox')) {
+    return 'kubelet: starts a pod';
+  }
+  const scaling = verbs.find((verb) => verb === 'create' || verb === 'delete');
+  return isRollout && actor === 'replicaset-controller' && scaling ? `${actor}: ${scaling}s pods` : undefined;
+}
+
+/** As `describe`, with seconds for milliseconds, and without a ReplicaSet's name at the start of its pods' names. */
+function shortly(event: TimelineEvent, about: string): string {
+  const text = describe(event, about, false).replace(/\b(\d{4,}) ms\b/, (_, ms) => wholeSeconds(Number(ms)));
+  const [, owner] = /^replicaset-controller (\S+): /.exec(text) ?? [];
+  const [reason = '', done] = text.split(' ⇒ ');
+  return owner === undefined || done === undefined ? text : `${reason} ⇒ ${done.replaceAll(` ${owner}-`, ' …-')}`;
+}
+
+const wholeSeconds = (ms: number): string => formatDuration(Math.round(ms / 1000) * 1000);
 
 /** Puts status changes between the other events. Those keep their order, since a plan may be logged after its effects. */
 function inOrderOfTime(events: readonly TimelineEvent[]): readonly TimelineEvent[] {

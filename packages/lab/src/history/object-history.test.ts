@@ -98,6 +98,41 @@ test('each change is followed by its effects on what the object owns, with statu
   ]);
 });
 
+test('for a terminal, the margin is narrow, and the binding and the start of several pods are only counted', () => {
+  const twoPods = [
+    ...rollout.slice(0, 2),
+    plan(3, 'replicaset-controller web-1: 0 of 2 replicas exist', 2, 'create pods/web-1-a 3', 'create pods/web-1-b 4'),
+    plan(4, 'scheduler web-1-a: n is best', 3, 'bind pods/web-1-a 5'),
+    plan(5, 'scheduler web-1-b: n is best', 4, 'bind pods/web-1-b 6'),
+    plan(200, 'kubelet web-1-a: no sandbox exists', 5, 'create-sandbox pods/web-1-a', 'start-container pods/web-1-a/c'),
+    plan(900, 'kubelet web-1-b: no sandbox exists', 6, 'create-sandbox pods/web-1-b', 'start-container pods/web-1-b/c'),
+    plan(70_000, 'node-lifecycle-controller n: no heartbeat for 50055 ms', 7, 'mark-not-ready pods/web-1-a 8'),
+  ];
+  expect(historyText(historyOf('deployments/web', twoPods), false, true).slice(2)).toEqual([
+    '12:00:00  ann (kubectl): create deployments/default/web',
+    '          deployment-controller web: create web-1 with 1',
+    '          replicaset-controller web-1: 0 of 2 replicas exist ⇒ create …-a, …-b',
+    '          scheduler: binds a pod to a node (2 times)',
+    '   +0.2s  kubelet: starts a pod (2 times, until +0.9s)',
+    '',
+    '12:01:10  node-lifecycle-controller n: no heartbeat for 50s ⇒ mark-not-ready web-1-a',
+  ]);
+});
+
+test('for a terminal, a rollout keeps the steps of its Deployment, and counts those of its ReplicaSets', () => {
+  const history = historyOf('deployments/web', [
+    ...rollout.slice(0, 2),
+    plan(3, 'replicaset-controller web-1: 0 of 1 replicas exist', 2, 'create pods/web-1-a 3'),
+    plan(4, 'deployment-controller web: web-1 1 → 2', 3, 'scale replicasets/web-1 4'),
+    plan(5, 'replicaset-controller web-1: 1 of 2 replicas exist', 4, 'create pods/web-1-b 5'),
+  ]);
+  expect(historyText(history, false, true).slice(3)).toEqual([
+    '          deployment-controller web: create web-1 with 1',
+    '          replicaset-controller: creates pods (2 times)',
+    '          deployment-controller web: web-1 1 → 2',
+  ]);
+});
+
 test('--all has a row for every event that concerns the object', () => {
   const rows = historyText(historyOf('deployments/web', rollout), true).slice(1);
   expect(rows.filter((row) => row !== '')).toHaveLength(rollout.length - 2);

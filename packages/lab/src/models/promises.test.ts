@@ -387,7 +387,7 @@ test.each([
     (policy) => [retaining(policy), member(0, ready), claim({}, {}, { name: 'a-a-0' })],
   ],
   [
-    'stays at 1 old pods',
+    'stays at 1 old pod',
     ready,
     {},
     (status) => [agent(), node('m'), node('n'), daemon('m', 'new'), daemon('n', 'old', status)],

@@ -33,7 +33,7 @@ export function judgeEndpoints({ count }: ConditionOn<'endpoints'>, slices: read
     .flatMap(({ endpoints }) => endpoints ?? [])
     .filter(({ conditions }) => conditions?.ready !== false)
     .flatMap(({ addresses }) => addresses);
-  return ready.length === count || `${ready.length} addresses`;
+  return ready.length === count || `${ready.length} ${ready.length === 1 ? 'address' : 'addresses'}`;
 }
 
 export function judgeObject(

@@ -1,8 +1,8 @@
 // What `--find` looks for in a run.
+import { suggest } from '@wherry/formats';
 import { allSteps, type Experiment } from '../experiments/experiment.ts';
 import { quoted } from '../experiments/parameters.ts';
 import { FACT_PATTERN } from '../facts/names.ts';
-import { suggest } from '../faults/suggest.ts';
 import { describeStep } from '../run/describe.ts';
 import { isMeasurement } from '../run/evaluate.ts';
 import type { RunResult } from '../run/result.ts';

@@ -1,4 +1,4 @@
-import { ownValue } from '@wherry/formats';
+import { didYouMean, ownValue } from '@wherry/formats';
 import { text } from './files.build-time.ts';
 
 type Kind = 'experiment' | 'challenge';
@@ -14,5 +14,7 @@ export const builtInNames = (kind: Kind): readonly string[] => Object.keys(files
 export function builtInText(kind: Kind, name: string): string {
   const found = ownValue(files[kind], name);
   if (found !== undefined) return found;
-  throw new Error(`There is no ${kind} ${JSON.stringify(name)}: there are ${builtInNames(kind).join(', ')}`);
+  const names = builtInNames(kind);
+  const listed = kind === 'experiment' ? ': "wherry lab list" lists them' : `: there are ${names.join(', ')}`;
+  throw new Error(`There is no ${kind} ${JSON.stringify(name)}${didYouMean(name, names) ?? listed}`);
 }

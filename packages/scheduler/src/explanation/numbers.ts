@@ -1,3 +1,4 @@
+import { counted } from '@wherry/formats';
 import type { Numbers } from '../framework/plugin.ts';
 
 const BINARY = ['', 'Ki', 'Mi', 'Gi', 'Ti'] as const;
@@ -7,7 +8,7 @@ export function numbersText(numbers: Numbers): string {
   if (typeof numbers === 'string') return numbers;
   return numbers
     .map(([name, needed, used, total]) => {
-      if (name === 'pods') return `${used} pods of at most ${total}`;
+      if (name === 'pods') return `${counted(used, 'pod')} of at most ${total}`;
       const text = (amount: number): string => amountText(name, amount);
       return `${name}: ${text(needed)} needed, ${text(Math.max(0, total - used))} of ${text(total)} free`;
     })

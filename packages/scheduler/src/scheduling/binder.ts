@@ -13,7 +13,7 @@ import {
 } from '@wherry/api';
 import { type ApiClient, awaitedAfter, logPlan, type PlanRecord, type SeriesRecorder } from '@wherry/client';
 import { type Clock, type Logger, logWait } from '@wherry/daemon';
-import { messageOf } from '@wherry/formats';
+import { counted, messageOf } from '@wherry/formats';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Extender } from '../extenders/extender.ts';
 import type { Placed } from '../framework/cycle.ts';
@@ -212,7 +212,7 @@ export class Binder {
         { key: `nodes/${nodeName}`, resourceVersion: node?.metadata.resourceVersion },
       ],
       wokenBy: wokenBy === undefined ? undefined : [wokenBy],
-      why: `${nodeName} scores ${score}, best of ${feasible} feasible nodes, ${evaluated} evaluated`,
+      why: `${nodeName} scores ${score}, best of ${counted(feasible, 'feasible node')}, ${evaluated} evaluated`,
     };
   }
 }

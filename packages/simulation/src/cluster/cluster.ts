@@ -1,5 +1,6 @@
 import { resources } from '@wherry/api';
 import { ApiClient, readBody, type Transport } from '@wherry/client';
+import { didYouMean } from '@wherry/formats';
 import type { Member } from '@wherry/lab';
 import { bugs, type ExtraFlagChanges, failureFlagsFor, replaceFlags } from '@wherry/presets';
 import { apiserverFiles, apiserverSpecs } from '../daemons/apiserver.ts';
@@ -92,8 +93,16 @@ export class SimulatedCluster {
   process(name: string): SimulatedProcess {
     const [ofKind, second] = [...this.processes.values()].filter(({ spec }) => spec.kind === name);
     const found = this.processes.get(name) ?? (second === undefined ? ofKind : undefined);
-    if (found === undefined)
-      throw new Error(`There is no daemon "${name}": there are ${[...this.processes.keys()].join(', ')}`);
+    if (found === undefined) {
+      const choices = [...this.processes.values()].flatMap(({ spec }) => [spec.name, spec.kind]);
+      const advice = didYouMean(
+        name,
+        choices.filter((choice) => choice !== name),
+      );
+      throw new Error(
+        `There is no daemon "${name}"${advice ?? `: there are ${[...this.processes.keys()].join(', ')}`}`,
+      );
+    }
     return found;
   }
 

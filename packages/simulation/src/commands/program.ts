@@ -1,7 +1,6 @@
-import { ownValue } from '@wherry/formats';
+import { ownValue, suggest } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '@wherry/kubectl/portable';
-import { suggest } from '@wherry/lab';
 import { Command } from 'commander';
 import type { ClusterAccess, Definitions } from './cluster-access.ts';
 import { kubectlCommands, ownCommands } from './definitions.ts';

@@ -1,6 +1,6 @@
 // `wherry store` for a simulated cluster.
 
-import { messageOf } from '@wherry/formats';
+import { counted, messageOf } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import * as kubectl from '@wherry/kubectl/portable';
 import { defaultRevisionBump } from '@wherry/presets';
@@ -86,7 +86,7 @@ async function recover(cluster: SimulatedCluster, site: kubectl.StoreSite, flags
   };
   const { revision, keys } = await site.operate<Written>(request);
   store.switchToDrafts(revision);
-  site.terminal.out(`${name} continues with ${keys} keys at revision ${revision}`);
+  site.terminal.out(`${name} continues with ${counted(keys, 'key')} at revision ${revision}`);
   cluster.process(name).start();
   await cluster.untilReady([cluster.process(name)]);
   kubectl.reportRecovery(site, store.slots, name);

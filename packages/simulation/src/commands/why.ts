@@ -9,10 +9,10 @@ export function whyCommand(parent: Command, context: kubectl.Context, { cluster,
     return {
       schedulers: processes.flatMap(({ spec }) => (spec.kind === 'scheduler' ? [`https://${spec.addresses[0]}`] : [])),
       connect: async (scheduler) => connect(scheduler.replace(/^https?:\/\//, '')),
-      async history(resource, object, all) {
+      async history(resource, object, all, isCompact) {
         const events = eventsOfLogs(processes.map(({ name, log }) => ({ member: name, lines: log.lines() })));
         const history = objectHistory(events, resource, object);
-        return { changes: history.changes, lines: historyText(history, all) };
+        return { changes: history.changes, lines: historyText(history, all, isCompact) };
       },
     };
   });

@@ -1,7 +1,6 @@
 // The images whose programs the simulation has: Wherry's samples, and those that the usual tutorials use.
-import { ownValue } from '@wherry/formats';
+import { editDistance, ownValue } from '@wherry/formats';
 import { parseImageReference } from '@wherry/kubelet';
-import { editDistance } from '@wherry/lab';
 import { samples } from '@wherry/presets';
 import type { Distribution } from './distributions.ts';
 import type { ContainerProgram } from './host.ts';

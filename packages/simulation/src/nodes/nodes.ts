@@ -1,5 +1,6 @@
 import { isConditionTrue, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
+import { didYouMean } from '@wherry/formats';
 import { hollowAddress } from '@wherry/kubelet';
 import type { ContainerRun } from '@wherry/lab';
 import type { PodResponse, RequestDetails } from '../containers/host.ts';
@@ -160,7 +161,10 @@ export class SimulatedNodes {
 
   #node(name: string): SimulatedNode {
     const node = this.#nodes.get(name);
-    if (node === undefined) throw new Error(`There is no node "${name}" with a machine of its own`);
+    if (node === undefined) {
+      const advice = didYouMean(name, [...this.#nodes.keys()]) ?? '';
+      throw new Error(`There is no node "${name}" with a machine of its own${advice}`);
+    }
     return node;
   }
 

@@ -1,3 +1,4 @@
+import { didYouMean } from '@wherry/formats';
 import { CallFailed } from '../etcd/client/errors.ts';
 import {
   type AlarmMember,
@@ -205,5 +206,6 @@ function findMember(members: readonly MemberMessage[], wanted: string): MemberMe
   const found = members.find(({ id, name }) => name === wanted || hex(id) === wanted.toLowerCase());
   if (found !== undefined) return found;
   const known = members.map(({ id, name }) => `${name} (${hex(id)})`).join(', ');
-  throw new Error(`There is no member "${wanted}": there are ${known}`);
+  const names = members.map(({ name }) => name);
+  throw new Error(`There is no member "${wanted}"${didYouMean(wanted, names) ?? `: there are ${known}`}`);
 }

@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { counted } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
 import { Exit, Failure } from '@wherry/kubectl/failure';
 import { checkChallenge, type PlayOptions, substituteVariables } from '@wherry/lab';
@@ -50,7 +51,7 @@ ${exportLine(layout)}
 
 Then:
   ${command} check       is it repaired?
-  ${command} hint        the next of ${challenge.hints.length} hints
+  ${command} hint        the next of ${counted(challenge.hints.length, 'hint')}
   ${command} solution    the cause, and commands that repair it
   ${command} stop        remove the cluster`);
 }

@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { didYouMean } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Challenge, readChallenge } from '@wherry/lab';
 import type { Context } from '../../context/context.ts';
@@ -17,12 +18,20 @@ function challengeFiles({ root }: Pick<Context, 'root'>): ReadonlyMap<string, st
 export const allChallenges = (context: Pick<Context, 'root'>): readonly Challenge[] =>
   [...challengeFiles(context).keys()].map((name) => findChallenge(context, name));
 
-/** @throws Failure for an unknown name */
-export function findChallenge(context: Pick<Context, 'root'>, name: string): Challenge {
+/**
+ * @param drillNames further names that an unknown one may be a misspelling of
+ * @throws Failure for an unknown name
+ */
+export function findChallenge(
+  context: Pick<Context, 'root'>,
+  name: string,
+  drillNames: readonly string[] = [],
+): Challenge {
   const files = challengeFiles(context);
   const path = files.get(name);
   if (path !== undefined) return readChallenge(name, readLabFile(path));
-  throw new Failure(
-    `There is no challenge ${JSON.stringify(name)}: there are ${[...files.keys()].join(', ')}, and the drills of "list --drills"`,
-  );
+  const names = [...files.keys()];
+  const listed = `: there are ${names.join(', ')}, and the drills of "list --drills"`;
+  const advice = didYouMean(name, [...names, ...drillNames]) ?? listed;
+  throw new Failure(`There is no challenge ${JSON.stringify(name)}${advice}`);
 }

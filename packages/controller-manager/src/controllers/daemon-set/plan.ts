@@ -13,7 +13,7 @@ import {
   scaledValue,
 } from '@wherry/api';
 import type { WaitName } from '@wherry/daemon';
-import { byBytes, parseApiTime } from '@wherry/formats';
+import { byBytes, counted, parseApiTime } from '@wherry/formats';
 import type { Owner } from '../../pods/ownership.ts';
 import { availabilityWait, nextAvailabilityMs } from '../../pods/readiness.ts';
 import {
@@ -101,7 +101,7 @@ export function planDaemonSet(input: DaemonSetInput): DaemonSetPlan {
     delete: [...managed.delete, ...updated.delete].slice(0, BURST_PODS_MAX),
     status: owner.deleting || sameStatus(status, set.status) ? undefined : omitZeros(status, OPTIONAL_COUNTS),
     requeue: requeue(view, status),
-    why: `${view.nodePods.filter(({ shouldRun }) => shouldRun).length} nodes are eligible, ${input.pods.length} pods exist`,
+    why: `it has ${counted(input.pods.length, 'pod')} for ${counted(view.nodePods.filter(({ shouldRun }) => shouldRun).length, 'eligible node')}`,
   };
 }
 

@@ -1,5 +1,7 @@
 // Upstream: pkg/controller/deployment/rolling.go, rolloutRolling; sync.go, scale.
+
 import type { ReplicaSet } from '@wherry/api';
+import { counted } from '@wherry/formats';
 import {
   availableReplicas,
   desiredReplicas,
@@ -30,7 +32,11 @@ function scaleNewest(draft: Draft, newest: ReplicaSet): boolean {
   if (current > desired) return draft.scale(newest, desired, 'the Deployment was scaled down');
   const size = newReplicaSetSize(draft.deployment, draft.all, newest);
   if (size === current) return false;
-  return draft.scale(newest, size, `at most ${desired + maxSurge(draft.deployment)} replicas may exist in total`);
+  return draft.scale(
+    newest,
+    size,
+    `at most ${counted(desired + maxSurge(draft.deployment), 'replica')} may exist in total`,
+  );
 }
 
 function scaleOld(draft: Draft, newest: ReplicaSet, old: readonly ReplicaSet[]): boolean {
@@ -113,7 +119,7 @@ function distributeReplicas(draft: Draft, newest: ReplicaSet | undefined, old: r
   active.forEach((replicaSet, index) => {
     // The largest ReplicaSet absorbs the rounding remainder.
     const leftover = index === 0 && toAdd !== 0 ? toAdd - added : 0;
-    draft.scale(replicaSet, Math.max(0, (sizes[index] ?? 0) + leftover), `its share of ${toAdd} replicas`);
+    draft.scale(replicaSet, Math.max(0, (sizes[index] ?? 0) + leftover), `its share of ${counted(toAdd, 'replica')}`);
   });
 }
 

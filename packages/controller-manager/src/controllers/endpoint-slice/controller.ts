@@ -75,7 +75,7 @@ export function startEndpointSlices(context: ControllerContext): void {
       recorder.event(regarding, 'Warning', 'FailedToUpdateEndpointSlices', message);
       throw error;
     } finally {
-      sync.logPlan([service, ...present, ...pods], `${pods.length} pods match`);
+      sync.logPlan([service, ...present, ...pods], pods.length === 1 ? '1 pod matches' : `${pods.length} pods match`);
     }
     return undefined;
   });

@@ -33,7 +33,7 @@ export function startEndpoints(context: ControllerContext): void {
     const verb = existing === undefined ? 'create' : 'update';
     try {
       await sync[verb](resources.endpoints, next);
-      sync.logPlan([service, ...pods], `${pods.length} pods match`);
+      sync.logPlan([service, ...pods], pods.length === 1 ? '1 pod matches' : `${pods.length} pods match`);
     } catch (error) {
       if (isNamespaceTerminating(error)) return undefined;
       const reason = existing === undefined ? 'FailedToCreateEndpoint' : 'FailedToUpdateEndpoint';

@@ -1,5 +1,7 @@
 // Upstream: pkg/controller/ttl/ttl_controller.go.
+
 import { ignoreErrors, isNotFound, resources } from '@wherry/api';
+import { counted } from '@wherry/formats';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { TTL_ANNOTATION, ttlOf, ttlStep } from './plan.ts';
 
@@ -21,7 +23,7 @@ export function startNodeTtl(context: ControllerContext): void {
     if (node === undefined || node.metadata.annotations?.[TTL_ANNOTATION] === ttl) return undefined;
     const patch = { metadata: { annotations: { [TTL_ANNOTATION]: ttl } } };
     await sync.patch(resources.nodes, node, 'annotate', patch).catch(ignoreErrors(isNotFound));
-    sync.logPlan([node], `the cluster has ${count} nodes`);
+    sync.logPlan([node], `the cluster has ${counted(count, 'node')}`);
     return undefined;
   });
 }

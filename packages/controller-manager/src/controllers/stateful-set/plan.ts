@@ -1,4 +1,5 @@
 // Upstream: pkg/controller/statefulset/stateful_set_control.go, updateStatefulSet.
+
 import type { Stored } from '@wherry/api';
 import {
   type ControllerRevision,
@@ -10,6 +11,7 @@ import {
   type StatefulSetStatus,
   scaledValue,
 } from '@wherry/api';
+import { counted } from '@wherry/formats';
 import type { Owner } from '../../pods/ownership.ts';
 import { nextAvailabilityMs } from '../../pods/readiness.ts';
 import { type CurrentRevision, findCurrentRevision, surplusRevisions, templateOf } from '../../revisions/revisions.ts';
@@ -146,7 +148,7 @@ function decide(view: View): Steps {
       return { ...steps, why: `another pod must be available before pod ${ordinal} is deleted` };
     }
     steps.delete.push(pod);
-    if (view.ordered) return { ...steps, why: `pod ${ordinal} is beyond ${view.replicas} replicas` };
+    if (view.ordered) return { ...steps, why: `pod ${ordinal} is beyond ${counted(view.replicas, 'replica')}` };
   }
   if (steps.create.length + steps.delete.length > 0) return { ...steps, why: 'pods must be created or deleted' };
   return rollingUpdate(view);

@@ -1,3 +1,4 @@
+import { counted } from '@wherry/formats';
 import { alignColumns } from '../../printers/columns.ts';
 
 /** One scheduling attempt, as served by the scheduler's `/attempts`. */
@@ -35,12 +36,17 @@ export interface PlacementAttempt {
 const ROWS_MAX = 12;
 
 /** Formats an attempt: the outcome, the scores of feasible nodes, and why the others were filtered out. */
-export function attemptText(attempt: PlacementAttempt, ago: string, showAll: boolean): readonly string[] {
+export function attemptText(
+  attempt: PlacementAttempt,
+  ago: string,
+  showAll: boolean,
+  width?: number,
+): readonly string[] {
   const rowsMax = showAll ? Number.POSITIVE_INFINITY : ROWS_MAX;
   const { schedulerName, attempt: count, durationMs } = attempt;
   return [
     `Attempt ${count}, ${ago} ago, by ${schedulerName} in ${durationMs.toFixed(1)} ms: ${describeOutcome(attempt)}`,
-    ...scoreRows(attempt, rowsMax),
+    ...scoreRows(attempt, rowsMax, width),
     ...refusalRows(attempt, rowsMax),
   ];
 }
@@ -54,13 +60,18 @@ function describeOutcome({ nodeName, nodes, preemption, waitsFor }: PlacementAtt
     return `${nodeName}, the best of ${nodes.feasible} nodes that fit${seen}`;
   }
   // The reasons are already in the pod's condition and events.
-  const none = nodes.all === 0 ? 'there are no nodes' : `none of ${nodes.all} nodes can take it`;
+  const refused = nodes.all === 1 ? 'the only node cannot take it' : `none of ${nodes.all} nodes can take it`;
+  const none = nodes.all === 0 ? 'there are no nodes' : refused;
   if (preemption === undefined) return none;
   const { victims, nodeName: nominated } = preemption;
   return `${none}; it preempts ${victims.join(', ')} on ${nominated}`;
 }
 
-function scoreRows({ scores, nodeName }: PlacementAttempt, rowsMax: number): readonly string[] {
+function scoreRows(
+  { scores, nodeName }: PlacementAttempt,
+  rowsMax: number,
+  width = Number.POSITIVE_INFINITY,
+): readonly string[] {
   if (scores === undefined) return [];
   const best = scores.totals
     .map((total, index) => ({ total, index, node: scores.nodes[index] ?? '' }))
@@ -74,7 +85,12 @@ function scoreRows({ scores, nodeName }: PlacementAttempt, rowsMax: number): rea
       String(total),
       ...scores.plugins.map((plugin) => String(plugin.scores[index] ?? 0)),
     ]);
-  return ['', ...indented([header, ...rows]), ...omittedNote(best.length - rows.length, 'that fit')];
+  const wide = indented([header, ...rows]);
+  const fits = (lines: readonly string[]): boolean => lines.every((line) => line.length <= width);
+  // The plugins' names are long, so a terminal has more room for a column for each node.
+  const turned = indented(header.map((name, column) => [name, ...rows.map((row) => row[column] ?? '')]));
+  const table = !fits(wide) && fits(turned) ? turned : wide;
+  return ['', ...table, ...omittedNote(best.length - rows.length, 'fits', 'fit')];
 }
 
 function refusalRows({ refusals }: PlacementAttempt, rowsMax: number): readonly string[] {
@@ -89,12 +105,14 @@ function refusalRows({ refusals }: PlacementAttempt, rowsMax: number): readonly 
   return [
     '',
     ...indented([['NODE', 'REFUSED BY', 'REASON'], ...rows]),
-    ...omittedNote(refusals.length - rows.length, 'that refuse'),
+    ...omittedNote(refusals.length - rows.length, 'refuses', 'refuse'),
   ];
 }
 
 const indented = (rows: readonly (readonly string[])[]): readonly string[] =>
   alignColumns(rows).map((line) => `  ${line}`);
 
-const omittedNote = (count: number, what: string): readonly string[] =>
-  count > 0 ? [`  … and ${count} more nodes ${what} (--all shows them)`] : [];
+function omittedNote(count: number, singular: string, plural: string): readonly string[] {
+  const verb = count === 1 ? singular : plural;
+  return count > 0 ? [`  … and ${counted(count, 'more node')} that ${verb} (--all shows them)`] : [];
+}

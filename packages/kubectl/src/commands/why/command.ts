@@ -21,6 +21,7 @@ export interface WhySite {
     resource: Resource,
     object: ApiObject,
     all: boolean,
+    isCompact?: boolean,
   ): Promise<{ readonly changes: readonly object[]; readonly lines: readonly string[] }>;
 }
 

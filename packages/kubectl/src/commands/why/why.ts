@@ -1,10 +1,11 @@
 import { getCondition, type Pod } from '@wherry/api';
 import { readBody } from '@wherry/client';
-import { humanDuration, messageOf } from '@wherry/formats';
+import { counted, humanDuration, messageOf } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { parseSelection } from '../../objects/selection.ts';
 import { type Session, withSession } from '../../session/session.ts';
+import { columnsOf, wrapRow } from '../../terminal/wrap.ts';
 import { attemptText, type PlacementAttempt } from './attempt-text.ts';
 import type { OpenWhySite, WhyFlags, WhySite } from './command.ts';
 
@@ -24,29 +25,34 @@ export function why(context: Context, words: readonly string[], flags: WhyFlags,
     const schedulers = flags.scheduler ?? site.schedulers;
     const hasAttempts = isPod && schedulers !== undefined;
     const attempts = hasAttempts ? await fetchAttempts(session, site, schedulers, object) : [];
-    const { changes: history, lines } = await site.history(resource, object, flags.all === true);
+    const width = columnsOf(context);
+    const { changes: history, lines } = await site.history(resource, object, flags.all === true, width !== undefined);
     if (flags.output === 'json') return context.terminal.out(JSON.stringify({ attempts, history }, undefined, 2));
-    if (isPod) {
-      context.terminal.out(describeScheduling(object));
-      if (hasAttempts && attempts.length === 0 && (object as Pod).spec?.nodeName) context.terminal.out(NO_RECORD);
-      printAttempts(context, attempts, flags);
-      context.terminal.out('');
+    const isRecordMissing = hasAttempts && attempts.length === 0 && Boolean((object as Pod).spec?.nodeName);
+    const scheduling = isPod
+      ? [
+          describeScheduling(object),
+          ...(isRecordMissing ? [NO_RECORD] : []),
+          ...attemptLines(context, attempts, flags),
+          '',
+        ]
+      : [];
+    for (const line of [...scheduling, ...lines]) {
+      context.terminal.out(wrapRow(line, width));
     }
-    for (const line of lines) context.terminal.out(line);
   });
 }
 
 const isPodName = (words: readonly string[]): boolean => words.length === 1 && !words[0]?.includes('/');
 
-function printAttempts(context: Context, attempts: readonly PlacementAttempt[], flags: WhyFlags): void {
+function attemptLines(context: Context, attempts: readonly PlacementAttempt[], flags: WhyFlags): readonly string[] {
   const shown = flags.all === true ? attempts : attempts.slice(0, 1);
-  for (const attempt of shown) {
+  const lines = shown.flatMap((attempt) => {
     const ago = humanDuration(context.clock.now() - Date.parse(attempt.time));
-    for (const line of ['', ...attemptText(attempt, ago, flags.all === true)]) context.terminal.out(line);
-  }
-  if (attempts.length > shown.length) {
-    context.terminal.out(`\n${attempts.length - shown.length} earlier attempts (--all shows them)`);
-  }
+    return ['', ...attemptText(attempt, ago, flags.all === true, columnsOf(context))];
+  });
+  const hidden = attempts.length - shown.length;
+  return hidden === 0 ? lines : [...lines, '', `${counted(hidden, 'earlier attempt')} (--all shows them)`];
 }
 
 /** The scheduling state from the Pod object, which is available even if no scheduler responds. */

@@ -1,4 +1,5 @@
 // What must be collected, and what must follow the pods: endpoints, budgets, quotas and claims.
+
 import {
   type ApiObject,
   type EndpointConditions,
@@ -17,6 +18,7 @@ import {
   type Service,
   scaledValue,
 } from '@wherry/api';
+import { counted } from '@wherry/formats';
 import { isTracked } from '../history/jobs.ts';
 import { claimsOf, isServing, refersTo } from '../history/objects.ts';
 import { type Duty, duty, type Moment, PROMPTLY_MS, statusDuties } from './duty.ts';
@@ -82,7 +84,12 @@ export function* followerDuties(moment: Moment): Generator<Duty> {
     const used = Number(quota.status?.used?.['pods']);
     // A creation that was admitted and then failed stays counted until the controller's resync, five minutes later.
     if (!pods.some(isBeingDeleted) && !(used >= pods.length))
-      yield duty('resourcequota-controller', quota, `counts ${used} of ${pods.length} pods`, 300_000 + PROMPTLY_MS);
+      yield duty(
+        'resourcequota-controller',
+        quota,
+        `counts ${used} of ${counted(pods.length, 'pod')}`,
+        300_000 + PROMPTLY_MS,
+      );
   }
   for (const claim of moment.list(resources.persistentvolumeclaims).filter(isBeingDeleted)) {
     const isUsed = podsBeside(claim).some((pod) => pod.spec?.nodeName && claimsOf(pod).includes(objectKey(claim)));

@@ -1,5 +1,6 @@
 // What the controllers of workloads must do. A duty depends only on what its own controller reads, so a pod that cannot
 // be scheduled or does not get ready leaves none open.
+
 import {
   type ApiObject,
   controllerOf,
@@ -20,6 +21,7 @@ import {
   resources,
   type StatefulSet,
 } from '@wherry/api';
+import { counted } from '@wherry/formats';
 import {
   daemonNodeOf,
   isSameTemplate,
@@ -83,7 +85,7 @@ function* replicaSetDuties(set: ReplicaSet, moment: Moment): Generator<Duty> {
   const { replicas = 1, selector, minReadySeconds = 0 } = set.spec ?? {};
   const active = podsOf(set, moment).filter(isPodActive);
   if (active.length > replicas || (active.length < replicas && mayCreatePods(set, moment)))
-    yield duty(author, set, `has ${active.length} pods, not ${replicas}`);
+    yield duty(author, set, `has ${counted(active.length, 'pod')}, not ${replicas}`);
   for (const pod of moment.list(resources.pods).filter(isPodActive)) {
     const isSelected =
       pod.metadata?.namespace === set.metadata?.namespace && labelSelectorMatches(selector, pod.metadata?.labels);
@@ -246,7 +248,7 @@ function* statefulSetDuties(set: StatefulSet, moment: Moment): Generator<Duty> {
     .filter((pod) => updated.includes(ordinalOf(pod)))
     .filter((pod) => revisionHashOf(pod) !== set.status?.updateRevision);
   if (isRolling && !isWaiting && outdated.length > 0)
-    yield duty(author, set, `stays at ${outdated.length} old pods`, withinMs);
+    yield duty(author, set, `stays at ${counted(outdated.length, 'old pod')}`, withinMs);
 }
 
 function* daemonSetDuties(set: DaemonSet, moment: Moment): Generator<Duty> {
@@ -281,7 +283,7 @@ function* daemonSetDuties(set: DaemonSet, moment: Moment): Generator<Duty> {
   // An old pod that is not ready is replaced whatever the bounds are, or no broken rollout could be undone.
   const canGoOn = pods.every(isServing) || !outdated.every(isServing);
   if (updateStrategy?.type === 'RollingUpdate' && outdated.length > 0 && canGoOn)
-    yield duty(author, set, `stays at ${outdated.length} old pods of ${pods.length}`, withinMs);
+    yield duty(author, set, `stays at ${counted(outdated.length, 'old pod')} of ${pods.length}`, withinMs);
 
   if (pods.length !== wanted.length) return;
   const numberReady = pods.filter(isPodReady).length;
