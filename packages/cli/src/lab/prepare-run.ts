@@ -1,9 +1,10 @@
 // What a single run and a study both make of the flags of `wherry lab run`.
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { jsonEqual, omit } from '@wherry/formats';
+import { formatDuration, jsonEqual, omit } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import {
+  allSteps,
   BadStudy,
   describeValues,
   type Experiment,
@@ -18,6 +19,8 @@ import type { Context } from '../context/context.ts';
 import { readLabFile } from '../host/lab-file.ts';
 import type { OfficialFlags } from '../state/official.ts';
 import { type ExperimentFile, experimentOf } from './experiments.ts';
+
+const LONG_WAIT_MS = 3_600_000;
 
 export interface RunFlags extends OfficialFlags, FailureChanges {
   readonly yes?: true;
@@ -65,20 +68,28 @@ export function experimentFor(file: ExperimentFile, flags: RunFlags, values: Giv
 
 /**
  * Gives a function that checks the values in an experiment's flags for daemons, so that a wrong one is found before a
- * cluster starts. The simulation has the flags of all daemons.
+ * cluster starts. The simulation has the flags of all daemons. It also warns once of a very long wait.
  */
 export async function flagChecker(
-  { root }: Pick<Context, 'root'>,
+  { root, terminal }: Pick<Context, 'root' | 'terminal'>,
   flags: RunFlags,
 ): Promise<(experiment: Experiment, values: GivenValues) => void> {
   // The official programs take values that Wherry's refuse.
   const isChecked = makesItsCluster(flags) && flags.official === undefined;
   const simulation = isChecked ? await loadSimulation(root) : undefined;
-  return ({ name, cluster }, values) => {
+  let hasWarned = false;
+  return ({ name, cluster, steps }, values) => {
+    const withValues = Object.keys(values).length === 0 ? '' : ` (with ${describeValues(values)})`;
     const problem = simulation?.flagProblem(cluster);
     if (problem !== undefined) {
-      const withValues = Object.keys(values).length === 0 ? '' : ` (with ${describeValues(values)})`;
       throw new Failure(`${name}: ${problem}${withValues}`);
+    }
+    const waitMs = Math.max(0, ...allSteps(steps).map((step) => (step.kind === 'wait' ? step.toMs : 0)));
+    if (waitMs > LONG_WAIT_MS && !hasWarned) {
+      hasWarned = true;
+      terminal.err(
+        `Warning: ${name} waits for ${formatDuration(waitMs)}${withValues}. That takes long also in a simulation, and a fault without "for" ends after an hour.`,
+      );
     }
   };
 }
