@@ -105,7 +105,8 @@ describe('a starting API server', () => {
 
   // Upstream's cachers start when the server is built, so the clients that come back do not compete with them.
   it('has filled its caches when it listens, and has yet to read the roles', async () => {
-    const { cluster, kill, start, pause, advance, send, get } = await without('nothing', { mitigations: [] });
+    const { cluster, create, kill, start, pause, advance, send, get } = await without('nothing', { mitigations: [] });
+    await create('earlier');
     kill('apiserver');
     start('apiserver');
     await advance(1);
@@ -114,7 +115,7 @@ describe('a starting API server', () => {
     expect((await cluster.run(send('/api/v1/pods', scheduler))).status).toBe(403);
     const { status, text } = await get(`${CONFIG_MAPS}?resourceVersion=0`);
     expect(status).toBe(200);
-    expect(text).toContain('kube-root-ca.crt');
+    expect(text).toContain('"name":"earlier"');
   });
 
   it("lets a node read its own Node at once, and its pod's ConfigMap only when the informers have synced", async () => {
@@ -135,13 +136,16 @@ describe('a starting API server', () => {
     expect(await statusOf(`${CONFIG_MAPS}/mounted`)).toBe(200);
   });
 
-  it('listens after 5 s without a quorum, and exits a minute later', async () => {
+  it('answers after 5 s without a quorum, and exits a minute later', async () => {
     const { cluster, kill, start, advance, get, until } = await without('wait-for-store', { stores: 3 });
     for (const name of ['store-2', 'store-3', 'apiserver']) kill(name);
     start('apiserver');
+    const startedMs = cluster.world.clock.now();
     await advance(4);
-    await expect(get('/readyz')).rejects.toThrow(/refused/i);
-    await advance(46);
+    // It holds its port by now.
+    await get('/readyz');
+    expect(cluster.world.clock.now() - startedMs).toBeGreaterThanOrEqual(5_000);
+    await advance(45);
     expect((await get(CONFIG_MAPS)).status).toBe(429);
     expect((await get('/readyz')).text).toContain('[-]poststarthook/rbac/bootstrap-roles failed');
     expect(await until(() => cluster.process('apiserver').state === 'gone', 10)).toBeGreaterThan(2);
@@ -257,7 +261,8 @@ it.each([
   server.spec = { ...server.spec, args: server.spec.args.filter((arg) => !dropped.includes(arg)) };
   kill('apiserver');
   start('apiserver');
-  await advance(32);
+  // It prepares for 2 s, and then repeats the hook for 30 s.
+  await advance(34);
   expect(server.state).toBe(state);
 });
 

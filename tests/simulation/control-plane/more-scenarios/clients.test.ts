@@ -44,7 +44,8 @@ describe.each([false, true])('mitigated: %s', (isMitigated) => {
   it('restart-in-place: a leader that has lost its Lease exits', async () => {
     const { cluster, advance, pause } = await withOr('restart-in-place');
     pause('apiserver-1');
-    await advance(13);
+    // After 12 s the scheduler tries for 5 s more to release its Lease.
+    await advance(18);
     const states = ['scheduler-1', 'controller-manager-1'].map((name) => cluster.process(name).state);
     expect(states).toEqual(isMitigated ? ['running', 'running'] : ['gone', 'gone']);
   });
