@@ -300,6 +300,7 @@ const full: Queue = [
     formerName: 'lab-simulated',
     what: 'every `--bug` and `--mitigation` changes its experiment',
   },
+  { name: 'lab/counterfactual', what: 'the parts of drawn experiments hold when a fault or a setting is changed' },
   { name: 'lab/studies', what: 'studies: their traces, crashes, Ctrl-C, a search, and one on real processes' },
   {
     name: 'lab/agreement',

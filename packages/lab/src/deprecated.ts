@@ -8,7 +8,7 @@ export {
 export {
   /** @deprecated Use `causalChain`. */
   causalChain as storyOf,
-} from './record/causes.ts';
+} from './explain/writers.ts';
 export type {
   /** @deprecated Use `FaultTarget`. */
   FaultTarget as Breakable,

@@ -47,18 +47,18 @@ export class PeriodicRetries implements StatusRetries {
     const message = error instanceof StatusError ? 'Failed to update status for pod' : 'Failed to get status for pod';
     this.#logger.warn({ err: error, podUid: uid }, message);
     getOrInsert(this.#failed, nodeName, () => new Set()).add(uid);
-    this.#addAtNextSync(uid, 'retry');
+    this.#addAtNextSync(uid);
   }
 
   overwritten(uid: string): void {
-    this.#addAtNextSync(uid, 'period');
+    this.#addAtNextSync(uid);
   }
 
   forget(uid: string, nodeName: string): void {
     this.#failed.get(nodeName)?.delete(uid);
   }
 
-  #addAtNextSync(uid: string, kind: 'retry' | 'period'): void {
+  #addAtNextSync(uid: string): void {
     const nowMs = this.#clock.monotonicMs();
     const sinceSyncMs = (nowMs - this.#startedAtMs) % SYNC_PERIOD_MS;
     const leftMs = SYNC_PERIOD_MS - sinceSyncMs;
@@ -66,8 +66,7 @@ export class PeriodicRetries implements StatusRetries {
     if (nowMs > this.#nextSyncMs) {
       this.#nextSyncMs = nowMs + leftMs;
       const reason = "until the kubelet's next sync of its pods' statuses";
-      const awaits = kind === 'retry' ? 'api' : undefined;
-      logWait(this.#logger, { kind, awaits, reason, ms: SYNC_PERIOD_MS, leftMs });
+      logWait(this.#logger, { kind: 'period', awaits: 'api', reason, ms: SYNC_PERIOD_MS, leftMs });
     }
   }
 }

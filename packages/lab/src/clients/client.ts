@@ -46,7 +46,7 @@ const TIMED_OUT: WaitName = {
   setting: 'timeout',
 };
 const NEXT_TURN: WaitName = { kind: 'period', reason: "until a client's next request" };
-const BACKED_OFF: WaitName = { kind: 'delay', reason: 'a client backed off', setting: 'retry' };
+const BACKED_OFF: WaitName = { kind: 'delay', reason: 'a client backed off before it tried again', setting: 'retry' };
 
 type Read<T> = (response: ApiResponse) => Promise<T>;
 

@@ -1,100 +1,271 @@
 import { describe, expect, test } from 'vitest';
 import { waitsOf } from '../record/waits.ts';
-import { explain } from './explain.ts';
-import { officialWaits } from './official-waits.ts';
-import { partLines } from './part-lines.ts';
-import { Writes } from './writes.ts';
+import { explainRun } from './explain-run.ts';
+import { partLines, partsByReason } from './part-lines.ts';
 
-const lanes = ['store-1', 'apiserver-1', 'controller-manager-1', 'scheduler-1'];
 const MANAGER = 'controller-manager-1';
+const STORES = ['store-1', 'store-2', 'store-3'];
+const lanes = [...STORES, 'apiserver-1', MANAGER, 'scheduler-1', 'kubelet-n', 'kubelet-other'];
 
-const plan = (atMs, text, read, wrote, objects = ['pods/default/a']) => ({
+const plan = (atMs, controller, key, read, wrote, objects = ['pods/default/a']) => ({
   atMs,
   lane: MANAGER,
   kind: 'plan',
-  text: `${text}: why`,
+  text: `${controller} ${key}: why`,
+  controller,
+  key,
   read,
   wrote,
   objects,
 });
-const wait = (kind, reason, fromMs, toMs, more = {}) => ({
+/** The record of a wait, logged at its start. */
+const wait = (kind, reason, fromMs, toMs, { lane = MANAGER, ...more } = {}) => ({
+  atMs: fromMs,
+  lane,
+  kind: 'other',
+  text: 'wait',
+  wait: { kind, reason, setting: `--${reason}`, ms: toMs - fromMs, leftMs: toMs - fromMs, ...more },
+});
+const request = (atMs, user, path, more = {}) => ({
+  atMs,
+  lane: 'apiserver-1',
+  kind: 'request',
+  text: `${user} (client): update ${path}`,
+  request: { user, verb: 'update', path, receivedMs: atMs, ...more },
+  ...(more.isRefused ? {} : { objects: [path.split('/').slice(0, 3).join('/')] }),
+});
+const becomes = (atMs, lane, what) => ({ atMs, lane, kind: 'leader', text: `is ${what}`, becomes: what });
+const fault = (kind, members, fromMs, toMs, more = {}) => ({
+  what: `${kind} it`,
   kind,
-  reason,
-  setting: `--${reason}`,
-  lane: MANAGER,
+  members,
   fromMs,
   toMs,
   ...more,
 });
+const step = (fields, startedMs, endedMs) => ({ step: fields, result: { what: fields.kind, startedMs, endedMs } });
 
-function partsOf(events, waits, outages = [], isOfficial = false) {
-  const writes = new Writes(events, lanes);
-  const last = writes.pointOf(events.at(-1));
-  const { parts } = explain({ events, waits, outages, steps: [], lanes, isOfficial }, writes, last, 0, last.atMs);
-  return parts.map(({ ms, reason }) => (reason === undefined ? [ms] : [ms, reason]));
+/** Explains the time from 0 to the last of the events. */
+function explained(events, { outages = [], steps = [], changes = {}, isOfficial = false } = {}) {
+  const last = { ...events.at(-1), text: `${events.at(-1).text} (measured)` };
+  const until = step({ kind: 'until', as: 'to', condition: { event: 'measured', logged: true } }, 0, last.atMs + 100);
+  return explainRun({
+    result: { events: [...events.slice(0, -1), last], outages, lanes, expectations: [{}], writes: { failedMs: [] } },
+    steps: [...steps, { ...until, result: { ...until.result, momentMs: last.atMs } }],
+    periods: [{ fromMs: 0, toMs: last.atMs, step: 'to' }],
+    changesOf: (resource) => changes[resource] ?? [],
+    clientWaits: [],
+    isOfficial,
+  });
 }
+const partsOf = (...given) =>
+  explained(...given).expectations[0].parts.map(({ ms, reason }) => (reason === undefined ? [ms] : [ms, reason]));
 
-describe('explain', () => {
-  const taint = plan(10_000, 'nodes n', [], ['5'], ['nodes/n']);
-  const evict = plan(40_000, 'evictions default/a', ['5'], ['6']);
-  const toleration = wait('delay', 'toleration', 10_000, 40_000, { controller: 'evictions', key: 'default/a' });
+const taint = plan(10_000, 'nodes', 'n', [], ['5'], ['nodes/n']);
+const evict = plan(40_000, 'evictions', 'default/a', ['5'], ['6']);
+const ofEviction = { controller: 'evictions', key: 'default/a' };
+const toleration = wait('delay', 'toleration', 10_000, 40_000, ofEviction);
 
-  test("follows a member's silence back to the retransmission that had started it", () => {
-    const elected = { atMs: 54_000, lane: 'store-1', kind: 'leader', text: 'leader in term 3' };
-    const silence = wait('silence', 'election', 53_000, 54_000, { lane: 'store-1' });
-    const retransmission = wait('timeout', 'TCP waited', 0, 53_080, { lane: 'apiserver-1' });
-    expect(partsOf([elected], [retransmission, silence])).toEqual([
-      [53_080, 'TCP waited'],
-      [920, 'election'],
-    ]);
+describe('work and its waits', () => {
+  test('leaves unexplained what no record explains', () => {
+    expect(partsOf([taint, evict])).toEqual([[40_000]]);
+    expect(partsOf([taint, toleration, evict])).toEqual([[10_000], [30_000, 'toleration']]);
   });
 
-  test('leaves unexplained what no record explains', () => {
-    expect(partsOf([taint, evict], [])).toEqual([[40_000]]);
-    expect(partsOf([taint, evict], [toleration])).toEqual([[10_000], [30_000, 'toleration']]);
+  test('names the object of a part, links its event to the write, and keeps its timer', () => {
+    const { expectations, events, timers } = explained([taint, toleration, evict]);
+    expect(expectations[0].parts[1]).toMatchObject({ setting: '--toleration', object: 'pods/default/a' });
+    expect(events[events.at(-1).cause].key).toBe('n');
+    expect(timers).toMatchObject([{ reason: 'toleration', hasDecided: true }]);
   });
 
   test.each([
     ['another key', { key: 'default/b' }],
     ['another controller', { controller: 'jobs' }],
     ['another daemon', { lane: 'scheduler-1' }],
-    ['an earlier end', { toMs: 37_000 }],
-    ['a reset', { cancelledMs: 20_000 }],
+    ['a reset', { isCancelled: true }],
   ])('takes no wait with %s', (_, difference) => {
-    expect(partsOf([taint, evict], [{ ...toleration, ...difference }])).toEqual([[40_000]]);
+    const other = wait('delay', 'toleration', 10_000, 40_000, { ...ofEviction, ...difference });
+    expect(partsOf([taint, other, evict])).toEqual([[40_000]]);
   });
 
-  test('takes no wait of the daemon for a step that has followed its own cause at once', () => {
-    const other = wait('retry', 'watch', 0, 40_000);
-    expect(partsOf([taint, evict], [other, { ...toleration, toMs: 39_990 }])).toEqual([
+  test('takes no wait of the daemon for work that has followed its own cause at once', () => {
+    const own = wait('delay', 'toleration', 10_000, 39_990, ofEviction);
+    expect(partsOf([wait('retry', 'daemon', 0, 40_000), taint, own, evict])).toEqual([
       [10_000],
       [30_000, 'toleration'],
     ]);
   });
 
+  test.each([
+    ['the resource that it has read', 'nodes', 40_000, [[10_000], [30_000, 'watch']]],
+    ['another resource', 'services', 40_000, [[40_000]]],
+    ['that resource, if the work has not followed it', 'nodes', 39_000, [[40_000]]],
+  ])('the back-off of a watch of %s', (_, watches, toMs, parts) => {
+    expect(partsOf([taint, wait('retry', 'watch', 10_000, toMs, { watches }), evict])).toEqual(parts);
+  });
+
   test("follows a new leader's first work back to its election", () => {
-    const elected = { atMs: 7_000, lane: MANAGER, kind: 'leader', text: 'became leader' };
-    expect(partsOf([elected, taint], [wait('silence', 'lease', -8_000, 7_000)])).toEqual([[7_000, 'lease'], [3_000]]);
+    const events = [wait('silence', 'lease', -8_000, 7_000), becomes(7_000, MANAGER, 'leader'), taint];
+    expect(partsOf(events)).toEqual([[7_000, 'lease'], [3_000]]);
   });
 
   test('enters a period where the timer ran out that its check found', () => {
     const ofNode = { controller: 'nodes', key: 'n' };
     const waits = [wait('silence', 'grace', -2_000, 8_000, ofNode), wait('period', 'period', 5_000, 10_000, ofNode)];
-    expect(partsOf([taint], waits)).toEqual([
+    expect(partsOf([...waits, taint])).toEqual([
       [8_000, 'grace'],
       [2_000, 'period'],
     ]);
   });
 
-  test('enters a back-off where the fault ended, unless the fault is elsewhere', () => {
-    const waits = [wait('retry', 'back-off', 3_000, 10_000, { watches: 'nodes' })];
-    const outage = { members: ['apiserver-1'], fromMs: 0, toMs: 6_000 };
-    expect(partsOf([taint], waits, [outage])).toEqual([
-      [6_000, 'the fault lasted'],
-      [4_000, 'back-off'],
+  test('follows a wait that counts from a timestamp to the work behind that, and not to its late write', () => {
+    const ofPod = { lane: 'kubelet-n', controller: 'kubelet', key: 'default/a' };
+    const reported = { ...request(9_000, 'system:node:n', 'pods/default/a/status'), wrote: ['5'] };
+    const backOff = wait('delay', 'back-off', 4_000, 40_000, { ...ofEviction, causes: ['5'] });
+    const outages = [fault('pause', ['apiserver-1'], 1_000, 9_000)];
+    expect(partsOf([wait('delay', 'run', 0, 4_000, ofPod), backOff, reported, evict], { outages })).toEqual([
+      [4_000, 'run'],
+      [36_000, 'back-off'],
     ]);
-    expect(partsOf([taint], waits, [{ ...outage, members: ['scheduler-1'] }])).toEqual([[3_000], [7_000, 'back-off']]);
   });
+});
+
+describe('a back-off, and a fault that ends within it', () => {
+  const backOff = (awaits) => wait('retry', 'back-off', 3_000, 10_000, { awaits });
+  const blamed = [
+    [6_000, 'the fault lasted'],
+    [4_000, 'back-off'],
+  ];
+  const notBlamed = [[3_000], [7_000, 'back-off']];
+  const sides = (...both) => ({ sides: both });
+
+  test.each([
+    ['the only API server', 'api', fault('kill', ['apiserver-1'], 0, 6_000), blamed],
+    ['a quorum of the store', 'api', fault('kill', ['store-1', 'store-2'], 0, 6_000), blamed],
+    ['one of three members', 'api', fault('kill', ['store-1'], 0, 6_000), notBlamed],
+    ['one frozen member, on which requests hang', 'api', fault('pause', ['store-1'], 0, 6_000), blamed],
+    ['another daemon', 'api', fault('kill', ['scheduler-1'], 0, 6_000), notBlamed],
+    ['its own link', 'api', fault('cut', [], 0, 6_000, sides([MANAGER], ['apiserver-1'])), blamed],
+    ['the link of another', 'api', fault('cut', [], 0, 6_000, sides(['scheduler-1'], ['apiserver-1'])), notBlamed],
+    [
+      'its own requests',
+      'api',
+      fault('cut-off', ['apiserver-1'], 0, 6_000, { clients: 'serviceaccount/kube-system/a' }),
+      blamed,
+    ],
+    [
+      'those of another',
+      'api',
+      fault('cut-off', ['apiserver-1'], 0, 6_000, { clients: 'user/system:node:n' }),
+      notBlamed,
+    ],
+    ['a clock', 'api', fault('clock', ['apiserver-1'], 0, 6_000), notBlamed],
+    [
+      'the API, while it awaits an object',
+      ['configmaps/default/a'],
+      fault('kill', ['apiserver-1'], 0, 6_000),
+      notBlamed,
+    ],
+    ['the API, while it awaits nothing', undefined, fault('kill', ['apiserver-1'], 0, 6_000), notBlamed],
+    ['a process, while it awaits the network', 'network', fault('pause', ['apiserver-1'], 0, 6_000), notBlamed],
+    [
+      'its link, while it awaits the network',
+      'network',
+      fault('cut', [], 0, 6_000, sides([MANAGER], ['apiserver-1'])),
+      blamed,
+    ],
+  ])('a fault of %s', (_, awaits, outage, parts) => {
+    expect(partsOf([backOff(awaits), taint], { outages: [outage] })).toEqual(parts);
+  });
+
+  test('two faults that together take the quorum count, and the return of a spare member does not', () => {
+    const both = [fault('kill', ['store-1'], 0, 6_000), fault('kill', ['store-2'], 0, 99_000)];
+    expect(partsOf([backOff('api'), taint], { outages: both })).toEqual(blamed);
+    const events = [backOff('api'), becomes(6_200, 'store-1', 'serving'), taint];
+    expect(partsOf(events, { outages: both.slice(0, 1) })).toEqual(notBlamed);
+  });
+
+  test('the object that it awaits leads to the step that has written it', () => {
+    const steps = [step({ kind: 'wait' }, 0, 5_000), step({ kind: 'apply' }, 5_000, 5_010)];
+    const events = [backOff(['configmaps/default/a']), request(5_005, 'admin', 'configmaps/default/a'), taint];
+    expect(partsOf(events, { steps })).toEqual([
+      [5_005, 'the experiment waited'],
+      [4_995, 'back-off'],
+    ]);
+  });
+
+  test('a timeout that awaits nothing counts whole', () => {
+    const outages = [fault('kill', ['apiserver-1'], 0, 6_000)];
+    expect(partsOf([wait('timeout', 'timeout', 0, 10_000), taint], { outages })).toEqual([[10_000, 'timeout']]);
+  });
+});
+
+describe('a silence', () => {
+  const silence = wait('silence', 'grace', 0, 10_000, { awaits: 'node', controller: 'nodes', key: 'n' });
+  const beginsAt = (...outages) => 10_000 - partsOf([silence, taint], { outages }).at(-1)[0];
+  const ofNode = (fromMs) => fault('kill-node', ['kubelet-n'], fromMs, 99_000);
+
+  test.each([
+    ['the first of two faults of its sender', [ofNode(4_000), fault('pause', ['kubelet-n'], 2_000, 99_000)], 2_000],
+    [
+      'the fault of its sender, and not an earlier one of the API',
+      [fault('pause', ['store-1'], 2_000, 3_000), ofNode(4_000)],
+      4_000,
+    ],
+    [
+      'the fault of the API, if its sender has none',
+      [fault('kill', ['store-1'], 1_000, 99_000), fault('kill', ['apiserver-1'], 3_000, 9_000)],
+      3_000,
+    ],
+    ['its start, if its sender has failed before', [ofNode(-1_000), fault('pause', ['store-1'], 2_000, 3_000)], 0],
+    ['its start, if only another node fails', [fault('kill-node', ['kubelet-other'], 4_000, 99_000)], 0],
+  ])('counts from %s', (_, outages, fromMs) => {
+    expect(beginsAt(...outages)).toBe(fromMs);
+  });
+
+  test('of a member is followed back to the retransmission that had started it', () => {
+    const events = [
+      wait('timeout', 'retransmission', 0, 53_080, { lane: 'store-2', awaits: 'network' }),
+      wait('silence', 'election', 53_000, 54_000, { lane: 'store-1', awaits: 'peer' }),
+      becomes(54_000, 'store-1', 'leader'),
+    ];
+    expect(partsOf(events)).toEqual([
+      [53_080, 'retransmission'],
+      [920, 'election'],
+    ]);
+  });
+});
+
+test.each([
+  [30_000, 'the fault delayed it'],
+  [15_000, 'the fault delayed it'],
+  [20_000, undefined],
+  [3_000, undefined],
+])('a gap of 30 s under a delay of %i ms is: %s', (delayMs, reason) => {
+  const outages = [
+    fault('lag-watch', ['apiserver-1'], 0, 99_000, { delayMs, clients: 'user/system:kube-controller-manager' }),
+  ];
+  expect(partsOf([taint, evict], { outages }).at(-1)[1]).toBe(reason);
+});
+
+test('a drain names the budget that has held it, and goes on to what has freed that', () => {
+  const budget = 'poddisruptionbudgets/default/web';
+  const eviction = (atMs, more) => request(atMs, 'admin', 'pods/default/a/eviction', more);
+  const events = [
+    eviction(0, { isRefused: true, budget }),
+    wait('delay', 'probe', 0, 7_000, { controller: 'budgets', key: 'default/web' }),
+    eviction(5_000, { isRefused: true, budget }),
+    plan(7_000, 'budgets', 'default/web', [], ['7'], [budget]),
+    // It answers the eviction, which is logged only with its own answer.
+    plan(10_002, 'budgets', 'default/web', [], ['9'], [budget]),
+    eviction(10_004, { receivedMs: 10_000 }),
+  ];
+  const [{ parts }] = explained(events, { steps: [step({ kind: 'run', command: 'drain n' }, 0, 10_010)] }).expectations;
+  expect(parts).toMatchObject([
+    { ms: 7_000, reason: 'probe' },
+    { ms: 3_004, setting: 'minAvailable or maxUnavailable', object: budget },
+  ]);
 });
 
 test('waitsOf joins the records of one wait, and keeps its cancellation', () => {
@@ -110,40 +281,41 @@ test('waitsOf joins the records of one wait, and keeps its cancellation', () => 
   ]);
 });
 
-describe('officialWaits', () => {
+describe('on the official programs', () => {
   const line = (atMs, text, details, lane = MANAGER) => ({ atMs, lane, kind: 'other', text, details });
-  const request = (atMs, account, object) => ({
-    atMs,
-    lane: 'apiserver-1',
-    kind: 'request',
-    text: `system:serviceaccount:kube-system:${account} (kube-controller-manager): update ${object}`,
-    objects: [object],
-  });
-  const proved = (events, changes) =>
-    officialWaits({ events, outages: [], changesOf: (resource) => changes[resource] ?? [] });
+  const ofController = (atMs, object) => request(atMs, 'system:serviceaccount:kube-system:a', object);
 
-  test('proves a grace period by the log, and a toleration by the taint', () => {
+  test('the log proves a grace period, and the taint a toleration', () => {
     const node = { metadata: { name: 'n' } };
     const tainted = { ...node, spec: { taints: [{ effect: 'NoExecute' }] } };
     const pod = { metadata: { namespace: 'default', name: 'a' }, spec: { nodeName: 'n' } };
     const events = [
       line(45_000, "Node hasn't been updated: n", ['duration: 50.002s']),
-      request(45_010, 'node-controller', 'nodes/n'),
+      ofController(45_010, 'nodes/n'),
       line(65_010, 'Deleting pod: default/a', ['controller: taint-eviction-controller']),
-      request(65_020, 'node-controller', 'pods/default/a'),
-      request(65_030, 'replicaset-controller', 'pods/default'),
+      ofController(65_020, 'pods/default/a'),
+      ofController(65_030, 'pods/default'),
     ];
-    const waits = proved(events, {
-      pods: [{ atMs: 0, after: pod }],
-      nodes: [{ atMs: 45_015, before: node, after: tainted }],
-    });
-    expect(partsOf(events, waits, [], true)).toEqual([
+    const changes = { pods: [{ atMs: 0, after: pod }], nodes: [{ atMs: 45_015, before: node, after: tainted }] };
+    expect(partsOf(events, { changes, isOfficial: true })).toEqual([
       [45_015, "the node's Lease was not renewed"],
       [20_015, 'the pod tolerated the taint'],
     ]);
   });
 
-  test("proves a Lease's duration, and not the time until the standby has noticed", () => {
+  test('requests in quick succession are not called work, since they may have been throttled', () => {
+    const events = Array.from({ length: 20 }, (_, index) => ofController(200 * (index + 1), `pods/default/${index}`));
+    expect(partsOf(events, { isOfficial: true })).toEqual([[4_000]]);
+  });
+
+  test.each([
+    ['a standby', [], [[14_000, "the leader's Lease was not renewed"], [4_000]]],
+    [
+      'one that has started since',
+      [line(2_000, 'waiting for the Lease', [], 'scheduler-1')],
+      [[2_000], [15_000, "the leader's Lease was not renewed"], [1_000]],
+    ],
+  ])('a Lease proves its duration for %s, and not the time until that has noticed', (_, before, parts) => {
     const lease = (holderIdentity) => ({
       metadata: { namespace: 'kube-system', name: 'kube-scheduler' },
       spec: { holderIdentity, leaseDurationSeconds: 15 },
@@ -152,11 +324,9 @@ describe('officialWaits', () => {
       { atMs: -1_000, before: lease('a'), after: lease('a') },
       { atMs: 18_000, before: lease('a'), after: lease('b') },
     ];
-    const events = [{ ...line(18_000, 'became leader', [], 'scheduler-1'), kind: 'leader' }];
-    expect(partsOf(events, proved(events, { leases }), [], true)).toEqual([
-      [14_000, "the leader's Lease was not renewed"],
-      [4_000],
-    ]);
+    const elected = { ...becomes(18_000, 'scheduler-1', 'leader'), text: 'became leader' };
+    const events = [...before, elected, line(18_000, 'at work', [], 'scheduler-1')];
+    expect(partsOf(events, { changes: { leases }, isOfficial: true })).toEqual(parts);
   });
 });
 
@@ -165,4 +335,11 @@ test('partLines adds up many parts, and moves a setting that has no room to the 
   const parts = Array.from({ length: 6 }, () => turn).flat();
   expect(partLines(parts)).toEqual(['      36s  timed out, 6 times  timeout', '       3s  unexplained, 6 times']);
   expect(partLines(turn, 25)).toEqual(['       6s  timed out', '             timeout', '    500ms  unexplained']);
+});
+
+test('a sum of parts keeps an object that all of them have, and a line shows it from a second on', () => {
+  const part = (ms, object) => ({ ms, reason: 'ran', setting: 'command', object });
+  expect(partLines(partsByReason([part(600, 'a'), part(600, 'a')]))).toEqual(['     1.2s  ran  command, a']);
+  expect(partLines(partsByReason([part(600, 'a'), part(600, 'b')]))).toEqual(['     1.2s  ran  command']);
+  expect(partLines([part(600, 'a')])).toEqual(['    600ms  ran  command']);
 });

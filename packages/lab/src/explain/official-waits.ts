@@ -1,24 +1,34 @@
-// Upstream's programs log no waits. These are the ones that their Leases, taints and logs prove.
+// Upstream's programs log neither waits nor revisions. These are the waits that their Leases, taints and logs prove.
 import { type ApiObject, type Lease, type Node, objectKey, type Pod } from '@wherry/api';
 import { parseDuration } from '@wherry/formats';
 import type { TimelineEvent } from '../record/event.ts';
 import type { RecordedWait } from '../record/waits.ts';
+import type { PlayedRun } from '../run/played-run.ts';
 import type { ObjectChange } from '../steps/object-query.ts';
-import { type ExplainedOutage, NEAR_MS } from './chain.ts';
+import { AT_ONCE_MS, type Point } from './chain.ts';
+import type { Writes } from './writes.ts';
 
-export interface OfficialRecord {
-  readonly events: readonly TimelineEvent[];
-  readonly outages: readonly ExplainedOutage[];
-  /** The changes of a resource's objects, in the order of time. */
-  changesOf(resource: 'leases' | 'nodes' | 'pods'): readonly ObjectChange[];
+/** A log line and the change of which it tells are at most this far apart. */
+const NEAR_MS = 1_500;
+
+export function officialWaits(run: PlayedRun): readonly RecordedWait[] {
+  const { events } = run.result;
+  const logsWaits = new Set(events.filter(({ wait }) => wait !== undefined).map(({ lane }) => lane));
+  return events
+    .filter(({ lane }) => !logsWaits.has(lane))
+    .flatMap(
+      (event) => gracePeriod(event) ?? toleration(event, run) ?? lease(event, run) ?? election(event, run) ?? [],
+    );
 }
 
-export function officialWaits(record: OfficialRecord): readonly RecordedWait[] {
-  const logsWaits = new Set(record.events.filter(({ wait }) => wait !== undefined).map(({ lane }) => lane));
-  const events = record.events.filter(({ lane }) => !logsWaits.has(lane));
-  return events.flatMap(
-    (event) => gracePeriod(event) ?? toleration(event, record) ?? lease(event, record) ?? election(event, record) ?? [],
-  );
+/** The only sign of what a request of theirs has answered. */
+export function writeJustBefore(
+  { atMs, event }: Point,
+  writes: Writes,
+  passed: ReadonlySet<object>,
+): TimelineEvent | undefined {
+  const write = writes.all.findLast((other) => other.atMs <= atMs && !passed.has(other));
+  return event?.request !== undefined && write !== undefined && atMs - write.atMs <= AT_ONCE_MS ? write : undefined;
 }
 
 const field = ({ details = [] }: TimelineEvent, name: string): string | undefined =>
@@ -31,10 +41,19 @@ function gracePeriod(event: TimelineEvent): RecordedWait | undefined {
     return undefined;
   }
   const name = { reason: "the node's Lease was not renewed", setting: '--node-monitor-grace-period' };
-  return { kind: 'silence', ...name, lane: event.lane, key, fromMs: event.atMs - ms, toMs: event.atMs };
+  return {
+    kind: 'silence',
+    awaits: 'node',
+    ...name,
+    lane: event.lane,
+    key,
+    object: `nodes/${key}`,
+    fromMs: event.atMs - ms,
+    toMs: event.atMs,
+  };
 }
 
-function toleration(event: TimelineEvent, { changesOf }: OfficialRecord): RecordedWait | undefined {
+function toleration(event: TimelineEvent, { changesOf }: PlayedRun): RecordedWait | undefined {
   const key = /^Deleting pod: (\S+)/.exec(event.text)?.[1];
   if (key === undefined || field(event, 'controller') !== 'taint-eviction-controller') {
     return undefined;
@@ -48,13 +67,21 @@ function toleration(event: TimelineEvent, { changesOf }: OfficialRecord): Record
   }
   const name = { reason: 'the pod tolerated the taint', setting: 'tolerationSeconds' };
   const period = { fromMs: tainted.atMs, toMs: event.atMs };
-  return { kind: 'delay', ...name, lane: event.lane, key, ...period, objects: [`nodes/${nodeName}`] };
+  return {
+    kind: 'delay',
+    ...name,
+    lane: event.lane,
+    key,
+    object: `pods/${key}`,
+    ...period,
+    objects: [`nodes/${nodeName}`],
+  };
 }
 
 const evicts = (node: ApiObject | undefined): boolean =>
   (node as Node | undefined)?.spec?.taints?.some(({ effect }) => effect === 'NoExecute') === true;
 
-function lease({ text, lane, atMs }: TimelineEvent, { changesOf }: OfficialRecord): RecordedWait | undefined {
+function lease({ text, lane, atMs }: TimelineEvent, { changesOf, result }: PlayedRun): RecordedWait | undefined {
   if (text !== 'became leader' && text !== 'leaderelection lost') {
     return undefined;
   }
@@ -79,12 +106,17 @@ function lease({ text, lane, atMs }: TimelineEvent, { changesOf }: OfficialRecor
     return undefined;
   }
   const name = { reason: "the leader's Lease was not renewed", setting: '--leader-elect-lease-duration' };
-  const toMs = Math.min(atMs, renewed.atMs + leaseDurationSeconds * 1000);
-  return { kind: 'silence', ...name, lane, fromMs: renewed.atMs, toMs, followedMs: atMs };
+  // A candidate that has started since counts from its first read.
+  const began = result.events.findLast(
+    (other) => other.lane === lane && other.text === 'waiting for the Lease' && other.atMs < atMs,
+  );
+  const fromMs = Math.max(renewed.atMs, began?.atMs ?? renewed.atMs);
+  const toMs = Math.min(atMs, fromMs + leaseDurationSeconds * 1000);
+  return { kind: 'silence', awaits: 'peer', ...name, lane, fromMs, toMs, followedMs: atMs };
 }
 
 /** etcd campaigns only when its election timeout runs out. Its log does not say when it last heard its leader. */
-function election(event: TimelineEvent, { events, outages }: OfficialRecord): RecordedWait | undefined {
+function election(event: TimelineEvent, { result: { events, outages } }: PlayedRun): RecordedWait | undefined {
   const { text, lane, atMs } = event;
   if (!/^(preCandidate|candidate) in term/.test(text)) {
     return undefined;
@@ -101,6 +133,7 @@ function election(event: TimelineEvent, { events, outages }: OfficialRecord): Re
   }
   return {
     kind: 'silence',
+    awaits: 'peer',
     reason: 'a member heard no Raft leader',
     setting: '--election-timeout',
     lane,

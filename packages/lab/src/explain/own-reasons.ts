@@ -1,4 +1,5 @@
 // The parts of a time that are the experiment's own, and so the same on every Kubernetes.
+import type { RecordedWait } from '../record/waits.ts';
 
 export const ownReasons = {
   work: 'the daemons answered each other without waiting',
@@ -11,3 +12,13 @@ export const ownReasons = {
 } as const;
 
 export const OWN_REASONS: readonly string[] = Object.values(ownReasons);
+
+export function ownWait(
+  reason: string,
+  setting: string | undefined,
+  fromMs: number,
+  toMs: number,
+  object?: string,
+): RecordedWait {
+  return { kind: 'delay', reason, setting, lane: 'lab', fromMs, toMs, object };
+}

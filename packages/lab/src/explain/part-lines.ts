@@ -1,6 +1,6 @@
 import { formatDuration } from '@wherry/formats';
-import type { TimePart } from './chain.ts';
-import { NO_SETTING } from './explain.ts';
+import type { TimePart } from '../run/result.ts';
+import { NO_SETTING, sumOf } from './parts.ts';
 
 /** With more parts than this, those with the same reason are added up. */
 const PARTS_MAX = 10;
@@ -23,15 +23,16 @@ function withSameReason(parts: readonly TimePart[]): readonly (readonly TimePart
   return [...Map.groupBy(parts, ({ reason, setting }) => `${reason} ${setting}`).values()];
 }
 
-function sumOf(same: readonly TimePart[]): TimePart {
-  return { ...same[0], ms: same.reduce((sum, { ms }) => sum + ms, 0) };
+/** What sets a part's length, and for one of a second or more its object. */
+function settingText({ ms, setting = NO_SETTING, object }: TimePart): string {
+  return [setting === NO_SETTING ? undefined : setting, ms < 1000 ? undefined : object].filter(Boolean).join(', ');
 }
 
 /** A table of the parts. A setting for which a line of `width` has no room gets a line of its own. */
 export function partLines(parts: readonly TimePart[], width = Number.POSITIVE_INFINITY): readonly string[] {
-  const rows = shownParts(parts).map(({ ms, reason = UNEXPLAINED, setting = NO_SETTING, times }) => ({
+  const rows = shownParts(parts).map(({ ms, reason = UNEXPLAINED, times, ...named }) => ({
     start: `${formatDuration(ms < 1000 ? ms : Math.round(ms / 100) * 100).padStart(9)}  ${reason}${times > 1 ? `, ${times} times` : ''}`,
-    setting: setting === NO_SETTING ? '' : setting,
+    setting: settingText({ ms, ...named }),
   }));
   const column = Math.max(0, ...rows.map(({ start, setting }) => (setting === '' ? 0 : start.length))) + 2;
   return rows.flatMap(({ start, setting }) => {

@@ -1,5 +1,5 @@
 import type { ApiObject, Resource } from '@wherry/api';
-import { causalChain, withCauses } from '../record/causes.ts';
+import { causalChain, withCauses } from '../explain/writers.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { type Episode, episodesOf } from './episodes.ts';
 

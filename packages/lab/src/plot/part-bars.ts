@@ -1,7 +1,7 @@
 // The layout of bars that show how the parts of a time change along a study's values.
 import { describeValues } from '../experiments/parameters.ts';
-import type { TimePart } from '../explain/chain.ts';
 import { partsByReason } from '../explain/part-lines.ts';
+import type { TimePart } from '../run/result.ts';
 import { groupsOf } from '../study/statistics.ts';
 import type { Study } from '../study/study.ts';
 

@@ -7,9 +7,10 @@ import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
 import type { LabCluster } from '../cluster/lab-cluster.ts';
 import type { Experiment } from '../experiments/experiment.ts';
 import { nodePortUrl } from '../load/node-port-url.ts';
+import { playExperiment } from '../play/play-experiment.ts';
 import { readLines } from '../record/read-logs.ts';
 import type { RunResult } from '../run/result.ts';
-import { playExperiment, type RunOptions } from '../run/run-experiment.ts';
+import type { RunOptions } from '../run/run-experiment.ts';
 import { httpVisit } from './node-port.ts';
 import { reloadingTransport } from './reloading-client.ts';
 

@@ -1,3 +1,4 @@
+import type { Status } from '@wherry/api';
 import type { TimelineEvent } from './event.ts';
 
 /** The fields of an `audit.k8s.io/v1` Event that the timeline uses. */
@@ -15,7 +16,8 @@ export interface AuditEvent {
     readonly namespace?: string;
     readonly name?: string;
   };
-  readonly responseStatus?: { readonly code?: number };
+  readonly responseStatus?: Pick<Status, 'code' | 'details'>;
+  readonly requestReceivedTimestamp?: string;
   readonly stageTimestamp?: string;
   readonly annotations?: Readonly<Record<string, string>>;
 }
@@ -26,12 +28,19 @@ const REVISION = 'wherry.io/resource-version';
 const startsWithList = ({ verb, stage, requestURI = '' }: AuditEvent): boolean =>
   verb === 'watch' && stage === 'ResponseStarted' && requestURI.includes('sendInitialEvents=true');
 
+/** The API names it only in the message of a cause. */
+function refusingBudget({ responseStatus, objectRef }: AuditEvent): string | undefined {
+  const cause = responseStatus?.details?.causes?.find(({ reason }) => reason === 'DisruptionBudget');
+  const name = /^The disruption budget (\S+) /.exec(cause?.message ?? '')?.[1];
+  return name === undefined ? undefined : `poddisruptionbudgets/${objectRef?.namespace}/${name}`;
+}
+
 /** @returns undefined if the entry is not an audit event about objects, or is one of a plain watch */
 export function parseAuditEvent(lane: string, entry: AuditEvent): TimelineEvent | undefined {
   const { objectRef, responseStatus, annotations, stageTimestamp = '' } = entry;
   const atMs = Date.parse(stageTimestamp);
   if (entry.apiVersion !== 'audit.k8s.io/v1' || objectRef === undefined || Number.isNaN(atMs)) return undefined;
-  const verb = startsWithList(entry) ? 'list' : entry.verb;
+  const verb = startsWithList(entry) ? 'list' : (entry.verb ?? '');
   if (verb === 'watch') return undefined;
   const code = responseStatus?.code ?? 0;
   const revision = annotations?.[REVISION];
@@ -41,8 +50,18 @@ export function parseAuditEvent(lane: string, entry: AuditEvent): TimelineEvent 
   const { resource, subresource, namespace, name } = objectRef;
   const object = [resource, namespace, name, subresource].filter((part) => part !== undefined).join('/');
   const text = `${user} (${program}): ${verb} ${object}`;
-  if (code < 200 || code > 299) return { atMs, lane, kind: 'request', text: `${text}, answered with ${code}` };
-  if (verb === 'list') return { atMs, lane, kind: 'request', text };
+  const request = {
+    user,
+    verb,
+    path: object,
+    receivedMs: Date.parse(entry.requestReceivedTimestamp ?? stageTimestamp),
+  };
+  if (code < 200 || code > 299) {
+    const budget = refusingBudget(entry);
+    const refused = { ...request, isRefused: true, ...(budget !== undefined && { budget }) } as const;
+    return { atMs, lane, kind: 'request', text: `${text}, answered with ${code}`, request: refused };
+  }
+  if (verb === 'list') return { atMs, lane, kind: 'request', text, request };
   const key = [resource, namespace, name].filter((part) => part !== undefined).join('/');
   const act = subresource === 'binding' ? 'bind' : verb;
   return {
@@ -50,6 +69,7 @@ export function parseAuditEvent(lane: string, entry: AuditEvent): TimelineEvent 
     lane,
     kind: 'request',
     text,
+    request,
     objects: [key],
     ...(act === 'bind' || act === 'delete' ? { acts: [`${act} ${key}`] } : {}),
     ...(revision === undefined ? {} : { wrote: [revision] }),

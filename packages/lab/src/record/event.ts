@@ -16,6 +16,9 @@ export type EventKind =
   | 'problem'
   | 'other';
 
+/** What a daemon has just become. Only an API server is `ready`, and `restarting` follows a back-off. */
+export type DaemonChange = 'serving' | 'ready' | 'leader' | 'stopping' | 'restarting' | 'out-of-memory';
+
 /** An event on the timeline. Each daemon has its own lane. */
 export interface TimelineEvent {
   readonly atMs: number;
@@ -29,6 +32,12 @@ export interface TimelineEvent {
   readonly details?: readonly string[];
   /** Set when the daemon logged it as an error rather than a warning. */
   readonly isError?: true;
+  /** Absent in old records, like the three fields below. */
+  readonly becomes?: DaemonChange;
+  /** Whose plan it is, and about what. */
+  readonly controller?: string;
+  readonly key?: string;
+  readonly request?: AuditedRequest;
   /** Revisions of the objects that the plan read, and of those it wrote. */
   readonly read?: readonly string[];
   readonly wrote?: readonly string[];
@@ -44,6 +53,21 @@ export interface TimelineEvent {
   readonly cause?: number;
 }
 
+export interface AuditedRequest {
+  readonly user: string;
+  readonly verb: string;
+  /** `resource/namespace/name/subresource`, or as much of that as the request has. */
+  readonly path: string;
+  /** The event has the time of its answer. */
+  readonly receivedMs: number;
+  readonly isRefused?: true;
+  /** The PodDisruptionBudget that has refused an eviction, as `resource/namespace/name`. */
+  readonly budget?: string;
+}
+
 /** False for minor log records, and for daemons' own requests, which their plans describe better. */
 export const isNotable = ({ kind, text }: TimelineEvent): boolean =>
   kind !== 'other' && !(kind === 'request' && text.startsWith('system:'));
+
+export const inOrderOfTime = (events: readonly TimelineEvent[]): readonly TimelineEvent[] =>
+  events.toSorted((a, b) => a.atMs - b.atMs || (a.monotonicUs ?? 0) - (b.monotonicUs ?? 0));

@@ -1,7 +1,8 @@
 import type { PlanRecord } from '@wherry/client';
 import { WAIT_MESSAGE, type Wait } from '@wherry/daemon';
+import { ownValue } from '@wherry/formats';
 import { type AuditEvent, parseAuditEvent } from './audit-event.ts';
-import type { EventKind, TimelineEvent } from './event.ts';
+import type { DaemonChange, EventKind, TimelineEvent } from './event.ts';
 import { parseOfficialEvent } from './official-log.ts';
 import { withoutOwnRequests } from './own-requests.ts';
 
@@ -41,6 +42,14 @@ const kinds: Readonly<Record<string, EventKind>> = {
   'fault begins': 'fault',
   'fault hits a client': 'fault',
 };
+const changes: Readonly<Record<string, DaemonChange>> = {
+  listening: 'serving',
+  serving: 'serving',
+  'kubelet started': 'serving',
+  ready: 'ready',
+  'became leader': 'leader',
+  [RESTARTING]: 'restarting',
+};
 const TEXT_MAX = 300;
 
 /** The events in the lines of all daemons' logs. */
@@ -66,15 +75,24 @@ export function parseLogEvent(lane: string, line: string): TimelineEvent | undef
   const details = extraFields(entry);
   const kind = kinds[msg] ?? (level >= WARNING ? 'problem' : 'other');
   const text = kind === 'leader' && entry['role'] !== undefined ? `${entry['role']} in term ${entry['term']}` : msg;
+  const becomes = changeOf(entry);
   return {
     ...when,
     lane,
     kind,
     text,
+    ...(becomes !== undefined && { becomes }),
     ...(details.length > 0 && { details }),
     ...(level >= ERROR && { isError: true }),
     ...restartWait(entry),
   };
+}
+
+function changeOf({ msg = '', role, reason }: LogLine): DaemonChange | undefined {
+  if (msg === 'leader changed' && role === 'leader') return 'leader';
+  if (msg === 'stopping' && reason === 'SIGTERM') return 'stopping';
+  if (msg === EXITED && reason === 'OOMKilled') return 'out-of-memory';
+  return msg.startsWith('Serving securely') ? 'serving' : ownValue(changes, msg);
 }
 
 function parseLine(line: string): LogLine | undefined {
@@ -112,6 +130,8 @@ function planEvent({ controller, key, inputs, wokenBy, why, actions }: PlanRecor
   );
   return {
     kind: 'plan',
+    controller,
+    key,
     ...(wokenBy === undefined ? {} : { wokenBy }),
     ...(acts.length === 0 ? {} : { acts }),
     text: `${controller} ${key}: ${why}`.slice(0, TEXT_MAX),

@@ -8,7 +8,7 @@ export interface OfficialLine {
   readonly [field: string]: unknown;
 }
 
-type Content = Pick<TimelineEvent, 'kind' | 'text' | 'details'>;
+type Content = Pick<TimelineEvent, 'kind' | 'text' | 'details' | 'becomes'>;
 
 const TEXT_MAX = 300;
 const standardFields = new Set(['ts', 'msg', 'level', 'v', 'caller']);
@@ -28,7 +28,9 @@ function raftRole(msg: string): Content | undefined {
   const [, role, term] = /^\w+ became (follower|pre-candidate|candidate|leader) at term (\d+)$/.exec(msg) ?? [];
   if (role !== undefined) {
     const text = `${role.replace('pre-c', 'preC')} in term ${term}`;
-    return { kind: 'leader', text, details: role === 'leader' ? [msg] : [msg, 'leader: 0'] };
+    return role === 'leader'
+      ? { kind: 'leader', text, details: [msg], becomes: 'leader' }
+      : { kind: 'leader', text, details: [msg, 'leader: 0'] };
   }
   const [, self, leader, of] =
     /^raft\.node: (\w+) (?:elected leader|changed leader from \w+ to) (\w+) at term (\d+)$/.exec(msg) ?? [];
@@ -38,7 +40,9 @@ function raftRole(msg: string): Content | undefined {
 
 function leaseRole(msg: string, { lock }: OfficialLine): Content | undefined {
   const acquired = /^successfully acquired lease ?(.*)/i.exec(msg);
-  if (acquired !== null) return { kind: 'leader', text: 'became leader', details: [`lease: ${acquired[1] || lock}`] };
+  if (acquired !== null) {
+    return { kind: 'leader', text: 'became leader', details: [`lease: ${acquired[1] || lock}`], becomes: 'leader' };
+  }
   if (/^attempting to acquire leader lease/i.test(msg)) return { kind: 'leader', text: 'waiting for the Lease' };
   if (/^leaderelection lost/i.test(msg)) return { kind: 'leader', text: 'leaderelection lost' };
   return undefined;
@@ -46,9 +50,10 @@ function leaseRole(msg: string, { lock }: OfficialLine): Content | undefined {
 
 function message(msg: string, entry: OfficialLine): Content {
   if (/^(received signal; shutting down|Requested to terminate)/.test(msg)) {
-    return { kind: 'life', text: 'stopping', details: ['reason: SIGTERM'] };
+    return { kind: 'life', text: 'stopping', details: ['reason: SIGTERM'], becomes: 'stopping' };
   }
-  if (/^(starting an etcd server|Serving securely)/.test(msg)) return { kind: 'life', text: msg };
+  if (msg.startsWith('starting an etcd server')) return { kind: 'life', text: msg };
+  if (msg.startsWith('Serving securely')) return { kind: 'life', text: msg, becomes: 'serving' };
   const subject = nameOf(entry['pod'] ?? entry['replicaSet'] ?? entry['node']);
   const text = (subject === undefined ? msg : `${msg}: ${subject}`).slice(0, TEXT_MAX);
   const details = Object.entries(entry)

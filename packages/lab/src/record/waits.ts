@@ -12,6 +12,8 @@ export interface RecordedWait extends Omit<Wait, 'ms' | 'leftMs' | 'isCancelled'
   readonly loggedMs?: number;
   /** The objects whose last write started it, where no revision tells. */
   readonly objects?: readonly string[];
+  /** What it is about, as `resource/namespace/name`, if that is not its key. */
+  readonly object?: string | undefined;
   /** When what it held up happened, if that is known and was later than its end. */
   readonly followedMs?: number;
 }

@@ -1,7 +1,7 @@
 // Draws figures as SVG and HTML. plot.css and study.css in packages/lab/page have their colours.
 import { describeValues } from '../experiments/parameters.ts';
-import { NO_SETTING } from '../explain/explain.ts';
 import { UNEXPLAINED } from '../explain/part-lines.ts';
+import { NO_SETTING } from '../explain/parts.ts';
 import type { CurveFigure } from '../plot/curve-plot.ts';
 import { type DotPlot, PLOT_WIDTH } from '../plot/dot-plot.ts';
 import type { Figure, PlottedRun, Series } from '../plot/figures.ts';

@@ -1,4 +1,5 @@
 import type { Member } from '../cluster/lab-cluster.ts';
+import { isClientFault } from '../faults/client-faults.ts';
 import { isLimitStep } from '../faults/limits.ts';
 import type { FaultStep } from '../faults/plan.ts';
 import { type FaultRequest, faultNames } from '../faults/request.ts';
@@ -33,6 +34,7 @@ export function faultOutage(
     toMs: fromMs + forMs,
     ...(delayMs && { delayMs }),
     ...(nodes.length > 0 && { nodes }),
+    ...(isClientFault(request) && { clients: targets.join() }),
   };
   if (kind === 'limit-memory') {
     const limits = steps.filter(isLimitStep).map(({ member, amount }) => [member, amount]);

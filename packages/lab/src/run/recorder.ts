@@ -1,6 +1,5 @@
 import type { DaemonLog, ExperimentCluster } from '../cluster/experiment-cluster.ts';
-import { withCauses } from '../record/causes.ts';
-import type { TimelineEvent } from '../record/event.ts';
+import { inOrderOfTime, type TimelineEvent } from '../record/event.ts';
 import { parseLogEvent } from '../record/log-event.ts';
 import { withoutOwnRequests } from '../record/own-requests.ts';
 import { NAMESPACE } from './invariant-checker.ts';
@@ -46,7 +45,7 @@ export class Recorder {
     return [...this.#leaders, ...(await this.logged())].sort((a, b) => a.atMs - b.atMs);
   }
 
-  /** All events since `start` plus the lab's `own` events, sorted and linked to their causes. */
+  /** All events since `start` plus the lab's `own` events, in the order of time. */
   async stop(own: readonly TimelineEvent[]): Promise<readonly TimelineEvent[]> {
     const events = [...this.#leaders, ...own, ...(await this.logged())];
     if (events.length > EVENTS_MAX) {
@@ -54,7 +53,7 @@ export class Recorder {
       events.length = EVENTS_MAX;
       events.push({ atMs, lane: 'lab', kind: 'problem', text: `more than ${EVENTS_MAX} events: the rest is left out` });
     }
-    return withCauses(events);
+    return inOrderOfTime(events);
   }
 }
 

@@ -1,7 +1,6 @@
 import type { ValueCurve } from '../counts/series.ts';
 import type { ClusterFailures, Expectation, Incident, StepPhase } from '../experiments/experiment.ts';
 import type { ParameterValues } from '../experiments/parameters.ts';
-import type { TimePart } from '../explain/chain.ts';
 import type { Exit, Facts } from '../facts/facts.ts';
 import type { Observation } from '../facts/observations.ts';
 import type { TimelineEvent } from '../record/event.ts';
@@ -138,6 +137,8 @@ export interface Outage {
   /** For a network fault, the daemons at each end. With `oneWay`, only traffic from the first to the second suffers. */
   readonly sides?: readonly [readonly string[], readonly string[]];
   readonly oneWay?: true;
+  /** For a fault that hits some clients of the API, its target. */
+  readonly clients?: string;
   /** For a fault that delays. */
   readonly delayMs?: number;
   /** For `limit-memory`: the limit of each member, in bytes. */
@@ -169,6 +170,16 @@ export interface Timer {
   readonly cancelledMs?: number;
   /** Something that the run measures or tells had to wait for it. */
   readonly hasDecided?: true;
+}
+
+/** A part of a measured time. One that the record does not explain has only `ms`. */
+export interface TimePart {
+  readonly ms: number;
+  readonly reason?: string;
+  /** The flag or field that sets its length, or `none`. */
+  readonly setting?: string;
+  /** The one object that it is about, as `resource/namespace/name`, or the fault. */
+  readonly object?: string;
 }
 
 /** Why a value never came. */

@@ -24,14 +24,13 @@ import { harmIn, type WorkloadResult } from '../workloads/harm.ts';
 import { CurveSampler } from './curves.ts';
 import { evaluateRun, periodOf, runVerdict } from './evaluate.ts';
 import { ownExits } from './exits.ts';
-import { explainRun } from './explain-run.ts';
 import { InvariantChecker, NAMESPACE } from './invariant-checker.ts';
 import { ObjectChanges } from './object-changes.ts';
 import { commandOutages } from './outages.ts';
+import type { PlayedRun, PlayedStep } from './played-run.ts';
 import { Recorder } from './recorder.ts';
 import type { Outage, RunResult, StepResult } from './result.ts';
 import { leaderSpans, nodeSpans, podSpans } from './spans.ts';
-import type { PlayedStep } from './step-causes.ts';
 import { type StepOptions, StepRunner } from './step-runner.ts';
 
 const REQUEST_MS_MAX = 10_000;
@@ -47,8 +46,6 @@ const AFTERWARDS_MS = 5_000;
 /** The options of the steps that a run provides itself. */
 type OwnOptions =
   'client' | 'acknowledgedMs' | 'record' | 'events' | 'observed' | 'observations' | 'onStep' | 'onMoment' | 'pace';
-
-type ExplainedFields = 'startedMs' | 'events' | 'outages' | 'lanes' | 'writes' | 'expectations';
 
 /** A program that acts on the cluster itself, after the experiment's steps. */
 export interface OutsideScript {
@@ -73,7 +70,7 @@ export interface RunOptions extends Omit<StepOptions, OwnOptions | 'containers' 
 }
 
 /** Runs an experiment on a healthy cluster, under background load and while checking invariants. */
-export async function playExperiment(experiment: Experiment, options: RunOptions): Promise<RunResult> {
+export async function runExperiment(experiment: Experiment, options: RunOptions): Promise<PlayedRun> {
   const transport = await options.cluster.connect();
   try {
     return await new Run(experiment, options, transport).execute();
@@ -153,7 +150,7 @@ class Run {
     });
   }
 
-  async execute(): Promise<RunResult> {
+  async execute(): Promise<PlayedRun> {
     const { clock, cpus } = this.#options;
     const ended = new AbortController();
     const during = <T>(what: string, work: Promise<T>) => reportWaits(what, work, this.#options);
@@ -193,7 +190,7 @@ class Run {
       if (this.#options.marksObjectsAs !== undefined) await removeZones?.();
       const host = await load;
       const more = { ...(host && { host }), ...(sampler && { curves: sampler.curves }) };
-      return { ...result, facts: factsOf(result), ...more, verdict: runVerdict(result, host) };
+      return this.#playedRun({ ...result, facts: factsOf(result), ...more, verdict: runVerdict(result, host) });
     } finally {
       ended.abort();
       await this.#checker.stopLoad();
@@ -339,7 +336,6 @@ class Run {
       steps: this.#steps,
       ...withoutUndefined({ endedAt: this.#endedAt(), assumptions: this.#runner.loader.application?.assumptions }),
       ...outcome,
-      ...this.#explain({ ...outcome, ...load, startedMs, events, outages, exits, lanes }),
       ...load,
       outages,
       spans,
@@ -363,18 +359,24 @@ class Run {
     return isLastCondition ? undefined : failed.result.what;
   }
 
-  #explain(run: Pick<RunResult, ExplainedFields> & { readonly exits: readonly Exit[] }): ReturnType<typeof explainRun> {
+  #playedRun(result: RunResult): PlayedRun {
     const { moments, afterMs, clients } = this.#runner;
-    return explainRun({
-      ...run,
-      played: this.#played,
-      expect: this.#experiment.expect,
-      changes: this.#changes,
-      moments,
-      gapOf: (expectation) => this.#checker.writer.longestGap(...periodOf(expectation, moments, afterMs)),
+    const periods = this.#experiment.expect.map((expectation, index) => {
+      const ms = result.expectations[index]?.observedMs;
+      const toMs = moments.get(expectation.to);
+      if (ms === undefined || toMs === undefined) return undefined;
+      if (expectation.measure === 'time') return { fromMs: toMs - ms, toMs, step: expectation.to };
+      const isGap = expectation.measure === 'writeGap';
+      return isGap ? this.#checker.writer.longestGap(...periodOf(expectation, moments, afterMs)) : undefined;
+    });
+    return {
+      result,
+      steps: this.#played,
+      periods,
+      changesOf: (resource) => this.#changes.of([resource]) ?? [],
       clientWaits: [...clients.values()].flatMap(({ tally }) => [...tally.decidingWaits]),
       isOfficial: this.#options.isOfficial ?? false,
-    });
+    };
   }
 
   async #scrape(target: string): Promise<string> {

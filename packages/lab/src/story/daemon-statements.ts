@@ -1,4 +1,4 @@
-import { subjectOfPlan } from '../explain/writes.ts';
+import { parseDuration } from '@wherry/formats';
 import type { TimelineEvent } from '../record/event.ts';
 import { listed } from './bands.ts';
 import {
@@ -26,7 +26,12 @@ interface Rule {
   /** Whether no two events share a statement. */
   readonly isNeverMerged?: true;
   /** @param all the event, and in a rule with a `subject` those that follow it closely */
-  readonly say: (match: readonly string[], event: TimelineEvent, all: readonly TimelineEvent[]) => string;
+  readonly say: (
+    match: readonly string[],
+    event: TimelineEvent,
+    all: readonly TimelineEvent[],
+    period: Period,
+  ) => string;
 }
 
 /** The most controllers whose follow-up decisions a story tells. */
@@ -53,11 +58,13 @@ const itsNode = (event: TimelineEvent): string =>
 
 const nodesOf = (events: readonly TimelineEvent[]): readonly string[] => [...new Set(events.map(itsNode))];
 
-/** @param silence for how long the first node was silent */
-function sayNotReady(silence: string | undefined, all: readonly TimelineEvent[]): string {
+/** @param silentMs for how long the first node was silent */
+function sayNotReady(silentMs: number, all: readonly TimelineEvent[], { fromMs }: Period): string {
   const [node, ...others] = nodesOf(all);
+  const beforeMs = fromMs - ((all[0]?.atMs ?? 0) - silentMs);
+  const since = beforeMs < 1_000 ? '' : ` The last one came ${roughly(beforeMs)} before the fault.`;
   const more = others.length === 0 ? '' : ` The same happens to ${listed(others)}.`;
-  return `Has had no heartbeat from ${node} for ${silence}, and marks it NotReady.${more}`;
+  return `Has had no heartbeat from ${node} for ${roughly(silentMs)}, and marks it NotReady.${since}${more}`;
 }
 
 const mentions =
@@ -85,7 +92,7 @@ const officialRules: readonly Rule[] = [
     pattern: /^Node hasn't been updated: /,
     label: 'NotReady',
     subject: itsNode,
-    say: (_, event, all) => sayNotReady(field(event, 'duration')?.replace(/(\.\d)\d+/, '$1'), all),
+    say: (_, event, all, period) => sayNotReady(parseDuration(field(event, 'duration') ?? '') ?? 0, all, period),
   },
   {
     phase: 'reaction',
@@ -177,7 +184,7 @@ const rules: readonly Rule[] = [
     pattern: /^node-lifecycle-controller \S+: no heartbeat for (\d+) ms/,
     label: 'NotReady',
     subject: itsNode,
-    say: ([, ms], _, all) => sayNotReady(roughly(Number(ms)), all),
+    say: ([, ms], _, all, period) => sayNotReady(Number(ms), all, period),
   },
   {
     phase: 'detection',
@@ -255,6 +262,16 @@ const rules: readonly Rule[] = [
   },
   {
     phase: 'reaction',
+    pattern: /create pods\/(\S+)\/eviction, answered with 429/,
+    label: 'budget',
+    when: ({ request }) => request?.budget !== undefined,
+    subject: ({ request }) => request?.budget ?? '',
+    isNeverMerged: true,
+    say: ([, pod], { request }) =>
+      `Refuses to evict pod ${pod}, because the PodDisruptionBudget ${request?.budget?.split('/').at(-1)} allows no disruption.`,
+  },
+  {
+    phase: 'reaction',
     pattern: /create pods\/(\S+)\/binding, answered with 409/,
     label: '409',
     say: ([, pod]) => `Refuses a Binding for pod ${pod} with 409 Conflict.`,
@@ -286,7 +303,7 @@ export function daemonStatements(
     return groupsToTell(rule, all).map((group) => {
       const [first] = group;
       const timesMs = group.map(({ atMs }) => atMs);
-      const text = withDuration(say(pattern.exec(first.text) ?? [], first, group), timesMs);
+      const text = withDuration(say(pattern.exec(first.text) ?? [], first, group, period), timesMs);
       return statement(phase, first, text, label);
     });
   });
@@ -330,7 +347,7 @@ function onePlanOfEach(byController: readonly (readonly TimelineEvent[])[]): rea
   const followed = byController
     .map(([first]) => first && /^create pods\/(\S+)/.exec(mainAction(first) ?? '')?.[1])
     .find((key) => key !== undefined);
-  const isOfFollowed = (plan: TimelineEvent): boolean => followed !== undefined && subjectOfPlan(plan).key === followed;
+  const isOfFollowed = (plan: TimelineEvent): boolean => followed !== undefined && itsKey(plan) === followed;
   return byController.flatMap((plans) => plans.find(isOfFollowed) ?? plans[0] ?? []);
 }
 
@@ -368,7 +385,7 @@ const verbs: Readonly<Record<string, string>> = {
   'delete-foreground': 'deletes',
   'force-delete': 'force-deletes',
   'mark-not-ready': 'marks as not ready',
-  taint: 'taints',
+  taint: 'changes the taints of',
   add: 'adds rules for',
   deletecollection: 'deletes all',
   bind: 'binds',
@@ -378,7 +395,10 @@ const verbs: Readonly<Record<string, string>> = {
 };
 
 function describePlan(plan: TimelineEvent): string {
-  const [, controller, why] = /^(\S+) .*?: (.*)$/s.exec(plan.text) ?? [];
+  const [, controller, why = ''] = /^(\S+) .*?: (.*)$/s.exec(plan.text) ?? [];
   const [verb = '', object] = mainAction(plan)?.split(' ') ?? [];
-  return `The ${controller} ${verbs[verb] ?? `does “${verb}” on`} ${object}: ${why}.`;
+  const deed = `The ${controller} ${verbs[verb] ?? `does “${verb}” on`} ${object}`;
+  // A node's score and a new pod's lack of a sandbox tell a reader nothing.
+  if (verb === 'bind') return `${deed} to ${why.split(' ')[0]}.`;
+  return why === 'no sandbox exists' ? `${deed}.` : `${deed}: ${why}.`;
 }

@@ -1,6 +1,6 @@
 // What an experiment says about its own steps, with `phase` and `note`.
 import type { StepResult } from '../run/result.ts';
-import type { Period, Statement, StoryRecord } from './statement.ts';
+import { isWithin, type Period, roughly, type Statement, type StoryRecord } from './statement.ts';
 
 /** Whether the step only waits for something, and does nothing itself. */
 export const onlyWaits = ({ what }: StepResult): boolean =>
@@ -28,6 +28,27 @@ export const setupNotes = (run: StoryRecord): string =>
 export interface MarkedStatement {
   readonly statement: Statement;
   readonly untilMs: number;
+}
+
+/** The commands of an episode that have a phase of the story, and failed. Their notes tell what did not happen. */
+export function failedCommandStatements({ steps }: StoryRecord, period: Period): readonly Statement[] {
+  return steps.flatMap((step): readonly Statement[] => {
+    const { phase, what, problem, ignoredProblem, startedMs, endedMs } = step;
+    const isTold = phase !== undefined && phase !== 'setup' && phase !== 'cleanup' && isWithin(period, startedMs);
+    if (!isTold || !what.startsWith('wherry ') || (problem ?? ignoredProblem) === undefined) {
+      return [];
+    }
+    const command = what.replace(/ -.*/s, '');
+    return [
+      { phase, atMs: startedMs, lane: 'lab', text: `The command “${command}” begins.` },
+      {
+        phase: 'impact',
+        atMs: endedMs,
+        lane: 'lab',
+        text: `The command “${command}” has failed after ${roughly(endedMs - startedMs)}.`,
+      },
+    ];
+  });
 }
 
 /**

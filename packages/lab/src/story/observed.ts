@@ -1,6 +1,6 @@
 import type { Node, Pod } from '@wherry/api';
 import type { ObservedEvent } from '../checks/watch-history.ts';
-import { withCauses } from '../record/causes.ts';
+import { withCauses } from '../explain/writers.ts';
 import { leaderSpans, nodeSpans, podSpans } from '../run/spans.ts';
 import type { Statement, StoryRecord } from './statement.ts';
 import { tellStory } from './story.ts';

@@ -99,7 +99,7 @@ describe('a dead node', () => {
       'reaction 5000 manager: Taints a, and marks 1 pod not ready.',
       'reaction 7000 manager: Evicts 1 pod: its toleration expired.',
       'reaction 7020 manager: The replicaset-controller creates pods/x/new: 0 of 1 replicas exist.',
-      'reaction 7020 scheduler: The scheduler binds pods/x/new: b is best.',
+      'reaction 7020 scheduler: The scheduler binds pods/x/new to b.',
       'recovery 7200 pod new: The new pod is ready on b.',
       'recovery 8000 kubelet-a: The fault “kill-node a” ends, having lasted 7s.',
       'recovery 9000 node a: Ready again: a.',
@@ -455,7 +455,7 @@ test.each([
     'nodes',
     { events: [silent(2000, 'a', 'p'), silent(2010, 'b', 'q'), silent(7000, 'a'), silent(7000, 'c', 'r')] },
     [
-      'detection 2000 manager: Has had no heartbeat from a for 4s, and marks it NotReady. The same happens to b.',
+      'detection 2000 manager: Has had no heartbeat from a for 4s, and marks it NotReady. The last one came 3s before the fault. The same happens to b.',
       'reaction 2000 manager: Taints a, b, and marks 2 pods not ready.',
       'detection 7000 manager: Has had no heartbeat from c for 4s, and marks it NotReady.',
       'reaction 7000 manager: Taints c, and marks 1 pod not ready.',
@@ -487,5 +487,40 @@ test('a condition is told at its event, and an assertion at its start', () => {
     'reaction 3000 manager: Evicts 1 pod: late.',
     'impact 3000 lab: It stays bad. This holds for 4s.',
     'impact 7001 lab: Still served.',
+  ]);
+});
+
+describe('a drain that a budget blocks', () => {
+  const refusal = (atMs) => ({
+    ...logs(atMs, 'apiserver-1', 'request', 'admin (wherry): create pods/x/a/eviction, answered with 429'),
+    request: { user: 'admin', isRefused: true, budget: 'poddisruptionbudgets/x/keep-both' },
+  });
+  const drain = { what: 'wherry drain a --timeout=6s', startedMs: 1000, endedMs: 7000 };
+  const run = { outages: [], events: [refusal(1010), refusal(6010)] };
+  const refused =
+    'reaction 1010 apiserver-1: Refuses to evict pod x/a, because the PodDisruptionBudget keep-both allows no disruption.';
+
+  test('is told with its failure, and not with the note of a drain that succeeds', () => {
+    const steps = [{ ...drain, phase: 'fault', note: 'A node is drained.', ignoredProblem: 'timed out' }];
+    expect(told({ ...run, steps })).toEqual([
+      'fault 1000 lab: The command “wherry drain a” begins.',
+      refused,
+      'impact 7000 lab: The command “wherry drain a” has failed after 6s.',
+    ]);
+  });
+
+  test('begins the story of a run without phases, in the place of the step from which it is measured', () => {
+    const steps = [{ what: 'wherry uncordon b', startedMs: 990, endedMs: 1000, isOrigin: true }, drain];
+    expect(told({ ...run, steps })).toEqual([
+      'fault 1000 lab: No daemon is broken. The step is: wherry drain a --timeout=6s.',
+      refused,
+    ]);
+  });
+});
+
+test("a node's silence that is older than the fault says so", () => {
+  const events = [plan(5000, 'manager', 'node-lifecycle-controller a: no heartbeat for 6500 ms')];
+  expect(told({ events }, 'detection')).toEqual([
+    'detection 5000 manager: Has had no heartbeat from a for 6.5s, and marks it NotReady. The last one came 2.5s before the fault.',
   ]);
 });

@@ -3,7 +3,14 @@ import type { Outage, StepResult } from '../run/result.ts';
 import { describeOutage, listed } from './bands.ts';
 import { daemonStatements } from './daemon-statements.ts';
 import { readStatements, trafficStatements, violationStatements, writeStatements } from './impact.ts';
-import { type MarkedStatement, mainPeriod, onlyWaits, setupNotes, stepStatements } from './marked-steps.ts';
+import {
+  failedCommandStatements,
+  type MarkedStatement,
+  mainPeriod,
+  onlyWaits,
+  setupNotes,
+  stepStatements,
+} from './marked-steps.ts';
 import {
   causesIn,
   closeInTime,
@@ -34,6 +41,8 @@ export interface Story {
 }
 
 const EPISODES_MAX = 6;
+/** A command that takes this long waits for the cluster, as a drain does. */
+const MEASURED_COMMAND_MS_MIN = 2_000;
 
 /** What happened in a run: fault, detection, reaction, impact on users, recovery. */
 export function tellStory(run: StoryRecord): Story {
@@ -65,10 +74,12 @@ export function overlapping<T extends Outage>(outages: readonly T[]): readonly (
   return groups;
 }
 
-/** A run that breaks no daemon starts its story at the last action before its first measurement. */
+/** A run that breaks no daemon starts its story at the command that it measures first, or else at the last action before. */
 function stepEpisode(run: StoryRecord, { toMs }: Period): readonly Episode[] {
-  const before = run.steps.slice(0, run.steps.findIndex(({ isOrigin }) => isOrigin) + 1);
-  const step = before.findLast(({ what }) => !/^(until|for|wait|check:) /.test(what));
+  const next = run.steps.findIndex(({ isOrigin }) => isOrigin) + 1;
+  const isLong = ({ startedMs, endedMs }: StepResult) => endedMs - startedMs >= MEASURED_COMMAND_MS_MIN;
+  const candidates = run.steps.filter((each, index) => index < next || (index === next && next > 0 && isLong(each)));
+  const step = candidates.findLast((each) => !onlyWaits(each) && !/^(wait|check:|\d+ branches) /.test(each.what));
   if (step === undefined) return [];
   const { startedMs, what } = step;
   const fault: Statement = {
@@ -85,7 +96,7 @@ const requestsOf = ({ events }: StoryRecord, { startedMs, endedMs }: StepResult)
     ({ kind, text, atMs }) => kind === 'request' && !text.startsWith('system:') && atMs >= startedMs && atMs <= endedMs,
   );
 
-/** Where the fault is a change that looks like any other, the experiment gives steps a phase. Those that passed are told. */
+/** Where the fault is a change that looks like any other, the experiment gives steps a phase. */
 function markedEpisode(run: StoryRecord, main: Period): Episode | undefined {
   const steps = run.steps.filter(({ problem }) => problem === undefined);
   const faults = steps.filter(({ phase }) => phase === 'fault');
@@ -217,6 +228,7 @@ function episode(
   const statements = [
     ...given.filter(({ phase }) => phase === 'fault'),
     ...marked.map(({ statement }) => statement),
+    ...failedCommandStatements(run, period),
     ...given.filter(({ phase }) => phase !== 'fault'),
     ...withoutEarlyRecovery(daemons, marked),
     ...repairStatements(run, period),

@@ -1,8 +1,8 @@
 // How far a study's times hold for Kubernetes: which of their waits the oracle of times has checked.
 import { quoted } from '../experiments/parameters.ts';
-import type { TimePart } from '../explain/chain.ts';
 import { OWN_REASONS } from '../explain/own-reasons.ts';
 import { partsByReason } from '../explain/part-lines.ts';
+import type { TimePart } from '../run/result.ts';
 import { enumerated } from '../story/statement.ts';
 import type { UpstreamWait } from '../upstream-waits/upstream-wait.ts';
 import { upstreamWaits } from '../upstream-waits/upstream-waits.ts';

@@ -3,11 +3,10 @@ import { withoutUndefined } from '@wherry/formats';
 import type { ValueCurve } from '../counts/series.ts';
 import type { Expectation, Experiment } from '../experiments/experiment.ts';
 import type { ParameterValues } from '../experiments/parameters.ts';
-import type { TimePart } from '../explain/chain.ts';
 import { partsByReason } from '../explain/part-lines.ts';
 import { describeObserved, isAsExpected, isTime, NOT_MEASURED } from '../run/evaluate.ts';
-import type { Absence, Manifest, RunResult } from '../run/result.ts';
 import type { WorkloadResult } from '../workloads/harm.ts';
+import type { Absence, Manifest, RunResult, TimePart } from '../run/result.ts';
 import type { Sought } from './sought.ts';
 
 /** It is stored as JSON, and every output is made from it alone. */

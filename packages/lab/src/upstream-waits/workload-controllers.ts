@@ -303,7 +303,7 @@ export const workloadControllerWaits: readonly UpstreamWait[] = [
     name: 'drain-retry',
     source: 'kubectl/pkg/cmd/drain/drain.go, EvictErrorRetryDelay',
     length: '5 s',
-    reasons: ['the command waited to repeat a request that was refused'],
+    reasons: ['the drain waited to repeat an eviction that a budget had refused'],
     check: {
       kind: 'unchecked',
       why: "Experiments run Wherry's commands, also on the official programs, so none of them measures kubectl.",

@@ -67,9 +67,11 @@ export function indexBackoffLeftMs(last: Pod | undefined, nowMs: number): number
 }
 
 function leftMs(failures: number, lastMs: number, nowMs: number): number {
-  const backoffMs = exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, failures - 1);
-  return Math.max(0, lastMs + backoffMs - nowMs);
+  return Math.max(0, lastMs + wholeBackoffMs(failures) - nowMs);
 }
+
+export const wholeBackoffMs = (failures: number): number =>
+  exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, failures - 1);
 
 /** When the last container finished, if all have; otherwise when the pod became unready, was deleted, or was created. */
 function finishedMs(pod: Pod): number | undefined {

@@ -19,6 +19,7 @@ import {
   INDEX_IGNORED_FAILURES,
   isIndexFailed,
   isPodFailed,
+  wholeBackoffMs,
 } from './failures.ts';
 import { findFinish, newCondition, withCondition } from './finish.ts';
 import { completionIndex, formatIndexes, parseIndexes } from './indexes.ts';
@@ -98,7 +99,7 @@ export function planJob(input: JobInput): JobPlan {
         ? undefined
         : { ...counted, status: omitZeros(counted.status, OPTIONAL_COUNTS) },
     failures: view.failures,
-    ...requeue(input.job, managed?.requeueAfterMs, deadlineLeftMs(input, counts.startTime)),
+    ...requeue(input.job, view.failures.length, managed?.requeueAfterMs, deadlineLeftMs(input, counts.startTime)),
     why: `${view.succeeded} succeeded, ${view.failed} failed, ${view.active.length} active${finished ? `; ${finished.reason}` : ''}`,
   };
 }
@@ -272,6 +273,7 @@ function deadlineLeftMs({ job, nowMs }: JobInput, startTime: string | undefined)
 
 function requeue(
   { spec }: JobInput['job'],
+  failures: number,
   backoffMs: number | undefined,
   deadlineMs: number | undefined,
 ): Pick<JobPlan, 'requeueAfterMs' | 'waitsFor'> {
@@ -281,7 +283,11 @@ function requeue(
     return { requeueAfterMs: deadlineMs, waitsFor: { kind: 'delay', reason, setting: 'activeDeadlineSeconds', ms } };
   }
   if (backoffMs === undefined) return { requeueAfterMs: undefined };
-  return { requeueAfterMs: backoffMs, waitsFor: { kind: 'delay', reason: 'the Job backed off after a failed pod' } };
+  const whole = spec?.backoffLimitPerIndex === undefined && { ms: wholeBackoffMs(failures) };
+  return {
+    requeueAfterMs: backoffMs,
+    waitsFor: { kind: 'delay', reason: 'the Job backed off after a failed pod', ...whole },
+  };
 }
 
 function actionOf({ create, remove }: ReturnType<typeof manage>): JobPlan['action'] {

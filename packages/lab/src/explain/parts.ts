@@ -3,10 +3,10 @@
 // It reads the logs, which are the same in a simulation and on processes. The simulation could follow each event to the one
 // that scheduled it, but that chain leads from a periodic check only to the check before.
 import type { RecordedWait } from '../record/waits.ts';
-import { Causes } from './causes.ts';
-import { AT_ONCE_MS, type Cause, type ExplainedRun, type Point, type TimePart } from './chain.ts';
+import type { TimePart } from '../run/result.ts';
+import { Causes, type Evidence } from './causes.ts';
+import { AT_ONCE_MS, type Cause, type Point } from './chain.ts';
 import { ownReasons } from './own-reasons.ts';
-import type { Writes } from './writes.ts';
 
 export const NO_SETTING = 'none';
 const WORK = { reason: ownReasons.work, setting: NO_SETTING };
@@ -15,7 +15,7 @@ const LINKS_MAX = 5_000;
 /** A shorter part is counted with its neighbour. */
 const PART_MS_MIN = 100;
 
-export interface Explanation {
+export interface Chain {
   /** In the order of time. They add up to the period. */
   readonly parts: readonly TimePart[];
   /** The waits on the chain, each in its whole length. */
@@ -23,8 +23,8 @@ export interface Explanation {
 }
 
 /** @param last the event that has ended the period */
-export function explain(run: ExplainedRun, writes: Writes, last: Point, fromMs: number, toMs: number): Explanation {
-  const causes = new Causes(run, writes);
+export function followChain(evidence: Evidence, last: Point, fromMs: number, toMs: number): Chain {
+  const causes = new Causes(evidence);
   const backwards: TimePart[] = [];
   const waits: RecordedWait[] = [];
   let leftUntilMs = toMs;
@@ -35,7 +35,13 @@ export function explain(run: ExplainedRun, writes: Writes, last: Point, fromMs: 
     leftUntilMs = startMs;
     return ms > 0;
   };
-  const addGap = (sinceMs: number, untilMs: number) => addPart(sinceMs, untilMs - sinceMs <= AT_ONCE_MS ? WORK : {});
+  // The official programs log no waits, so even a short gap may be one, such as that for a client's rate limit.
+  const workMsMax = evidence.run.isOfficial ? 0 : AT_ONCE_MS;
+  const addGap = (sinceMs: number, untilMs: number) => addPart(sinceMs, untilMs - sinceMs <= workMsMax ? WORK : {});
+  const nameOf = ({ reason, setting = NO_SETTING, controller, key, object: named }: RecordedWait) => {
+    const object = named ?? (key === undefined ? undefined : evidence.writes.objectOf(controller, key));
+    return { reason, setting, ...(object !== undefined && { object }) };
+  };
 
   let point = last;
   let cause: Cause | undefined = causes.of(point);
@@ -61,7 +67,12 @@ export function explain(run: ExplainedRun, writes: Writes, last: Point, fromMs: 
   return { parts: tidied(backwards.reverse(), Math.round(toMs - fromMs)), waits: waits.reverse() };
 }
 
-const nameOf = ({ reason, setting = NO_SETTING }: RecordedWait): Omit<TimePart, 'ms'> => ({ reason, setting });
+/** The first part with the time of all. It has an object only if all are about the same one. */
+export function sumOf(same: readonly TimePart[]): TimePart {
+  const { object, ...first } = same[0] ?? {};
+  const hasObject = object !== undefined && same.every((part) => part.object === object);
+  return { ...first, ms: same.reduce((sum, { ms }) => sum + ms, 0), ...(hasObject && { object }) };
+}
 
 /** Joins neighbours that have one reason, and those that are too short to name. */
 function tidied(parts: readonly TimePart[], totalMs: number): readonly TimePart[] {
@@ -81,7 +92,9 @@ function joined(parts: readonly TimePart[], isShort: (part: TimePart) => boolean
     const before = result.at(-1);
     if (before === undefined) {
       result.push(part);
-    } else if (isShort(part) || (before.reason === part.reason && before.setting === part.setting)) {
+    } else if (before.reason === part.reason && before.setting === part.setting) {
+      result[result.length - 1] = sumOf([before, part]);
+    } else if (isShort(part)) {
       result[result.length - 1] = { ...before, ms: before.ms + part.ms };
     } else if (result.length === 1 && isShort(before)) {
       result[0] = { ...part, ms: before.ms + part.ms };

@@ -1,4 +1,5 @@
-import type { TimelineEvent } from './event.ts';
+// The link from an event to the write that it has answered. Chains of times, stories and `wherry why` all follow it.
+import { inOrderOfTime, type TimelineEvent } from '../record/event.ts';
 
 /**
  * The chain of causes of an event, from the event itself back to the first known cause.
@@ -24,6 +25,10 @@ export class Writers {
     }
   }
 
+  indexOf(revision: string): number | undefined {
+    return this.#events.get(revision)?.index;
+  }
+
   /**
    * Index of an event's cause: the first write by another actor that triggered it or, failing that, the most recent
    * write among its inputs.
@@ -46,7 +51,7 @@ const actorOf = ({ text }: TimelineEvent): string => text.slice(0, text.indexOf(
  * clocks differ, and a later event need not be caused by an earlier one.
  */
 export function withCauses(events: readonly TimelineEvent[]): readonly TimelineEvent[] {
-  const ordered = events.toSorted((a, b) => a.atMs - b.atMs || (a.monotonicUs ?? 0) - (b.monotonicUs ?? 0));
+  const ordered = inOrderOfTime(events);
   const writers = new Writers();
   for (const [index, event] of ordered.entries()) writers.note(index, event);
   return ordered.map((event, index) => {

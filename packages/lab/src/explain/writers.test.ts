@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { withCauses } from './causes.ts';
-import { parseLogEvent } from './log-event.ts';
+import { parseLogEvent } from '../record/log-event.ts';
+import { withCauses } from './writers.ts';
 
 const plan = (time: string, controller: string, read: string, wrote: string) =>
   parseLogEvent(

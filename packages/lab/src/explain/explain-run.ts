@@ -1,0 +1,108 @@
+// Works out a run's causes from its record: the write that each event has answered, and the chain of events and waits
+// that has ended each measured time. The parts, the story and the report's timers all come from these.
+
+import { type RecordedWait, waitsOf } from '../record/waits.ts';
+import { endsProcess } from '../run/outages.ts';
+import type { MeasuredPeriod, PlayedRun } from '../run/played-run.ts';
+import type { RunResult, TimePart, Timer } from '../run/result.ts';
+import type { Evidence } from './causes.ts';
+import { AT_ONCE_MS, type Point } from './chain.ts';
+import { Needs } from './needs.ts';
+import { observedWaits } from './observed-waits.ts';
+import { officialWaits } from './official-waits.ts';
+import { ownReasons } from './own-reasons.ts';
+import { followChain, NO_SETTING } from './parts.ts';
+import { isAction, requestPoint, Steps } from './steps.ts';
+import { withCauses } from './writers.ts';
+import { Writes } from './writes.ts';
+
+const TIMERS_MAX = 300;
+
+export function explainRun(played: PlayedRun): RunResult {
+  const run = { ...played, result: { ...played.result, events: withCauses(played.result.events) } };
+  const { result, steps, periods } = run;
+  const logged = waitsOf(result.events).map((wait) => endedWithProcess(wait, result));
+  const waits = [...logged, ...(run.isOfficial ? officialWaits(run) : []), ...observedWaits(run, logged)];
+  const evidence = evidenceOf(run, waits);
+  const onChains = new Set<RecordedWait>();
+  const follow = (last: Point, fromMs: number, toMs: number): readonly TimePart[] => {
+    const chain = followChain(evidence, last, fromMs, toMs);
+    for (const wait of chain.waits) {
+      onChains.add(wait);
+    }
+    return chain.parts;
+  };
+  const partsOf = ({ fromMs, toMs, step: name }: MeasuredPeriod): readonly TimePart[] => {
+    const step = steps.findLast((each) => name !== undefined && each.step.as === name);
+    // The writers pause between two writes, so a short gap has no other cause.
+    if (step === undefined && toMs - fromMs <= AT_ONCE_MS) {
+      return [{ ms: Math.round(toMs - fromMs), reason: ownReasons.nextWrite, setting: NO_SETTING }];
+    }
+    return follow(step === undefined ? requestPoint(toMs) : evidence.steps.momentOf(step), fromMs, toMs);
+  };
+  const expectations = result.expectations.map((expectation, index) => {
+    const period = periods[index];
+    return period === undefined ? expectation : { ...expectation, parts: partsOf(period) };
+  });
+
+  // The story also tells of conditions to which no time is measured. A generated experiment has no story to tell.
+  const hasStory = periods.length > 0 || steps.some(({ step }) => step.phase !== undefined);
+  for (const each of hasStory ? steps : []) {
+    const { kind, phase } = each.step;
+    const hasWaited =
+      ['until', 'run', 'delete'].includes(kind) && (each.result.problem ?? each.result.ignoredProblem) === undefined;
+    if (hasWaited && phase !== 'setup' && phase !== 'cleanup') {
+      const last = evidence.steps.momentOf(each);
+      const action = steps.findLast((other) => isAction(other) && other.result.startedMs < last.atMs);
+      follow(last, action?.result.startedMs ?? result.startedMs, last.atMs);
+    }
+  }
+  return { ...result, expectations, timers: timersOf(waits, onChains) };
+}
+
+function evidenceOf(run: PlayedRun, waits: readonly RecordedWait[]): Evidence {
+  const { events, lanes, outages } = run.result;
+  // The run ends its remaining faults after its last step, so no step has waited for that.
+  const overMs = run.steps.at(-1)?.result.endedMs ?? 0;
+  const lasting = outages.map((outage) =>
+    outage.toMs < overMs ? outage : { ...outage, toMs: Number.MAX_SAFE_INTEGER },
+  );
+  const needs = new Needs(lanes, lasting);
+  const writes = new Writes(events, needs);
+  const ranOut = waits.filter(({ cancelledMs }) => cancelledMs === undefined);
+  const starts = events.filter(({ becomes = '' }) => ['serving', 'ready', 'leader'].includes(becomes));
+  const laneOf = ({ lane }: { readonly lane: string }) => lane;
+  return {
+    run,
+    needs,
+    writes,
+    steps: new Steps(run, writes, needs),
+    waits: Map.groupBy(ranOut, laneOf),
+    starts: Map.groupBy(starts, laneOf),
+  };
+}
+
+/** The waits that have decided something, and then those that counted down, whether they ran out or not. */
+function timersOf(waits: readonly RecordedWait[], onChains: ReadonlySet<RecordedWait>): Timer[] {
+  const countdowns = waits.filter((wait) => wait.countdown !== undefined && !onChains.has(wait));
+  const elections = waits.filter((wait) => wait.kind === 'silence' && wait.setting === '--election-timeout');
+  const chosen = [...new Set([...onChains, ...elections, ...countdowns])].slice(0, TIMERS_MAX);
+  return chosen.map((wait) => {
+    const { lane, reason, setting, key, watches, object, fromMs, toMs, cancelledMs } = wait;
+    const subject = object ?? key ?? watches;
+    const more = { ...(setting && { setting }), ...(subject && { subject }), ...(cancelledMs && { cancelledMs }) };
+    return { lane, reason, fromMs, toMs, ...more, ...(onChains.has(wait) && { hasDecided: true as const }) };
+  });
+}
+
+/** A timer that has not run out when its process ends counts as cancelled then. */
+function endedWithProcess(wait: RecordedWait, { outages, exits = [] }: RunResult): RecordedWait {
+  const { lane, toMs, loggedMs = toMs, cancelledMs } = wait;
+  const kills = outages.filter((each) => endsProcess(each) && each.members.includes(lane));
+  const endsMs = [
+    ...kills.map(({ fromMs }) => fromMs),
+    ...exits.filter(({ daemon }) => daemon === lane).map(({ atMs }) => atMs),
+  ];
+  const firstMs = Math.min(...endsMs.filter((atMs) => atMs > loggedMs));
+  return cancelledMs === undefined && firstMs < toMs - AT_ONCE_MS ? { ...wait, cancelledMs: firstMs } : wait;
+}

@@ -1,0 +1,9 @@
+import type { Experiment } from '../experiments/experiment.ts';
+import { explainRun } from '../explain/explain-run.ts';
+import type { RunResult } from '../run/result.ts';
+import { type RunOptions, runExperiment } from '../run/run-experiment.ts';
+
+/** Runs an experiment on a healthy cluster, and explains what the run has recorded. */
+export async function playExperiment(experiment: Experiment, options: RunOptions): Promise<RunResult> {
+  return explainRun(await runExperiment(experiment, options));
+}
