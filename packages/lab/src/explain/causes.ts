@@ -103,19 +103,31 @@ export class Causes {
   }
 
   /** The moment within a wait from which on only its end was missing. */
-  #within({ kind, awaits, fromMs }: RecordedWait, atEnd: Point): Cause | undefined {
+  #within(wait: RecordedWait, atEnd: Point): Cause | undefined {
+    const { kind, fromMs } = wait;
+    // A daemon that has just begun to lead has had no earlier check, and has heard no earlier heartbeat.
+    const starts = this.#starts(atEnd.lanes).filter((event) => event.atMs > fromMs && event.atMs <= atEnd.atMs);
+    const started = starts.filter((event) => !this.#passed.has(event)).map((event) => this.#ofEvent(event));
     if (kind === 'silence') {
       const faults = this.#evidence.needs.silencing(atEnd, fromMs, atEnd.atMs);
-      return this.#faultStart(faults, fromMs - SLACK_MS, atEnd.atMs) ?? this.#lateHeartbeat(atEnd, fromMs);
+      const silenced = this.#faultStart(faults, fromMs - SLACK_MS, atEnd.atMs) ?? this.#lateHeartbeat(atEnd, fromMs);
+      return latest([silenced, ...started]);
     }
-    const released = awaits === undefined ? [] : this.#releases(atEnd, fromMs, atEnd.atMs);
+    // An attempt meets only one of its obstacles, so the earlier attempts tell of the others.
+    const earlier = kind === 'retry' ? this.#waitsOfKey(atEnd).map((cause) => cause.wait) : [];
+    const awaited = [wait, ...earlier].flatMap((each) =>
+      each?.reason === wait.reason && each.awaits ? [each.awaits] : [],
+    );
+    const released = [...new Set(awaited)].flatMap((awaits) =>
+      this.#releases({ ...atEnd, awaits }, fromMs, atEnd.atMs),
+    );
     if (kind !== 'period') {
       return latest(released);
     }
     // The check at the end of a period finds what has happened within it.
     const waits = [...this.#waitsOfKey(atEnd), ...this.#waitsOfDaemon(atEnd, fromMs)];
-    const found = [this.#lastInput(atEnd, 0), ...waits.filter(({ wait }) => wait?.kind !== 'period')];
-    return latest([...released, ...found.filter((each) => each !== undefined && each.atMs > fromMs)]);
+    const found = [this.#lastInput(atEnd, 0), ...waits.filter((cause) => cause.wait?.kind !== 'period')];
+    return latest([...released, ...started, ...found.filter((each) => each !== undefined && each.atMs > fromMs)]);
   }
 
   /** Rule 1. */

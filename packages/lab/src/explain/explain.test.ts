@@ -195,6 +195,20 @@ describe('a back-off, and a fault that ends within it', () => {
     ]);
   });
 
+  test('a fault that has hidden a later obstacle has no part', () => {
+    const ofKey = { controller: 'nodes', key: 'n' };
+    const events = [
+      wait('retry', 'back-off', 0, 3_000, { ...ofKey, awaits: ['resourcequotas/default/a'] }),
+      wait('retry', 'back-off', 3_000, 10_000, { ...ofKey, awaits: 'api' }),
+      request(8_000, 'admin', 'resourcequotas/default/a'),
+      taint,
+    ];
+    expect(partsOf(events, { outages: [fault('kill', ['apiserver-1'], 0, 6_000)] })).toEqual([
+      [8_000],
+      [2_000, 'back-off'],
+    ]);
+  });
+
   test('a timeout that awaits nothing counts whole', () => {
     const outages = [fault('kill', ['apiserver-1'], 0, 6_000)];
     expect(partsOf([wait('timeout', 'timeout', 0, 10_000), taint], { outages })).toEqual([[10_000, 'timeout']]);
@@ -222,6 +236,14 @@ describe('a silence', () => {
     ['its start, if only another node fails', [fault('kill-node', ['kubelet-other'], 4_000, 99_000)], 0],
   ])('counts from %s', (_, outages, fromMs) => {
     expect(beginsAt(...outages)).toBe(fromMs);
+  });
+
+  test('counts from the election of the daemon that waits', () => {
+    const events = [silence, wait('silence', 'lease', 0, 4_000), becomes(4_000, MANAGER, 'leader'), taint];
+    expect(partsOf(events)).toEqual([
+      [4_000, 'lease'],
+      [6_000, 'grace'],
+    ]);
   });
 
   test('of a member is followed back to the retransmission that had started it', () => {
