@@ -2,7 +2,13 @@ import type { CgroupSettings } from '../../cgroups/plan/container-cgroup.ts';
 import type { RuntimeContainer } from '../../runtime/plan/runtime-state.ts';
 
 export type KillReason =
-  'definition-changed' | 'resize' | 'liveness-probe' | 'startup-probe' | 'no-resolv-conf' | 'unknown-state';
+  | 'definition-changed'
+  | 'resize'
+  | 'liveness-probe'
+  | 'startup-probe'
+  | 'no-resolv-conf'
+  | 'superseded'
+  | 'unknown-state';
 
 export interface ContainerKill {
   readonly id: string;
@@ -24,6 +30,7 @@ const killCauses: Readonly<Record<Exclude<KillReason, 'unknown-state'>, string>>
   'liveness-probe': 'failed liveness probe',
   'startup-probe': 'failed startup probe',
   'no-resolv-conf': 'has a directory as /etc/resolv.conf',
+  superseded: 'has a newer instance',
   resize: 'resize requires restart',
 };
 

@@ -370,3 +370,13 @@ it.each([
   expect(actions.start).toEqual(start);
   expect(actions.kill.map(({ name }) => name)).toEqual(start);
 });
+
+it('kills an earlier instance of a container that runs again beside the latest', () => {
+  const instances = [ran('a', 'running', undefined, { attempt: 1 }), ran('a', 'running', undefined, { id: 'old' })];
+  const actions = computePodActions(
+    pod({ containers: [container('a')] }),
+    runtime([sandbox()], ...instances),
+    noProbeStatuses,
+  );
+  expect(actions).toMatchObject({ killPod: false, start: [], kill: [{ id: 'old', reason: 'superseded' }] });
+});

@@ -169,10 +169,14 @@ export function computePodActions(pod: Pod, runtime: RuntimePod, probes: ProbeSt
     return { ...base, why, killPod: false, kill, update, startInit: init.start, start: [] };
   }
 
-  const kill: ContainerKill[] = [...init.kill];
+  // `docker restart` can bring back a container that the kubelet has already replaced. It would hold its successor's ports.
+  const superseded = runtime.containers
+    .filter((each) => each.phase === 'running' && each !== latestContainer(runtime, each.name))
+    .map((each) => containerKill('Container', each, 'superseded'));
+  const kill: ContainerKill[] = [...init.kill, ...superseded];
   const update: ContainerUpdate[] = [...init.update];
   const start: string[] = [];
-  const reasons: string[] = [];
+  const reasons = superseded.map(({ message }) => message);
   let kept = 0;
   for (const container of pod.spec?.containers ?? []) {
     const decision = decideContainer(pod, container, runtime, probes);

@@ -15,6 +15,7 @@ import { Semaphore } from '../../concurrency/semaphore.ts';
 import { upperFolder } from '../docker/container-disk.ts';
 import { throwRefused } from '../docker/errors.ts';
 import { podOf } from '../docker/labels.ts';
+import { unlessLeftBehind } from '../network-namespace.ts';
 import type { RuntimePod } from '../plan/runtime-state.ts';
 import type { LogLimits } from '../runtime.ts';
 import {
@@ -127,7 +128,9 @@ export class CriRuntime extends CriImages implements Runtime {
       const cgroup = sandbox.ready ? this.#groups.state(sandbox.id) : undefined;
       const isInside = (other: Entry) => 'container' in other && other.container.sandboxId === sandbox.id;
       const pid = sandbox.pid ?? entries.find((other) => other.pid > 0 && isInside(other))?.pid;
-      return { ...sandbox, ...(cgroup && { cgroup }), ...(pid !== undefined && { pid }) };
+      const found = { ...sandbox, ...(cgroup && { cgroup }), ...(pid !== undefined && { pid }) };
+      // The kubelet of a virtual node runs in that node's namespace.
+      return unlessLeftBehind(found, this.ownsMachine ? undefined : process.pid);
     });
     const { quotaStepMicros } = this.#groups;
     const containers = entries.flatMap((entry) =>

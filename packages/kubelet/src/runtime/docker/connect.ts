@@ -82,6 +82,7 @@ export async function connectDocker(options: ConnectOptions): Promise<DockerRunt
     logger: options.logger,
     owner: options.owner,
     anchor,
+    anchorPid: anchor === undefined ? undefined : (await docker.getContainer(anchor).inspect()).State.Pid,
     sandboxImage: SANDBOX_IMAGE_REFERENCE,
     negativeOomScores,
     readOnlyIsRecursive: major > 1 || minor >= 44,

@@ -52,6 +52,8 @@ import {
 } from './start-errors.ts';
 
 export interface DockerRuntimeOptions extends NodeSettings {
+  /** The process of the anchor. */
+  readonly anchorPid?: number | undefined;
   readonly timeCgroups?: CgroupTimer | undefined;
   readonly docker: Docker;
   readonly clock: Clock;

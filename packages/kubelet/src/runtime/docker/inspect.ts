@@ -12,7 +12,9 @@ function time(text: string): number | undefined {
 }
 
 export function readSandbox(info: ContainerInspectInfo): RuntimeSandbox {
-  const running = info.State.Running && !info.State.Paused;
+  // After `docker restart` it has a new network namespace, without a link and without the pod's containers.
+  const wasRestarted = time(info.State.FinishedAt) !== undefined;
+  const running = info.State.Running && !info.State.Paused && !wasRestarted;
   return {
     id: info.Id,
     ...sandboxFromLabels(info.Config.Labels),

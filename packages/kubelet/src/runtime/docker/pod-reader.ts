@@ -7,6 +7,7 @@ import type { ContainerCgroups } from '../../cgroups/container-cgroups.ts';
 import { OomKills } from '../../cgroups/oom-kills.ts';
 import type { ResourceUsage } from '../../cgroups/plan/resource-usage.ts';
 import { Semaphore } from '../../concurrency/semaphore.ts';
+import { unlessLeftBehind } from '../network-namespace.ts';
 import type { RuntimeContainer, RuntimePod, RuntimeSandbox } from '../plan/runtime-state.ts';
 import type { PodIdentity, RuntimeHint } from '../runtime.ts';
 import type { EngineCalls } from './engine-calls.ts';
@@ -22,7 +23,9 @@ interface Inspection {
   readonly info: ContainerInspectInfo;
 }
 
-type PodReaderOptions = Omit<EventSource, 'causes'>;
+interface PodReaderOptions extends Omit<EventSource, 'causes'> {
+  readonly anchorPid?: number | undefined;
+}
 
 export class PodReader {
   readonly #options: PodReaderOptions;
@@ -113,7 +116,7 @@ export class PodReader {
   }
 
   #sandboxFrom(info: ContainerInspectInfo): RuntimeSandbox {
-    const sandbox = readSandbox(info);
+    const sandbox = unlessLeftBehind(readSandbox(info), this.#options.anchorPid);
     const cgroup = sandbox.ready ? this.#groups.state(sandbox.id) : undefined;
     return cgroup === undefined ? sandbox : { ...sandbox, cgroup };
   }
