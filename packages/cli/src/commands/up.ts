@@ -114,6 +114,9 @@ export const upCommand: CommandDefinition = (parent, context) => {
         'IP families of nodes, pods and Services; cannot be changed later (default: ipv4)',
       ).choices(['ipv4', 'dual']),
     )
+    .option('--subnet <cidr>', "the nodes' /24 (default: 172.30.0.0/24, or a free one)", joinRepeats)
+    .option('--pod-network-cidr <cidr>', "the pods' range (default: 10.244.0.0/16, or a free one)", joinRepeats)
+    .option('--service-cidr <cidr>', "the Services' range (default: 10.96.0.0/12, or a free one)", joinRepeats)
     .addOption(
       new Option(
         '--cni <plugin>',
@@ -173,7 +176,7 @@ With --kubeadm:
   --nodes counts the workers (default: 2); with 0, control planes run the pods.
   --official also takes kubelet and proxy, and "all" includes them.
   --cni none leaves the pod network to an add-on such as Flannel (default: ptp).
-  Other flags that apply: --port, --publish, --official-dir, --yes, --timeout.
+  Also: --port, --publish, --subnet, --official-dir, --yes and --timeout.
 
 Profiles:
   upstream  Kubernetes' defaults: an unreachable node is NotReady after 50 s,

@@ -12,8 +12,11 @@ import type { Context } from '../context/context.ts';
 import { connectEngine, hasStatus, isLocalSocket, unlessMissing } from '../engine/docker.ts';
 import { containerProxies } from '../engine/endpoint.ts';
 import { HOME_LABEL, mtuOption, ROLE_LABEL } from '../nodes/network.ts';
+import { readOuterRanges, readSurroundings, takenCidrs } from '../nodes/taken-ranges.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import type { ClusterLayout } from '../state/layout.ts';
+import { findOverlap } from '../state/ranges.ts';
+import { reserveSubnet } from '../state/subnet.ts';
 import { ENTRYPOINT, type ExecOptions, execIn } from './exec.ts';
 import { copyRelease, ensureClusterImage } from './image.ts';
 import { type ContainerRecord, hostPorts } from './record.ts';
@@ -73,11 +76,15 @@ export class ClusterContainer {
       .update(`${release} ${hostPorts(this.record)}`)
       .digest('hex');
     const found = await this.inspect();
+    if (found?.State.Paused) await this.handle.unpause();
+    const network = await unlessMissing(this.docker.getNetwork(this.record.prefix).inspect());
+    const isAttached = network !== undefined && found?.NetworkSettings.Networks[this.record.prefix] !== undefined;
     // A container that was never started may not have received the release.
-    if (found?.Config.Labels[DIGEST_LABEL] !== digest || found.State.Status === 'created') {
+    if (found?.Config.Labels[DIGEST_LABEL] !== digest || found.State.Status === 'created' || !isAttached) {
       const image = await ensureClusterImage(this.#context, this.record.engine, progress);
       if (found !== undefined) {
-        progress.note('replacing the container for another release or other ports: all pods restart, data stay');
+        const why = isAttached ? 'for another release or other ports' : 'that has lost its network';
+        progress.note(`replacing the container ${why}: all pods restart, data stay`);
         await this.stop();
         await this.handle.remove({ force: true });
       }
@@ -167,17 +174,35 @@ export class ClusterContainer {
     });
   }
 
+  /** Docker chooses the subnet, but overlooks routes that have a gateway or a table of their own, as those of VPNs do. */
+  async #createNetwork(labels: Record<string, string>): Promise<void> {
+    const { docker, layout, record } = this;
+    const context = this.#context;
+    const options = {
+      Name: record.prefix,
+      Labels: labels,
+      Options: await mtuOption(context, docker),
+      CheckDuplicate: true,
+    };
+    const network = await docker.createNetwork(options);
+    const chosen = (await network.inspect()).IPAM?.Config?.[0]?.Subnet ?? '';
+    if (!isLocalSocket(record.engine.host) || !findOverlap(chosen, await readOuterRanges(context))) {
+      return;
+    }
+    await network.remove();
+    const { cidr, gateway } = await reserveSubnet(takenCidrs(await readSurroundings(context, layout, docker)));
+    await docker.createNetwork({
+      ...options,
+      IPAM: { Driver: 'default', Config: [{ Subnet: cidr, Gateway: gateway }] },
+    });
+  }
+
   async #create(image: string, digest: string): Promise<void> {
     const { docker, layout, record } = this;
     const { prefix, home } = record;
     const labels = { [ROLE_LABEL]: 'cluster', [HOME_LABEL]: this.folder };
     if ((await unlessMissing(docker.getNetwork(prefix).inspect())) === undefined) {
-      await docker.createNetwork({
-        Name: prefix,
-        Labels: labels,
-        Options: await mtuOption(this.#context, docker),
-        CheckDuplicate: true,
-      });
+      await this.#createNetwork(labels);
     }
     // On a remote engine, published ports would be unreachable from here, and might be in use.
     const ports = isLocalSocket(record.engine.host) ? hostPorts(record) : [];

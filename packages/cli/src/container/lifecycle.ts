@@ -9,11 +9,13 @@ import { withKubeconfigLocks } from '@wherry/kubectl';
 import { describeError, Exit, Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { killProcess } from '../daemons/stop.ts';
-import { connectEngine, unlessMissing } from '../engine/docker.ts';
+import { connectEngine, isLocalSocket, unlessMissing } from '../engine/docker.ts';
 import type { Endpoint } from '../engine/endpoint.ts';
 import { stateOf } from '../host/process-identity.ts';
+import { warnOfLostVolumes } from '../lifecycle/lost-volumes.ts';
 import type { UpSummary } from '../lifecycle/up-summary.ts';
 import { HOME_LABEL } from '../nodes/network.ts';
+import { readOuterRanges } from '../nodes/taken-ranges.ts';
 import { findOfficialPrograms } from '../official/find-programs.ts';
 import { checkOfficialFlags } from '../official/refusals.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
@@ -56,7 +58,9 @@ export async function upInContainer(
   const container = new ClusterContainer(context, layout, wanted);
   await checkPorts(container, recorded);
   // Without a record the volumes may still exist, and then they hold a cluster.
-  const isNew = recorded === undefined && !(await container.hasData());
+  const hasData = await container.hasData();
+  const isNew = recorded === undefined && !hasData;
+  if (!hasData) warnOfLostVolumes(context, layout);
   // Written before anything is created, so that `down` can clean up.
   if (recorded === undefined) await writeContainerRecord(layout, wanted);
   try {
@@ -83,6 +87,8 @@ export async function upInContainer(
       ...(programs.length > 0 && { officialDir }),
       port: wanted.port,
       bindAddress: address,
+      // Pods reach the host's networks through the container, unless they have such addresses themselves.
+      ...(isLocalSocket(engine.host) && { outerRanges: await readOuterRanges(context) }),
       publish: [...wanted.published.map(({ port, target }) => `${port}:${target}`), ...(flags.publish ?? [])],
     };
     const output: Buffer[] = [];

@@ -6,6 +6,7 @@ import { shortSocketPath, tlsDefaults } from '@wherry/daemon';
 import type { Restarts } from '@wherry/presets';
 import type { DaemonSpec, Probe } from '../state/daemon-spec.ts';
 import { listeningOn } from './listening.ts';
+import { hasLostNode } from './lost-node.ts';
 import { isBackingOff, type ObservedDaemon } from './records.ts';
 
 /** One line of `wherry status`; the field names are those of `-o json`. */
@@ -41,7 +42,7 @@ export function daemonStatuses(
       const [health, leader = false] =
         state === 'running' ? await Promise.all([requestHealth(probe, timeoutMs), isLeader(probe, timeoutMs)]) : [];
       const pid = state === 'gone' ? 0 : record.process.pid;
-      const healthy = health?.status === 200;
+      const healthy = health?.status === 200 && !hasLostNode(daemon);
       return { name, kind, pid, addresses, healthy, leader, ...(official && { official }), ...restartsOf(daemon) };
     }),
   );

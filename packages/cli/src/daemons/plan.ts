@@ -17,10 +17,14 @@ export type DaemonAction =
 
 export const CHANGED = 'program, flags or certificates changed';
 
-/** The actions that turn the observed daemons into the desired ones. An up-to-date running daemon needs none. */
+/**
+ * The actions that turn the observed daemons into the desired ones. An up-to-date running daemon needs none.
+ * @param stranded those of the observed that have lost their node
+ */
 export function planDaemons(
   desired: readonly DesiredDaemon[],
   observed: readonly ObservedDaemon[],
+  stranded: readonly ObservedDaemon[] = [],
 ): readonly DaemonAction[] {
   const byName = new Map(observed.map((daemon) => [daemon.record.spec.name, daemon]));
   const actions: DaemonAction[] = [];
@@ -29,6 +33,8 @@ export function planDaemons(
     byName.delete(daemon.spec.name);
     if (found === undefined) actions.push({ kind: 'start', daemon, why: 'it was never started' });
     else if (found.state === 'gone') actions.push({ kind: 'start', daemon, why: 'its process is gone' });
+    else if (stranded.includes(found))
+      actions.push({ kind: 'replace', daemon, running: found, why: "the node's container was stopped or restarted" });
     else if (found.record.digest !== daemon.digest) {
       actions.push({ kind: 'replace', daemon, running: found, why: CHANGED });
     } else if (found.state === 'paused') actions.push({ kind: 'resume', running: found, why: 'found paused' });

@@ -11,6 +11,8 @@ const OFFSET = 30_000;
 /** The UDP lock port of the first subnet. The lock ports of TCP ports end below it. */
 const FIRST_SUBNET_LOCK = RANDOM_PORTS_FROM + RANDOM_PORTS_COUNT + OFFSET;
 
+const FIRST_POD_RANGE_LOCK = FIRST_SUBNET_LOCK + 1_000;
+
 /** This process's reservations, at most one per lock port. */
 const reservations = new Map<number, Promise<boolean>>();
 
@@ -24,8 +26,11 @@ export async function reservePort(port: number): Promise<boolean> {
   return reserve(port + OFFSET);
 }
 
-/** Like `reservePort`, for one of the 512 subnets that clusters choose from. */
+/** Like `reservePort`, for one of the 768 subnets that clusters choose from. */
 export const reserveSubnetNumber = (index: number): Promise<boolean> => reserve(FIRST_SUBNET_LOCK + index);
+
+/** The same for one of the fewer than 256 ranges for pods. */
+export const reservePodRangeNumber = (index: number): Promise<boolean> => reserve(FIRST_POD_RANGE_LOCK + index);
 
 async function reserve(lockPort: number): Promise<boolean> {
   const reservation = reservations.get(lockPort) ?? bind(lockPort);

@@ -3,9 +3,12 @@ import { type ConfigMap, isAlreadyExists, isNotFound, resources } from '@wherry/
 import type { ConnectionFlags } from '@wherry/kubectl';
 import { CommandError, durationMs } from '@wherry/kubectl';
 import { describeError } from '@wherry/kubectl/failure';
-import { type Session, withSession } from '@wherry/kubectl/lazy';
+import { kubeconfigFile, type Session, withSession } from '@wherry/kubectl/lazy';
 import { authorityHashes, CLUSTER_INFO, CONTENT_KEY, parseClusterInfo } from '../addons/cluster-info.ts';
 import type { Context } from '../context/context.ts';
+import { clusterCidrFlag, dnsIp } from '../state/config.ts';
+import { layoutOfKubeconfig } from '../state/kubeconfig-cluster.ts';
+import { isOwnCluster, readConfig } from '../state/stored-config.ts';
 import {
   type BootstrapToken,
   checkToken,
@@ -48,7 +51,10 @@ export async function createToken(context: Context, text: string | undefined, fl
       if (!isAlreadyExists(error)) throw error;
       throw new CommandError(`a token with id "${token.id}" already exists`, { cause: error });
     }
-    const output = flags.printJoinCommand === true ? await joinCommand(context, session, token) : tokenText(token);
+    const output =
+      flags.printJoinCommand === true
+        ? [await joinCommand(context, session, token), ...rangeFlags(context, flags)].join(' ')
+        : tokenText(token);
     context.terminal.out(output);
   });
 }
@@ -60,6 +66,20 @@ async function joinCommand(context: Context, session: Session, token: BootstrapT
   const { host, port } = new URL(server);
   const endpoint = port === '' ? `${host}:443` : host;
   return `wherry join ${endpoint} --token ${tokenText(token)} ${hashes.join(' ')}`;
+}
+
+/** A joining host assumes the default ranges, which a local cluster need not have. */
+function rangeFlags(context: Context, flags: ConnectionFlags): readonly string[] {
+  const layout = flags.server === undefined ? layoutOfKubeconfig(kubeconfigFile(context, flags)) : undefined;
+  const config = layout !== undefined && isOwnCluster(layout) ? readConfig(layout) : undefined;
+  if (config === undefined) {
+    return [];
+  }
+  const pods = `cluster-cidr=${clusterCidrFlag(config)}`;
+  return [
+    ...(config.clusterCidr === undefined ? [] : ['--kubelet-arg', pods, '--proxy-arg', pods]),
+    ...(config.serviceCidr === undefined ? [] : ['--kubelet-arg', `cluster-dns=${dnsIp(config)}`]),
+  ];
 }
 
 /** Reads cluster-info, because the kubeconfig may hold an address that only this host can reach. */

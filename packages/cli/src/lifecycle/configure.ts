@@ -6,35 +6,25 @@ import type Docker from 'dockerode';
 import { dockerAt } from '../engine/docker.ts';
 import type { EngineOutcome } from '../engine/provider.ts';
 import { hasIpv6 } from '../host/ipv6.ts';
-import { networksInUse, ownSubnets } from '../nodes/network.ts';
+import type { Surroundings } from '../nodes/taken-ranges.ts';
 import { ALL_ADDRESSES, LOOPBACK } from '../specs/addresses.ts';
 import { choosePorts, type PortRequest } from '../specs/ports.ts';
 import { changePublished } from '../specs/published-ports.ts';
 import {
   type ClusterConfig,
   checkFlags,
-  CLUSTER_CIDR as defaultPodNetwork,
-  type Ipv6Networks,
   NODES_DEFAULT,
-  REPLICAS_MAX,
+  nodeNetwork,
   type Runtime,
   type UpFlags,
-  WIDE_CLUSTER_CIDR,
 } from '../state/config.ts';
 import { changeDisabled } from '../state/disabled-addons.ts';
 import { chooseEtcd } from '../state/external-etcd.ts';
-import type { ClusterLayout } from '../state/layout.ts';
+import { parseRangeFlags } from '../state/range-flags.ts';
 import { addServerNames } from '../state/server-names.ts';
-import {
-  chooseIpv6Subnet,
-  chooseSubnet,
-  ipv6PodNetwork,
-  isSubnetFree,
-  podNetwork,
-  reserveSubnet,
-  type Subnet,
-  serverAddress,
-} from '../state/subnet.ts';
+import { chooseRanges } from './choose-ranges.ts';
+
+const NO_SURROUNDINGS: Surroundings = { inUse: [], recorded: [] };
 
 /**
  * The store keeps up to ten minutes of history, and filling 5,000 nodes with pods writes more than the default quota of
@@ -46,7 +36,7 @@ const LARGE_QUOTA = { aboveHollowNodes: 1_000, bytes: 8 * 2 ** 30 };
  * Computes the cluster's configuration from the recorded one, the flags, defaults, and the ports and addresses that are
  * free on this machine.
  * @param known `held`: names of running daemons; `hasIpv6`: whether this machine has IPv6; `isRoot`: whether addresses
- * can be added to it; `layout`: to find a Docker network that the cluster already has
+ * can be added to it; `survey`: reads which ranges others use; `hasNodes`: whether the recorded cluster has a Node
  * @param engine finds a Docker engine; called only when nodes need one
  */
 export async function configure(
@@ -59,7 +49,8 @@ export async function configure(
     readonly isFree?: PortRequest['isFree'];
     readonly hasIpv6?: boolean;
     readonly isRoot?: boolean;
-    readonly layout?: ClusterLayout;
+    survey?(docker: Docker | undefined): Promise<Surroundings>;
+    hasNodes?(): Promise<boolean>;
   },
   engine: () => Promise<EngineOutcome>,
 ): Promise<ClusterConfig> {
@@ -115,22 +106,27 @@ export async function configure(
     throw new Failure(`Cannot publish ports: no node of cluster "${name}" runs containers`);
   const bindAddress = flags.bindAddress ?? recorded?.bindAddress ?? ALL_ADDRESSES;
   const ownsAddresses = known.isRoot !== false && bindAddress !== LOOPBACK;
-  // The network outlives a lost cluster.json, and its subnets cannot change.
-  const layoutToSearch = inDocker && recorded === undefined ? known.layout : undefined;
-  const [ownIpv4, ownIpv6] = layoutToSearch ? await ownSubnets(await dockerOf(engine), layoutToSearch) : [];
-  const choose = known.isFree === undefined ? reserveSubnet : async (taken: readonly string[]) => chooseSubnet(taken);
-  const subnet = inDocker
-    ? (recorded?.subnet ?? ownIpv4 ?? (await choose(await networksOfEngine(engine))))
-    : await serverSubnet(recorded?.subnet, ownsAddresses ? counts.apiservers : 1, known.held, choose);
-  // An existing cluster keeps its pod CIDR, unless hollow nodes need the wide one, which contains it.
-  const ownPods = inDocker && recorded === undefined && subnet !== undefined ? podNetwork(subnet) : undefined;
-  const clusterCidr = hollowNodes > 0 ? WIDE_CLUSTER_CIDR : (recorded?.clusterCidr ?? ownPods);
-  const isDual = flags.ipFamily === 'dual' || (recorded?.ipv6 ?? ownIpv6) !== undefined;
+  const surroundings = (await known.survey?.(inDocker ? await dockerOf(engine) : undefined)) ?? NO_SURROUNDINGS;
+  // The network outlives a lost cluster.json.
+  const before = recorded ?? surroundings.own;
+  const isDual = flags.ipFamily === 'dual' || before?.ipv6 !== undefined;
   if (isDual && !(known.hasIpv6 ?? hasIpv6())) throw noIpv6(name);
-  const knownIpv6 = recorded?.ipv6 ?? (ownIpv6 && { subnet: ownIpv6 });
-  const ipv6 = isDual
-    ? await ipv6Networks(knownIpv6, ownPods, hollowNodes > 0, inDocker ? subnet : undefined, engine)
-    : undefined;
+  const hasServerAddresses = ownsAddresses && counts.apiservers > 1;
+  const ranges = await chooseRanges({
+    name,
+    given: parseRangeFlags(flags),
+    before,
+    taken: [...surroundings.inUse, ...surroundings.recorded, ...(flags.outerRanges ?? [])],
+    isDual,
+    isRouted: inDocker,
+    wasRouted: recorded === undefined ? before !== undefined : nodeNetwork(recorded) !== undefined,
+    needsSubnet: inDocker || hasServerAddresses,
+    holdsSubnet: surroundings.own !== undefined || (!inDocker && hasServerAddresses && known.held.has('apiserver-1')),
+    nodes: nodes + hollowNodes,
+    hollowNodes,
+    reserves: known.isFree === undefined,
+    hasNodes: async () => recorded === undefined || hadNodes || ((await known.hasNodes?.()) ?? false),
+  });
   return {
     name,
     ...counts,
@@ -139,7 +135,6 @@ export async function configure(
     nodes,
     runtime,
     ...(hollowNodes === 0 ? {} : { hollowNodes }),
-    ...(clusterCidr === undefined ? {} : { clusterCidr }),
     ...(recorded?.storeMembers === undefined ? {} : { storeMembers: recorded.storeMembers }),
     ...(storeQuotaBytes === undefined ? {} : { storeQuotaBytes }),
     ...(reason === undefined ? {} : { hollowReason: reason }),
@@ -154,8 +149,7 @@ export async function configure(
     ...(bindAddress === ALL_ADDRESSES ? {} : { bindAddress }),
     ...(tlsSans.length === 0 ? {} : { tlsSans }),
     ports,
-    ...(subnet === undefined ? {} : { subnet }),
-    ...(ipv6 === undefined ? {} : { ipv6 }),
+    ...ranges,
   };
 }
 
@@ -163,24 +157,6 @@ const noIpv6 = (name: string): Failure =>
   new Failure(
     `Cannot start the dual-stack cluster "${name}": this machine has no IPv6. Use --ip-family ipv4, or switch it on ("sysctl -w net.ipv6.conf.all.disable_ipv6=0")`,
   );
-
-/** @param nodes the IPv4 subnet of the virtual nodes; undefined if there are none */
-async function ipv6Networks(
-  recorded: Partial<Ipv6Networks> | undefined,
-  ownPods: string | undefined,
-  hasManyNodes: boolean,
-  nodes: Subnet | undefined,
-  engine: () => Promise<EngineOutcome>,
-): Promise<Ipv6Networks> {
-  const clusterCidr = recorded?.clusterCidr ?? ipv6PodNetwork(ownPods ?? defaultPodNetwork);
-  const subnet =
-    recorded?.subnet ?? (nodes === undefined ? undefined : chooseIpv6Subnet(await networksOfEngine(engine), nodes));
-  return {
-    // Each node takes a /64. The /48 has room for 65,536 of them, and contains the /56.
-    clusterCidr: hasManyNodes ? clusterCidr.replace(/\/56$/, '/48') : clusterCidr,
-    ...(subnet === undefined ? {} : { subnet }),
-  };
-}
 
 async function chooseRuntime(
   name: string,
@@ -205,25 +181,4 @@ async function dockerOf(engine: () => Promise<EngineOutcome>): Promise<Docker> {
   const outcome = await engine();
   if (outcome.kind !== 'ready') throw new Failure(`Cannot run nodes on Docker: ${outcome.reason}`);
   return dockerAt(outcome.engine.host);
-}
-
-const networksOfEngine = async (engine: () => Promise<EngineOutcome>): Promise<readonly string[]> =>
-  networksInUse(await dockerOf(engine));
-
-/**
- * The subnet for multiple API servers in a cluster without a Docker network. Nothing reserves it while the cluster is
- * down, so the recorded one may be in use by now.
- */
-async function serverSubnet(
-  recorded: Subnet | undefined,
-  apiservers: number,
-  held: ReadonlySet<string>,
-  choose: (taken: readonly string[]) => Promise<Subnet>,
-): Promise<Subnet | undefined> {
-  if (apiservers === 1 || (recorded !== undefined && held.has('apiserver-1'))) return recorded;
-  const taken = await networksInUse(undefined);
-  if (recorded === undefined) return choose(taken);
-  const own = Array.from({ length: REPLICAS_MAX }, (_, index) => `${serverAddress(recorded, index)}/32`);
-  const others = taken.filter((cidr) => !own.includes(cidr));
-  return isSubnetFree(recorded, others) ? recorded : choose(others);
 }

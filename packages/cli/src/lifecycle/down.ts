@@ -10,10 +10,11 @@ import { restartEngine } from '../engine/crash.ts';
 import { dockerAt, engineVersion } from '../engine/docker.ts';
 import { dockerHost } from '../engine/provider.ts';
 import { removeCgroup } from '../host/limit-cgroup.ts';
+import { isSameFolder } from '../host/same-folder.ts';
 import { removeControlGroups } from '../nodes/cgroups.ts';
 import { endContainers } from '../nodes/containerd.ts';
 import { removeContainersAndNetwork, stopContainers } from '../nodes/containers.ts';
-import { ownsNetwork } from '../nodes/network.ts';
+import { ownerOfName } from '../nodes/network.ts';
 import { runNft } from '../nodes/nft.ts';
 import type { ClusterConfig } from '../state/config.ts';
 import { readFaults, removeFaultRecords } from '../state/fault-records.ts';
@@ -112,7 +113,9 @@ async function stopOrRemoveContainers(
     return;
   }
   const docker = dockerAt(host);
-  if (!(await ownsNetwork(docker, layout))) return;
+  const owner = await ownerOfName(docker, layout.name);
+  // Pods and cgroups may be left when the network and the nodes have been pruned.
+  if (owner === undefined ? !needsEngine : !isSameFolder(owner || undefined, layout.folder)) return;
   await progress.step(
     'stopping containers',
     async () => {

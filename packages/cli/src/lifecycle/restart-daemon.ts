@@ -1,13 +1,15 @@
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
+import { hasLostNode } from '../daemons/lost-node.ts';
 import { findDaemon } from '../daemons/records.ts';
 import { desiredDaemon, type RestartHistory, specProgram, startDaemon } from '../daemons/start.ts';
+import { stopDaemon } from '../daemons/stop.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 
 /**
- * Starts a stopped daemon.
+ * Starts a stopped daemon, or one that has lost its node.
  * @returns false if it is already running
  * @throws Failure if its node's anchor is not running, or the Docker engine does not respond
  */
@@ -18,8 +20,10 @@ export async function restartDaemon(
   history?: RestartHistory,
 ): Promise<boolean> {
   const found = findDaemon(layout, spec.name);
-  if (found !== undefined && found.state !== 'gone') return false;
+  const isStranded = found !== undefined && hasLostNode(found);
+  if (found !== undefined && found.state !== 'gone' && !isStranded) return false;
   const namespace = spec.namespace === undefined ? undefined : await findAnchorPid(context, layout, spec.namespace);
+  if (isStranded) await stopDaemon(context, found);
   const program = await specProgram(context, spec);
   await startDaemon(context, layout, await desiredDaemon(context, spec, program, namespace), history);
   return true;

@@ -1,5 +1,6 @@
 import { allSettledOrThrow } from '@wherry/daemon';
 import type { Context } from '../context/context.ts';
+import { hasLostNode } from '../daemons/lost-node.ts';
 import { type DaemonAction, planDaemons } from '../daemons/plan.ts';
 import { findDaemon, isBackingOff, observeDaemons } from '../daemons/records.ts';
 import { desiredDaemon, specProgram, startDaemon } from '../daemons/start.ts';
@@ -28,7 +29,7 @@ export async function startDaemons(
   );
   const names = new Set(specs.map((spec) => spec.name));
   const observed = observeDaemons(layout).filter((daemon) => names.has(daemon.record.spec.name));
-  const actions = planDaemons(desired, observed);
+  const actions = planDaemons(desired, observed, observed.filter(hasLostNode));
   // Stop all before starting any, because a new daemon may need a freed port: the balancer takes over the API server's.
   const replaced = actions.filter((action) => action.kind === 'replace');
   for (const group of inStoppingOrder(replaced.map(({ running }) => running)))

@@ -24,10 +24,9 @@ export async function startNodes(
   undo: Undo,
 ): Promise<AnchorPids> {
   const prepareNetwork = async (): Promise<void> => {
-    const networks = nodeNetworks(config);
-    const created = await ensureNetwork(context, docker, layout, networks, config.bindAddress !== LOOPBACK);
+    const created = await ensureNetwork(context, docker, layout, config, config.bindAddress !== LOOPBACK);
     if (created) undo.add('containers, network and cgroups', () => removeNodes(context, docker, layout));
-    if (networks.length > 1) await claimIpv6Gateway(docker, layout.name);
+    if (nodeNetworks(config).length > 1) await claimIpv6Gateway(docker, layout.name);
   };
   const prepareImage = async (): Promise<void> => {
     await ensureImages(docker, [sandboxImage(architectureOf((await docker.version()).Arch))]);

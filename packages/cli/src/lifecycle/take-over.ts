@@ -12,7 +12,7 @@ import type { FindEngine } from '../engine/provider.ts';
 import { portsIn } from '../host/port-reservations.ts';
 import { shellWord } from '../host/shell-quote.ts';
 import { unlessCode } from '../host/unless-code.ts';
-import { networksInUse } from '../nodes/network.ts';
+import { readSurroundings, takenCidrs } from '../nodes/taken-ranges.ts';
 import { chooseApiserverPort, choosePorts } from '../specs/ports.ts';
 import { type ClusterConfig, nodeNetwork, type UpFlags } from '../state/config.ts';
 import { readCheckedConfig } from '../state/config-schema.ts';
@@ -142,12 +142,13 @@ const apiPort = (layout: ClusterLayout): number | undefined => unlessCode(['EACC
  * @returns the API's port
  */
 async function replacePorts(
-  { random }: Context,
+  context: Context,
   layout: ClusterLayout,
   original: ClusterLayout,
   config: ClusterConfig | undefined,
   wanted: number | undefined,
 ): Promise<number> {
+  const { random } = context;
   const taken = portsIn([config?.ports, apiPort(layout), apiPort(original)]);
   let port = wanted ?? (await chooseApiserverPort(false, random));
   while (wanted === undefined && taken.includes(port)) port = await chooseApiserverPort(false, random);
@@ -171,7 +172,9 @@ async function replacePorts(
     random,
   });
   const serverSubnet = nodeNetwork(config) === undefined ? config.subnet : undefined;
-  const subnet = serverSubnet && (await reserveSubnet([serverSubnet.cidr, ...(await networksInUse(undefined))]));
+  const subnet =
+    serverSubnet &&
+    (await reserveSubnet([serverSubnet.cidr, ...takenCidrs(await readSurroundings(context, layout, undefined))]));
   await writeConfig(layout, { ...config, name: layout.name, ports, ...(subnet && { subnet }) });
   return port;
 }

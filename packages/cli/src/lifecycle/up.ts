@@ -11,6 +11,7 @@ import { Failure } from '@wherry/kubectl/failure';
 import { readIfExists } from '@wherry/pki';
 import { auditPolicy, hintFor, hollowNodeNames, replacedValues } from '@wherry/presets';
 import { deleteIfExists, ensureHollowRbac, ensureMetricsApi } from '@wherry/presets/addons';
+import type Docker from 'dockerode';
 import { ensureAddons } from '../addons/addons.ts';
 import type { ClusterInfo } from '../addons/cluster-info.ts';
 import { ensureAddon, readAddon } from '../addons/manifests.ts';
@@ -18,6 +19,7 @@ import { publishScrapeTargets } from '../addons/scrape-targets.ts';
 import { ensureVerticalPodAutoscaler, removeAutoscalerWebhook } from '../addons/vertical-pod-autoscaler.ts';
 import { describeCheck } from '../checks/check.ts';
 import { checkApiReachable, preflight } from '../checks/preflight.ts';
+import { checkRanges, rangesOf } from '../checks/range-clashes.ts';
 import type { Context } from '../context/context.ts';
 import { tryFlags } from '../daemons/check-flags.ts';
 import { configPaths } from '../daemons/config-files.ts';
@@ -30,6 +32,7 @@ import { specProgram } from '../daemons/start.ts';
 import { killOrphans } from '../daemons/stop.ts';
 import { dockerAt } from '../engine/docker.ts';
 import { engineFinder, type FindEngine } from '../engine/provider.ts';
+import { readSurroundings, type Surroundings } from '../nodes/taken-ranges.ts';
 import { findOfficialPrograms } from '../official/find-programs.ts';
 import { checkOfficialFlags } from '../official/refusals.ts';
 import { apiAddresses, LOOPBACK, publicAddress } from '../specs/addresses.ts';
@@ -38,7 +41,7 @@ import { readHostInfo } from '../specs/host-info.ts';
 import { manifestsFolder } from '../specs/node-specs.ts';
 import { isFree, portInUse } from '../specs/ports.ts';
 import { daemonSpecs, isServer } from '../specs/specs.ts';
-import { type ClusterConfig, nodeNames, nodeNetwork, nodeNetworks, type UpFlags } from '../state/config.ts';
+import { type ClusterConfig, dnsIp, nodeNames, nodeNetwork, nodeNetworks, type UpFlags } from '../state/config.ts';
 import { readCheckedConfig } from '../state/config-schema.ts';
 import { checkNodeControllers, runsController } from '../state/controllers.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
@@ -48,6 +51,7 @@ import { changedKinds, expandShorthands } from '../state/extra-flags.ts';
 import { hasClusterData, hasRecord, isStoreEmpty, namesIn, readRemains } from '../state/folder-contents.ts';
 import { removeVersioned } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
+import type { TakenRange } from '../state/ranges.ts';
 import { writeConfig } from '../state/stored-config.ts';
 import { configure } from './configure.ts';
 import { checkContainerdFolder, prepareContainerd, writeContainerdFiles } from './containerd.ts';
@@ -140,7 +144,14 @@ class Startup {
     const flags = expandShorthands(remains === undefined ? given : flagsFromRemains(this.#layout, remains, given));
     const running = observeDaemons(this.#layout).filter(({ state }) => state !== 'gone');
     const held = new Set(running.map(({ record }) => record.spec.name));
-    const known = { held, random: this.#context.random, isRoot: this.#context.userId === 0, layout: this.#layout };
+    let inUse: readonly TakenRange[] = [];
+    const survey = async (docker: Docker | undefined): Promise<Surroundings> => {
+      const surroundings = await readSurroundings(this.#context, this.#layout, docker, recorded?.subnet);
+      inUse = [...surroundings.inUse, ...(flags.outerRanges ?? [])];
+      return surroundings;
+    };
+    const hasNodes = () => this.#hasNodes(recorded);
+    const known = { held, random: this.#context.random, isRoot: this.#context.userId === 0, survey, hasNodes };
     checkOfficialFlags(flags, recorded);
     for (const warning of replacedValues(given)) this.#progress.note(warning);
     const configured = await configure(this.#layout.name, flags, recorded, known, this.#findEngine);
@@ -156,6 +167,8 @@ class Startup {
     if (recorded === undefined) checkNodeControllers(config);
     if (config.runtime === 'containerd' && config.nodes > 0) checkContainerdFolder(this.#layout, config);
     preflight(this.#context, config, this.#progress);
+    const clash = nodeNetwork(config) && checkRanges(config, rangesOf(config), inUse);
+    if (clash !== undefined) this.#progress.note(`${clash.name}: ${describeCheck(clash)}`);
     await checkPorts(this.#layout, config);
     await ensureNodePrograms(this.#context, config, flags, install);
     const changed = await this.#tryExtraFlags(config, flags);
@@ -206,6 +219,19 @@ class Startup {
         throw new Failure(`Cannot give flags to a ${kind}: cluster "${config.name}" has none`);
     }
     return specs.filter(({ kind }) => kinds.includes(kind));
+  }
+
+  /** Hosts may have joined a cluster that has no nodes of its own, and only its API can tell. */
+  async #hasNodes(recorded: ClusterConfig | undefined): Promise<boolean> {
+    if (recorded?.hollowNodes !== undefined) {
+      return true;
+    }
+    const { signal } = this.#context;
+    await new Startup(this.#context, this.#layout, this.#progress, this.#undo, this.#findEngine).run({});
+    const { items } = await withAdminClient(this.#layout, (client) =>
+      client.list(resources.nodes, { limit: 1, signal }),
+    );
+    return items.length > 0;
   }
 
   /** Only these can have a file of the user's. */
@@ -376,7 +402,7 @@ class Startup {
     const notes = isNewCluster ? [] : await moveVolumes(client, this.#layout, config, signal);
     for (const note of notes) this.#progress.note(note);
     const info = await this.#clusterInfo(config);
-    await ensureAddons({ ...context, isNewCluster }, client, info, config.disabled);
+    await ensureAddons({ ...context, isNewCluster, dnsIp: dnsIp(config) }, client, info, config.disabled);
     if (config.official?.apiserver !== undefined) await ensureAddon(context, client, 'official-apiserver');
     else if (!isNewCluster)
       await deleteIfExists(client, resources.clusterrolebindings, 'wherry:controllers-on-kube-apiserver', signal);

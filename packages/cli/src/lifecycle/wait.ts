@@ -6,6 +6,7 @@ import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { requestHealth } from '../daemons/health.ts';
 import { lastLogMessage } from '../daemons/logs.ts';
+import { hasLostNode, LOST_NODE } from '../daemons/lost-node.ts';
 import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import {
   type Attempt,
@@ -177,13 +178,15 @@ export async function waitForHealth(
 /** Why a daemon is unhealthy, from its /healthz or its log; undefined if it is healthy. */
 export async function diagnoseDaemon(
   layout: ClusterLayout,
-  { record, state }: ObservedDaemon,
+  daemon: ObservedDaemon,
   signal?: AbortSignal,
 ): Promise<DaemonProblem | undefined> {
+  const { record, state } = daemon;
   const { name, probe } = record.spec;
   if (state === 'gone' && record.killedBy !== undefined) return { name, problem: `killed by ${record.killedBy}` };
   if (state === 'gone') return { name, problem: `ended: ${await lastLogMessage(layout, name)}` };
   if (state === 'paused') return { name, problem: 'paused' };
+  if (hasLostNode(daemon)) return { name, problem: LOST_NODE };
   const response = await requestHealth(probe, signal);
   if (response?.status === 200) return undefined;
   if (response === undefined) return { name, problem: `does not answer: ${await lastLogMessage(layout, name)}` };

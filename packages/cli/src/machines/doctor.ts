@@ -3,12 +3,14 @@ import type { ApiClient } from '@wherry/client';
 import { describeError } from '@wherry/kubectl/failure';
 import { type Check, fail, ok, skip, warn } from '../checks/check.ts';
 import { checkKernel, checkMachinesInotify } from '../checks/machine-checks.ts';
+import { checkRanges } from '../checks/range-clashes.ts';
 import { hostPorts } from '../container/record.ts';
 import { waitLimitMs } from '../context/wait-limit.ts';
 import { probeEngine } from '../engine/docker.ts';
 import { describeEndpoint } from '../engine/endpoint.ts';
 import { productOf } from '../engine/products.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
+import { readOuterRanges } from '../nodes/taken-ranges.ts';
 import {
   type Cures,
   checkNodes,
@@ -43,12 +45,14 @@ export async function checkMachines(cluster: MachineCluster): Promise<readonly C
   const machines = await Promise.all(cluster.machines.map((machine) => observeMachine(cluster, machine)));
   const isUp = machines.some(({ state }) => state === 'running' || state === 'paused');
   const running = machines.find(({ state, problem }) => state === 'running' && problem === undefined);
+  const clash = checkRanges(layout, [{ cidr: record.subnet.cidr, whose: "nodes'" }], await readOuterRanges(context));
   const host = [
     ok('engine', `${productOf(info)} ${info.ServerVersion} at ${place}`),
     checkKernel(info.KernelVersion),
     ok('cgroups', `v${info.CgroupVersion}`),
     ...(running === undefined ? [] : [await checkInotifyOn(cluster.machine(running.name))]),
     await checkPorts(layout, hostPorts(record), isUp),
+    ...(clash === undefined ? [] : [clash]),
   ];
   if (!isUp) return [...host, warn('cluster', `"${layout.name}" is down`, `${cluster.quote('up')} resumes it`)];
   const faults = await checkFaults(context, layout);

@@ -19,7 +19,7 @@ const CONTROL_PLANES_MAX = 5;
 
 const ownFlags = new Set([
   ...['kubeadm', 'controlPlanes', 'nodes', 'bare', 'addons', 'upgradable', 'cni', 'official', 'officialDir'],
-  ...['port', 'publish', 'yes'],
+  ...['port', 'publish', 'subnet', 'yes'],
 ]);
 
 const COUNT_ADVICE = 'each of --control-planes has etcd, an API server, a scheduler and a controller-manager';

@@ -3,25 +3,30 @@ import { counted, withoutUndefined } from '@wherry/formats';
 import { Progress, table } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { commandFor, hintFor } from '@wherry/presets';
+import type Docker from 'dockerode';
 import { shippedPath, typedCommand } from '../bundles/invocation.ts';
 import { describeCheck } from '../checks/check.ts';
 import { hostPorts } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { connectEngine } from '../engine/docker.ts';
+import { warnOfLostVolumes } from '../lifecycle/lost-volumes.ts';
 import { kubectlCommand, objectCommand } from '../lifecycle/next-commands.ts';
 import { recordLocation } from '../lifecycle/record-location.ts';
 import { shareKubeconfig } from '../lifecycle/sudo-user.ts';
 import { nodeColumns, nodeRow } from '../lifecycle/up-summary.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
-import { networksInUse } from '../nodes/network.ts';
+import { readSurroundings, takenCidrs } from '../nodes/taken-ranges.ts';
 import { warnOfFaults } from '../operations/active-faults.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import { chooseApiserverPort, isFree, portInUse } from '../specs/ports.ts';
+import { CLUSTER_CIDR } from '../state/config.ts';
 import { hasAnyRecord, holdsCluster } from '../state/folder-contents.ts';
 import { isForeignFolder } from '../state/foreign-folder.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { withLockInTurn } from '../state/lock.ts';
-import { reserveSubnet } from '../state/subnet.ts';
+import { parseRangeFlags } from '../state/range-flags.ts';
+import { SERVICE_CIDR } from '../state/ranges.ts';
+import { reserveSubnet, type Subnet, subnetAt } from '../state/subnet.ts';
 import { applyAddons, describeAbsentAddons, readWorkloads } from './addons.ts';
 import { createMachine, ensureBalancer, ensureMachineNetwork, hasMachineData, machinesPrefix } from './containers.ts';
 import { checkInotifyOn } from './doctor.ts';
@@ -121,7 +126,9 @@ async function nextRecord(
   const engine = await machineEngine(context, before?.engine, flags.yes, progress);
   const docker = connectEngine(engine);
   const prefix = before?.prefix ?? machinesPrefix(layout);
-  if (before === undefined && (await hasMachineData(docker, prefix))) {
+  const hasData = await hasMachineData(docker, prefix);
+  if (!hasData) warnOfLostVolumes(context, layout);
+  if (before === undefined && hasData) {
     throw new Failure(
       `The engine still has the machines of an earlier cluster "${layout.name}", whose folder is gone: put that back, or remove them with ${hintFor(layout, 'down --delete')}`,
     );
@@ -138,9 +145,34 @@ async function nextRecord(
     engine: { host: engine.host, ...withoutUndefined({ context: engine.context }) },
     prefix,
     image: keepsImage ? before.image : await ensureMachineImage(context, engine, options, progress),
-    subnet: before?.subnet ?? (await reserveSubnet(await networksInUse(docker))),
+    subnet: await machinesSubnet(context, layout, docker, flags, before),
     port: flags.port ?? before?.port ?? (await chooseApiserverPort(layout.name === 'default', context.random)),
   };
+}
+
+async function machinesSubnet(
+  context: Context,
+  layout: ClusterLayout,
+  docker: Docker,
+  flags: MachineFlags,
+  before: MachinesRecord | undefined,
+): Promise<Subnet> {
+  // The ranges of pods and Services on machines are fixed, and the subnet must overlap neither.
+  const { subnet } = parseRangeFlags({ ...flags, podNetworkCidr: CLUSTER_CIDR, serviceCidr: SERVICE_CIDR });
+  if (subnet.IPv6 !== undefined) {
+    throw new Failure(`Cannot use --subnet ${subnet.IPv6} with --kubeadm: machines have only IPv4`);
+  }
+  if (before === undefined) {
+    return subnet.IPv4 === undefined
+      ? reserveSubnet(takenCidrs(await readSurroundings(context, layout, docker)))
+      : subnetAt(subnet.IPv4);
+  }
+  if (subnet.IPv4 !== undefined && subnet.IPv4 !== before.subnet.cidr) {
+    throw new Failure(
+      `Cannot change --subnet, which is ${before.subnet.cidr}: use another --name, or start over with ${hintFor(layout, 'down --delete')}`,
+    );
+  }
+  return before.subnet;
 }
 
 async function checkPorts({ record, balancer }: MachineCluster, before: MachinesRecord | undefined): Promise<void> {

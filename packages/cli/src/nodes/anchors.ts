@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequest, SANDBOX_IMAGE_REFERENCE } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import type Docker from 'dockerode';
 import { unlessMissing } from '../engine/docker.ts';
 import { unlessCode } from '../host/unless-code.ts';
@@ -21,9 +22,19 @@ export async function ensureAnchor(
   addresses: readonly string[],
 ): Promise<number> {
   const container = docker.getContainer(anchorName(layout.name, node));
-  const found = await unlessMissing(container.inspect());
-  if (found?.State.Running === true) return checkedPid(found);
-  if (found === undefined) await create(docker, layout, node, addresses);
+  const name = networkName(layout.name);
+  const [found, network] = await Promise.all([
+    unlessMissing(container.inspect()),
+    unlessMissing(docker.getNetwork(name).inspect()),
+  ]);
+  if (network === undefined) {
+    throw new Failure(`The Docker network "${name}" was removed: ${hintFor(layout, 'up')} creates it again`);
+  }
+  // It may have been disconnected, or belong to a network that was pruned. It holds no data.
+  const isAttached = found?.NetworkSettings.Networks[name]?.NetworkID === network.Id;
+  if (isAttached && found?.State.Running === true) return checkedPid(found);
+  if (found !== undefined && !isAttached) await container.remove({ force: true });
+  if (!isAttached) await create(docker, layout, node, addresses);
   await container.start();
   return checkedPid(await container.inspect());
 }

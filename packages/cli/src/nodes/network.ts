@@ -1,6 +1,4 @@
-import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
-import { networkInterfaces } from 'node:os';
 import { findSystemProgram } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
@@ -8,14 +6,17 @@ import type { Context } from '../context/context.ts';
 import { unlessMissing } from '../engine/docker.ts';
 import { runProgram } from '../host/run-program.ts';
 import { isSameFolder } from '../host/same-folder.ts';
+import { type ClusterConfig, clusterCidrFlag, nodeNetworks, serviceCidrFlag } from '../state/config.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-import type { Subnet } from '../state/subnet.ts';
 
 export const CLUSTER_LABEL = 'io.wherry.cluster';
 export const NODE_LABEL = 'io.wherry.node';
 export const ROLE_LABEL = 'io.wherry.role';
 /** The cluster's folder. It tells apart two users' clusters of the same name on one engine. */
 export const HOME_LABEL = 'io.wherry.home';
+/** The ranges of a network's cluster: for the clusters of other homes to avoid, and for one whose cluster.json is lost. */
+export const PODS_LABEL = 'io.wherry.pods';
+export const SERVICES_LABEL = 'io.wherry.services';
 
 const MTU_OPTION = 'com.docker.network.driver.mtu';
 const ETHERNET_MTU = 1500;
@@ -24,40 +25,12 @@ const GATEWAY_MODE = 'com.docker.network.bridge.gateway_mode';
 
 export const networkName = (cluster: string): string => `wherry-${cluster}`;
 
-/**
- * The CIDRs of this machine's interfaces and IPv4 routes.
- * @param docker if given, its networks are included too
- */
-export async function networksInUse(docker: Docker | undefined): Promise<readonly string[]> {
-  const own = Object.values(networkInterfaces()).flatMap((addresses) =>
-    (addresses ?? []).map((address) => address.cidr ?? ''),
-  );
-  const networks = (await docker?.listNetworks()) ?? [];
-  const engine = networks.flatMap((network) => (network.IPAM?.Config ?? []).map((config) => config.Subnet ?? ''));
-  const table = process.platform === 'linux' ? readFileSync('/proc/net/route', 'utf8') : '';
-  return [...own, ...engine, ...routes(table)];
-}
-
-/** @param table the contents of /proc/net/route: hexadecimal, in host byte order (assumed little-endian) */
-export function routes(table: string): readonly string[] {
-  return table
-    .trim()
-    .split('\n')
-    .slice(1)
-    .map((line) => {
-      const [, destination = '', , , , , , mask = ''] = line.split(/\s+/);
-      const bytes = Buffer.from(destination, 'hex').reverse();
-      const bits = [...Buffer.from(mask, 'hex')].reduce(
-        (sum, byte) => sum + byte.toString(2).replaceAll('0', '').length,
-        0,
-      );
-      return `${[...bytes].join('.')}/${bits}`;
-    });
-}
+/** The name of a network's device on the host. */
+export const bridgeOf = ({ Id, Options }: Docker.NetworkInspectInfo): string =>
+  Options?.['com.docker.network.bridge.name'] ?? `br-${Id.slice(0, 12)}`;
 
 /**
  * Creates the cluster's Docker network if it is missing.
- * @param subnets one, or one per IP family
  * @param isPublic whether other machines with a route to it may reach it
  * @returns whether it was created
  * @throws Failure if a network of that name belongs to something else
@@ -66,17 +39,17 @@ export async function ensureNetwork(
   context: Context,
   docker: Docker,
   layout: ClusterLayout,
-  subnets: readonly Subnet[],
+  config: ClusterConfig,
   isPublic: boolean,
 ): Promise<boolean> {
   const name = networkName(layout.name);
-  const found = await unlessMissing(docker.getNetwork(name).inspect());
-  if (found !== undefined) {
-    const owner = found.Labels?.[HOME_LABEL];
-    if (isSameFolder(owner, layout.folder)) return false;
-    const other = owner === undefined ? 'something else' : `the cluster in ${owner}`;
+  const subnets = nodeNetworks(config);
+  const owner = await ownerOfName(docker, layout.name);
+  if (owner !== undefined && !isSameFolder(owner || undefined, layout.folder)) {
+    const other = owner === '' ? 'something else' : `the cluster in ${owner}`;
     throw new Failure(`Docker network "${name}" belongs to ${other}: choose another --name`);
   }
+  if ((await unlessMissing(docker.getNetwork(name).inspect())) !== undefined) return false;
   const routed = isPublic && Number.parseInt((await docker.version()).Version, 10) >= 28;
   await docker
     .createNetwork({
@@ -87,7 +60,12 @@ export async function ensureNetwork(
         Driver: 'default',
         Config: subnets.map(({ cidr, gateway }) => ({ Subnet: cidr, Gateway: gateway })),
       },
-      Labels: { [CLUSTER_LABEL]: layout.name, [HOME_LABEL]: layout.folder },
+      Labels: {
+        [CLUSTER_LABEL]: layout.name,
+        [HOME_LABEL]: layout.folder,
+        [PODS_LABEL]: clusterCidrFlag(config),
+        [SERVICES_LABEL]: serviceCidrFlag(config),
+      },
       Options: {
         ...(await mtuOption(context, docker)),
         // In any other mode, Docker 28 and later drop packets that other machines route to the bridge.
@@ -132,28 +110,27 @@ async function uplinkMtu(context: Context): Promise<number> {
   }
 }
 
-/** The subnets of the cluster's network, IPv4 first; none if it has no network. */
-export async function ownSubnets(docker: Docker, layout: ClusterLayout): Promise<readonly Subnet[]> {
-  const found = await unlessMissing(docker.getNetwork(networkName(layout.name)).inspect());
-  const configs = isSameFolder(found?.Labels?.[HOME_LABEL], layout.folder) ? (found?.IPAM?.Config ?? []) : [];
-  return configs
-    .map(({ Subnet: cidr = '', Gateway: gateway = '' }) => ({ cidr, gateway }))
-    .sort((a, b) => Number(a.cidr.includes(':')) - Number(b.cidr.includes(':')));
-}
-
 /**
  * Disables duplicate address detection on the bridge, which would delay binding its IPv6 address by two seconds. Call
  * it before the first container joins the network.
  */
 export async function claimIpv6Gateway(docker: Docker, cluster: string): Promise<void> {
-  const { Id: id } = await docker.getNetwork(networkName(cluster)).inspect();
+  const bridge = bridgeOf(await docker.getNetwork(networkName(cluster)).inspect());
   for (const setting of ['dad_transmits', 'router_solicitation_delay']) {
-    await writeFile(`/proc/sys/net/ipv6/conf/br-${id.slice(0, 12)}/${setting}`, '0');
+    await writeFile(`/proc/sys/net/ipv6/conf/${bridge}/${setting}`, '0');
   }
 }
 
-/** Whether the network exists and belongs to this cluster, not to one of the same name in another folder. */
-export async function ownsNetwork(docker: Docker, layout: ClusterLayout): Promise<boolean> {
-  const found = await unlessMissing(docker.getNetwork(networkName(layout.name)).inspect());
-  return isSameFolder(found?.Labels?.[HOME_LABEL], layout.folder);
+/**
+ * The folder of the cluster whose network or nodes have this name on the engine. `docker network prune` leaves the nodes.
+ * @returns undefined if there are neither, and '' if the network is no cluster's
+ */
+export async function ownerOfName(docker: Docker, cluster: string): Promise<string | undefined> {
+  const network = await unlessMissing(docker.getNetwork(networkName(cluster)).inspect());
+  if (network !== undefined) {
+    return network.Labels?.[HOME_LABEL] ?? '';
+  }
+  const label = [`${CLUSTER_LABEL}=${cluster}`, `${ROLE_LABEL}=anchor`];
+  const [anchor] = await docker.listContainers({ all: true, filters: { label } });
+  return anchor?.Labels[HOME_LABEL];
 }

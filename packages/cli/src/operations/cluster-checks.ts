@@ -11,7 +11,7 @@ import { isStandby } from '../daemons/health.ts';
 import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { findUnreadableSecret, missingKeyCure } from '../lifecycle/unreadable-secrets.ts';
 import { diagnoseDaemon, isStoreAlarm, notReadyReason, withAdminClient } from '../lifecycle/wait.ts';
-import { CLUSTER_DOMAIN, SERVICE_IP } from '../state/config.ts';
+import { CLUSTER_DOMAIN, serviceIp } from '../state/config.ts';
 import { encryptionConfigInForce } from '../state/encryption-config.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
@@ -54,10 +54,11 @@ export async function checkCluster(
   const known = allDaemons(context, layout);
   const daemons = await checkDaemons(context, layout, known);
   const expired = certificates.find(({ verdict }) => verdict === 'fail');
-  const disabled = readConfig(layout)?.disabled ?? [];
+  const config = readConfig(layout);
+  const disabled = config?.disabled ?? [];
   const addons = disabled.length === 0 ? [] : [skip('add-ons', `disabled: ${disabled.join(', ')}`)];
   // Whether the user has a DNS server is not ours to check.
-  const target = disabled.includes('dns') ? SERVICE_IP : SERVICE;
+  const target = disabled.includes('dns') ? serviceIp(config ?? {}) : SERVICE;
   const dnsLogs = target === SERVICE ? ` and ${hintFor(layout, 'daemon logs dns')}` : '';
   const cures: Cures = {
     cluster: layout,

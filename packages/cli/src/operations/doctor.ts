@@ -5,6 +5,7 @@ import * as checks from '../checks/machine-checks.ts';
 import * as facts from '../checks/machine-facts.ts';
 import { checkPodNetwork } from '../checks/pod-network.ts';
 import { checkApiReachable } from '../checks/preflight.ts';
+import { checkRanges, rangesOf } from '../checks/range-clashes.ts';
 import { accepts } from '../container/tunnel.ts';
 import { printWrapped } from '../context/columns.ts';
 import type { Context } from '../context/context.ts';
@@ -16,6 +17,7 @@ import { readHostFacts } from '../engine/host-facts.ts';
 import { productOf } from '../engine/products.ts';
 import { pinnedNodeVersion } from '../host/pinned-node.ts';
 import { anchorPid } from '../nodes/anchors.ts';
+import { readSurroundings } from '../nodes/taken-ranges.ts';
 import { readJoined } from '../specs/joined-node.ts';
 import { isFree } from '../specs/ports.ts';
 import { type ClusterConfig, defaultPorts, nodeNames, nodeNetwork } from '../state/config.ts';
@@ -26,6 +28,7 @@ import { readConfig, requireConfig } from '../state/stored-config.ts';
 import { faultCure, faultLines } from './active-faults.ts';
 import { allDaemons } from './all-daemons.ts';
 import { checkCertificates, checkCluster, checkDaemons } from './cluster-checks.ts';
+import { silentNodes } from './outages.ts';
 
 export const FAILED = 2;
 const marks = { ok: '✓', warn: '!', fail: '✗', skip: '-' } as const;
@@ -59,13 +62,16 @@ async function runChecks(context: Context, layout: ClusterLayout): Promise<reado
   const hasRealNodes = config !== undefined && nodeNetwork(config) !== undefined;
   const endpoint = findEndpoint(context);
   const { host, info, decision, check: engine } = await examineEngine(context, layout, endpoint, hasRealNodes);
-  const isRunning = config !== undefined && allDaemons(context, layout).length > 0;
+  const daemons = config === undefined ? [] : allDaemons(context, layout);
+  const isRunning = daemons.length > 0;
   const isOnHost = host.platform === 'linux' && decision.kind !== 'container';
   const running = isRunning && hasRealNodes && info !== undefined ? { config, host: endpoint.host } : undefined;
   const node = isOnHost && running !== undefined ? await firstNode(running.config, running.host) : undefined;
   // Without a cluster of `up`, this host itself may be a node.
   const enter = node === undefined ? [] : ['nsenter', `--net=/proc/${node.anchor}/ns/net`, '--'];
-  const network = isOnHost ? await checkPodNetwork(context, enter) : undefined;
+  // A node without a kubelet may have no routes, which is not the network's fault.
+  const isWhole = silentNodes(daemons).length === 0;
+  const network = isOnHost && isWhole ? await checkPodNetwork(context, enter) : undefined;
   const nodeChecks = isOnHost
     ? [
         checks.checkKernel(host.kernel),
@@ -73,6 +79,7 @@ async function runChecks(context: Context, layout: ClusterLayout): Promise<reado
         checks.checkCgroups(facts.readCgroups()),
         checks.checkInotify(facts.probeInotify()),
         await checkFirewall(context, node),
+        ...(hasRealNodes && info !== undefined ? await checkAddresses(context, layout, config, endpoint.host) : []),
         ...(network === undefined ? [] : [network]),
         checks.checkResolver(facts.readResolver()),
       ]
@@ -90,6 +97,18 @@ async function runChecks(context: Context, layout: ClusterLayout): Promise<reado
   }
   if (config === undefined) return [...machine, skip('cluster', `there is no cluster "${layout.name}"`)];
   return [...machine, clusterIsDown(layout)];
+}
+
+/** A cluster whose ranges are its own has no such line. */
+async function checkAddresses(
+  context: Context,
+  layout: ClusterLayout,
+  config: ClusterConfig,
+  engineHost: string,
+): Promise<readonly Check[]> {
+  const { inUse } = await readSurroundings(context, layout, dockerAt(engineHost), config.subnet);
+  const check = checkRanges(layout, rangesOf(config), inUse);
+  return check === undefined ? [] : [check];
 }
 
 /** A cluster without faults has no such line. */

@@ -1,8 +1,9 @@
 // What the states of the daemons already tell, so that `doctor` does not wait for an answer that cannot come.
+import { hasLostNode } from '../daemons/lost-node.ts';
 import type { ObservedDaemon } from '../daemons/records.ts';
 import type { DaemonKind } from '../state/daemon-spec.ts';
 
-const isRunning = ({ state }: ObservedDaemon): boolean => state === 'running';
+const isRunning = (daemon: ObservedDaemon): boolean => daemon.state === 'running' && !hasLostNode(daemon);
 
 const ofKind = (daemons: readonly ObservedDaemon[], kind: DaemonKind): readonly ObservedDaemon[] =>
   daemons.filter(({ record }) => record.spec.kind === kind);

@@ -13,6 +13,7 @@ import { printWrapped } from '../context/columns.ts';
 import type { Context } from '../context/context.ts';
 import { dataPlaneNotes } from '../daemons/data-plane.ts';
 import { daemonStatuses } from '../daemons/health.ts';
+import { hasLostNode } from '../daemons/lost-node.ts';
 import { requireKnown } from '../specs/joined-node.ts';
 import { clusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
@@ -61,6 +62,10 @@ export async function showDaemons(context: Context, name: string, output: 'json'
   else out(fitTable(statusColumns, rows, columns, ['KIND']));
   if (expired.length > 0) {
     say(`\n${expired.map((each) => `The ${describeExpiry(each)}: ${each.repair}`).join('\n')}`);
+  }
+  const lost = new Set(known.filter(hasLostNode).map(({ record }) => record.spec.node));
+  for (const node of lost) {
+    say(`\nThe container of ${node} was stopped or restarted: ${hintFor(layout, 'up')} mends the node`);
   }
   const exited = restartRows(daemons, context.clock.now());
   if (exited.length > 0) out(`\n${fitTable(restartColumns, exited, columns)}`);

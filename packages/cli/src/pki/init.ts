@@ -2,7 +2,7 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { controlPlaneCertificates, ensureTree, type IssuedCertificate } from '@wherry/pki';
 import type { Context } from '../context/context.ts';
-import { CLUSTER_DOMAIN, defaultPorts, SERVICE_IP } from '../state/config.ts';
+import { CLUSTER_DOMAIN, defaultPorts, serviceIp } from '../state/config.ts';
 import { serverNames } from './addresses.ts';
 import { type PkiFolderOptions, pkiHome } from './folder.ts';
 import { writeKubeconfig } from './kubeconfig.ts';
@@ -19,7 +19,7 @@ export async function initPki(context: Context, options: InitOptions): Promise<v
   const specs = controlPlaneCertificates({
     ipAddresses: apiserver.ipAddresses,
     dnsNames: [hostname().toLowerCase(), ...apiserver.dnsNames],
-    serviceIp: SERVICE_IP,
+    serviceIp: serviceIp({}),
     clusterDomain: CLUSTER_DOMAIN,
   });
   report(context, pki, await ensureTree(pki, specs, context.clock.now()));

@@ -24,7 +24,7 @@ import {
   nodeAddresses,
   nodeNames,
   nodeNetworks,
-  SERVICE_IP,
+  serviceIp,
 } from '../state/config.ts';
 import { replaceKubeconfig } from '../state/kubeconfig-file.ts';
 import type { ClusterLayout } from '../state/layout.ts';
@@ -64,7 +64,7 @@ export function clusterCertificates(config: ClusterConfig): readonly Certificate
         ...tlsSans.filter((name) => isIP(name) !== 0),
       ],
       dnsNames: [hostname().toLowerCase(), ...tlsSans.filter((name) => isIP(name) === 0)],
-      serviceIp: SERVICE_IP,
+      serviceIp: serviceIp(config),
       clusterDomain: CLUSTER_DOMAIN,
     }),
     ...nodeNames(config).flatMap((name, index) => {

@@ -6,7 +6,7 @@ import {
   CLUSTER_DOMAIN,
   type ClusterConfig,
   clusterCidrFlag,
-  DNS_IP,
+  dnsIp,
   nodeAddresses,
   nodeNames,
 } from '../state/config.ts';
@@ -102,7 +102,7 @@ function kubelet(config: ClusterConfig, layout: ClusterLayout, host: HostInfo, n
           ]
         : []),
       `--cluster-name=${config.name}`,
-      `--cluster-dns=${DNS_IP}`,
+      `--cluster-dns=${dnsIp(config)}`,
       `--cluster-domain=${CLUSTER_DOMAIN}`,
       `--client-ca-file=${file('ca.crt')}`,
       `--tls-cert-file=${serving}.crt`,

@@ -4,7 +4,7 @@
 import { join } from 'node:path';
 import type { JsonObject } from '@wherry/formats';
 import { quoted } from '../host/shell-quote.ts';
-import { CLUSTER_DOMAIN, type ClusterConfig, DNS_IP } from '../state/config.ts';
+import { CLUSTER_DOMAIN, type ClusterConfig, dnsIp } from '../state/config.ts';
 import { type DaemonSpec, flagValue } from '../state/daemon-spec.ts';
 import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
 import { evictionThresholds } from './node-specs.ts';
@@ -90,7 +90,7 @@ export interface OfficialKubeletInputs {
  * has Wherry's defaults, then copies of the user's drop-ins, and last the fields that keep it inside its node.
  */
 export function officialKubeletFiles(
-  config: Pick<ClusterConfig, 'name'>,
+  config: Pick<ClusterConfig, 'name' | 'serviceCidr'>,
   layout: ClusterLayout,
   node: string,
   { program, timings, user }: OfficialKubeletInputs,
@@ -100,7 +100,7 @@ export function officialKubeletFiles(
   const timing = (name: string) => timings.find((flag) => flag.startsWith(`--${name}=`))?.split('=')[1];
   const leaseSeconds = timing('node-lease-duration-seconds');
   const defaults = {
-    clusterDNS: [DNS_IP],
+    clusterDNS: [dnsIp(config)],
     clusterDomain: CLUSTER_DOMAIN,
     ...(leaseSeconds !== undefined && { nodeLeaseDurationSeconds: Number(leaseSeconds) }),
     authentication: { anonymous: { enabled: false }, webhook: { enabled: true } },

@@ -1,3 +1,4 @@
+import { parseCidr } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import { Ajv, type JSONSchemaType } from 'ajv';
@@ -93,10 +94,12 @@ const ports: JSONSchemaType<
   ],
 };
 
+const cidr = { type: 'string', format: 'cidr' } as const;
+
 const subnet = {
   type: 'object',
   nullable: true,
-  properties: { cidr: { type: 'string' }, gateway: { type: 'string' } },
+  properties: { cidr, gateway: { type: 'string' } },
   required: ['cidr', 'gateway'],
 } as const;
 
@@ -107,7 +110,7 @@ const schema: JSONSchemaType<
     official?: Record<string, { path: string; version: string }>;
     subnet?: Subnet;
     etcd?: ExternalEtcd;
-    ipv6?: { clusterCidr: string; subnet?: Subnet };
+    ipv6?: { clusterCidr: string; serviceCidr?: string; subnet?: Subnet };
   }
 > = {
   type: 'object',
@@ -135,7 +138,8 @@ const schema: JSONSchemaType<
     runtime: { type: 'string', enum: ['docker', 'containerd', 'hollow'] },
     hollowNodes: { type: 'integer', minimum: 1, maximum: HOLLOW_NODES_MAX, nullable: true },
     storeQuotaBytes: { type: 'integer', minimum: 1, nullable: true },
-    clusterCidr: { type: 'string', nullable: true },
+    clusterCidr: { ...cidr, nullable: true },
+    serviceCidr: { ...cidr, nullable: true },
     hollowReason: { type: 'string', nullable: true },
     profile: { type: 'string', enum: ['upstream', 'fast'] },
     secretsEncryption: { type: 'boolean', nullable: true },
@@ -169,7 +173,7 @@ const schema: JSONSchemaType<
     ipv6: {
       type: 'object',
       nullable: true,
-      properties: { clusterCidr: { type: 'string' }, subnet },
+      properties: { clusterCidr: cidr, serviceCidr: { ...cidr, nullable: true }, subnet },
       required: ['clusterCidr'],
     },
   },
@@ -194,7 +198,7 @@ const schema: JSONSchemaType<
 export function readCheckedConfig(layout: ClusterLayout): ClusterConfig | undefined {
   const config: unknown = unlessDamaged(() => readConfig(layout));
   if (config === undefined) return undefined;
-  const ajv = new Ajv({ allErrors: true });
+  const ajv = new Ajv({ allErrors: true, formats: { cidr: (text) => parseCidr(text) !== undefined } });
   if (ajv.validate(schema, config)) return config as ClusterConfig;
   const errors = ajv.errorsText(ajv.errors, { dataVar: 'cluster', separator: '; ' });
   throw new Failure(

@@ -5,6 +5,8 @@ import { hintFor } from '@wherry/presets';
 import { changeDisabled, type OptionalAddon } from './disabled-addons.ts';
 import type { EtcdFlags, ExternalEtcd } from './external-etcd.ts';
 import type { OfficialFlags, OfficialPrograms } from './official.ts';
+import { parseRangeFlags, type RangeFlags } from './range-flags.ts';
+import { addressIn, IPV6_SERVICE_CIDR, SERVICE_CIDR, type TakenRange } from './ranges.ts';
 import { nodeAddress, type Subnet } from './subnet.ts';
 
 export type Runtime = 'docker' | 'containerd' | 'hollow';
@@ -34,6 +36,8 @@ export interface ClusterConfig extends FailureSettings {
   readonly hollowNodes?: number;
   /** The pod CIDR, if not the default. Once widened, it never shrinks. */
   readonly clusterCidr?: string;
+  /** The Service CIDR, if not the default; fixed by the first `up`. */
+  readonly serviceCidr?: string;
   /** Why the nodes fell back to the hollow runtime, if the user did not ask for it. */
   readonly hollowReason?: string;
   /** How quickly failures are detected; see `timings`. */
@@ -67,6 +71,8 @@ export interface ClusterConfig extends FailureSettings {
 export interface Ipv6Networks {
   /** The IPv6 pod CIDR. */
   readonly clusterCidr: string;
+  /** The IPv6 Service CIDR, if not the default. */
+  readonly serviceCidr?: string;
   /** The subnet of the virtual nodes; absent if there are none. */
   readonly subnet?: Subnet;
 }
@@ -149,7 +155,7 @@ export interface Shorthands {
 }
 
 /** The flags of `up`. An omitted flag keeps its previous value, or takes its default on the first `up`. */
-export interface UpFlags extends EtcdFlags, ExtraFlagChanges, FailureChanges, Shorthands, OfficialFlags {
+export interface UpFlags extends EtcdFlags, ExtraFlagChanges, FailureChanges, Shorthands, OfficialFlags, RangeFlags {
   readonly stores?: number;
   readonly apiservers?: number;
   readonly schedulers?: number;
@@ -175,6 +181,8 @@ export interface UpFlags extends EtcdFlags, ExtraFlagChanges, FailureChanges, Sh
   readonly publish?: readonly string[];
   /** Run inside a container even where the cluster could run on the host. */
   readonly inContainer?: boolean;
+  /** No flag: for the `up` inside a container, what the user's host routes. */
+  readonly outerRanges?: readonly TakenRange[];
   /** Install missing packages without asking. */
   readonly yes?: boolean;
 }
@@ -206,6 +214,7 @@ export function checkFlags(flags: UpFlags, recorded: ClusterConfig | undefined):
   if (changeDisabled(recorded?.disabled, flags.disable).includes('dns') && flags.dns !== undefined)
     throw new Failure('Cannot use --dns while the add-on is disabled: "--disable dns-" enables it');
   checkStores(flags.stores, recorded);
+  parseRangeFlags(flags);
   const { nodes, hollowNodes } = flags;
   if (hollowNodes !== undefined && hollowNodes > HOLLOW_NODES_MAX)
     throw new Failure(`Cannot start ${hollowNodes} hollow nodes: at most ${HOLLOW_NODES_MAX}`);
@@ -262,10 +271,14 @@ export const nodeAddresses = (config: ClusterConfig, index: number): readonly st
 export const nodeNames = (config: Pick<ClusterConfig, 'nodes'>): readonly string[] =>
   Array.from({ length: config.nodes }, (_, index) => `node-${index + 1}`);
 
-const SERVICE_CIDR = '10.96.0.0/12';
-const IPV6_SERVICE_CIDR = 'fd00:10:96::/112';
-export const SERVICE_IP = '10.96.0.1';
-export const DNS_IP = '10.96.0.10';
+type HasServices = Pick<ClusterConfig, 'serviceCidr'>;
+/** The address of the Service `kubernetes`. */
+export const serviceIp = ({ serviceCidr = SERVICE_CIDR }: HasServices): string => addressIn(serviceCidr, 1);
+/** The address of the Service `kube-dns`, as kubeadm chooses it. */
+export const dnsIp = ({ serviceCidr = SERVICE_CIDR }: HasServices): string => addressIn(serviceCidr, 10);
+/** That address in the default range. */
+export const DNS_IP = dnsIp({});
+
 /** Room for 256 nodes with a /24 each. */
 export const CLUSTER_CIDR = '10.244.0.0/16';
 /** Room for 16,384 nodes; it contains `CLUSTER_CIDR`. */
@@ -274,8 +287,8 @@ export const WIDE_CLUSTER_CIDR = '10.192.0.0/10';
 /** The value of `--cluster-cidr`: one range, or one per IP family. */
 export const clusterCidrFlag = (config: Pick<ClusterConfig, 'clusterCidr' | 'ipv6'>): string =>
   [config.clusterCidr ?? CLUSTER_CIDR, config.ipv6?.clusterCidr].filter((cidr) => cidr !== undefined).join();
-export const serviceCidrFlag = ({ ipv6 }: Pick<ClusterConfig, 'ipv6'>): string =>
-  [SERVICE_CIDR, ...(ipv6 === undefined ? [] : [IPV6_SERVICE_CIDR])].join();
+export const serviceCidrFlag = ({ serviceCidr, ipv6 }: Pick<ClusterConfig, 'serviceCidr' | 'ipv6'>): string =>
+  [serviceCidr ?? SERVICE_CIDR, ...(ipv6 === undefined ? [] : [ipv6.serviceCidr ?? IPV6_SERVICE_CIDR])].join();
 export const CLUSTER_DOMAIN = 'cluster.local';
 
 export function hollowWarning(reason: string): string {

@@ -10,8 +10,8 @@ import { hasShape, readJsonFile, type Shape } from './json-file.ts';
  * Raise it when an older release would misread the folder, and add a row to the table in docs/operate/upgrading.md.
  */
 export const FORMAT_VERSION = 1;
-/** That of a cluster that an older release cannot run: containerd, etcd's own data, encrypted Secrets, seven stores. */
-export const FORMAT_VERSION_MAX = 2;
+/** That of a cluster with its own range of Services. Version 2 is for containerd, etcd's own data, encrypted Secrets and seven stores. */
+export const FORMAT_VERSION_MAX = 3;
 
 /** The folder was written by a later release. Unlike a damaged one, it must not be repaired or removed. */
 export class UnknownFormat extends Failure {}

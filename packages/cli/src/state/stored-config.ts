@@ -60,7 +60,14 @@ export function requireConfig(layout: ClusterLayout): ClusterConfig {
 }
 
 export async function writeConfig(layout: ClusterLayout, config: ClusterConfig): Promise<void> {
-  const { runtime, secretsEncryption, official, stores } = config;
+  await writeVersioned(layout.config, config, formatVersionOf(config));
+}
+
+/** The lowest version whose releases can run the cluster. */
+function formatVersionOf({ runtime, secretsEncryption, official, stores, serviceCidr, ipv6 }: ClusterConfig): number {
+  if (serviceCidr !== undefined || ipv6?.serviceCidr !== undefined) {
+    return FORMAT_VERSION_MAX;
+  }
   const isNewer = runtime === 'containerd' || secretsEncryption || official?.etcd !== undefined || stores > 5;
-  await writeVersioned(layout.config, config, isNewer ? FORMAT_VERSION_MAX : FORMAT_VERSION);
+  return isNewer ? 2 : FORMAT_VERSION;
 }

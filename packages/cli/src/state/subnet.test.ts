@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { routes } from '../nodes/network.ts';
 import { chooseIpv6Subnet, chooseSubnet, ipv6PodNetwork, nodeAddress, podNetwork } from './subnet.ts';
 
 test.each([
@@ -7,6 +6,8 @@ test.each([
   { name: 'an address inside it is taken', taken: ['172.30.0.7/32'], cidr: '172.30.1.0/24' },
   { name: 'a wider network covers it', taken: ['172.30.0.0/15'], cidr: '10.90.0.0/24' },
   { name: 'the default route and IPv6 mean nothing', taken: ['0.0.0.0/0', 'fe80::1/64', ''], cidr: '172.30.0.0/24' },
+  { name: 'nor do the halves of a default route', taken: ['0.0.0.0/1', '128.0.0.0/1'], cidr: '172.30.0.0/24' },
+  { name: 'all private addresses are routed', taken: ['10.0.0.0/8', '172.16.0.0/12'], cidr: '198.18.0.0/24' },
   { name: 'another cluster is there', taken: ['172.30.0.0/24', '172.30.1.0/24'], cidr: '172.30.2.0/24' },
 ])('chooseSubnet: $name', ({ taken, cidr }) => {
   const subnet = chooseSubnet(taken);
@@ -14,7 +15,7 @@ test.each([
 });
 
 test('chooseSubnet fails when no subnet is free', () => {
-  expect(() => chooseSubnet(['172.30.0.0/16', '10.90.0.0/16'])).toThrow(/Cannot find a free network/);
+  expect(() => chooseSubnet(['172.30.0.0/16', '10.90.0.0/16', '198.18.0.0/15'])).toThrow(/Cannot find a free network/);
 });
 
 test.each([
@@ -46,13 +47,4 @@ test('podNetwork differs for each cluster on a machine, until none is left', () 
 test('nodeAddress counts from .11', () => {
   const subnet = chooseSubnet([]);
   expect([0, 1, 2].map((index) => nodeAddress(subnet, index))).toEqual(['172.30.0.11', '172.30.0.12', '172.30.0.13']);
-});
-
-test('routes reads the kernel’s table', () => {
-  const table = [
-    'Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT',
-    'eth0\t00000000\t0100000A\t0003\t0\t0\t0\t00000000\t0\t0\t0',
-    'docker0\t000011AC\t00000000\t0001\t0\t0\t0\t0000FFFF\t0\t0\t0',
-  ].join('\n');
-  expect(routes(table)).toEqual(['0.0.0.0/0', '172.17.0.0/16']);
 });

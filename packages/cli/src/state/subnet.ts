@@ -1,6 +1,7 @@
-import { type Cidr, canonicalIp, cidrContains, parseCidr } from '@wherry/formats';
+import { canonicalIp } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { reserveSubnetNumber } from '../host/port-reservations.ts';
+import { addressIn, enclosing, overlaps } from './ranges.ts';
 
 /** A cluster's own subnet: a /24, or an IPv6 /64. As a Docker network, its gateway is this host. */
 export interface Subnet {
@@ -15,13 +16,13 @@ const FIRST_SERVER = 201;
 
 /** The first candidate subnet that overlaps no interface, route or Docker network of this machine. */
 export function chooseSubnet(taken: readonly string[]): Subnet {
-  const networks = parseNetworks([...taken, ...reserved]);
+  const networks = [...taken, ...reserved];
   for (const prefix of candidates()) {
     const subnet = { cidr: `${prefix}.0/24`, gateway: `${prefix}.1` };
     if (!overlapsAny(subnet, networks)) return subnet;
   }
   throw new Failure(
-    'Cannot find a free network for the nodes: 172.30.0.0/16 and 10.90.0.0/16 are both in use on this machine',
+    'Cannot find a free network for the nodes: 172.30.0.0/16, 10.90.0.0/16 and 198.18.0.0/16 are in use on this machine. Give one with --subnet',
   );
 }
 
@@ -34,14 +35,13 @@ export async function reserveSubnet(taken: readonly string[]): Promise<Subnet> {
 
 /** Like `chooseSubnet` for IPv6. It prefers the digits of the IPv4 subnet, so that the addresses look alike. */
 export function chooseIpv6Subnet(taken: readonly string[], ipv4: Subnet): Subnet {
-  const networks = parseNetworks(taken);
   for (const prefix of [ipv4.gateway.replace(/\.\d+$/, ''), ...candidates()]) {
     const network = canonicalIp(`fd00:${prefix.replaceAll('.', ':')}::`);
     const subnet = { cidr: `${network}/64`, gateway: `${network}1` };
-    if (!overlapsAny(subnet, networks)) return subnet;
+    if (!overlapsAny(subnet, taken)) return subnet;
   }
   throw new Failure(
-    'Cannot find a free IPv6 network for the nodes: fd00:172:30::/48 and fd00:10:90::/48 are both in use on this machine',
+    'Cannot find a free IPv6 network for the nodes: all candidates in fd00::/16 are in use on this machine. Give one with --subnet',
   );
 }
 
@@ -59,8 +59,8 @@ export function serverAddress(subnet: Subnet, index: number): string {
 }
 
 /**
- * A pod CIDR that no other cluster on this machine uses, so that the host can route to the pods of each. Undefined
- * means the default: for the first cluster, or when all are taken.
+ * The pod CIDR that goes with a subnet. A cluster prefers it, and those of releases up to 0.6.0 always have it. Undefined
+ * means the default.
  */
 export function podNetwork(subnet: Subnet): string | undefined {
   const third = Number(/^172\.30\.(\d+)\./.exec(subnet.gateway)?.[1] ?? 0);
@@ -80,28 +80,20 @@ export function loadBalancerCidrs(subnet: Subnet): readonly string[] {
 /** The IPv6 pod CIDR with the digits of the IPv4 one (such as `10.245.0.0/16`). It also has room for 256 nodes. */
 export function ipv6PodNetwork(ipv4Pods: string): string {
   const [first, second] = ipv4Pods.split('.');
-  return `fd00:${first}:${second}::/56`;
+  return enclosing(`fd00:${first}:${second}::/56`, 56);
 }
 
-/** Whether the subnet overlaps none of the `taken` CIDRs. */
-export function isSubnetFree(subnet: Subnet, taken: readonly string[]): boolean {
-  return !overlapsAny(subnet, parseNetworks(taken));
-}
+/** The gateway has the first address. */
+export const subnetAt = (cidr: string): Subnet => ({ cidr, gateway: addressIn(cidr, 1) });
 
-/** The Service and pod CIDRs, which every cluster uses. */
+/** The default Service and pod CIDRs, which machines have too. */
 const reserved = ['10.96.0.0/12', '10.244.0.0/16'];
 
+/** The last pool is for hosts that route all private addresses. */
 function* candidates(): Generator<string> {
-  for (const prefix of ['172.30', '10.90']) {
+  for (const prefix of ['172.30', '10.90', '198.18']) {
     for (let third = 0; third < 256; third++) yield `${prefix}.${third}`;
   }
 }
 
-/** Skips default routes, which overlap everything. */
-const parseNetworks = (cidrs: readonly string[]): readonly Cidr[] =>
-  cidrs.flatMap((cidr) => parseCidr(cidr) ?? []).filter(({ prefixLength }) => prefixLength > 0);
-
-function overlapsAny({ cidr }: Subnet, networks: readonly Cidr[]): boolean {
-  const overlap = (a: Cidr, b: Cidr): boolean => cidrContains(a, b.address) || cidrContains(b, a.address);
-  return parseNetworks([cidr]).some((own) => networks.some((network) => overlap(own, network)));
-}
+const overlapsAny = ({ cidr }: Subnet, taken: readonly string[]): boolean => taken.some((each) => overlaps(cidr, each));

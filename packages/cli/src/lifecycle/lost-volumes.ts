@@ -1,0 +1,10 @@
+import { existsSync } from 'node:fs';
+import type { Context } from '../context/context.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+
+/** For a cluster that keeps its data in Docker volumes, and has none. Its kubeconfig tells whether it has run before. */
+export function warnOfLostVolumes({ terminal }: Context, { name, kubeconfig }: ClusterLayout): void {
+  if (existsSync(kubeconfig)) {
+    terminal.err(`Warning: the Docker volumes of cluster "${name}" were removed, as by a prune: it starts empty`);
+  }
+}

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { parseIpRoutes, parseProcRoutes } from './host-routes.ts';
+
+test('the routes of ip, in all tables and both families', () => {
+  const entries = [
+    { dst: 'default', gateway: '192.0.2.1', dev: 'eth0' },
+    { dst: '10.244.0.0/16', dev: 'wg0', table: '51820' },
+    { dst: '10.245.0.0/24', gateway: '172.30.1.11', dev: 'br-1', protocol: '88' },
+    { type: 'local', dst: 'fd00::2', dev: 'eth0', table: 'local' },
+    { type: 'broadcast', dst: '192.0.2.255', dev: 'eth0', table: 'local' },
+    { type: 'blackhole', dst: '10.0.0.0/8' },
+  ];
+  expect(parseIpRoutes(JSON.stringify(entries))).toEqual([
+    { cidr: '10.244.0.0/16', device: 'wg0' },
+    { cidr: '10.245.0.0/24', device: 'br-1', isOfCluster: true },
+    { cidr: 'fd00::2/128', device: 'eth0' },
+  ]);
+});
+
+test('the routes of /proc', () => {
+  const table = [
+    'Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT',
+    'eth0\t00000000\t0100000A\t0003\t0\t0\t0\t00000000\t0\t0\t0',
+    'docker0\t000011AC\t00000000\t0001\t0\t0\t0\t0000FFFF\t0\t0\t0',
+  ].join('\n');
+  expect(parseProcRoutes(table)).toEqual([
+    { cidr: '0.0.0.0/0', device: 'eth0' },
+    { cidr: '172.17.0.0/16', device: 'docker0' },
+  ]);
+});
