@@ -7,7 +7,7 @@
 //
 // Anything else is unexplained. A fault or a timer that merely ends nearby is no cause.
 
-import type { TimelineEvent } from '../record/event.ts';
+import { inOrderOfTime, type TimelineEvent } from '../record/event.ts';
 import type { RecordedWait } from '../record/waits.ts';
 import type { PlayedRun } from '../run/played-run.ts';
 import type { Outage } from '../run/result.ts';
@@ -118,16 +118,18 @@ export class Causes {
     const awaited = [wait, ...earlier].flatMap((each) =>
       each?.reason === wait.reason && each.awaits ? [each.awaits] : [],
     );
-    const released = [...new Set(awaited)].flatMap((awaits) =>
+    const releases = [...new Set(awaited)].flatMap((awaits) =>
       this.#releases({ ...atEnd, awaits }, fromMs, atEnd.atMs),
     );
+    // The timeout of another request has freed only that.
+    const released = releases.filter((cause) => cause.wait?.kind !== 'timeout' || cause.wait.awaits !== undefined);
     if (kind !== 'period') {
       return latest(released);
     }
     // The check at the end of a period finds what has happened within it.
     const waits = [...this.#waitsOfKey(atEnd), ...this.#waitsOfDaemon(atEnd, fromMs)];
-    const found = [this.#lastInput(atEnd, 0), ...waits.filter((cause) => cause.wait?.kind !== 'period')];
-    return latest([...released, ...started, ...found.filter((each) => each !== undefined && each.atMs > fromMs)]);
+    const ended = waits.filter((cause) => cause.wait?.kind !== 'period' && cause.atMs > fromMs);
+    return latest([...released, ...started, ...ended, ...this.#inputsWithin(atEnd, fromMs)]);
   }
 
   /** Rule 1. */
@@ -136,8 +138,7 @@ export class Causes {
     const { run, writes, steps } = this.#evidence;
     const isEarlier = (other: TimelineEvent) => other.atMs <= atMs && !this.#passed.has(other);
     const answered = run.result.events[event?.cause ?? -1];
-    const input =
-      answered && !this.#passed.has(answered) ? this.#ofEvent(answered) : this.#lastInput(point, TIMESTAMP_MS);
+    const input = answered && !this.#passed.has(answered) ? this.#ofEvent(answered) : this.#lastInput(point);
     const plan = writes
       .plansOf(key)
       .findLast((other) => isEarlier(other) && lanes.includes(other.lane) && other.controller === controller);
@@ -150,8 +151,15 @@ export class Causes {
     return latest([...this.#waitsOfKey(point), input, ...events, step && causeAt(step)]);
   }
 
-  #lastInput({ atMs, inputs = [], event }: Point, slackMs: number): Cause | undefined {
-    const untilMs = event === undefined ? atMs + slackMs : atMs;
+  /** Of several writes to one object, the first would have been enough. */
+  #inputsWithin({ atMs, inputs = [] }: Point, fromMs: number): readonly Cause[] {
+    const within = inputs.filter((write) => write.atMs > fromMs && write.atMs <= atMs && !this.#passed.has(write));
+    const byObject = Map.groupBy(inOrderOfTime(within), ({ objects }) => objects?.[0]);
+    return [...byObject.values()].flatMap(([first]) => (first === undefined ? [] : this.#ofEvent(first)));
+  }
+
+  #lastInput({ atMs, inputs = [], event }: Point): Cause | undefined {
+    const untilMs = event === undefined ? atMs + TIMESTAMP_MS : atMs;
     const input = latest(inputs.filter((write) => write.atMs <= untilMs && !this.#passed.has(write)));
     return input && this.#ofEvent(input);
   }

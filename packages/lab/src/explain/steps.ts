@@ -174,10 +174,9 @@ export class Steps {
         const key = objectKey(object);
         const [ofRevision] = this.#writes.ofRevisions([after?.metadata?.resourceVersion ?? '']);
         const writer = ofRevision ?? nearest(this.#writes.ofPath(`${resource.split('.')[0]}/${key}`), atMs);
-        // The API server logs no write of its own.
-        return writer === undefined
-          ? { atMs, lanes: this.#needs.ofKinds('apiserver'), key }
-          : this.#writes.pointOf(writer);
+        // The API server logs no write of its own, and none to a Lease, which has the name of its holders.
+        const lanes = this.#needs.ofKinds(resource === 'leases' ? key.replace('kube-system/kube-', '') : 'apiserver');
+        return writer === undefined ? { atMs, lanes, key } : this.#writes.pointOf(writer);
       }
     }
     return undefined;
@@ -198,17 +197,16 @@ export class Steps {
       const isTold = resources.includes('events') && write.kind === 'plan';
       return isTold || write.objects?.some((object) => resources.includes(object.split('/')[0] ?? ''));
     });
-    const ofOthers = ofResource.filter((write) => !isOfExperiment(write) || words.includes('drain'));
-    const ofObject = ofOthers.filter(({ objects = [] }) =>
-      isNamed(...objects.map((object) => object.split('/').at(-1))),
-    );
-    return this.#pointOf(ofObject.at(-1) ?? ofOthers.at(-1), atMs);
+    // The next step may have written in the same millisecond.
+    const seen = ofResource.filter((write) => !isOfExperiment(write) || write.atMs < atMs);
+    const ofObject = seen.filter(({ objects = [] }) => isNamed(...objects.map((object) => object.split('/').at(-1))));
+    return this.#pointOf(ofObject.at(-1) ?? seen.at(-1), atMs);
   }
 
-  /** The writes since the poll before this one. What follows the end of a fault that the next step has ended is too late. */
+  /** The writes since the poll before this one. What follows the next action of the experiment is too late. */
   #polledWrites(atMs: number): readonly TimelineEvent[] {
-    const endsMs = this.#run.result.outages.map(({ toMs }) => toMs).filter((toMs) => toMs >= atMs);
-    const untilMs = Math.min(atMs + LOGGED_LATE_MS, ...endsMs);
+    const actionsMs = this.#run.steps.filter(isAction).map(({ result }) => result.startedMs);
+    const untilMs = Math.min(atMs + LOGGED_LATE_MS, ...actionsMs.filter((startedMs) => startedMs >= atMs));
     return this.#writes.all.filter((write) => write.atMs <= untilMs && write.atMs > atMs - POLL_MS_MAX);
   }
 

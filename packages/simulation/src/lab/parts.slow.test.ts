@@ -4,11 +4,11 @@ import { readExperiment } from '@wherry/lab';
 import { expect, test } from 'vitest';
 import { simulate } from './simulate.ts';
 
-async function play({ cluster, steps }) {
+async function play({ cluster, steps }, seed = 1) {
   const file = { title: 'test', cluster: { failures: 'upstream', ...cluster }, steps };
   const text = JSON.stringify({ ...file, expect: [{ name: 'time', from: 'from', to: 'to' }] });
   const run = await simulate(readExperiment('test', text, true), {
-    seed: 1,
+    seed,
     profile: 'upstream',
     command: '',
     node: '',
@@ -26,6 +26,18 @@ async function play({ cluster, steps }) {
     told,
   ).toBeLessThanOrEqual(Math.max(500, observedMs / 10));
   return { run, observedMs, parts, told, msOf: (setting) => sumOf((part) => part.setting === setting) };
+}
+
+/** The part of a period depends on its phase, which the seed decides. */
+async function playOnAverage(experiment, seeds, setting) {
+  const mean = { observedMs: 0, partMs: 0, told: '' };
+  for (const seed of seeds) {
+    const { observedMs, msOf, told } = await play(experiment, seed);
+    mean.observedMs += observedMs / seeds.length;
+    mean.partMs += msOf(setting) / seeds.length;
+    mean.told += told;
+  }
+  return mean;
 }
 
 const within = '20m';
@@ -366,10 +378,11 @@ test.each(cases)(
   '$setting, $values',
   { timeout: 600_000 },
   async ({ setting, values, changeMs, slackMs = 1_100, of }) => {
-    const first = await play(of(values[0]));
-    const second = await play(of(values[1]));
+    const seeds = changeMs === undefined ? [1, 2, 3] : [1];
+    const first = await playOnAverage(of(values[0]), seeds, setting);
+    const second = await playOnAverage(of(values[1]), seeds, setting);
     const told = `${first.told}\n${second.told}`;
-    const partChangeMs = second.msOf(setting) - first.msOf(setting);
+    const partChangeMs = second.partMs - first.partMs;
     if (changeMs === undefined) {
       expect(partChangeMs, told).toBeGreaterThan(1_000);
     } else {
