@@ -5,7 +5,7 @@ import { partLines, partsByReason } from './part-lines.ts';
 
 const MANAGER = 'controller-manager-1';
 const STORES = ['store-1', 'store-2', 'store-3'];
-const lanes = [...STORES, 'apiserver-1', MANAGER, 'scheduler-1', 'kubelet-n', 'kubelet-other'];
+const lanes = [...STORES, 'apiserver-1', MANAGER, 'scheduler-1', 'kubelet-n', 'kubelet-other', 'hollow-nodes'];
 
 const plan = (atMs, controller, key, read, wrote, objects = ['pods/default/a']) => ({
   atMs,
@@ -236,6 +236,14 @@ describe('a silence', () => {
     ['its start, if only another node fails', [fault('kill-node', ['kubelet-other'], 4_000, 99_000)], 0],
   ])('counts from %s', (_, outages, fromMs) => {
     expect(beginsAt(...outages)).toBe(fromMs);
+  });
+
+  test('of a hollow node counts from its own fault, and not from that of another in the same process', () => {
+    const ofHollow = (node, fromMs) => fault('kill-node', [], fromMs, 99_000, { nodes: [node] });
+    const hollow = wait('silence', 'grace', 0, 10_000, { awaits: 'node', controller: 'nodes', key: 'h-1' });
+    const marked = plan(10_000, 'nodes', 'h-1', [], ['5'], ['nodes/h-1']);
+    const outages = [ofHollow('h-2', 2_000), ofHollow('h-1', 4_000)];
+    expect(partsOf([hollow, marked], { outages })).toEqual([[4_000], [6_000, 'grace']]);
   });
 
   test('counts from the election of the daemon that waits', () => {

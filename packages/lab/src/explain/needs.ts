@@ -24,7 +24,13 @@ export class Needs {
 
   constructor(lanes: readonly string[], outages: readonly Outage[]) {
     this.#lanes = lanes;
-    this.#outages = outages.filter(({ kind = '' }) => !HOLDS_NOTHING.includes(kind));
+    // A hollow node has no daemon of its own.
+    this.#outages = outages
+      .filter(({ kind = '' }) => !HOLDS_NOTHING.includes(kind))
+      .map((outage) => {
+        const kubelets = (outage.nodes ?? []).flatMap((node) => this.#kubeletOf(node));
+        return { ...outage, members: [...outage.members, ...kubelets] };
+      });
   }
 
   ofKinds(...kinds: readonly string[]): readonly string[] {
@@ -62,7 +68,10 @@ export class Needs {
   /** The faults that hit the daemons themselves, their providers, or a link between these. */
   hindering(need: Need): readonly Outage[] {
     const involved = [...need.lanes, ...this.providers(need)];
-    return this.#outages.filter(({ kind = '', members, sides, clients }) => {
+    return this.#outages.filter(({ kind = '', members, sides, clients, nodes }) => {
+      if (need.awaits === 'node' && nodes !== undefined && !overlap(members, this.ofKinds('apiserver', 'store'))) {
+        return nodes.includes(need.key ?? '');
+      }
       if (need.awaits === 'network') {
         return DROPS_PACKETS.includes(kind) && (sides === undefined || overlap(sides.flat(), need.lanes));
       }
