@@ -160,7 +160,11 @@ export const upCommand: CommandDefinition = (parent, context) => {
       return provider.up(flags);
     });
   for (const { option, kind } of extraFlagOptions)
-    command.option(`--${option} <flag=value>`, `extra flag for each ${kind}, see below`, collectArray);
+    command.option(
+      `--${option} <flag=value>`,
+      `extra flag for ${kind.endsWith('s') ? 'the' : 'each'} ${kind}, see below`,
+      collectArray,
+    );
 };
 
 const examples = `Examples:

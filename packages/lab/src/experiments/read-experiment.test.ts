@@ -184,3 +184,17 @@ test('a fault without "for" lasts as long as any fault may', () => {
   const { steps } = readExperiment('mine', 'title: a\nsteps: [{ fault: pause, target: store }]');
   expect(steps).toMatchObject([{ request: { kind: 'pause', forMs: 3_600_000 } }]);
 });
+
+test.each([
+  ['steps: [{ fault: partition, target: [store, store] }]', '"store" has no links within itself'],
+  ['steps: [{ fault: kill-node, target: nodes, count: 3 }]', '"count" is 3, but the cluster has 2 nodes'],
+  ['steps: [{ fault: kill-node, target: hollow-nodes, count: 1 }]', 'needs "target: nodes"'],
+  ['steps: [{ fault: kill-node, target: hollow-1 }]', 'hollow-node'],
+  ['steps: [{ fault: kill-node, target: nodes, selector: "a=(" }]', 'is not a label selector'],
+  ['parameters: { command: get pods }\nsteps: [{ run: "{{command}}" }]', 'cannot hold the whole command'],
+  ['steps: [{ until: { workloads: ready } }]', 'a "load" step, and there is none'],
+  ['steps: [{ wait: 1s, name: a }]\nexpect: [{ name: x, to: a, count: { resource: pod } }]', 'did you mean "pods"'],
+  ['steps: [{ wait: 1s, name: a }]\nexpect: [{ name: x, from: a, to: a, measure: least }]', '"metric" or "count"'],
+])('%s is refused before it runs', (rest, problem) => {
+  expect(() => readExperiment('mine', `title: t\ncluster: { hollowNodes: 2 }\n${rest}`, true)).toThrow(problem);
+});

@@ -78,6 +78,7 @@ test.each([
   [{ kind: 'pause', targets: ['proxy-leader'] }, 'no proxy says that it leads'],
   [{ kind: 'unplug', targets: ['store-1'] }, '"store-1" is not a node'],
   [{ kind: 'cut', targets: ['store-1', 'store-1'] }, '"store-1" has no links within itself'],
+  [{ kind: 'kill-node', targets: ['hollow-node-1'] }, 'it has 0 hollow nodes'],
   [{ kind: 'cut', targets: ['scheduler', 'store'] }, 'have no connection'],
   [{ kind: 'cut', targets: ['kubelet', 'proxy'] }, 'have no connection'],
   [{ kind: 'cut', targets: ['store', 'docker'] }, 'no kubelet that runs its pods on Docker'],

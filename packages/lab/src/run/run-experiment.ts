@@ -398,9 +398,15 @@ class Run {
 
   #harmIn(fromMs: number, toMs: number): readonly WorkloadResult[] {
     const record = { changes: this.#changes.of(['pods']) ?? [], outages: this.#outages() };
-    const during = this.#steps.filter(({ endedMs }) => endedMs > fromMs && endedMs <= toMs);
-    const obstacles = during.flatMap((step) => step.obstacles ?? []);
-    return harmIn({ fromMs, toMs }, this.#runner.loader.application?.wanted ?? new Map(), record, obstacles);
+    const { wanted = new Map(), hazards = [] } = this.#runner.loader.application ?? {};
+    // A workload that did not become ready at first lacks those pods in every period.
+    const isStart = (step: Step) =>
+      'condition' in step && 'workloads' in step.condition && step.condition.workloads === 'ready';
+    const waits = this.#played.filter(
+      ({ step, result }) => result.endedMs <= toMs && (result.endedMs > fromMs || isStart(step)),
+    );
+    const obstacles = waits.flatMap(({ result }) => result.obstacles ?? []);
+    return harmIn({ fromMs, toMs }, wanted, record, [...hazards, ...obstacles]);
   }
 
   #requestsOf(step: string | undefined): readonly RequestOutcome[] {

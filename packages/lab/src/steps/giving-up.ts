@@ -1,5 +1,5 @@
 // What a step says when it has waited in vain.
-import { type ApiObject, labelsMatch, parseLabelSelector } from '@wherry/api';
+import { type ApiObject, controllerOf, labelsMatch, parseLabelSelector } from '@wherry/api';
 import type { Step } from '../experiments/experiment.ts';
 import { NOT_WITHIN } from './polling.ts';
 
@@ -32,7 +32,12 @@ export function concernOf(step: Step, labNamespace: string): ((object: ApiObject
   if ('endpoints' in condition) {
     return inNamespace(condition.endpoints.split('/')[0]);
   }
-  const dependsOnPods = ['object', 'run', 'traffic', 'workloads'].some((key) => key in condition);
+  if ('workloads' in condition) {
+    // Only a StatefulSet waits for a pod to go before it makes the next.
+    const mayMatter = ({ metadata }: ApiObject) => !metadata?.deletionTimestamp || controllerOf(metadata)?.kind === 'StatefulSet';
+    return (object) => inNamespace(undefined)(object) && mayMatter(object);
+  }
+  const dependsOnPods = ['object', 'run', 'traffic'].some((key) => key in condition);
   return dependsOnPods ? inNamespace(undefined) : undefined;
 }
 

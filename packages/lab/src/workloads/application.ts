@@ -18,12 +18,14 @@ import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
 import type { Step } from '../experiments/experiment.ts';
 import { nameOfNode } from '../steps/nodes.ts';
 import { knownResourceOf, placeOf, resourceOf } from '../steps/objects.ts';
+import type { Obstacle } from '../steps/obstacles.ts';
 import { pollUntil } from '../steps/polling.ts';
 import { labelOf, workloadOf } from '../steps/workload-of.ts';
 import { Assumptions, someOf } from './assumptions.ts';
 import { isWebhook, type LoadPlan, planLoad, selects } from './plan-load.ts';
 import { countsAsReady, templateOf } from './pod-templates.ts';
 import { readManifests } from './read-manifests.ts';
+import { webhookCycles } from './webhook-cycles.ts';
 
 /** How long webhooks wait for the pods that may serve them, and how long a removal waits. */
 const WAIT_MS_MAX = 300_000;
@@ -37,7 +39,7 @@ export interface ApplicationOptions {
 
 /** A user's manifests, which a run may create and remove several times. */
 export class Application {
-  /** How many pods each workload wanted when it was last looked at, by its label. */
+  /** How many pods each workload wants, by its label. */
   readonly wanted = new Map<string, number>();
   readonly #options: ApplicationOptions;
   readonly #plan: LoadPlan;
@@ -45,6 +47,7 @@ export class Application {
   readonly #notes: Assumptions;
   /** The most ready pods that each workload has had. */
   readonly #best = new Map<string, number>();
+  readonly #desired = new Map<string, number>();
   #created: { readonly resource: Resource; readonly object: ApiObject }[] = [];
 
   private constructor(plan: LoadPlan, notes: Assumptions, options: ApplicationOptions) {
@@ -64,6 +67,11 @@ export class Application {
     const notes = new Assumptions();
     const manifests = await readManifests(path, readSource, notes);
     return new Application(planLoad(manifests, { namespace, expose, whatIsNotSimulated }, notes), notes, options);
+  }
+
+  /** What its manifests alone show. */
+  get hazards(): readonly Obstacle[] {
+    return webhookCycles(this.#plan.objects);
   }
 
   get assumptions(): readonly string[] {
@@ -186,16 +194,17 @@ export class Application {
     return lacking.length === 0 || someOf(lacking);
   }
 
+  /** A DaemonSet wants fewer pods while nodes are away, so its most counts. */
   async #readWanted(signal: AbortSignal): Promise<void> {
+    const hasSets = this.#workloads.some(({ kind }) => kind === 'DaemonSet');
+    const sets = hasSets ? (await this.#options.client.list(resources.daemonsets, { signal })).items : [];
     for (const workload of this.#workloads) {
-      this.wanted.set(labelOf(workload.kind, workload), (workload as Deployment).spec?.replicas ?? 1);
-    }
-    if (this.#workloads.some(({ kind }) => kind === 'DaemonSet')) {
-      const { items } = await this.#options.client.list(resources.daemonsets, { signal });
-      for (const set of items.filter((each) => this.wanted.has(labelOf('DaemonSet', each)))) {
-        const { observedGeneration, desiredNumberScheduled = 0 } = set.status ?? {};
-        this.wanted.set(labelOf('DaemonSet', set), observedGeneration === undefined ? 1 : desiredNumberScheduled);
+      const label = labelOf(workload.kind, workload);
+      const { status } = sets.find((set) => labelOf('DaemonSet', set) === label) ?? {};
+      if (status?.observedGeneration !== undefined) {
+        this.#desired.set(label, Math.max(status.desiredNumberScheduled, this.#desired.get(label) ?? 0));
       }
+      this.wanted.set(label, this.#desired.get(label) ?? (workload as Deployment).spec?.replicas ?? 1);
     }
   }
 

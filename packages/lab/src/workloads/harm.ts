@@ -39,7 +39,7 @@ interface PodState extends Period {
 /** A scheduler often needs a second attempt. */
 const PENDING_MS_MIN = 10_000;
 
-/** @param obstacles those of the steps that gave up in the period */
+/** @param obstacles those of the steps that gave up, and what the manifests show */
 export function harmIn(
   period: Period,
   wanted: ReadonlyMap<string, number>,

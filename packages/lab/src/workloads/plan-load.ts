@@ -59,11 +59,10 @@ export function planLoad(manifests: readonly ApiObject[], request: LoadRequest, 
     );
   }
 
-  const lackOf = ({ spec }: PodTemplateSpec) => allContainers(spec).flatMap((each) => whatIsNotSimulated?.(each) ?? []);
-  const pretends = templates.some((template) => lackOf(template).length > 0);
+  const pretends = templates.some((template) => lackOf(template, request).length > 0);
   const entry = entryFor(scaled, request, notes);
   const serving = typeof entry === 'string' ? [] : scaled.filter((object) => selects(entry, object));
-  const [lack] = serving.flatMap((object) => lackOf(templateOf(object) ?? {}));
+  const [lack] = serving.flatMap((object) => lackOf(templateOf(object), request));
   // A container that does run would wait in vain for those that do not.
   for (const object of pretends ? scaled : []) {
     const template = templateOf(object);
@@ -74,12 +73,22 @@ export function planLoad(manifests: readonly ApiObject[], request: LoadRequest, 
   if (pretends) {
     const what =
       'Containers only pretend to run: they start and stop at once, pass probes after their initial delay, and admit all as webhooks. Not simulated';
-    notes.add(what, ...templates.flatMap(lackOf).map((text) => text.replace(/^the image "(.*?)(@.*)?"$/, '$1')));
+    notes.add(
+      what,
+      ...templates
+        .flatMap((template) => lackOf(template, request))
+        .map((text) => text.replace(/^the image "(.*?)(@.*)?"$/, '$1')),
+    );
   }
 
   const kept = scaled.filter((object) => whatIsNotSimulated === undefined || isOfUseWithoutCode(object, notes));
   const objects = [...standInsFor(kept, pretends, notes), ...kept].sort((a, b) => rankOf(a) - rankOf(b));
   return { objects, entry: lack === undefined ? entry : `${lack} is not simulated, so no pod answers requests` };
+}
+
+/** What the simulation lacks to run a template's containers. */
+function lackOf(template: PodTemplateSpec | undefined, { whatIsNotSimulated }: LoadRequest): readonly string[] {
+  return allContainers(template?.spec).flatMap((container) => whatIsNotSimulated?.(container) ?? []);
 }
 
 function rankOf(object: ApiObject): number {
@@ -112,7 +121,7 @@ function isOfUseWithoutCode(object: ApiObject, notes: Assumptions): boolean {
     return false;
   }
   if (kindsForCode.includes(kind) && templateOf(object) === undefined) {
-    notes.add('Left out, as they need code that runs', kind);
+    notes.add('Left out, as they matter only to code that runs', kind);
     return false;
   }
   return true;
@@ -197,7 +206,8 @@ export function selects({ metadata, spec }: Service, workload: ApiObject): boole
 }
 
 /** A Service of its own leaves the user's as it is, which may be headless or have a local traffic policy. */
-function entryFor(objects: readonly ApiObject[], { expose = '' }: LoadRequest, notes: Assumptions): LoadPlan['entry'] {
+function entryFor(objects: readonly ApiObject[], request: LoadRequest, notes: Assumptions): LoadPlan['entry'] {
+  const { expose = '' } = request;
   const all = objects.filter(({ kind, apiVersion }) => kind === 'Service' && apiVersion === 'v1') as readonly Service[];
   const services = all.filter((each) => each.spec?.ports?.length && objects.some((object) => selects(each, object)));
   const [, name] = expose.split('/');
@@ -205,12 +215,19 @@ function entryFor(objects: readonly ApiObject[], { expose = '' }: LoadRequest, n
     services.find((each) => objectKey(each) === expose) ?? services.find((each) => each.metadata?.name === name);
   const service = named ?? (services.length === 1 && expose !== '' ? services[0] : undefined);
   if (service === undefined) {
+    const templates = objects.flatMap((object) => templateOf(object) ?? []);
+    if (templates.every((template) => lackOf(template, request).length > 0)) {
+      return 'the images are not simulated, so no pod answers requests';
+    }
     const names = services.map(({ metadata }) => metadata?.name ?? '');
     return services.length === 0
       ? 'no Service has pods'
       : `no Service is chosen for requests: there are ${someOf(names)}`;
   }
-  if (named === undefined) {
+  const answers = objects.every(
+    (object) => !selects(service, object) || lackOf(templateOf(object), request).length === 0,
+  );
+  if (named === undefined && answers) {
     notes.add('Requests are for the only Service', objectKey(service));
   }
   const { selector, ports = [] } = service.spec ?? {};

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { harmIn } from './harm.ts';
+import { harmTable } from './harm-table.ts';
+
+const pod = (uid, nodeName, ready) => ({
+  metadata: {
+    ...{ uid, namespace: 'shop', labels: { 'pod-template-hash': '7f' } },
+    ownerReferences: [{ kind: 'ReplicaSet', name: 'web-7f', controller: true }],
+  },
+  spec: { nodeName },
+  status: { conditions: [{ type: 'Ready', status: ready ? 'True' : 'False' }] },
+});
+
+test('the pods of a dead node are lost when it dies, and not when the API learns of it', () => {
+  const changes = [
+    { atMs: 1, after: pod('a', 'node-2', true) },
+    { atMs: 1, after: pod('b', 'node-2', true) },
+    { atMs: 60_000, after: pod('a', 'node-2', false) },
+    { atMs: 360_000, after: pod('c', 'node-3', true) },
+  ];
+  const outages = [{ nodes: ['node-2'], fromMs: 10_000, toMs: 500_000 }];
+  const results = harmIn(
+    { fromMs: 10_000, toMs: 400_000 },
+    new Map([['Deployment shop/web', 2]]),
+    { changes, outages },
+    [],
+  );
+  const spared = results.map((each) => ({ ...each, fewest: 2, after: 2, withoutAnyMs: 0, causes: [] }));
+  expect(harmTable([{ name: 'death: x', runs: [spared, results] }])).toMatchObject({
+    rows: [['Deployment shop/web', '2', '0 for 5m50s, ends with 1']],
+    causes: ['Deployment shop/web (death): all its 2 pods were on node-2'],
+  });
+});
