@@ -75,6 +75,7 @@ export {
 } from './host/follow-files.ts';
 export { closeOnReset } from './host/http2-reset.ts';
 export { LOG_BYTES_MAX } from './host/log-output.ts';
+export { makeFolders, makeFoldersSync } from './host/make-folders.ts';
 export { createLogger } from './host/pino-logger.ts';
 export { platformName } from './host/platform-name.ts';
 export { type ProcessInfo, psEnvironment, readProcess, readProcStat } from './host/read-process.ts';

@@ -1,9 +1,17 @@
 // The kubelet's entry point: reads the flags and builds the real adapters.
 
-import { mkdir } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { commandRunner, type Health, type Host, notifySystemd, pause, runDaemon, tlsPolicyOf } from '@wherry/daemon';
+import {
+  commandRunner,
+  type Health,
+  type Host,
+  makeFolders,
+  notifySystemd,
+  pause,
+  runDaemon,
+  tlsPolicyOf,
+} from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { kubeletClients } from './apiclient/request-limits.ts';
 import type { KubeletAdapters } from './assembly/adapters.ts';
@@ -198,7 +206,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
       checkMs: logCheckMs,
     },
   };
-  await mkdir(config.rootDirectory, { recursive: true });
+  await makeFolders(config.rootDirectory);
   const clientCa = followClientCa(flags['client-ca-file'], host);
   await prepareHost(flags, host);
   const { manifestPath: path, nodeName } = config;

@@ -1,7 +1,6 @@
-import { mkdir } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { nodePlatform } from '@wherry/client';
-import { runDaemon } from '@wherry/daemon';
+import { makeFolders, runDaemon } from '@wherry/daemon';
 import { diskDirectories } from './disk-directories.ts';
 import { flags, runLocalPath } from './run.ts';
 
@@ -10,7 +9,7 @@ runDaemon({
   flags,
   async start(values, host) {
     const path = resolve(values.path);
-    await mkdir(path, { recursive: true, mode: 0o755 });
+    await makeFolders(path, 0o755);
     const platform = nodePlatform(host, { environment: process.env });
     await runLocalPath({ ...values, path }, host, platform, diskDirectories);
   },

@@ -1,6 +1,7 @@
 // The one way to write a file that a later process reads. tests/structure lists the few writes that are no state.
-import { type FileHandle, mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
+import { type FileHandle, open, readdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
+import { makeFolders } from './make-folders.ts';
 
 /** The contents, or a function that writes them and throws if they are not fit to keep. */
 type Contents = string | Uint8Array | ((file: FileHandle) => Promise<void>);
@@ -21,7 +22,7 @@ export async function writeAtomically(path: string, contents: Contents, mode = 0
   const stem = basename(path).slice(0, DRAFT_STEM_LENGTH_MAX);
   const draft = join(folder, `.${stem}.wherry-${process.pid}-${drafts}.tmp`);
   try {
-    const created = await mkdir(folder, { recursive: true, mode: 0o700 });
+    const created = await makeFolders(folder, 0o700);
     // A rename would replace a device or a pipe.
     const existing = await stat(path).catch(unlessMissing);
     if (existing !== undefined && !existing.isFile()) throw new Error('it is not a regular file');

@@ -72,5 +72,5 @@ export function inGoWording(text: string): string {
     .replace(/\b(read|write) ECONNRESET/g, '$1: connection reset by peer')
     .replace(/\bEISDIR: illegal operation on a directory, read/g, 'read: is a directory')
     .replace(/\bEISDIR: illegal operation on a directory/g, 'EISDIR: is a directory')
-    .replace(/\bE[A-Z]+: ([a-z /-]+), (open|stat|mkdir|scandir) '([^']*)'/g, '$2 $3: $1');
+    .replace(/\bE[A-Z]+: ([a-z /-]+), (open|l?stat|mkdir|scandir|chmod|chown|readlink) '([^']*)'/g, '$2 $3: $1');
 }

@@ -44,5 +44,6 @@ test.each([
   ['desc = "connect ECONNREFUSED 10.0.0.1:2379"', 'desc = "dial tcp 10.0.0.1:2379: connect: connection refused"'],
   ['connect ENOENT /run/a.sock', 'dial unix /run/a.sock: connect: no such file or directory'],
   ["ENOENT: no such file or directory, open '/no'", 'open /no: no such file or directory'],
+  ["EROFS: read-only file system, chmod '/a'", 'chmod /a: read-only file system'],
   ['listen EADDRINUSE: address already in use 0.0.0.0:1', 'listen tcp 0.0.0.0:1: bind: address already in use'],
 ])("%s is logged in Go's words", (text, worded) => expect(inGoWording(text)).toBe(worded));

@@ -2,7 +2,7 @@
 // Upstream: pkg/kubelet/certificate/bootstrap/bootstrap.go, LoadClientCert.
 
 import { existsSync } from 'node:fs';
-import { mkdir, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import {
   ApiClient,
@@ -26,6 +26,7 @@ import {
   type Logger,
   type Metrics,
   type Mitigated,
+  makeFolders,
   type Random,
   readBytes,
   type Scope,
@@ -260,6 +261,6 @@ async function writeKubeconfig(path: string, connection: ServerConnection, pemPa
     'current-context': 'default-context',
     users: [{ name: 'default-auth', user: { 'client-certificate': pem, 'client-key': pem } }],
   });
-  await mkdir(dirname(resolve(path)), { recursive: true, mode: 0o700 });
+  await makeFolders(dirname(resolve(path)), 0o700);
   await writeAtomically(path, text);
 }

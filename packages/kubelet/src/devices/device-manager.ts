@@ -1,10 +1,10 @@
 // Tracks the devices that device plugins advertise (GPUs and the like) and assigns them to containers.
 // Upstream: pkg/kubelet/cm/devicemanager/manager.go.
 
-import { mkdir, readdir, rm } from 'node:fs/promises';
+import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type BoundPod, type Container, isSidecar, quantityToNumber } from '@wherry/api';
-import { type Clock, KeyedMutex, type Logger, pause, type Scope } from '@wherry/daemon';
+import { type Clock, KeyedMutex, type Logger, makeFolders, pause, type Scope } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { realPath } from '../plugins/node-paths.ts';
 import { ContainerConfigError } from '../podspec/environment.ts';
@@ -57,7 +57,7 @@ export class DeviceManager {
   }
 
   async start(): Promise<void> {
-    await mkdir(this.#folder, { recursive: true, mode: 0o750 });
+    await makeFolders(this.#folder, 0o750);
     const { logger, scope } = this.#options;
     try {
       this.#checkpoint = await readCheckpoint(this.#folder);

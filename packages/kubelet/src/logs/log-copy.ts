@@ -1,7 +1,8 @@
 // Copies one container's log from the Docker engine's files to a file in CRI's format. It reads the files, because
 // following a log through the engine takes an inotify instance, of which a user has 128 by default.
-import { mkdir, open, stat, truncate } from 'node:fs/promises';
+import { open, stat, truncate } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { makeFolders } from '@wherry/daemon';
 import { readTail } from '../host/files.ts';
 import { rotateLog } from '../runtime/cri/log-rotation.ts';
 import { EngineLog } from '../runtime/docker/engine-log.ts';
@@ -67,7 +68,7 @@ export class LogCopy {
   /** Appends all or nothing, because the same lines are written again after a failure, such as a full disk. */
   async #append(text: string): Promise<void> {
     // As containerd does when it opens a log, since someone may have removed the folder.
-    await mkdir(dirname(this.#path), { recursive: true, mode: 0o755 });
+    await makeFolders(dirname(this.#path), 0o755);
     await using file = await open(this.#path, 'a', FILE_MODE);
     const { size } = await file.stat();
     try {

@@ -2,9 +2,9 @@
 // writes the logs there itself; Docker's are copied. Other programs may share both directories, so only the files of
 // a pod that this kubelet names are ever removed.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go and kuberuntime_gc.go.
-import { mkdir, readlink, rm, symlink } from 'node:fs/promises';
+import { readlink, rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Clock, KeyedMutex, type Logger, pause } from '@wherry/daemon';
+import { type Clock, KeyedMutex, type Logger, makeFolders, pause } from '@wherry/daemon';
 import { hasCode } from '@wherry/formats';
 import { unlessSystemError } from '../host/errors.ts';
 import { namesIn } from '../host/files.ts';
@@ -62,7 +62,7 @@ export class PodLogs {
   async prepare(): Promise<void> {
     const { directories, logger } = this.#options;
     for (const path of [directories.pods, this.#links]) {
-      await mkdir(path, { recursive: true, mode: 0o755 }).catch((error: unknown) =>
+      await makeFolders(path, 0o755).catch((error: unknown) =>
         logger.warn({ err: error, path }, 'cannot make a directory for the logs of pods'),
       );
     }

@@ -1,10 +1,10 @@
 // Runs CNI plugins. Each pod's attachment is written to a file before ADD and removed after DEL, so that DEL gets the
 // same configuration, also after a crash. Upstream: libcni/api.go of containernetworking/cni, with containerd's messages.
 import { existsSync } from 'node:fs';
-import { mkdir, readFile, readlink, rm } from 'node:fs/promises';
+import { readFile, readlink, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { BoundPod } from '@wherry/api';
-import { KeyedMutex, type Logger, readText, writeAtomically } from '@wherry/daemon';
+import { KeyedMutex, type Logger, makeFolders, readText, writeAtomically } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { CommandError, type RunCommand } from '../host/commands.ts';
 import { unlessSystemError } from '../host/errors.ts';
@@ -161,7 +161,7 @@ export class Cni {
   }
 
   async #record(attachment: Attachment): Promise<void> {
-    await mkdir(this.#options.cacheDirectory, { recursive: true });
+    await makeFolders(this.#options.cacheDirectory);
     await writeAtomically(join(this.#options.cacheDirectory, `${attachment.pod.uid}.json`), JSON.stringify(attachment));
     this.#attachments.set(attachment.pod.uid, attachment);
   }

@@ -1,9 +1,9 @@
 // The files and devices of pods and their containers, on the node's disk.
 
-import { chmod, lstat, mkdir, rm, writeFile } from 'node:fs/promises';
+import { chmod, lstat, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import type { BoundPod, Container, FileKeySelector } from '@wherry/api';
-import { readText } from '@wherry/daemon';
+import { makeFolders, readText } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { AllocatedDevices } from '../devices/device-manager.ts';
 import type { RunCommand } from '../host/commands.ts';
@@ -39,7 +39,7 @@ export function diskPodFiles(rootDirectory: string, resolvConf: string): PodFile
 
 /** Writes in place, since running containers have the file mounted. They never see an unchanged one empty. */
 async function writeMounted(path: string, text: string): Promise<void> {
-  await mkdir(dirname(path), { recursive: true, mode: 0o750 });
+  await makeFolders(dirname(path), 0o750);
   await removeIfDirectory(path);
   const found = await lstat(path).catch(unlessMissing);
   const isCurrent = found?.size === Buffer.byteLength(text) && readText(path) === text;
@@ -104,7 +104,7 @@ async function kubeletMounts(rootDirectory: string, inputs: ContainerInputs): Pr
   const { pod, container } = inputs;
   const paths = podPaths(rootDirectory, pod.metadata.uid);
   const log = paths.terminationLog(container.name, inputs.attempt);
-  await mkdir(dirname(log), { recursive: true });
+  await makeFolders(dirname(log));
   await writeFile(log, '');
   // The container must be able to write its termination message as any user.
   await chmod(log, 0o666);

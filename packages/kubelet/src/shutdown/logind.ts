@@ -2,10 +2,9 @@
 // descriptor, which Node.js cannot receive, so systemd's own programs hold it and listen.
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { createInterface } from 'node:readline';
-import { startProgram, writeAtomically } from '@wherry/daemon';
+import { makeFolders, startProgram, writeAtomically } from '@wherry/daemon';
 import type { RunCommand } from '../host/commands.ts';
 import type { ShutdownInhibitor } from './graceful-shutdown.ts';
 
@@ -51,7 +50,7 @@ export class Logind implements ShutdownInhibitor {
   async #raiseDelayLimit(graceMs: number): Promise<void> {
     const allowed = await this.#run('busctl', ['--system', 'get-property', ...manager, 'InhibitDelayMaxUSec']);
     if (Number(allowed.split(' ')[1]) >= graceMs * 1000) return;
-    await mkdir(dirname(this.#settingsFile), { recursive: true });
+    await makeFolders(dirname(this.#settingsFile));
     const seconds = Math.ceil(graceMs / 1000);
     await writeAtomically(
       this.#settingsFile,

@@ -1,20 +1,9 @@
 // Updates a volume's files atomically. Each version is a directory, and one rename of the `..data` symlink switches to
 // it. The visible names are symlinks through `..data`.
 // Upstream: pkg/volume/util/atomic_writer.go.
-import {
-  chmod,
-  chown,
-  lstat,
-  mkdir,
-  readdir,
-  readlink,
-  rename,
-  rm,
-  symlink,
-  unlink,
-  writeFile,
-} from 'node:fs/promises';
+import { chmod, chown, lstat, readdir, readlink, rename, rm, symlink, unlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { makeFolders } from '@wherry/daemon';
 import { unlessMissing } from '../host/errors.ts';
 import type { Payload } from './plan/volume-payload.ts';
 
@@ -35,7 +24,7 @@ export interface AtomicWriteOptions {
 
 /** With a group the directory gets the setgid bit, so symlinks created in it get the group too. */
 async function makeFolder(path: string, mode: number, group: number | undefined): Promise<void> {
-  await mkdir(path, { recursive: true });
+  await makeFolders(path);
   if (group !== undefined) await chown(path, 0, group);
   await chmod(path, group === undefined ? mode : mode | 0o2000);
 }

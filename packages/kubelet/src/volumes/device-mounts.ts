@@ -1,8 +1,9 @@
 // Local volumes on block devices. The file system is mounted once for the node (upstream's global mount) and
 // bind-mounted into each pod's directory. Its users are found in the kernel's mount table.
 
-import { mkdir, rmdir } from 'node:fs/promises';
+import { rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { makeFolders } from '@wherry/daemon';
 import { CommandError, type RunCommand } from '../host/commands.ts';
 import { namesIn } from '../host/files.ts';
 import { mountsBelow, mountTable, unmount } from './mount/mounts.ts';
@@ -31,7 +32,7 @@ export async function mountDevice(
   { name, device, fsType = FS_TYPE_DEFAULT, mountOptions }: DeviceVolume,
 ): Promise<string> {
   const shared = join(globalFolder(rootDirectory), name);
-  await mkdir(shared, { recursive: true, mode: 0o750 });
+  await makeFolders(shared, 0o750);
   if (!(await mountsBelow(shared)).includes(shared)) {
     const present = await fileSystemOn(run, device);
     if (present === undefined) await format(run, device, fsType);
@@ -39,7 +40,7 @@ export async function mountDevice(
     await run('mount', ['-t', present ?? fsType, '-o', options, device, shared]);
   }
   const own = podPaths(rootDirectory, podUid).volume('local-volume', name);
-  await mkdir(own, { recursive: true, mode: 0o750 });
+  await makeFolders(own, 0o750);
   if (!(await mountsBelow(own)).includes(own)) await run('mount', ['--bind', shared, own]);
   return own;
 }

@@ -1,8 +1,9 @@
 // emptyDir volumes, on disk or on a tmpfs.
 // Upstream: pkg/volume/emptydir/empty_dir.go.
-import { chmod, chown, mkdir, rename, stat, writeFile } from 'node:fs/promises';
+import { chmod, chown, rename, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type EmptyDirVolumeSource, type Pod, quantityValue } from '@wherry/api';
+import { makeFolders } from '@wherry/daemon';
 import { podCgroup } from '../cgroups/plan/pod-cgroup.ts';
 import type { RunCommand } from '../host/commands.ts';
 import { unlessMissing } from '../host/errors.ts';
@@ -34,14 +35,14 @@ export async function emptyDir(
   if (inMemory) {
     // After a node restart the directory exists, but its tmpfs is gone.
     if ((await mountsBelow(path)).includes(path)) return;
-    await mkdir(path, { recursive: true });
+    await makeFolders(path);
     const limit = sizeLimit === undefined ? 0 : quantityValue(sizeLimit);
     await mountTmpfs(run, path, memoryBytes(pod, limit, allocatableBytes));
     await setOwnership(path, mode, group);
   } else if (!(await stat(path).catch(unlessMissing))) {
     // Prepared under a temporary name, so that it appears with the right mode or not at all. Volume names have no dots.
     const draft = `${path}.new`;
-    await mkdir(draft, { recursive: true });
+    await makeFolders(draft);
     await setOwnership(draft, mode, group);
     await rename(draft, path);
   }
@@ -50,7 +51,11 @@ export async function emptyDir(
 /** Without this file, the official kubelet sets an emptyDir up again: it resets its mode, and the group of all its files. */
 export async function markReady({ plugins }: PodPaths, name: string): Promise<void> {
   const folder = join(plugins, 'kubernetes.io~empty-dir', name);
-  await mkdir(folder, { recursive: true, mode: 0o750 });
+  // A refresh must not fail on a disk that has become read-only.
+  if ((await stat(join(folder, 'ready')).catch(unlessMissing)) !== undefined) {
+    return;
+  }
+  await makeFolders(folder, 0o750);
   await writeFile(join(folder, 'ready'), '', { flag: 'a' });
 }
 

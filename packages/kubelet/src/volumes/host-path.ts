@@ -1,8 +1,9 @@
 // hostPath volumes: checks or creates a path of the node according to its type.
 // Upstream: pkg/volume/hostpath/host_path.go.
 
-import { mkdir, open, stat } from 'node:fs/promises';
+import { open, stat } from 'node:fs/promises';
 import type { HostPathVolumeSource } from '@wherry/api';
+import { makeFolders } from '@wherry/daemon';
 import { unlessUnresolvable } from './mount/sub-path.ts';
 import { VolumeError } from './plan/volume-payload.ts';
 
@@ -34,7 +35,7 @@ export async function hostPath(source: HostPathVolumeSource): Promise<string> {
   const { path, type = '' } = source;
   if (type === '') return path;
   const kind = await kindOf(path);
-  if (type === 'DirectoryOrCreate' && kind === 'nothing') await mkdir(path, { recursive: true, mode: 0o755 });
+  if (type === 'DirectoryOrCreate' && kind === 'nothing') await makeFolders(path, 0o755);
   else if (type === 'DirectoryOrCreate' && kind !== 'directory') throw mismatch(path, 'directory');
   else if (type === 'FileOrCreate' && kind === 'nothing') await (await open(path, 'a', 0o644)).close();
   else if (type === 'FileOrCreate' && kind !== 'file') throw mismatch(path, 'file');

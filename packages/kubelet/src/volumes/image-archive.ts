@@ -1,10 +1,10 @@
 // Copies an image's files from a container export, for engines that do not expose image layers.
 
 import { once } from 'node:events';
-import { lstat, mkdir, rm, rmdir } from 'node:fs/promises';
+import { lstat, rm, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { startProgram } from '@wherry/daemon';
+import { makeFolders, startProgram } from '@wherry/daemon';
 import { hasCode } from '@wherry/formats';
 import { CommandError } from '../host/commands.ts';
 
@@ -28,7 +28,7 @@ const additions = [
 export async function unpackImage(archive: AsyncIterable<Buffer>, folder: string): Promise<void> {
   // Removes the leftovers of an earlier attempt.
   await rm(folder, { recursive: true, force: true });
-  await mkdir(folder, { recursive: true, mode: 0o755 });
+  await makeFolders(folder, 0o755);
   const tar = startProgram('tar', ['--extract', '--numeric-owner', '--directory', folder]);
   tar.stdout.resume();
   let stderr = '';

@@ -1,6 +1,7 @@
 // Mounts an image as a volume: an overlay of the layers that the engine has already unpacked.
-import { mkdir, mkdtemp, rm, symlink } from 'node:fs/promises';
+import { mkdtemp, rm, symlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { makeFolders } from '@wherry/daemon';
 import type { RunCommand } from '../host/commands.ts';
 import type { HostVolume } from './mount/host-volume.ts';
 import { mountsBelow } from './mount/mounts.ts';
@@ -17,7 +18,7 @@ export async function mountedImage(target: string): Promise<HostVolume | undefin
 
 /** @param layers directories, topmost first */
 export async function mountLayers(run: RunCommand, layers: readonly string[], target: string): Promise<HostVolume> {
-  await mkdir(target, { recursive: true, mode: 0o750 });
+  await makeFolders(target, 0o750);
   const [only = '', ...others] = layers;
   if (others.length === 0) {
     await run('mount', ['--bind', only, target]);

@@ -1,7 +1,8 @@
 // PersistentVolumes that are a directory or a device of this node.
 
-import { mkdir, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import type { PersistentVolume, Stored } from '@wherry/api';
+import { makeFolders } from '@wherry/daemon';
 import { hasCode } from '@wherry/formats';
 import type { RunCommand } from '../host/commands.ts';
 import { namesIn } from '../host/files.ts';
@@ -62,7 +63,7 @@ export async function reserveForPod(rootDirectory: string, podUid: string, name:
   for (const uid of await namesIn(podsRoot(rootDirectory))) {
     if (await hasVolume(uid)) throw new VolumeError(IN_USE_BY_ANOTHER_POD);
   }
-  await mkdir(folderOf(podUid, name), { recursive: true, mode: 0o750 });
+  await makeFolders(folderOf(podUid, name), 0o750);
 }
 
 /** A bind mount takes options only by a remount. */
@@ -72,7 +73,7 @@ export async function bindWithOptions(
   options: readonly string[],
   target: string,
 ): Promise<string> {
-  await mkdir(target, { recursive: true, mode: 0o750 });
+  await makeFolders(target, 0o750);
   if (!(await mountsBelow(target)).includes(target)) await run('mount', ['--bind', path, target]);
   if (options.length > 0) await run('mount', ['-o', ['remount', 'bind', ...options].join(), target]);
   return target;

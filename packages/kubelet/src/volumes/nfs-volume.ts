@@ -1,5 +1,5 @@
-import { mkdir } from 'node:fs/promises';
 import type { NFSVolumeSource } from '@wherry/api';
+import { makeFolders } from '@wherry/daemon';
 import type { RunCommand } from '../host/commands.ts';
 import { files, type HostVolume } from './mount/host-volume.ts';
 import { mountsBelow } from './mount/mounts.ts';
@@ -16,7 +16,7 @@ export async function nfsVolume(
 ): Promise<HostVolume> {
   // An existing mount is not touched, because its server may be down.
   if (!(await mountsBelow(target)).includes(target)) {
-    await mkdir(target, { recursive: true, mode: 0o750 });
+    await makeFolders(target, 0o750);
     const options = [...mountOptions, ...(readOnly ? ['ro'] : [])];
     // An IPv6 address has colons of its own.
     const host = server.includes(':') && !server.startsWith('[') ? `[${server}]` : server;

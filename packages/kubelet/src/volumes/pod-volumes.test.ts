@@ -1,6 +1,6 @@
 import { chmod, mkdir, mkdtemp, readdir, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { Pod } from '@wherry/api';
 import { createMetrics, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it, onTestFinished } from 'vitest';
@@ -115,17 +115,17 @@ it('DiskVolumes completes the symlinks of a write that was interrupted after the
   expect(await readdir(path)).toEqual(before);
 });
 
-it('DiskVolumes undoes no chmod: a file has its mode again only with new contents, and the folder never', async () => {
+it('DiskVolumes undoes no chmod: a file has its mode again only with new contents, and the folders never', async () => {
   const { setUp, path } = await configMapVolume([]);
-  const paths = [path, join(path, 'a')];
+  const paths = [dirname(path), path, join(path, 'a')];
   const modes = () => Promise.all(paths.map(async (one) => (await stat(one)).mode & 0o777));
   await setUp();
   await Promise.all(paths.map((one) => chmod(one, 0o700)));
   await setUp();
-  expect(await modes()).toEqual([0o700, 0o700]);
+  expect(await modes()).toEqual([0o700, 0o700, 0o700]);
   await writeFile(join(path, 'a'), 'changed');
   await setUp();
-  expect(await modes()).toEqual([0o700, 0o644]);
+  expect(await modes()).toEqual([0o700, 0o700, 0o644]);
 });
 
 it('DiskVolumes keeps nothing of a write that fails', async () => {

@@ -1,10 +1,10 @@
 // A pod's volumes: set up before its containers start, refreshed while they run, and removed afterwards.
 // Upstream: pkg/kubelet/volumemanager/volume_manager.go.
 
-import { chmod, mkdir, readdir, readFile, rm } from 'node:fs/promises';
+import { chmod, readdir, readFile, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { BoundPod, Volume } from '@wherry/api';
-import type { Clock, Logger, Metrics } from '@wherry/daemon';
+import { type Clock, type Logger, type Metrics, makeFolders } from '@wherry/daemon';
 import { CommandError, type RunCommand } from '../host/commands.ts';
 import { unlessMissing } from '../host/errors.ts';
 import { realPath } from '../plugins/node-paths.ts';
@@ -93,7 +93,7 @@ export class DiskVolumes implements PodVolumes {
 
   async prepare(): Promise<void> {
     const { rootDirectory, run, logger } = this.#options;
-    await mkdir(podsRoot(rootDirectory), { recursive: true, mode: 0o750 });
+    await makeFolders(podsRoot(rootDirectory), 0o750);
     const warn = (path: string, message: string) => (error: unknown) => logger.warn({ err: error, path }, message);
     await shareMounts(run, rootDirectory).catch(
       warn(rootDirectory, 'cannot share mounts: mount propagation from pods will not work'),
@@ -101,7 +101,7 @@ export class DiskVolumes implements PodVolumes {
     await this.#options.csi.reconstruct();
     if (this.#options.hasUpstreamFiles === true) return;
     const memory = secretRoot(rootDirectory);
-    await mkdir(memory, { recursive: true, mode: 0o755 });
+    await makeFolders(memory, 0o755);
     await mountTmpfs(run, memory, undefined).catch(
       warn(memory, 'cannot mount a tmpfs: secrets and tokens of pods will be stored on disk'),
     );
@@ -113,7 +113,7 @@ export class DiskVolumes implements PodVolumes {
 
   async setUp(pod: BoundPod, notOlderThanMs: number): Promise<VolumesOutcome> {
     const { uid } = pod.metadata;
-    await mkdir(podPaths(this.#options.rootDirectory, uid).root, { recursive: true, mode: 0o750 });
+    await makeFolders(podPaths(this.#options.rootDirectory, uid).root, 0o750);
     const use = volumeUse(pod);
     // As upstream, volumes that no container uses are skipped. Image volumes are mounted when their container starts.
     const volumes = (pod.spec?.volumes ?? []).filter(
@@ -191,14 +191,17 @@ export class DiskVolumes implements PodVolumes {
     const group = pod.spec?.securityContext?.fsGroup;
     const payload = group === undefined ? plain : readableByGroup(plain);
     const { path, inMemory } = await this.#payloadPlace(pod.metadata.uid, volume);
-    if (samePayload(await readPayload(path), payload)) {
+    const current = await readPayload(path);
+    if (samePayload(current, payload)) {
       await syncLinks(path, payload);
       return path;
     }
     const at = new Date(this.#options.clock.now()).toISOString().replace(/[-:T]/g, '_').slice(0, -1);
-    // The volume's directory is world-accessible, as upstream, so its parent keeps the node's other users out.
-    await mkdir(dirname(path), { recursive: true });
-    await chmod(dirname(path), 0o750);
+    if (current === undefined) {
+      // The volume's directory is world-accessible, as upstream, so its parent keeps the node's other users out.
+      await makeFolders(dirname(path));
+      await chmod(dirname(path), 0o750);
+    }
     await writeAtomically(path, payload, { version: `..${at}${this.#versions++}`, group, sticky: inMemory });
     return path;
   }
@@ -212,7 +215,7 @@ export class DiskVolumes implements PodVolumes {
     if ((await currentVersion(own)) !== undefined) return { path: own, inMemory: hasUpstreamFiles === true };
     const shared = join(secretRoot(rootDirectory), podUid, volume.name);
     if (!hasUpstreamFiles || (await currentVersion(shared)) !== undefined) return { path: shared, inMemory: true };
-    await mkdir(own, { recursive: true });
+    await makeFolders(own);
     await mountTmpfs(run, own, undefined);
     return { path: own, inMemory: true };
   }

@@ -5,10 +5,10 @@
 // when its process ends. Elsewhere, and on a file system without sockets, it is a symlink that identifies the process.
 // Neither needs a block of a full disk.
 import { once } from 'node:events';
-import { lstat, mkdir, readdir, readFile, readlink, rm, stat, symlink } from 'node:fs/promises';
+import { lstat, readdir, readFile, readlink, rm, stat, symlink } from 'node:fs/promises';
 import { connect, createServer } from 'node:net';
 import { dirname, join } from 'node:path';
-import { type Clock, type Logger, type Random, readProcess, shortSocketPath } from '@wherry/daemon';
+import { type Clock, type Logger, makeFolders, type Random, readProcess, shortSocketPath } from '@wherry/daemon';
 import { hasCode } from '@wherry/formats';
 import { lockName, MEMBER } from './contents.ts';
 
@@ -35,7 +35,7 @@ export async function lockDirectory(dataDir: string, parts: LockParts): Promise<
   const { pid, clock, random } = parts;
   const folder = join(dataDir, MEMBER);
   await takeOverFormerLock(dataDir, parts);
-  await mkdir(folder, { recursive: true, mode: 0o700 });
+  await makeFolders(folder, 0o700);
   for (let attempt = 1; ; attempt++) {
     const own = `lock-${pid}-${random.integer(2 ** 48).toString(16)}`;
     await using claimed = new AsyncDisposableStack();

@@ -1,8 +1,8 @@
 // etcd's manual repairs a diverged member by moving `member/snap` away. So under --etcd-membership the store keeps an empty
 // directory of that name, and takes its absence as the request to replace the member's state with the leader's.
 import { existsSync } from 'node:fs';
-import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { makeFolders } from '@wherry/daemon';
 import type { Disk } from '../wal/disk.ts';
 import { ETCD_SNAP } from './contents.ts';
 import { ETCD_GUARD } from './etcd-guard.ts';
@@ -18,7 +18,7 @@ export const isPurged = (member: string): boolean => keepsSnap(member) && !exist
 /** @param disk the directory `member`, with its guard against etcd */
 export async function createSnap(disk: Disk): Promise<void> {
   for (const name of [ETCD_SNAP, HAD_SNAP]) {
-    await mkdir(join(disk.path, name), { recursive: true, mode: 0o700 });
+    await makeFolders(join(disk.path, name), 0o700);
     await disk.syncDirectory();
   }
 }

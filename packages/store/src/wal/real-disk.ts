@@ -1,7 +1,7 @@
 import { fdatasync, writeSync } from 'node:fs';
-import { mkdir, open, readdir, readFile, rename, stat, statfs, unlink } from 'node:fs/promises';
+import { open, readdir, readFile, rename, stat, statfs, unlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { systemClock } from '@wherry/daemon';
+import { makeFolders, systemClock } from '@wherry/daemon';
 import { hasCode } from '@wherry/formats';
 import { BackgroundSync } from './background-sync.ts';
 import { DirectWriter } from './direct-writer.ts';
@@ -12,7 +12,7 @@ const COPY_BYTES_MAX = 256 << 10;
 
 /** Opens a directory, creating it with mode 0700 if needed. */
 export async function openRealDisk(path: string): Promise<Disk> {
-  await mkdir(path, { recursive: true, mode: 0o700 });
+  await makeFolders(path, 0o700);
   const { ino } = await stat(path);
   /** A restore may replace the directory of a running member, which must then leave the new one alone. */
   const pathOf = async (name: string): Promise<string> => {

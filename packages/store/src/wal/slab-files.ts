@@ -1,8 +1,8 @@
 import { readSync } from 'node:fs';
-import { type FileHandle, mkdir, open, rm, statfs } from 'node:fs/promises';
+import { type FileHandle, open, rm, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
-import type { Logger } from '@wherry/daemon';
+import { type Logger, makeFolders } from '@wherry/daemon';
 import type { SlabFile, SlabFiles } from '../slabs/slab.ts';
 
 /** The unit of reads and checksums. */
@@ -77,7 +77,7 @@ export class RealSlabFiles implements SlabFiles {
   }
 
   async #create(bytes: Buffer): Promise<OpenFile> {
-    if (this.#lastNumber === 0) await mkdir(this.#path, { recursive: true, mode: 0o700 });
+    if (this.#lastNumber === 0) await makeFolders(this.#path, 0o700);
     const { bavail, bsize } = await statfs(this.#path);
     if (bavail * bsize < FREE_BYTES_MIN + this.#sizeBytes) throw new Error(`Only ${bavail * bsize} bytes are free`);
     const checksums = Uint32Array.from({ length: Math.ceil(bytes.length / PAGE_BYTES) }, (_, page) =>

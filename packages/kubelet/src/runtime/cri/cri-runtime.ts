@@ -1,10 +1,10 @@
 // The Runtime implementation for the Container Runtime Interface (CRI).
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_manager.go.
 
-import { mkdir, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
-import { type Clock, KeyedMutex, type Logger, pause } from '@wherry/daemon';
+import { type Clock, KeyedMutex, type Logger, makeFolders, pause } from '@wherry/daemon';
 import { CgroupReader } from '../../cgroups/cgroup-files.ts';
 import type { CgroupTimer } from '../../cgroups/cgroup-timer.ts';
 import { ContainerCgroups } from '../../cgroups/container-cgroups.ts';
@@ -225,7 +225,7 @@ export class CriRuntime extends CriImages implements Runtime {
       throw new RuntimeError('refused', 'SupplementalGroupsPolicy=Strict is not supported in this node');
     const { sandboxId } = spec;
     const sandboxConfig = sandboxConfigFor(spec, (await this.#sandbox(sandboxId)).config);
-    await mkdir(join(sandboxConfig.logDirectory, spec.name), { recursive: true, mode: 0o755 });
+    await makeFolders(join(sandboxConfig.logDirectory, spec.name), 0o755);
     const cgroup = roundedQuota(spec.cgroup, this.#groups.quotaStepMicros);
     const config = containerConfig(this.#options, { ...spec, cgroup }, sandboxConfig);
     const create = () => this.client.call('CreateContainer', { sandboxId, config, sandboxConfig });

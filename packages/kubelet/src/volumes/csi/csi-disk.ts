@@ -4,7 +4,7 @@
 
 import { mkdir, rm, rmdir, unlink } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { type Logger, readTextIfExists, writeAtomically } from '@wherry/daemon';
+import { type Logger, makeFolders, readTextIfExists, writeAtomically } from '@wherry/daemon';
 import { explaining, hasCode, sha256 } from '@wherry/formats';
 import type { RunCommand } from '../../host/commands.ts';
 import { unlessMissing } from '../../host/errors.ts';
@@ -100,7 +100,7 @@ export function realCsiDisk(rootDirectory: string, run: RunCommand, logger: Logg
     records: () => readRecords(rootDirectory, logger),
     async write({ path, podUid, data }) {
       const block = blockAt(rootDirectory, path);
-      await mkdir(dirname(path), { recursive: true, mode: 0o750 });
+      await makeFolders(dirname(path), 0o750);
       if (block !== undefined) {
         await writeVolumeData(blockDataFolder(rootDirectory, block.name), data, block.name);
         if (podUid !== undefined) await linkDevice(path, podPaths(rootDirectory, podUid).device('csi', block.name));
@@ -184,7 +184,7 @@ async function readRecords(rootDirectory: string, logger: Logger): Promise<reado
  * @param specVolID the volume's name in a pod's directory
  */
 async function writeVolumeData(folder: string, data: VolumeData, specVolID: string | undefined): Promise<void> {
-  await mkdir(folder, { recursive: true, mode: 0o750 });
+  await makeFolders(folder, 0o750);
   const stored = { specVolID, ...data, attached: data.attached?.toString() };
   await writeAtomically(join(folder, DATA_FILE), JSON.stringify(stored), 0o666);
 }

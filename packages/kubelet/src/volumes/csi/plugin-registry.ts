@@ -2,10 +2,10 @@
 // Upstream: pkg/kubelet/pluginmanager/pluginwatcher/plugin_watcher.go.
 
 import { type FSWatcher, watch } from 'node:fs';
-import { mkdir, readdir, stat } from 'node:fs/promises';
+import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isNotFound } from '@wherry/api';
-import { type Clock, KeyedMutex, type Logger, pause, type Scope } from '@wherry/daemon';
+import { type Clock, KeyedMutex, type Logger, makeFolders, pause, type Scope } from '@wherry/daemon';
 import { exponentialBackoffMs } from '@wherry/formats';
 import { pathForPlugin, realPath } from '../../plugins/node-paths.ts';
 import type { ObserveCall } from './call-metrics.ts';
@@ -80,7 +80,7 @@ export class PluginRegistry {
 
   async start(): Promise<void> {
     const { scope, logger } = this.#options;
-    await mkdir(this.#folder, { recursive: true, mode: 0o750 });
+    await makeFolders(this.#folder, 0o750);
     const warn = (error: unknown): void =>
       logger.warn({ err: error }, 'cannot watch the plugin directory with inotify, relying on periodic scans');
     try {

@@ -2,8 +2,9 @@
 // device on a file for each pod, and holds that open with a loop device. Whichever kubelet releases the volume undoes that.
 // Upstream: pkg/volume/util/util.go, MapBlockVolume, and pkg/volume/csi/csi_block.go.
 
-import { mkdir, readFile, rm, rmdir, symlink } from 'node:fs/promises';
+import { readFile, rm, rmdir, symlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { makeFolders } from '@wherry/daemon';
 import { hasCode } from '@wherry/formats';
 import type { RunCommand } from '../../host/commands.ts';
 import { unlessMissing } from '../../host/errors.ts';
@@ -14,7 +15,7 @@ export const CSI_DEVICES_FOLDER = 'plugins/kubernetes.io/csi/volumeDevices';
 const LOCAL_DEVICES_FOLDER = 'plugins/kubernetes.io~local-volume/volumeDevices';
 
 export async function linkDevice(device: string, link: string): Promise<void> {
-  await mkdir(dirname(link), { recursive: true, mode: 0o750 });
+  await makeFolders(dirname(link), 0o750);
   await symlink(device, link).catch((error: unknown) => {
     if (!hasCode(error, 'EEXIST')) throw error;
   });

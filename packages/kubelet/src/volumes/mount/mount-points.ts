@@ -1,6 +1,7 @@
 // Handles a container's mounts that overlap: at the same path, or nested.
-import { lstat, mkdir, stat, unlink, writeFile } from 'node:fs/promises';
+import { lstat, stat, unlink, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
+import { makeFolders } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { ContainerConfigError } from '../../podspec/environment.ts';
 import type { Mount } from '../../runtime/runtime.ts';
@@ -38,6 +39,6 @@ async function makeMountPoint(volume: string, path: string, source: string): Pro
   if (isFile && (await stat(point).catch(unlessUnresolvable))?.isFile() === true) return;
   const top = join(volume, path.split('/')[0] ?? '');
   if ((await lstat(top).catch(unlessUnresolvable))?.isSymbolicLink() === true) await unlink(top);
-  await mkdir(isFile ? dirname(point) : point, { recursive: true, mode: 0o755 });
+  await makeFolders(isFile ? dirname(point) : point, 0o755);
   if (isFile) await writeFile(point, '');
 }

@@ -4,6 +4,7 @@
 import { constants } from 'node:fs';
 import { chmod, type FileHandle, mkdir, open, realpath, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join, sep } from 'node:path';
+import { makeFolders } from '@wherry/daemon';
 import { hasCode } from '@wherry/formats';
 import type { RunCommand } from '../../host/commands.ts';
 import { ContainerConfigError } from '../../podspec/environment.ts';
@@ -32,9 +33,9 @@ export async function mountSubPath(
   // The previous container's mount, whose source may have been deleted from the volume.
   await unmountBelow(run, target, table);
   await rm(target, { recursive: true, force: true });
-  if (isFolder) await mkdir(target, { recursive: true });
+  if (isFolder) await makeFolders(target);
   else {
-    await mkdir(dirname(target), { recursive: true });
+    await makeFolders(dirname(target));
     await writeFile(target, '');
   }
   // Mounts the open descriptor. Without --no-canonicalize, mount(8) would resolve it to a name again.
@@ -59,11 +60,11 @@ async function resolveInside(root: string, sub: string): Promise<string> {
     }
     if (found === undefined || !isInside(found)) throw leavesVolume(sub);
     if (missing.length === 0) return found;
-    return makeFolders(root, found, missing, sub);
+    return makeSubFolders(root, found, missing, sub);
   }
 }
 
-async function makeFolders(root: string, existing: string, names: readonly string[], sub: string): Promise<string> {
+async function makeSubFolders(root: string, existing: string, names: readonly string[], sub: string): Promise<string> {
   const { mode } = await stat(root);
   let path = existing;
   for (const name of names) {
