@@ -123,6 +123,9 @@ it('a kubelet that may not register also asks for its Lease, evicts no pod, and 
   const [[{ nodeProblem }]] = startEviction.mock.calls;
   await until('the Lease is refused', () => lines.includes('Failed to ensure lease exists, will retry: forbidden'));
   expect(lines).toContain('Error getting the current node from lister: node "n1" not found');
+  expect(lines).toContainEqual(
+    expect.stringMatching(/^Unable to register node with API server, error getting existing node: .*: forbidden$/),
+  );
   expect(nodeProblem()).toBe('node "n1" not found');
   refusing.mockRestore();
   await until('it has a Lease', () => api.list('leases').length > 0);

@@ -6,6 +6,7 @@ import {
   compareQuantities,
   getCondition,
   isAlreadyExists,
+  isForbidden,
   isNotFound,
   type Node,
   type NodeCondition,
@@ -16,7 +17,7 @@ import {
 } from '@wherry/api';
 import { type ApiClient, type Informer, withTimeout } from '@wherry/client';
 import { type Clock, type Logger, logWait, pause, routineClock, type Wait } from '@wherry/daemon';
-import { jsonEqual } from '@wherry/formats';
+import { jsonEqual, messageOf } from '@wherry/formats';
 import { type EventSink, nodeReference } from '../apiclient/pod-events.ts';
 import { waitAtMost } from '../concurrency/deadline.ts';
 import type { Semaphore } from '../concurrency/semaphore.ts';
@@ -105,6 +106,8 @@ const NEXT_REGISTRATION = {
   awaits: 'api',
   reason: 'the kubelet backed off before it registered again',
 } as const;
+
+class ExistingNodeError extends Error {}
 
 export class NodeStatusManager {
   readonly #options: NodeStatusManagerOptions;
@@ -229,7 +232,9 @@ export class NodeStatusManager {
         this.#recordEvent('Starting', 'Starting kubelet.');
         return;
       } catch (error) {
-        logger.warn({ err: error, node: this.#options.description.name }, 'Unable to register node with API server');
+        const step = error instanceof ExistingNodeError ? ', error getting existing node' : '';
+        const fields = { err: error, node: this.#options.description.name };
+        logger.warn(fields, `Unable to register node with API server${step}`);
         this.#attempted(true);
         if (this.nodeProblem !== undefined) {
           logger.warn({ err: this.nodeProblem }, 'Error getting the current node from lister');
@@ -251,6 +256,7 @@ export class NodeStatusManager {
 
   async #tryRegister(register: boolean): Promise<Node> {
     const { client, description } = this.#options;
+    let refusal: unknown;
     if (register && this.#options.nodes.get(description.name) === undefined) {
       try {
         const status = await this.#status();
@@ -258,10 +264,12 @@ export class NodeStatusManager {
         this.#reported(status);
         return created;
       } catch (error) {
-        if (!isAlreadyExists(error)) throw error;
+        // As upstream, a kubelet that may not create its Node uses one that exists.
+        if (!isAlreadyExists(error) && !isForbidden(error)) throw error;
+        refusal = error;
       }
     }
-    const present = this.#options.nodes.get(description.name) ?? (await client.get(resources.nodes, description.name));
+    const present = await this.#existingNode(refusal);
     this.#options.logger.info({ node: description.name }, 'Node was previously registered');
     const labels = nodeLabels(description);
     const missing = Object.entries(labels).filter(([key, value]) => present.metadata?.labels?.[key] !== value);
@@ -270,6 +278,20 @@ export class NodeStatusManager {
     const annotations = { [CONTROLLER_ATTACHES_ANNOTATION]: 'true' };
     const patch = { metadata: { labels: Object.fromEntries(missing), annotations } };
     return client.patch(resources.nodes, description.name, patch, { type: 'strategic' });
+  }
+
+  /**
+   * @param refusal why the Node was not created. Upstream does not log it, though it is usually the cause.
+   * @throws ExistingNodeError
+   */
+  async #existingNode(refusal: unknown): Promise<Node> {
+    const { client, nodes, description } = this.#options;
+    try {
+      return nodes.get(description.name) ?? (await client.get(resources.nodes, description.name));
+    } catch (error) {
+      const cause = refusal === undefined ? '' : `; its creation has failed with: ${messageOf(refusal)}`;
+      throw new ExistingNodeError(messageOf(error) + cause);
+    }
   }
 
   async #status(): Promise<NodeStatus> {
