@@ -70,7 +70,7 @@ const system: readonly Queue[] = [
     {
       name: 'containers/nodes',
       formerName: 'nodes',
-      what: "the README's tour on three Docker nodes",
+      what: 'a Deployment on three Docker nodes is updated, and outlives each daemon and a node',
       packages: nodes,
       needsKubectl: true,
     },
@@ -456,6 +456,12 @@ const full: Queue = [
     what: "a host's limits, the routes of a VPN, and Docker's restart and prune, with an engine of the test's own",
     load: 'waits',
     packages: nodes,
+  },
+  {
+    name: 'containers/readme',
+    what: "the README's tour, typed as it is written",
+    inside: ownEngine('readme'),
+    packages: [...nodes, 'curl'],
   },
   {
     name: 'containers/compose/tour',

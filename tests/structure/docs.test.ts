@@ -2,11 +2,13 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { bugs } from '@wherry/presets';
 import { expect, it } from 'vitest';
+import { tourLines } from '../harness/typed-lines.ts';
 import { exercises, patched } from '../lab/exercises/copy.ts';
 import { root } from './sources.ts';
 
 const DESIGN_WORDS_MAX = 1_000;
 const CHAPTER_WORDS_MAX = 2_400;
+const TOUR_COMMANDS_MAX = 15;
 
 const pages = globSync(['*.md', '{docs,deploy,examples,tests}/**/*.md', 'packages/*/*.md'], { cwd: root });
 const read = (path) => (existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : '');
@@ -105,4 +107,13 @@ it("states the package's version wherever it states one", () => {
   expect(read('README.md')).toContain(`wherry-${version}.tgz`);
   expect(read('SECURITY.md')).toContain(`| ${version.replace(/\.\d+$/, '')} | Supported`);
   expect(read('packages/store/src/service/requests.ts')).toContain(`STORE_VERSION = '${version}'`);
+});
+
+it(`has a tour of at most ${TOUR_COMMANDS_MAX} commands, on one cluster and in one spelling`, () => {
+  const lines = tourLines();
+  expect(lines.length).toBeLessThanOrEqual(TOUR_COMMANDS_MAX);
+  expect([lines[0], lines.at(-1)]).toEqual([expect.stringMatching(/^\.\/wherry up/), './wherry down --delete']);
+  expect(lines.filter((line) => !/^(\.\/wherry|curl) /.test(line) || line.includes('--name'))).toEqual([]);
+  // It would overrule the name of every later cluster.
+  expect(read('README.md')).not.toContain('export KUBECONFIG');
 });

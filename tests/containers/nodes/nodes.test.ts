@@ -1,4 +1,5 @@
-// The README's tour on three Docker nodes, with each kind of daemon killed once. The tests run in order.
+// The steps of the README's tour on three Docker nodes, with an update, and each kind of daemon killed once.
+// The tests run in order.
 import { rmSync } from 'node:fs';
 import { resources } from '@wherry/api';
 import { afterAll, beforeAll, expect, test } from 'vitest';

@@ -1,31 +1,23 @@
-// The commands of the README's tour, as on a Mac without Docker. They run in order.
-import { mkdirSync, readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+// The commands of the README's tour and of its sequel, as on a Mac without Docker. They run in order.
+import { mkdirSync, rmSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { programFile, programNames } from '../../../packages/cli/src/bundles/programs.ts';
 import { observeDaemons } from '../../../packages/cli/src/daemons/records.ts';
 import { identify } from '../../../packages/cli/src/host/process-identity.ts';
 import { clusterLayout } from '../../../packages/cli/src/state/layout.ts';
-import { DEADLINE_MS } from '../../harness/deadline.ts';
 import { repository } from '../../harness/repository.ts';
-import { run } from '../../harness/run.ts';
 import { testFolder } from '../../harness/test-folder.ts';
+import { linesOf, newShell, tourLines } from '../../harness/typed-lines.ts';
 
 const home = testFolder('mac');
-const environment = {
-  WHERRY_HOME: home,
-  WHERRY_CLUSTER: undefined,
-  KUBECONFIG: undefined,
+const type = newShell(home, {
   DOCKER_HOST: `unix://${home}/no-engine.sock`,
   NODE_OPTIONS: `--import=${new URL('as-mac.mjs', import.meta.url)}`,
   PATH: `${repository}:${process.env.PATH}`,
-};
-const type = (line) => run('sh', ['-c', line], { environment, cwd: repository, timeoutMs: 3 * DEADLINE_MS });
+});
 
-const readme = readFileSync(join(repository, 'README.md'), 'utf8');
-const tour = readme.split(/^## /m).find((section) => section.startsWith('A tour'));
-const lines = [...tour.matchAll(/^```sh\n(.*?)\n```/gms)].flatMap(([, block]) => block.split('\n'));
-// Hollow nodes run nothing that could answer.
+const lines = [...tourLines(), ...linesOf('docs/use/on-this-computer.md', 'Break the control plane')];
+// Hollow nodes run nothing that could answer, so the README says to skip these.
 const commands = lines.filter((line) => !line.startsWith('curl '));
 
 async function removeClusters() {
@@ -56,10 +48,6 @@ afterAll(async () => {
 test('several API servers are refused, with the way to get them', async () => {
   const { stderr } = await type('wherry up --name ha --nodes 0 --apiservers 2');
   expect(stderr).toMatch(/2 API servers on darwin.*--in-container/);
-});
-
-test('the tour is found from its first command to its last', () => {
-  expect([lines[0], lines.at(-1)]).toEqual([expect.stringMatching(/^wherry up /), 'wherry down --delete']);
 });
 
 test.each(commands)('%s', async (line) => {
