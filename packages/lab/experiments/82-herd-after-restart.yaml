@@ -1,7 +1,7 @@
 title: After a restart, every client lists at once
 summary: >-
   The API server was restarted, and so had no history to resume watches from. All 200 clients listed their objects at
-  once. They waited for their answers, so the herd passed by itself.
+  once. None abandoned its list, and they backed off after errors, so the herd passed by itself.
 description: |
   Two hundred informers that only watch cost an API server next to nothing, so a small server is enough for them. A
   server that has just started has no history, though. Every watch gets 410, and every informer lists all its objects again.
