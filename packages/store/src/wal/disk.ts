@@ -5,6 +5,8 @@
 export interface Disk {
   /** The directory's path, for messages. */
   readonly path: string;
+  /** Set if nothing becomes durable when the methods below say so. */
+  readonly skipsSync?: true;
   list(): Promise<readonly string[]>;
   /** @throws when the file does not exist */
   read(name: string): Promise<Buffer>;

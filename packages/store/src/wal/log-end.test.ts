@@ -5,6 +5,7 @@ import { recordBorders } from '../testing/record-borders.ts';
 import { LOG_END } from './log-end.ts';
 import { FIRST_SEGMENT_BYTES, recover, segmentName } from './recovery.ts';
 import { Wal } from './wal.ts';
+import { withoutSync } from './without-sync.ts';
 
 const identity = { clusterId: 7, memberId: 1 };
 const first = segmentName(1);
@@ -135,4 +136,41 @@ it('a write has one sync, and its end is recorded only after that', async () => 
   await wal.append({ entries: [entry], hardState: undefined, install: undefined });
   expect(seen).toEqual([before]);
   expect(await disk.read(LOG_END)).not.toEqual(before);
+});
+
+it('a vote is as safe from a loss as an entry', async () => {
+  const disk = await written();
+  const wal = await Wal.open(disk, identity, await recover(disk));
+  await wal.append({ entries: [], hardState: { term: 2, vote: 3, commit: 0 }, install: undefined });
+  await wal.close();
+  disk.zero(first, end);
+  await expect(recover(disk)).rejects.toThrow(`${first} is corrupt at byte ${end}`);
+});
+
+it('no end is recorded while a write is not durable', async () => {
+  const syncs: (() => void)[] = [];
+  let isHeld = false;
+  const delay = async () => (isHeld ? new Promise<void>((resolve) => syncs.push(resolve)) : undefined);
+  const disk = new SimulatedDisk({ random: () => 0, delay });
+  const wal = await Wal.open(disk, identity, await recover(disk));
+  isHeld = true;
+  const vote = (term) => wal.append({ entries: [], hardState: { term, vote: 1, commit: 0 }, install: undefined });
+  const [earlier] = [vote(1), vote(2)];
+  syncs[0]?.();
+  await expect(earlier).rejects.toThrow('is not durable yet');
+});
+
+it('without syncs the recorded end claims nothing, so a member starts after a power loss', async () => {
+  const disk = await written(['first']);
+  const [, , , afterFirst = 0] = borders;
+  const wal = await Wal.open(withoutSync(disk.mount()), identity, await recover(disk));
+  await wal.append({
+    entries: [{ index: 2, term: 1, data: Buffer.from('second') }],
+    hardState: undefined,
+    install: undefined,
+  });
+  await wal.close();
+  // The kernel has written the small file back, and not the log.
+  disk.zero(first, afterFirst);
+  expect(await recover(disk)).toMatchObject({ lastIndex: 1, unverified: undefined });
 });

@@ -8,6 +8,7 @@
 // an earlier end.
 //
 // The invariant. The recorded end is never ahead of the durable log. So a log that ends before it is damaged.
+// Under --unsafe-no-fsync nothing is known to be durable, and the recorded end stays before the first segment.
 import { crc32 } from './checksums.ts';
 import { type Disk, type DiskFile, isDiskFull } from './disk.ts';
 

@@ -1,4 +1,4 @@
-import { ByteWriter } from '@wherry/formats';
+import { assert, ByteWriter } from '@wherry/formats';
 import type { Entry, HardState, LogIndex, SnapshotMeta } from '../raft/types.ts';
 import { type Disk, type DiskFile, isDiskFull } from './disk.ts';
 import { type LogEnd, openLogEnd, writeLogEnd } from './log-end.ts';
@@ -55,6 +55,8 @@ export class Wal {
   #full = false;
   #bytesSinceSnapshot: number;
   #closed = false;
+  /** How many writes have begun and are not durable yet. */
+  #unsynced = 0;
 
   private constructor(disk: Disk, identity: WalIdentity, recovered: Recovered, file: DiskFile) {
     this.#disk = disk;
@@ -99,8 +101,13 @@ export class Wal {
     return this.#logEnd !== undefined;
   }
 
+  /** What may be recorded as the end: see the invariant of `log-end.ts`. */
   get #end(): LogEnd {
     const { clusterId, memberId } = this.#identity;
+    assert(this.#unsynced === 0, () => 'The end of the log is recorded while a write is not durable yet');
+    if (this.#disk.skipsSync) {
+      return { clusterId, memberId, sequence: 0, position: 0, lastIndex: 0 };
+    }
     const { sequence } = this.#segments.at(-1) as SegmentInfo;
     return { clusterId, memberId, sequence, position: this.#position, lastIndex: this.#lastIndex };
   }
@@ -193,7 +200,9 @@ export class Wal {
 
   async #write(records: readonly WalRecord[], sizeBytes: number, mayBlock: boolean): Promise<void> {
     const bytes = this.#encode(records, sizeBytes);
+    this.#unsynced++;
     await this.#file.writeDurably(bytes, this.#position, mayBlock);
+    this.#unsynced--;
     this.#position += bytes.length;
     this.#bytesSinceSnapshot += bytes.length;
     const segment = this.#segments.at(-1) as SegmentInfo;

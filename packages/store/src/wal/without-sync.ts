@@ -4,6 +4,7 @@ import type { Disk } from './disk.ts';
 export function withoutSync(disk: Disk): Disk {
   return {
     ...disk,
+    skipsSync: true,
     syncDirectory: () => Promise.resolve(),
     async open(name) {
       const file = await disk.open(name);
