@@ -16,3 +16,20 @@ it('resolves aggregated ClusterRoles that select each other', () => {
   const rules = authorizer.rulesOfRole({ kind: 'ClusterRole', name: 'a' }, '');
   expect(rules.flatMap(({ verbs }) => verbs)).toEqual(['a', 'b', 'c']);
 });
+
+it("lists the rules of a user's roles, and names each role that does not exist", () => {
+  const binding = (name) => ({
+    metadata: { name },
+    roleRef: { kind: 'ClusterRole', name },
+    subjects: [{ kind: 'User', name: 'ann' }],
+  });
+  const role = { metadata: { name: 'reader' }, rules: [{ verbs: ['get'] }] };
+  const authorizer = new RbacAuthorizer({
+    onChange: () => undefined,
+    all: ({ resource }) => (resource === 'clusterrolebindings' ? [binding('gone'), binding('reader')] : []),
+    read: (_resource, _namespace, name) => (name === 'reader' ? role : undefined),
+  });
+  const found = authorizer.rulesFor({ name: 'ann', groups: [] }, '');
+  expect(found.rules).toEqual(role.rules);
+  expect(JSON.stringify(found)).toMatch(/gone\\" not found/);
+});

@@ -38,3 +38,11 @@ it('verifies nothing with an RSA key that Go refuses', async () => {
   ).verifying;
   await expect(key.verify(signToken(claims, privateKey))).rejects.toThrow('crypto/rsa: public exponent too large');
 });
+
+it("tries only the key that a token's key ID names", async () => {
+  const token = await new SignJWT(claims)
+    .setProtectedHeader({ alg: 'ES256', kid: 'other' })
+    .sign(createPrivateKey(first));
+  const refusal = await tokens.signedClaims(token, ['me']);
+  expect(JSON.stringify(refusal)).toContain('invalid signature, no keys found');
+});

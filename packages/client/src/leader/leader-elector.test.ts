@@ -73,6 +73,31 @@ describe('LeaderElector', () => {
     return scope;
   }
 
+  it('warns of a request that fails, but not of a race that it has lost or of its own end', async () => {
+    const warnings: string[] = [];
+    const scope = candidate('a', { ...silentLogger, warn: (_, message) => warnings.push(message) });
+    await clock.advance(1_000);
+    server.onRequest = (method) => {
+      if (method === 'PUT') server.lease = { ...server.lease, metadata: named('another') };
+      server.onRequest = () => {};
+    };
+    await clock.advance(4_000);
+    expect(warnings).toEqual([]);
+    server.down = true;
+    await clock.advance(2_000);
+    expect(warnings).not.toEqual([]);
+
+    server.down = false;
+    server.silent = true;
+    await clock.advance(2_000);
+    warnings.length = 0;
+    const closed = scope.close();
+    await clock.advance(1);
+    expect(warnings).toEqual([]);
+    await clock.advance(20_000);
+    await closed;
+  });
+
   it('leads at once when there is no leader, and renews', async () => {
     candidate('a');
     await clock.advance(60_000);

@@ -333,6 +333,17 @@ describe('on the official programs', () => {
     ]);
   });
 
+  test.each([
+    ['its own last renewal', -2_000, [[10_000, 'the leader tried in vain to renew its Lease']]],
+    ["no other leader's renewal just before", 9_000, [[10_000]]],
+  ])('the exit of a leader counts from %s', (_, renewedMs, parts) => {
+    const lease = { metadata: { namespace: 'kube-system', name: 'kube-scheduler' } };
+    const events = [line(10_000, 'leaderelection lost', [], 'scheduler-1'), line(10_000, 'exits', [], 'scheduler-1')];
+    expect(partsOf(events, { changes: { leases: [{ atMs: renewedMs, after: lease }] }, isOfficial: true })).toEqual(
+      parts,
+    );
+  });
+
   test('requests in quick succession are not called work, since they may have been throttled', () => {
     const events = Array.from({ length: 20 }, (_, index) => ofController(200 * (index + 1), `pods/default/${index}`));
     expect(partsOf(events, { isOfficial: true })).toEqual([[4_000]]);

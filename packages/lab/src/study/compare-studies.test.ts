@@ -84,3 +84,12 @@ test('a comparison says that its studies are of two experiments', () => {
   const { warnings } = compareStudies(studyOf(runs), studyOf(runs, { experiment: 'b', file: 'title: Another' }));
   expect(warnings).toEqual([expect.stringContaining('two experiments, "a" and "b"')]);
 });
+
+test('a warning of load names its study', () => {
+  const quiet = studyOf([studyRun({ x: 1 }, 5)]);
+  const busy = studyOf([studyRun({ x: 1 }, 5, { isOverloaded: true })]);
+  expect(compareStudies(quiet, busy).warnings).toEqual([
+    expect.stringMatching(/^B: The host was overloaded in 1 of 1/),
+  ]);
+  expect(compareStudies(busy, quiet).warnings).toEqual([expect.stringMatching(/^A: /)]);
+});
