@@ -5,9 +5,11 @@ import { seededRandom } from '@wherry/daemon';
 import { repository } from '../../tests/harness/repository.ts';
 import { sideBySide } from '../measure/play.ts';
 import { failsUnitTests, search } from './judge.ts';
-import { drawMutations } from './mutations.ts';
+import { areasOfFolders, drawMutations, type Mutation } from './mutations.ts';
 
-const usage = `npm run mutations -- [options]
+const usage = `npm run mutations -- [options] [folder...]
+
+With folders, such as packages/store/src/wal, it changes their files and runs only the unit tests.
 
   --seed N       draws the mutations, and is the seed of each search (1)
   --count N      how many mutations (30)
@@ -15,7 +17,8 @@ const usage = `npm run mutations -- [options]
   --parallel N   judge N mutations side by side (1)
   --search-only  leave out the unit tests`;
 
-const { values } = parseArgs({
+const { values, positionals: folders } = parseArgs({
+  allowPositionals: true,
   options: {
     seed: { type: 'string', default: '1' },
     count: { type: 'string', default: '30' },
@@ -32,33 +35,53 @@ if (values.help || !numbers.every((each) => Number.isInteger(each) && each > 0))
   process.exit(values.help ? 0 : 1);
 }
 
-const unchanged = await search(undefined, seed, seconds);
-if (unchanged.found !== undefined) throw new Error(`The search fails without a mutation: ${unchanged.found}`);
-console.log(`Without a mutation, ${unchanged.traces.length} trials find nothing.\n`);
+const packages = join(repository, 'packages');
+await (folders.length > 0 ? judgeFolders() : judgeAreas());
 
-const totals = { unit: 0, search: 0, survived: 0, withoutEffect: 0 };
-await sideBySide(drawMutations(join(repository, 'packages'), seededRandom(seed), count), parallel, async (mutation) => {
-  const isCaught = !values['search-only'] && (await failsUnitTests(mutation));
-  const { found, traces, cpuSeconds } = await search(mutation, seed, seconds);
-  // With the traces of the unchanged code, no daemon has logged anything else, or at another time.
-  const hasEffect = traces.some((trace, index) => trace !== (unchanged.traces[index] ?? trace));
-  if (isCaught) totals.unit++;
-  if (found !== undefined) totals.search++;
-  else if (!hasEffect) totals.withoutEffect++;
-  if (!isCaught && found === undefined) totals.survived++;
-  const missed = hasEffect ? 'missed' : 'missed, and it changed no trial';
+function describe({ file, line, area, from, to }: Mutation & { readonly area: string }): string {
+  return `${file}:${line} (${area})\n  - ${from}\n  + ${to}`;
+}
+
+async function judgeFolders(): Promise<void> {
+  const mutations = drawMutations(packages, seededRandom(seed), count, areasOfFolders(folders));
+  let caught = 0;
+  await sideBySide(mutations, parallel, async (mutation) => {
+    if (await failsUnitTests(mutation)) {
+      caught++;
+    } else {
+      console.log(`${describe(mutation)}\n`);
+    }
+  });
+  console.log(`Of ${mutations.length} mutations the unit tests caught ${caught}.`);
+}
+
+async function judgeAreas(): Promise<void> {
+  const unchanged = await search(undefined, seed, seconds);
+  if (unchanged.found !== undefined) throw new Error(`The search fails without a mutation: ${unchanged.found}`);
+  console.log(`Without a mutation, ${unchanged.traces.length} trials find nothing.\n`);
+
+  const totals = { unit: 0, search: 0, survived: 0, withoutEffect: 0 };
+  await sideBySide(drawMutations(packages, seededRandom(seed), count), parallel, async (mutation) => {
+    const isCaught = !values['search-only'] && (await failsUnitTests(mutation));
+    const { found, traces, cpuSeconds } = await search(mutation, seed, seconds);
+    // With the traces of the unchanged code, no daemon has logged anything else, or at another time.
+    const hasEffect = traces.some((trace, index) => trace !== (unchanged.traces[index] ?? trace));
+    if (isCaught) totals.unit++;
+    if (found !== undefined) totals.search++;
+    else if (!hasEffect) totals.withoutEffect++;
+    if (!isCaught && found === undefined) totals.survived++;
+    const missed = hasEffect ? 'missed' : 'missed, and it changed no trial';
+    console.log(
+      [
+        describe(mutation),
+        ...(values['search-only'] ? [] : [`  unit tests: ${isCaught ? 'caught' : 'missed'}`]),
+        `  search: ${found === undefined ? missed : `caught in ${cpuSeconds} s, ${found}`}\n`,
+      ].join('\n'),
+    );
+  });
+  if (!values['search-only'])
+    console.log(`Of ${count} mutations the unit tests caught ${totals.unit}, and ${totals.survived} survived both.`);
   console.log(
-    [
-      `${mutation.file}:${mutation.line} (${mutation.area})`,
-      `  - ${mutation.from}`,
-      `  + ${mutation.to}`,
-      ...(values['search-only'] ? [] : [`  unit tests: ${isCaught ? 'caught' : 'missed'}`]),
-      `  search: ${found === undefined ? missed : `caught in ${cpuSeconds} s, ${found}`}\n`,
-    ].join('\n'),
+    `The search caught ${totals.search} of ${count}. ${totals.withoutEffect} of the others changed none of its trials.`,
   );
-});
-if (!values['search-only'])
-  console.log(`Of ${count} mutations the unit tests caught ${totals.unit}, and ${totals.survived} survived both.`);
-console.log(
-  `The search caught ${totals.search} of ${count}. ${totals.withoutEffect} of the others changed none of its trials.`,
-);
+}

@@ -77,20 +77,30 @@ export function mutationsOf(file: string, source: string): readonly Mutation[] {
   );
 }
 
-/** The areas take turns, and within one every mutation is as likely as any other. */
+/** Each folder below `packages/` as an area of its own. */
+export const areasOfFolders = (folders: readonly string[]): typeof areas =>
+  Object.fromEntries(folders.map((folder) => [folder, [`${folder.replace(/^packages\/|\/$/g, '')}/**/*.ts`]]));
+
+/**
+ * The areas take turns, and within one every mutation is as likely as any other.
+ * @throws Error for an area in which nothing can be changed
+ */
 export function drawMutations(
   packages: string,
   random: Random,
   count: number,
+  among = areas,
 ): readonly (Mutation & { readonly area: string })[] {
-  const candidates = Object.entries(areas).map(([area, patterns]) =>
-    filesOf(packages, patterns).flatMap((file) =>
-      mutationsOf(file, readFileSync(join(packages, file), 'utf8')).map((each) => ({ ...each, area })),
-    ),
-  );
+  const candidates = Object.entries(among).map(([area, patterns]) => {
+    const all = filesOf(packages, patterns).flatMap((file) =>
+      mutationsOf(file, readFileSync(join(packages, file), 'utf8')),
+    );
+    if (all.length === 0) throw new Error(`There is no source to change in ${area}`);
+    return all.map((each) => ({ ...each, area }));
+  });
   return Array.from({ length: count }).flatMap((_, index) => {
     const left = candidates[index % candidates.length] ?? [];
-    return left.splice(random.integer(left.length), 1);
+    return left.length === 0 ? [] : left.splice(random.integer(left.length), 1);
   });
 }
 
