@@ -10,7 +10,7 @@ export type { Gate, GatedComponent, UpstreamGate } from './gates/gate.ts';
 export { type GateName, gateTable, removedGates } from './gates/gate-table.ts';
 export * from './gates/gates.ts';
 export { describeError, explained, explaining, hasCode, messageOf } from './go/error-text.ts';
-export { type Decoded, decodeStruct, isBase64, type Shape } from './go/go-struct.ts';
+export { type Decoded, decodeStruct, hasShape, isBase64, type Shape } from './go/go-struct.ts';
 export { goText } from './go/go-text.ts';
 export { requestUriProblem, urlProblem } from './go/go-url.ts';
 export * from './go/semver.ts';

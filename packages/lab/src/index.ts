@@ -110,7 +110,7 @@ export { resultsOf } from './study/results.ts';
 export { SEARCH_VALUES_USUAL } from './study/search.ts';
 export { BadStudy, parseSettings, STUDY_RUNS_MAX, settingText, withCpuMarks } from './study/settings.ts';
 export { isFound, parseSought } from './study/sought.ts';
-export { formatPassed } from './study/statistics.ts';
+export { formatPassed, medianOf } from './study/statistics.ts';
 export { stepTimes } from './study/step-times.ts';
 export {
   type Basis,

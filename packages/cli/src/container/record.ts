@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
+import type { Shape } from '@wherry/formats';
 import { hintFor } from '@wherry/presets';
 import type { Endpoint } from '../engine/endpoint.ts';
 import type { ProcessIdentity } from '../host/process-identity.ts';
 import type { PublishedPort } from '../state/config.ts';
 import { readVersionedIfExists, removeVersioned, writeVersioned } from '../state/format-version.ts';
-import type { Shape } from '../state/json-file.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 
 /** container.json: the host's record of a cluster inside a container. All other state is in the container's volumes. */
@@ -29,7 +29,7 @@ const recordShape: Shape = {
   container: 'string',
   prefix: 'string',
   home: 'string',
-  port: 'number',
+  port: 'float',
   published: [{}],
 };
 

@@ -1,12 +1,13 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
+import type { Shape } from '@wherry/formats';
 import type { DaemonExit } from '@wherry/presets';
 import { type ProcessIdentity, type ProcessState, stateOf } from '../host/process-identity.ts';
 import { folderId, isSameFolder } from '../host/same-folder.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { jsonNamesIn } from '../state/folder-contents.ts';
-import { processShape, readJsonFile, type Shape } from '../state/json-file.ts';
+import { processShape, readJsonFile } from '../state/json-file.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 
 /** The record of a started daemon in `run/`: enough to find its process and to start it again. */
@@ -52,7 +53,7 @@ export async function removeRecord(layout: ClusterLayout, daemon: string): Promi
 }
 
 const recordShape: Shape = {
-  spec: { name: 'string', kind: 'string', order: 'number', flags: ['string'], addresses: ['string'], probe: {} },
+  spec: { name: 'string', kind: 'string', order: 'float', flags: ['string'], addresses: ['string'], probe: {} },
   process: processShape,
 };
 

@@ -1,3 +1,4 @@
+import { hasShape, type Shape } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Drill } from '@wherry/lab';
 import { typedCommand } from '../bundles/invocation.ts';
@@ -7,7 +8,6 @@ import { rejectCopiedFolder } from '../machines/down.ts';
 import { MachineCluster } from '../machines/machine-cluster.ts';
 import { hasRecord } from '../state/folder-contents.ts';
 import { unlessDamaged } from '../state/format-version.ts';
-import { hasShape, type Shape } from '../state/json-file.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { loadDrill } from './catalog.ts';
 import type { Observation } from './scripts.ts';
@@ -33,7 +33,7 @@ export interface StartedDrill {
   readonly progress: DrillProgress;
 }
 
-const drillShape: Shape = { source: 'string', seed: 'number', objects: {}, observations: [{ output: 'string' }] };
+const drillShape: Shape = { source: 'string', seed: 'float', objects: {}, observations: [{ output: 'string' }] };
 
 /** @returns undefined for a challenge on hollow nodes, and for a damaged file */
 export function readDrillProgress(layout: ClusterLayout): DrillProgress | undefined {

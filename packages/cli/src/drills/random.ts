@@ -53,7 +53,7 @@ export function seedForRandom(drills: readonly Drill[], choice: RandomChoice, ra
 const countFile = ({ home }: Context): string => join(home, '.drills.json');
 
 export function readStarts(context: Context): Pick<RandomChoice, 'startedCount' | 'last'> {
-  const found = readJsonFile<{ started: number; last?: string }>(countFile(context), { started: 'number' });
+  const found = readJsonFile<{ started: number; last?: string }>(countFile(context), { started: 'float' });
   return typeof found === 'string' ? { startedCount: 0 } : { startedCount: found.started, last: found.last };
 }
 

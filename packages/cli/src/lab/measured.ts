@@ -1,7 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatDuration, omit, sha256, withSortedKeys } from '@wherry/formats';
-import { describePrograms, type Experiment, type Facts, isTime, isWithinBounds, type RunResult } from '@wherry/lab';
+import {
+  describePrograms,
+  type Experiment,
+  type Facts,
+  isTime,
+  isWithinBounds,
+  medianOf,
+  type RunResult,
+} from '@wherry/lab';
 
 type Expectation = RunResult['expectations'][number];
 type Step = Experiment['steps'][number];
@@ -81,8 +89,7 @@ export function currentFacts({ expect }: Experiment, { facts, figures, profile }
 
 /** The median of what an expectation measured in these runs; undefined if none got that far. */
 export function medianFigure(runs: readonly MeasuredRun[], what: string): number | undefined {
-  const sorted = runs.flatMap(({ figures }) => figures[what] ?? []).sort((a, b) => a - b);
-  return sorted[Math.floor(sorted.length / 2)];
+  return medianOf(runs.flatMap(({ figures }) => figures[what] ?? []));
 }
 
 /** What was observed in any of these runs, and in how many of them if not in all. */

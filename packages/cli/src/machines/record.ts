@@ -1,11 +1,11 @@
 import { join } from 'node:path';
+import type { Shape } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type { UpstreamProgram } from '../daemons/stand-ins.ts';
 import type { Endpoint } from '../engine/endpoint.ts';
 import type { PublishedPort } from '../state/config.ts';
 import { readVersionedIfExists, writeVersioned } from '../state/format-version.ts';
-import type { Shape } from '../state/json-file.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import type { Subnet } from '../state/subnet.ts';
 
@@ -38,17 +38,17 @@ export interface MachinesRecord extends MachineSettings {
 }
 
 const recordShape: Shape = {
-  controlPlanes: 'number',
-  nodes: 'number',
+  controlPlanes: 'float',
+  nodes: 'float',
   official: ['string'],
   bare: 'boolean',
   cni: 'string',
-  published: [{ port: 'number', target: 'number' }],
+  published: [{ port: 'float', target: 'float' }],
   engine: { host: 'string' },
   prefix: 'string',
   image: 'string',
   subnet: { cidr: 'string', gateway: 'string' },
-  port: 'number',
+  port: 'float',
 };
 
 const recordFile = ({ folder }: ClusterLayout): string => join(folder, 'machines.json');

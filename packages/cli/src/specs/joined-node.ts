@@ -1,10 +1,10 @@
 import { join } from 'node:path';
+import type { Shape } from '@wherry/formats';
 import { hintFor, replaceFlags } from '@wherry/presets';
 import { CLUSTER_CIDR, CLUSTER_DOMAIN, clusterCidrFlag, DNS_IP } from '../state/config.ts';
 import { type DaemonSpec, flagName } from '../state/daemon-spec.ts';
 import { configOverrides } from '../state/extra-flags.ts';
 import { readVersionedIfExists, writeVersioned } from '../state/format-version.ts';
-import type { Shape } from '../state/json-file.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { ipv6PodNetwork } from '../state/subnet.ts';

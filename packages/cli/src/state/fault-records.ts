@@ -1,10 +1,11 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
+import type { Shape } from '@wherry/formats';
 import type { DoneStep, FaultRequest } from '@wherry/lab';
 import type { ProcessIdentity } from '../host/process-identity.ts';
 import { jsonNamesIn } from './folder-contents.ts';
-import { readJsonFile, type Shape } from './json-file.ts';
+import { readJsonFile } from './json-file.ts';
 
 /** The record of a fault. It is written before the fault starts, so that any later process can end it. */
 export interface FaultRecord {
@@ -42,7 +43,7 @@ export async function removeFaultRecords(site: Site): Promise<void> {
   await rm(faultsFolder(site), { recursive: true, force: true });
 }
 
-const recordShape: Shape = { id: 'string', request: { targets: ['string'] }, endsAt: 'number', steps: [{ step: {} }] };
+const recordShape: Shape = { id: 'string', request: { targets: ['string'] }, endsAt: 'float', steps: [{ step: {} }] };
 
 function readRecords(site: Site) {
   return jsonNamesIn(faultsFolder(site)).map((id) => ({

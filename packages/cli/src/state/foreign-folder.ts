@@ -2,6 +2,7 @@
 
 import { existsSync, lstatSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import type { Shape } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { commandFor } from '@wherry/presets';
 import { isSameFolder } from '../host/same-folder.ts';
@@ -9,7 +10,7 @@ import { shellWord } from '../host/shell-quote.ts';
 import { unlessCode } from '../host/unless-code.ts';
 import { hasAnyRecord, holdsCluster, membersWithData, namesIn } from './folder-contents.ts';
 import { withCopy } from './format-version.ts';
-import { readJsonFile, type Shape } from './json-file.ts';
+import { readJsonFile } from './json-file.ts';
 import type { ClusterLayout } from './layout.ts';
 import { readLocation } from './location.ts';
 import { configShape } from './stored-config.ts';
@@ -24,7 +25,7 @@ const PART =
 const recordShapes: Readonly<Record<string, Shape>> = {
   'cluster.json': configShape,
   'container.json': { engine: { host: 'string' }, container: 'string', prefix: 'string' },
-  'machines.json': { engine: { host: 'string' }, controlPlanes: 'number', prefix: 'string' },
+  'machines.json': { engine: { host: 'string' }, controlPlanes: 'float', prefix: 'string' },
   'joined.json': { address: 'string', kubeletArgs: ['string'] },
 };
 

@@ -1,9 +1,11 @@
 // The files that say what a folder holds. Nothing can make them anew, so each is written twice.
+
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
+import { hasShape, type Shape } from '@wherry/formats';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
-import { hasShape, readJsonFile, type Shape } from './json-file.ts';
+import { readJsonFile } from './json-file.ts';
 
 /**
  * The format of a cluster's folder, recorded in its cluster.json, joined.json, container.json or machines.json; a file without one has format 1.

@@ -1,4 +1,5 @@
 import { accessSync, constants } from 'node:fs';
+import type { Shape } from '@wherry/formats';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type { ClusterConfig } from './config.ts';
@@ -11,19 +12,18 @@ import {
   withCopy,
   writeVersioned,
 } from './format-version.ts';
-import type { Shape } from './json-file.ts';
 import { similarCluster } from './kubeconfig-cluster.ts';
 import type { ClusterLayout } from './layout.ts';
 
 /** `up` checks the whole schema, which takes too long for every command. */
 export const configShape: Shape = {
   name: 'string',
-  stores: 'number',
-  apiservers: 'number',
-  nodes: 'number',
+  stores: 'float',
+  apiservers: 'float',
+  nodes: 'float',
   runtime: 'string',
   profile: 'string',
-  ports: { apiserver: 'number', stores: [{}], schedulers: ['number'], controllerManagers: ['number'] },
+  ports: { apiserver: 'float', stores: [{}], schedulers: ['float'], controllerManagers: ['float'] },
 };
 
 const recoveryAdvice = (layout: ClusterLayout): string =>

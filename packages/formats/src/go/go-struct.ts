@@ -103,6 +103,17 @@ export function decodeStruct<const S extends Shape>(value: unknown, shape: S, op
   return decodeAt('', value, shape, options) as Decoded<S>;
 }
 
+/** Whether a value has every field of a shape. `decodeStruct` takes each of them as optional. */
+export function hasShape(value: unknown, shape: Shape): boolean {
+  if (typeof shape === 'string') {
+    return scalarTypes[shape].fits(value);
+  }
+  if (Array.isArray(shape)) {
+    return Array.isArray(value) && value.every((item) => hasShape(item, shape[0]));
+  }
+  return isObject(value) && Object.entries(shape).every(([field, inner]) => hasShape(value[field], inner));
+}
+
 const takesNull = (shape: Shape): boolean => !isString(shape) || scalarTypes[shape].zero !== undefined;
 
 function decodeAt(path: string, value: unknown, shape: Shape, options: DecodeOptions): unknown {
