@@ -1,10 +1,11 @@
 title: How do your workloads do when nodes are drained, or die?
 summary: >-
-  All nodes were drained, one by one. Then the manifests were loaded anew and a node lost power, and then the same with a zone.
+  The workloads of {{manifests}} met a rolling drain of the nodes, a dead node and a lost zone. They were loaded anew for each.
 description: |
   This loads your manifests: a file, a folder, a kustomization, the output of "helm template" or of "kubectl get -o yaml".
   For each workload it gives the fewest ready pods, and the time without any. A pod on a dead node counts as lost at once.
-  The node and the zone that die are those that do most harm, and a workload that is "not hit" had no pod there.
+  The drain ends at the first node that is blocked, and the node and the zone that die are those that do most harm.
+  A workload that is "not hit" had no pod there.
 
   It also sends twenty requests a second for "/" to the first port of one Service, if its pods answer. They enter at node-1,
   which stands for a load balancer and gets no pods. It finds hazards, but cannot show that an application is safe.

@@ -107,6 +107,8 @@ function parseStep(step: RawStep): Step {
   const forMs = parseProfileTime(step.for ?? '0s');
   const { namespace = 'default', expose, selector } = step;
   if (step.load !== undefined) return { kind: 'load', path: step.load, namespace, ...withoutUndefined({ expose }) };
+  // To the command, a timeout of 0 means none.
+  if (step.drain !== undefined && withinMs === 0) throw new Error('a drain needs a "within" of more than 0');
   if (step.drain !== undefined) return { kind: 'drain', forMs, withinMs, ...withoutUndefined({ selector }) };
   if (step.stop !== undefined) return { kind: 'stop', step: step.stop };
   if (step.apply !== undefined) return { kind: 'apply', objects: expandObjects(step.apply, step), fails };

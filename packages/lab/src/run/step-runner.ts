@@ -250,7 +250,9 @@ export class StepRunner {
   async #withObstacles(problem: string, step: Step, attempt: Attempt): Promise<string> {
     const { client, clock } = this.#options;
     try {
-      const isConcerned = hasGivenUp(problem) ? concernOf(step, NAMESPACE) : undefined;
+      // A drain gives up at once on a pod with two budgets.
+      const isDrain = step.kind === 'run' && !step.fails && step.command.startsWith('drain ');
+      const isConcerned = isDrain || hasGivenUp(problem) ? concernOf(step, NAMESPACE) : undefined;
       if (isConcerned === undefined) return problem;
       const obstacles = await withTimeout(clock, OBSTACLES_MS_MAX, (signal) =>
         findObstacles(client, isConcerned, signal),

@@ -21,6 +21,10 @@ export interface Obstacle {
   readonly why: string;
 }
 
+/** Whether the reason is about a budget that keeps a pod on a node that is being drained. */
+export const isBlockedEviction = (why: string): boolean => why.includes(NOT_EVICTED);
+
+const NOT_EVICTED = 'cannot be evicted from';
 const OBSTACLES_MAX = 100;
 const SHOWN_MAX = 5;
 const MESSAGE_CHARACTERS_MAX = 400;
@@ -129,7 +133,7 @@ function blockedEviction(pod: Pod, { nodes, budgets }: Objects): string | undefi
       each.metadata.namespace === metadata.namespace && labelSelectorMatches(each.spec?.selector, metadata.labels),
   );
   const names = own.map((each) => each.metadata.name).join(', ');
-  const subject = `cannot be evicted from ${spec?.nodeName}`;
+  const subject = `${NOT_EVICTED} ${spec?.nodeName}`;
   if (own.length > 1) {
     return `${subject}: it has more than one PodDisruptionBudget (${names})`;
   }

@@ -1,5 +1,6 @@
 // The results for each workload as people read them.
 import { formatDuration } from '@wherry/formats';
+import { isBlockedEviction } from '../steps/obstacles.ts';
 import { someOf } from './assumptions.ts';
 import type { WorkloadResult } from './harm.ts';
 
@@ -66,9 +67,12 @@ function cellOf(result: WorkloadResult | undefined): string {
   if (result === undefined) {
     return '-';
   }
-  const { workload, wanted, before, fewest, after, withoutAnyMs } = result;
+  const { workload, wanted, before, fewest, after, withoutAnyMs, causes } = result;
   if (before === 0) {
     return wanted === 0 ? '-' : 'never ready';
+  }
+  if (fewest > 0 && causes.some(isBlockedEviction)) {
+    return `${fewest}, blocks it`;
   }
   if (fewest === before) {
     return 'not hit';

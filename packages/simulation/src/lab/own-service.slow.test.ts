@@ -162,6 +162,27 @@ test('a slow start is measured, and so are a StatefulSet on a dead node and a mi
   });
 });
 
+test('a pod with two budgets is named, although its drain fails at once', async () => {
+  const second = { ...budget('web', { maxUnavailable: 1 }), metadata: { name: 'second' } };
+  const items = [deployment('web', 2), budget('web', { maxUnavailable: 1 }), second];
+  const file =
+    'title: t\ncluster: { hollowNodes: 2 }\nsteps: [load: app.json, until: { workloads: ready }, drain: nodes]';
+  const { steps } = await play(file, {}, { 'app.json': JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) });
+  expect(steps.at(-1).obstacles[0].why).toContain('more than one PodDisruptionBudget (keep-web, second)');
+});
+
+test('traffic to an image that is not simulated says so, and is no outage', async () => {
+  const file = `title: t
+cluster: { nodes: 1 }
+steps:
+  - apply: ${JSON.stringify([deployment('web', 1), service('web')])}
+  - until: { endpoints: default/web, count: 1 }
+  - wait: 2s
+  - { traffic: default/web, name: users }`;
+  const { steps } = await play(file);
+  expect(steps.at(-1).problem).toContain('"shop.example/app:1" is not simulated');
+});
+
 const rollout = `
 title: A rollout on full nodes
 cluster: { hollowNodes: 2, nodeCpu: 1 }
