@@ -68,7 +68,7 @@ function sizeText({ plan }: CheckedStudy, { parallel }: Player): string {
 }
 
 /** A search is meant to find runs that fail, but not runs that cannot tell. */
-function exitCodeOf({ runs, sought }: Study): number {
+export function exitCodeOf({ runs, sought }: Pick<Study, 'runs' | 'sought'>): number {
   if (runs.every(({ verdict }) => verdict === 'crashed')) {
     return 1;
   }
