@@ -28,3 +28,11 @@ test("users' text stays text", () => {
   expect(renderStudy(study, assets)).not.toContain('<b>');
   expect(renderStudyComparison(both, compareStudies(study, study), assets)).not.toContain('<b>');
 });
+
+test('a reason has the same colour in each figure of parts', () => {
+  const part = (reason) => ({ reason, ms: 1000 });
+  const run = studyRun({ x: 1 }, 2, { measured: [2, 1], parts: [[part('first'), part('second')], [part('second')]] });
+  const measurements = ['a', 'b'].map((name) => ({ name, unit: 's' }));
+  const html = renderStudy(studyOf([run], { measurements }), assets);
+  expect([...html.matchAll(/colour-(\d)"><\/i>second/g)].map(([, colour]) => colour)).toEqual(['1', '1']);
+});

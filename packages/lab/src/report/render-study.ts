@@ -15,7 +15,7 @@ import { loadWarnings, type Study, type StudyRun } from '../study/study.ts';
 import { rowsOf, summaryTable } from '../study/tables.ts';
 import { studyWorkloadTables, type WorkloadTable } from '../study/workload-tables.ts';
 import { escapeHtml, type PageAssets, page } from './html-page.ts';
-import { curvesHtml, figureHtml, legendHtml, partBarsHtml } from './study-figures.ts';
+import { curvesHtml, figureHtml, legendHtml, partFiguresHtml } from './study-figures.ts';
 
 interface NamedStudy {
   readonly name: string;
@@ -134,7 +134,7 @@ function overTimeHtml(studies: readonly Study[], varied: readonly string[]): str
 function partsHtml(study: Study): string {
   const figures = study.measurements.flatMap(({ name }, index) => {
     const bars = partBarsOf(study, index);
-    return bars === undefined ? [] : partBarsHtml(name, bars);
+    return bars === undefined ? [] : { title: name, ...bars };
   });
   const explanation = paragraph(
     'soft small',
@@ -142,7 +142,7 @@ function partsHtml(study: Study): string {
   );
   return figures.length === 0
     ? ''
-    : `<h2>Where the time went</h2>${explanation}<div class="figures">\n${figures.join('\n')}\n</div>`;
+    : `<h2>Where the time went</h2>${explanation}<div class="figures">\n${partFiguresHtml(figures)}\n</div>`;
 }
 
 function figureOf(study: Study | undefined, run: StudyRun, index: number): string {

@@ -127,12 +127,21 @@ ${body.join('\n')}
 <p class="heat-legend">${escapeHtml(legend.what)} <span>${escapeHtml(legend.least)}</span><i></i><span>${escapeHtml(legend.most)}</span></p>`;
 }
 
-export function partBarsHtml(title: string, { reasons, bars }: PartBars): string {
+/** A reason has one colour in all figures, unless they have more reasons than there are colours. */
+export function partFiguresHtml(figures: readonly (PartBars & { readonly title: string })[]): string {
+  const keysOf = ({ reasons }: PartBars) => reasons.map(({ reason, setting }) => `${reason} ${setting}`);
+  const all = [...new Set(figures.flatMap(keysOf))];
+  const coloursOf = (figure: PartBars) =>
+    keysOf(figure).map((key, index) => (all.length <= COLOURS ? all.indexOf(key) : index % COLOURS));
+  return figures.map((figure) => partBarsHtml(figure.title, figure, coloursOf(figure))).join('\n');
+}
+
+function partBarsHtml(title: string, { reasons, bars }: PartBars, colours: readonly number[]): string {
   const longestMs = Math.max(1, ...bars.map(({ totalMs }) => totalMs));
   const seconds = (ms: number) => formatFigure(ms / 1000, 's');
   const names = reasons.map(({ reason = UNEXPLAINED }) => reason);
   const kindOf = (index: number) =>
-    reasons[index]?.reason === undefined ? 'part unexplained' : `part colour-${index % COLOURS}`;
+    reasons[index]?.reason === undefined ? 'part unexplained' : `part colour-${colours[index]}`;
   const rows = bars.map(({ label, partsMs, totalMs }) => {
     const segments = partsMs.map((ms, index) => {
       const tip = escapeHtml(`${seconds(ms)}: ${names[index]}`);

@@ -93,3 +93,12 @@ test('a warning of load names its study', () => {
   ]);
   expect(compareStudies(busy, quiet).warnings).toEqual([expect.stringMatching(/^A: /)]);
 });
+
+test('of the comparisons with too few runs, that which needs the most seeds is named first', () => {
+  const [a, b] = [
+    [10, 13],
+    [11, 14],
+  ].map((times) => studyOf(times.map((time) => studyRun({ x: 1 }, time))));
+  const [first, second] = conclusionsOf(compareStudies(a, b)).filter((line) => line.startsWith('  '));
+  expect([first, second]).toEqual([expect.stringContaining(': exit: '), expect.stringContaining(': passed: ')]);
+});

@@ -184,7 +184,9 @@ export function conclusionsOf({
   const rowText = ({ values, what, seen }: ComparedRow) =>
     `${[describeValues(values), what].filter(Boolean).join(': ')}: ${seen[0]} in A, ${seen[1]} in B`;
   const disagreeing = withAgreement('disagree');
-  const unclear = withAgreement('unclear');
+  // The most doubtful ones come first, since the list is shortened.
+  const seedsOf = ({ moreRuns }: ComparedRow) => (moreRuns === undefined ? Number.MAX_VALUE : Math.max(...moreRuns));
+  const unclear = withAgreement('unclear').toSorted((a, b) => seedsOf(b) - seedsOf(a));
 
   const lines: string[] = [];
   if (rows.length === 0) {

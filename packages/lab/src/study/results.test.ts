@@ -9,6 +9,10 @@ const curve = (byValue) => Object.entries(byValue).flatMap(([x, times]) => times
 
 test.each([
   [{ '1m': [40], '5s': [6], '10s': [11] }, 'grows with x: from 6s with x=5s to 40s with x=1m.'],
+  [
+    { '1m': [23], '2s': [7], '20s': [24] },
+    'grows with x: from 7s with x=2s to 24s with x=20s. It goes no further, and is 23s with x=1m.',
+  ],
   [{ 1: [20], 2: [10], 4: [9.9] }, 'falls with x: from 20s with x=1 to 9.9s with x=4.'],
   [{ 1: [5], 2: [20], 3: [8] }, 'changes with x: from 5s with x=1 to 20s with x=2.'],
   [{ a: [5], b: [20] }, 'changes with x: from 5s with x=a to 20s with x=b.'],

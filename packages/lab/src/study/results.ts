@@ -72,8 +72,18 @@ function measurementText({ runs, varied }: Study, measurement: Measurement, inde
   if (trends.every(({ trend }) => trend === undefined || trend === 'shows no change with')) {
     return `${subject} ${enumerated(known)}: it is ${formatSpread({ ...all, absences: [] }, unit)}.${absent}`;
   }
-  const ends = trends[0]?.trend === 'falls with' ? [most, least] : [least, most];
-  return `${subject} ${enumerated(known)}: from ${ends.map(at).join(' to ')}.${absent}`;
+  const trend = trends[0]?.trend;
+  const [from, to] = trend === 'falls with' ? [most, least] : [least, most];
+  const isMonotonic = varied.length === 1 && (trend === 'grows with' || trend === 'falls with');
+  const last = isMonotonic ? lastOf(ranked) : to;
+  const beyond = last === undefined || last === to ? '' : ` It goes no further, and is ${at(last)}.`;
+  return `${subject} ${enumerated(known)}: from ${at(from)} to ${at(to)}.${beyond}${absent}`;
+}
+
+/** The point at which the only parameter is largest. */
+function lastOf<Point extends Pick<Group, 'values'>>(points: readonly Point[]): Point | undefined {
+  const positions = amountsOf(points.flatMap(({ values }) => Object.values(values)))?.map(({ value }) => value) ?? [];
+  return points[positions.indexOf(Math.max(...positions))];
 }
 
 function subjectOf({ name, from, to }: Measurement): string {
