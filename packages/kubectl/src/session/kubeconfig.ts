@@ -1,8 +1,8 @@
 // Upstream: k8s.io/client-go/tools/clientcmd/loader.go.
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { type Kubeconfig, loadKubeconfig, readYaml } from '@wherry/client';
-import { isObject, messageOf, withoutUndefined } from '@wherry/formats';
+import { didYouMean, isObject, messageOf, withoutUndefined } from '@wherry/formats';
 import type { Context } from '../command-line/context.ts';
 import type { ConnectionFlags } from '../command-line/flags.ts';
 import { CommandError } from '../errors/command-error.ts';
@@ -104,6 +104,10 @@ export function kubeconfigsToLock(context: Omit<Context, 'machine'>, flags: Conn
 export const localKubeconfig = ({ home }: Pick<Context, 'home'>, cluster: string): string =>
   join(home, cluster, 'kubeconfig');
 
+function localClusters(context: Pick<Context, 'home'>): readonly string[] {
+  return globSync('*/kubeconfig', { cwd: context.home }).map((path) => dirname(path));
+}
+
 export const homeKubeconfig = ({ environment }: Pick<Context, 'environment'>): string =>
   join(environment['HOME'] ?? '/', '.kube', 'config');
 
@@ -125,8 +129,10 @@ function kubeconfigPaths(
   // With WHERRY_CLUSTER set, never fall back to a kubeconfig that may point to another cluster.
   const candidates = cluster === undefined ? [clusterKubeconfig, homeKubeconfig(context)] : [clusterKubeconfig];
   const found = candidates.find((path) => existsSync(path));
-  if (found === undefined && cluster !== undefined)
-    throw new CommandError(`WHERRY_CLUSTER names the cluster "${cluster}", which does not exist: ${clusterKubeconfig}`);
+  if (found === undefined && cluster !== undefined) {
+    const advice = didYouMean(cluster, localClusters(context)) ?? `: ${clusterKubeconfig}`;
+    throw new CommandError(`WHERRY_CLUSTER names the cluster "${cluster}", which does not exist${advice}`);
+  }
   if (found === undefined && mayBeMissing) return candidates.slice(-1);
   if (found === undefined)
     throw new CommandError('No cluster is configured: start one with "wherry up", or set KUBECONFIG');

@@ -29,4 +29,5 @@ it('prefers the given kubeconfig, then the named cluster, then the default one',
 
 it('never falls back to another cluster than the named one', () => {
   expect(() => chosen({ WHERRY_CLUSTER: 'gone' })).toThrow('WHERRY_CLUSTER names the cluster "gone"');
+  expect(() => chosen({ WHERRY_CLUSTER: 'ohter' })).toThrow('does not exist; did you mean "other"?');
 });
