@@ -1,6 +1,6 @@
 // Commands of kind and minikube that people type by habit, and what does the same here.
 
-const START = '"wherry up" starts a cluster, or resumes it; --name makes a further one';
+const START = '"wherry up" starts or resumes a cluster, and "wherry up --name <cluster>" a further one';
 const LIST = '"wherry clusters" lists the clusters';
 const LOAD = '"wherry image load <image-or-archive>" loads an image into the nodes';
 const KUBECONFIG = 'A cluster\'s kubeconfig is ~/.wherry/<name>/kubeconfig, and "wherry config view --raw" prints it';
