@@ -6,6 +6,7 @@ const CURVE = 46;
 /** Curves have at most one point for this many pixels, and for this much time. */
 const BUCKET = 6;
 const BUCKET_MS_MIN = 250;
+const ZIGZAG = 6;
 
 function time(ms) {
   if (ms === undefined) return '–';
@@ -131,26 +132,59 @@ function paintMargins(view, { main, startedMs, endedMs }, top, bottom) {
   }
 }
 
-/** Groups requests by time. @returns one point per bucket in view, with its rate and its slowest request */
+/** Marks a period that is not to scale with a zigzag line at each end, and says how long it was. */
+function paintCut(view, { fromMs, toMs }, top, bottom) {
+  const { pen, colour, x } = view;
+  tint(pen, colour('--grid'), 1, x(fromMs), 0, x(toMs) - x(fromMs), top);
+  pen.fillStyle = colour('--ink');
+  const length = `… ${time(Math.round((toMs - fromMs) / 1000) * 1000)} …`;
+  const label = pen.measureText(length).width < x(toMs) - x(fromMs) - 8 ? length : '…';
+  pen.fillText(label, (x(fromMs) + x(toMs) - pen.measureText(label).width) / 2, top / 2);
+  pen.strokeStyle = colour('--soft');
+  pen.lineWidth = 1;
+  pen.globalAlpha = 0.45;
+  for (const at of [x(fromMs), x(toMs)]) {
+    pen.beginPath();
+    for (let y = 0; y <= bottom; y += ZIGZAG) pen.lineTo(at + (y % (2 * ZIGZAG) === 0 ? -2 : 2), y);
+    pen.stroke();
+  }
+  pen.globalAlpha = 1;
+}
+
+/**
+ * Groups requests by time. The buckets count from the run's start, so that they stay the same while one drags.
+ * @returns one point per bucket in view, with its rate and its slowest request
+ */
 function buckets({ left, right, x, timeAt }, run, times, tookMs = []) {
-  const fromMs = timeAt(left);
-  const toMs = Math.min(timeAt(right), run.endedMs);
-  const sizeMs = Math.max(BUCKET_MS_MIN, timeAt(left + BUCKET) - fromMs);
-  const indexOf = (atMs) => Math.floor((atMs - run.startedMs) / sizeMs);
-  const first = Math.max(0, indexOf(fromMs) - 1);
-  // The run's last bucket is incomplete, and would look like a drop.
-  const last = Math.min(indexOf(toMs) + 1, indexOf(run.endedMs) - 1);
-  const points = Array.from({ length: Math.max(0, last - first + 1) }, (_, index) => ({
-    x: x(run.startedMs + (first + index + 0.5) * sizeMs),
-    rate: 0,
-  }));
+  const points = [];
+  for (let fromMs = run.startedMs; x(fromMs) <= right + BUCKET; ) {
+    const toMs = Math.max(fromMs + BUCKET_MS_MIN, timeAt(x(fromMs) + BUCKET));
+    // The run's last bucket is incomplete, and would look like a drop.
+    if (toMs > run.endedMs) break;
+    if (x(toMs) < left) points.length = 0;
+    points.push({ x: x((fromMs + toMs) / 2), fromMs, toMs, rate: 0 });
+    fromMs = toMs;
+  }
   for (const [index, atMs] of times.entries()) {
-    const point = points[indexOf(atMs) - first];
+    const point = bucketAt(points, atMs);
     if (point === undefined) continue;
-    point.rate += 1000 / sizeMs;
+    point.rate += 1000 / (point.toMs - point.fromMs);
     if (tookMs[index] !== undefined) point.slowestMs = Math.max(point.slowestMs ?? 0, tookMs[index]);
   }
   return points;
+}
+
+/** A binary search. */
+function bucketAt(points, atMs) {
+  let low = 0;
+  let high = points.length;
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (atMs < points[middle].fromMs) high = middle;
+    else if (atMs >= points[middle].toMs) low = middle + 1;
+    else return points[middle];
+  }
+  return undefined;
 }
 
 /** A filled line, broken where a point has no value. */
@@ -255,6 +289,7 @@ const paint = {
   timer: paintTimer,
   votes: paintVotes,
   margins: paintMargins,
+  cut: paintCut,
   curve: paintCurve,
   statements: paintStatements,
 };

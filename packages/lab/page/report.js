@@ -299,13 +299,9 @@ function rerunSection() {
 }
 
 const explanation = make('section', {}, ...lesson(), ...circumstances());
-root.append(
-  ...head(),
-  ...whereTimeWent(),
-  ...overTime(),
-  make('div', { class: 'opening' }, make('section', {}, ...story()), explanation),
-);
-root.append(...timeline.elements(), ...incident());
+root.append(...head(), ...whereTimeWent(), ...timeline.elements());
+root.append(make('div', { class: 'opening' }, make('section', {}, ...story()), explanation));
+root.append(...overTime(), ...incident());
 root.append(...expectations(), ...observedFacts(), ...costs(), ...invariants(), ...steps(), ...rerunSection());
 timeline.showMain();
 const first = run.story.episodes.find(({ chainEnd }) => chainEnd !== undefined);

@@ -1,5 +1,5 @@
 // The timeline of a run or of a live cluster. It uses no library, so that a saved report opens anywhere.
-// Loaded after lanes.js and load.js.
+// Loaded after lanes.js, load.js and scale.js.
 
 /** Creates an element with attributes and children. Strings are inserted as text, never as HTML. */
 function make(name, attributes = {}, ...children) {
@@ -39,6 +39,8 @@ const NARROW = 560;
 const AXIS = 24;
 /** A click within this many pixels selects an event. */
 const NEAR = 12;
+/** The main part is followed by this share of its length, so that the recovery does not stand at the edge. */
+const AFTER_SHARE = 0.12;
 /** The most causes shown for one event. */
 const CAUSES_MAX = 20;
 
@@ -82,6 +84,9 @@ class Timeline {
     this.quiet = new Set(run.story === undefined ? [] : this.quietLanes());
     this.folded = true;
     this.shown = new Set(Object.keys(kinds).filter((kind) => kind !== 'other'));
+    this.scale = new TimeScale(this.run);
+    /** The places of the scale that are in view, and how far beyond the run's end the view may go. */
+    this.overshoot = 0;
     this.from = 0;
     this.to = this.lengthMs;
     this.chosen = {};
@@ -94,7 +99,7 @@ class Timeline {
   }
 
   get lengthMs() {
-    return Math.max(1, this.run.endedMs - this.run.startedMs);
+    return Math.max(1, this.scale.placeOf(this.run.endedMs) + this.overshoot);
   }
 
   since(atMs) {
@@ -123,7 +128,7 @@ class Timeline {
       box.checked = this.shown.has(kind);
       return make('label', {}, box, make('i', { style: `background:${colour}` }), name);
     });
-    const whole = make('button', { type: 'button', onclick: () => this.show(0, this.lengthMs) }, 'Whole run');
+    const whole = make('button', { type: 'button', onclick: () => this.showWhole() }, 'Whole run');
     const zoomIn = make('button', { type: 'button', onclick: () => this.zoom(0.5, 0.5) }, 'Zoom in');
     const unfold = make('button', { type: 'button', class: 'fold', onclick: () => fold(!this.folded) });
     const fold = (folded) => {
@@ -141,7 +146,7 @@ class Timeline {
       make(
         'p',
         { class: 'soft small' },
-        'Select a dot to see its causes, or a bar to read it. A framed bar is a timer, from its last reset to its deadline; a ring is a candidate, and an arrow a vote. Drag to pan; Ctrl+scroll zooms.',
+        'Select a dot to see its causes, or a bar to read it. A framed bar is a timer, from its last reset to its deadline; a ring is a candidate, and an arrow a vote. Between zigzag lines a long wait is shortened. Drag to pan; Ctrl+scroll zooms.',
       ),
     ];
   }
@@ -168,10 +173,20 @@ class Timeline {
     this.draw();
   }
 
-  /** Leaves out the set-up and the clean-up. */
+  /** Leaves out the set-up and most of the clean-up, and shortens long waits. */
   showMain() {
-    const { main, startedMs } = this.run;
-    this.show(main.fromMs - startedMs, main.toMs - startedMs);
+    this.scale = TimeScale.ofStory(this.run);
+    const from = this.scale.placeOf(this.run.main.fromMs);
+    const to = this.scale.placeOf(this.run.main.toMs);
+    this.overshoot = (to - from) * AFTER_SHARE;
+    this.show(from, to + this.overshoot);
+  }
+
+  /** All of the run, to scale. */
+  showWhole() {
+    this.scale = new TimeScale(this.run);
+    this.overshoot = 0;
+    this.show(0, this.lengthMs);
   }
 
   /** Shows the last `span` milliseconds, or the first while the run is shorter. */
@@ -200,7 +215,7 @@ class Timeline {
       const of = (all) => all.filter((each) => each.lane === lane);
       const row = { lane, name: lane, spans: of(run.spans), statements: of(run.statements) };
       row.bands = of(run.bands).sort((a, b) => a.fromMs - b.fromMs);
-      row.timerLines = timerLines(of(run.timers), run.startedMs + this.from, run.startedMs + this.to);
+      row.timerLines = timerLines(of(run.timers), this.scale.timeAt(this.from), this.scale.timeAt(this.to));
       if (!run.own.includes(lane) || lane === 'lab') return [row];
       const what = lane === 'writes' ? 'API writes' : 'App requests';
       const rates = { ...row, name: `${what}: ok, failed`, curve: 'rates' };
@@ -257,8 +272,8 @@ class Timeline {
       left,
       right: width,
       colour: (name) => style.getPropertyValue(name),
-      x: (atMs) => left + (atMs - run.startedMs - this.from) / msPerPixel,
-      timeAt: (x) => run.startedMs + this.from + (x - left) * msPerPixel,
+      x: (atMs) => left + (this.scale.placeOf(atMs) - this.from) / msPerPixel,
+      timeAt: (x) => this.scale.timeAt(this.from + (x - left) * msPerPixel),
     };
     this.view = view;
     this.axis(view, height);
@@ -287,6 +302,7 @@ class Timeline {
     this.dots(view, dotsY);
     paint.votes(view, run.votes, dotsY);
     if (run.main !== undefined) paint.margins(view, run, AXIS, height);
+    for (const cut of this.scale.cuts) paint.cut(view, cut, AXIS, height);
     this.numbers = this.rows.flatMap((row) => paint.statements(view, row));
     pen.restore();
     for (const row of this.rows) this.name(view, row);
@@ -303,20 +319,21 @@ class Timeline {
     else pen.fillText(scale, 8, y + LINE);
   }
 
-  axis({ pen, colour, left, right, x }, height) {
+  axis({ pen, colour, left, right, x, timeAt }, height) {
     const about = (this.to - this.from) / Math.max(2, (right - left) / 70);
     const power = 10 ** Math.floor(Math.log10(about));
     const steps = about > 10_000 ? [15_000, 30_000, 60_000, 120_000, 300_000] : [1, 2, 5, 10].map((n) => n * power);
     const step = steps.find((each) => each >= about) ?? about;
     const { startedMs, originMs = startedMs } = this.run;
-    const offsetMs = originMs - startedMs;
-    for (let ms = Math.ceil((this.from - offsetMs) / step) * step; ms <= this.to - offsetMs; ms += step) {
-      const at = x(originMs + ms);
-      const label = `${ms < 0 ? '−' : ''}${time(Math.abs(ms))}`;
-      pen.fillStyle = colour('--grid');
-      pen.fillRect(at, 0, 1, height);
-      pen.fillStyle = colour('--soft');
-      if (at + pen.measureText(label).width + 4 < right) pen.fillText(label, at + 4, AXIS / 2);
+    for (const { fromMs, toMs } of this.scale.periodsToScale(timeAt(left), timeAt(right))) {
+      for (let ms = Math.ceil((fromMs - originMs) / step) * step; ms <= toMs - originMs; ms += step) {
+        const at = x(originMs + ms);
+        const label = `${ms < 0 ? '−' : ''}${time(Math.abs(ms))}`;
+        pen.fillStyle = colour('--grid');
+        pen.fillRect(at, 0, 1, height);
+        pen.fillStyle = colour('--soft');
+        if (at + pen.measureText(label).width + 4 < x(toMs)) pen.fillText(label, at + 4, AXIS / 2);
+      }
     }
   }
 
@@ -324,7 +341,7 @@ class Timeline {
     const painted = new Map(Object.keys(kinds).map((kind) => [kind, new Set()]));
     this.places = [];
     for (const [index, { atMs, lane, kind }] of this.run.events.entries()) {
-      const ms = atMs - this.run.startedMs;
+      const ms = this.scale.placeOf(atMs);
       const y = dotsY.get(lane);
       if (!this.shown.has(kind) || ms < this.from || ms > this.to || y === undefined) continue;
       const x = xOf(atMs);

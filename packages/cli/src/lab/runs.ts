@@ -88,7 +88,7 @@ const readAsset = (context: Context, name: string): string =>
 
 /** @param script the page's own script, loaded after timeline.js */
 export function pageAssets(context: Context, script: string): PageAssets {
-  const scripts = ['lanes.js', 'load.js', 'timeline.js', script].map((name) => readAsset(context, name));
+  const scripts = ['lanes.js', 'load.js', 'scale.js', 'timeline.js', script].map((name) => readAsset(context, name));
   return { css: readAsset(context, 'page.css') + readAsset(context, 'plot.css'), scripts };
 }
 

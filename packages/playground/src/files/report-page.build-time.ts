@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-export const sources = ['page.css', 'plot.css', 'lanes.js', 'load.js', 'timeline.js', 'report.js'].map((name) =>
-  join(import.meta.dirname, '../../../lab/page', name),
+export const sources = ['page.css', 'plot.css', 'lanes.js', 'load.js', 'scale.js', 'timeline.js', 'report.js'].map(
+  (name) => join(import.meta.dirname, '../../../lab/page', name),
 );
 
 const [pageCss, plotCss, ...scripts] = sources.map((path) => readFileSync(path, 'utf8'));
