@@ -1,4 +1,4 @@
-// npm run site [-- <folder>] [--no-docs]: writes the playground and the manual as static files.
+// npm run site [-- <folder>] [--no-docs] [--progress]: writes the playground and the manual as static files.
 import { existsSync, readdirSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -14,29 +14,36 @@ import { playgroundFiles } from './playground.ts';
 const marker = 'wherry-version.txt';
 
 try {
-  const options = { docs: { type: 'boolean', default: true } } as const;
+  const options = { docs: { type: 'boolean', default: true }, progress: { type: 'boolean' } } as const;
   const { positionals, values } = parseArgs({ options, allowPositionals: true, allowNegative: true });
   const out = resolve(process.env['INIT_CWD'] ?? '.', positionals[0] ?? join(root, '.cache/site'));
   if (existsSync(out) && readdirSync(out).length > 0 && !existsSync(join(out, marker)))
     throw new Error(`Cannot write the site to ${out}: the folder is neither empty nor an earlier site`);
-  const files = await siteFiles(values.docs);
+  const tell = (text: string) => {
+    if (values.progress) process.stdout.write(`${text}\n`);
+  };
+  const files = await siteFiles(values.docs, tell);
   for (const folder of ['assets', 'docs']) await rm(join(out, folder), { recursive: true, force: true });
   await writeFiles(
     out,
     [...files].map(([path, content]) => ({ path, mode: 0o644, content: Buffer.from(content) })),
   );
-  process.stdout.write(`${out}\n`);
+  if (!values.progress) process.stdout.write(`${out}\n`);
 } catch (error) {
   if (!(error instanceof Error)) throw error;
   process.stderr.write(`${error.message}\n`);
   process.exitCode = 1;
 }
 
-async function siteFiles(withDocs: boolean): Promise<Files> {
+/** @param tell gets a sentence for each part that is done */
+async function siteFiles(withDocs: boolean, tell: (text: string) => void): Promise<Files> {
   const version = versionWithCommit(releaseVersion(root));
   const [playground, manual] = await Promise.all([
-    playgroundFiles(version),
-    withDocs ? import('./manual/manual.ts').then(({ manualFiles }) => manualFiles(root, version)) : [],
+    playgroundFiles(version).then((built) => {
+      tell('The playground is bundled');
+      return built;
+    }),
+    withDocs ? import('./manual/manual.ts').then(({ manualFiles }) => manualFiles(root, version, tell)) : [],
   ]);
   const libraries = [...bundledLibraries(playground.inputs), ...(withDocs ? ['node_modules/pagefind'] : [])];
   const files: Files = new Map([[marker, `${version}\n`], ...playground.files, ...manual]);

@@ -8,8 +8,11 @@ import { escapeHtml, highlight, withAnchors } from './markup.ts';
 import { INDEX, navigation, sources } from './navigation.ts';
 import { shownPaths, sourceHtml } from './source-pages.ts';
 
-/** The manual, at `docs/`: the Markdown files below `root`, what they link to, and the search. */
-export async function manualFiles(root: string, version: string): Promise<Files> {
+/**
+ * The manual, at `docs/`: the Markdown files below `root`, what they link to, and the search.
+ * @param tell gets a sentence for each part that is done
+ */
+export async function manualFiles(root: string, version: string, tell?: (text: string) => void): Promise<Files> {
   const linked = new Set<string>();
   const pages = new Map<string, Page>();
   for (const [path, content] of await renderMarkdown(root)) {
@@ -18,7 +21,9 @@ export async function manualFiles(root: string, version: string): Promise<Files>
   }
   const manual = { version, pages, topics: navigation(readFileSync(join(root, INDEX), 'utf8'), [...pages.keys()]) };
   const texts = new Map([...pages].map(([path, page]) => [siteFileOf(path), layout(manual, page)]));
+  tell?.(`The manual's ${pages.size} pages are rendered`);
   const files: Files = new Map([...texts, ...(await searchFiles(texts))]);
+  tell?.('Its search is indexed');
   const shown = shownPaths(root, linked);
   for (const path of shown) {
     if (isPicture(path)) files.set(siteFileOf(path), readFileSync(join(root, path)));
@@ -27,6 +32,7 @@ export async function manualFiles(root: string, version: string): Promise<Files>
       files.set(siteFileOf(path), layout(manual, page));
     }
   }
+  tell?.('The source files that it links to are rendered');
   return files.set('docs/manual.css', style());
 }
 

@@ -1,6 +1,8 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { PassThrough } from 'node:stream';
 import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
 import { ensureCached } from './build.ts';
@@ -12,11 +14,12 @@ const ignored = /\/(\.[^/]*|node_modules|deploy\/compose)$|^\/lib$|\.(tgz|log)$/
 
 /**
  * Runs `npm run site` for a checkout, unless its sources are those of an earlier run.
+ * @param onProgress gets a line when the build begins, and one for each part that is done
  * @returns the site's folder
  */
 export async function ensureSite(
   { root, node, environment }: Pick<Context, 'root' | 'node' | 'environment'>,
-  onBuild?: () => void,
+  onProgress?: (line: string) => void,
 ): Promise<string> {
   const hash = createHash('sha256').update(JSON.stringify(releaseVersion(root)));
   for (const path of sourcesIn(root, '')) {
@@ -24,8 +27,10 @@ export async function ensureSite(
     hash.update(`${path} ${mtimeMs} ${size}\n`);
   }
   return ensureCached(bundleCache(root), 'site', hash.digest('hex').slice(0, 16), async (folder) => {
-    onBuild?.();
-    await runProgram(node, [join(root, 'scripts/site/main.ts'), folder], { environment });
+    onProgress?.('Building the playground and the manual. This is needed once, and after a change to the source.');
+    const output = new PassThrough();
+    createInterface({ input: output }).on('line', (line) => onProgress?.(`  ✓ ${line}`));
+    await runProgram(node, [join(root, 'scripts/site/main.ts'), folder, '--progress'], { environment, output });
   });
 }
 

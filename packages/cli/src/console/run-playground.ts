@@ -20,9 +20,7 @@ const DEFAULT_PORT = 8470;
 /** `wherry playground`: serves the site until interrupted. */
 export async function runPlayground(context: Context, { port, open }: PlaygroundFlags): Promise<void> {
   const { root, terminal, signal } = context;
-  const folder = isCheckout(root)
-    ? await ensureSite(context, () => terminal.err('Building the playground and the manual'))
-    : join(root, SITE_FOLDER);
+  const folder = isCheckout(root) ? await ensureSite(context, (line) => terminal.err(line)) : join(root, SITE_FOLDER);
   if (!existsSync(folder))
     throw new Failure('Images have no playground. Run this command from the npm package, or from a checkout');
   const listen = (port: number) => siteServer(folder).listen({ host: LOOPBACK, port, signal });
