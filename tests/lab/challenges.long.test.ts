@@ -18,7 +18,7 @@ const plays: readonly { name: string; shortcuts: readonly [string, string][]; re
   {
     name: 'connection-refused',
     shortcuts: [
-      [`wherry patch svc web -n shop -p '{"spec":{"selector":{"tier":null}}}'`, 'do not reach'],
+      [`wherry patch svc web -n shop -p '{"spec":{"selector":{"tier":null}}}'`, 'they refuse'],
       [
         `wherry label pods -n shop -l app=web tier=frontend
          wherry patch svc web -n shop -p '{"spec":{"selector":{"tier":"frontend"},"ports":[{"port":80,"targetPort":8080}]}}'`,

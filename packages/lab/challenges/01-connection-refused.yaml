@@ -36,10 +36,12 @@ check:
   - symptom: The shop no longer has a Deployment "web" with three replicas.
     steps:
       - assert: { object: deployments/shop/web, contains: { spec: { replicas: 3 } } }
-  - symptom: Connections to port 80 of the Service "web" do not reach the three pods.
+  - symptom: Connections to port 80 of the Service "web" do not reach the three pods, because it does not lead to them.
     steps:
       - assert: { object: services/shop/web, contains: { spec: { selector: {}, ports: [{ port: 80 }] } } }
       - { until: { endpoints: shop/web, count: 3 }, within: 5s }
+  - symptom: The Service "web" leads to the three pods now, but they refuse the connections that it forwards.
+    steps:
       - { until: { object: endpoints/shop/web, contains: { subsets: [{ ports: [{ port: 8080 }] }] } }, within: 5s }
   - symptom: The shop is unreachable again as soon as its pods are replaced.
     steps:

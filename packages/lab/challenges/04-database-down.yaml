@@ -29,9 +29,11 @@ check:
       - assert:
           object: deployments/orders/database
           contains: { spec: { replicas: 1, template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: data } }] } } } }
-  - symptom: The database does not run with its data.
+  - symptom: The database does not run, and the claim "data" has no volume.
     steps:
       - { until: { object: persistentvolumeclaims/orders/data, contains: { status: { phase: Bound } } }, within: 8s }
+  - symptom: The claim "data" has a volume now, but the database is not ready.
+    steps:
       - until: { object: deployments/orders/database, contains: { status: { updatedReplicas: 1, readyReplicas: 1 } } }
         within: 30s
 hints:

@@ -45,11 +45,15 @@ check:
   - symptom: hollow-node-1 is not drained.
     steps:
       - assert: { object: nodes/hollow-node-1, contains: { spec: { unschedulable: true } } }
+  - symptom: hollow-node-1 takes no new pods, but it is not drained, since pods of the payments team still run there.
+    steps:
       - assert: { pods: app, namespace: payments, ready: 0, onNode: hollow-node-1 }
-  - symptom: The Deployment "payments" is not available, or the drain of the next node would hang too.
+  - symptom: hollow-node-1 is drained, but the Deployment "payments" is not available.
     steps:
       - until: { object: deployments/payments/payments, contains: { status: { conditions: [{ type: Available, status: "True" }] } } }
         within: 10s
+  - symptom: hollow-node-1 is drained, but the drain of the next node would hang too.
+    steps:
       - until:
           object: poddisruptionbudgets/payments/payments
           contains: { status: { conditions: [{ type: DisruptionAllowed, status: "True" }] } }

@@ -34,9 +34,13 @@ setup:
         roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: deployer }
         subjects: [{ kind: ServiceAccount, name: deployer, namespace: staging }]
 check:
-  - symptom: The pipeline's last step fails.
+  - symptom: The pipeline's last step fails. Its ServiceAccount has been given no rights in "staging".
     steps:
       - assert: { object: serviceaccounts/ci/deployer, exists: true }
+      - run: auth can-i --list -n staging --as system:serviceaccount:ci:deployer
+        matches: '(^|\n)(deployments|\*)'
+  - symptom: The pipeline's ServiceAccount has rights in "staging" now, but not the one that its last step needs.
+    steps:
       - run: set image deployment/api api=example/api:{{now}} -n staging --dry-run=server --as system:serviceaccount:ci:deployer
   - symptom: The audit fails, because the pipeline can read Secrets or deploy to other namespaces.
     steps:

@@ -23,7 +23,11 @@ check:
   - symptom: The ConfigMap "schedule" is lost.
     steps:
       - assert: { object: configmaps/reports/schedule, contains: { data: { export: nightly } } }
-  - symptom: Writes are refused, or are refused again after the first few.
+  - symptom: Writes are refused, even the smallest.
+    steps:
+      - apply: [{ apiVersion: v1, kind: ConfigMap, metadata: { name: lab-check } }]
+      - delete: configmaps/lab-check
+  - symptom: Small writes succeed now. Writes are refused again as soon as they need more room.
     steps:
       # Larger than the write that raised the alarm, so that it does not fit unless there is new room.
       - apply: [{ apiVersion: v1, kind: ConfigMap, metadata: { name: lab-check }, data: { text: $padding } }]

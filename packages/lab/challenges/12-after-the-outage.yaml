@@ -18,9 +18,11 @@ check:
   - symptom: The ConfigMap "stock" is lost.
     steps:
       - { until: { object: configmaps/warehouse/stock, contains: { data: { pallets: "1200" } } }, within: 5s }
-  - symptom: The API answers, but the loss of one more machine would stop it again.
+  - symptom: The API answers, but the loss of one more machine would stop it again, since store-3 does not run.
     steps:
       - assert: { daemon: store-3, state: running }
+  - symptom: store-3 runs, but fewer than three machines vote on the data, so the loss of one more machine would stop the API.
+    steps:
       - until: { run: store status, matches: '(\nstore-\d +\S+ +(leader|follower) .*){3}' }
         within: 10s
 hints:
