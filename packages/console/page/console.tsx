@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useCallback, useEffect, useState } from 'preact/hooks';
+import type { Subject } from '../src/view/subject.ts';
 import type { Tone, View } from '../src/view/view.ts';
 import { FaultRow } from './actions.tsx';
 import { type Backend, type Moment, type Page, PageContext, query, useAnswerOf } from './api.ts';
@@ -9,10 +10,12 @@ import { type PanelProps, Panels } from './panels.tsx';
 import { Act, Pending } from './parts.tsx';
 import { TimeSlider } from './time-slider.tsx';
 import './page.css';
+import './map.css';
+import './workloads.css';
 
 export type * from '../src/view/view.ts';
 export { type Backend, usePage } from './api.ts';
-export { Act, clockTime, Pick, Tabs } from './parts.tsx';
+export { Act, clockTime, duration, Pick, Tabs } from './parts.tsx';
 export { pointOn, wireBetween } from './wires.tsx';
 
 const LIVE_EVERY_MS = 700;
@@ -25,8 +28,14 @@ export interface ConsoleProps extends PanelProps {
   readonly title: string;
   /** The sentence above the map while nothing is wrong. */
   readonly hint?: ComponentChildren;
-  /** Below that sentence, also while something is wrong. */
+  /** Before that sentence, also while something is wrong. */
   readonly guide?: ComponentChildren;
+  /** What the map brings forward. Without it, it shows all. */
+  readonly subject?: Subject | undefined;
+  /** Shown in the place of the map. */
+  readonly standIn?: ComponentChildren;
+  /** Messages, which have their place below the side panel. */
+  readonly toasts?: ComponentChildren;
   /** In the place of the header's "Live". */
   readonly live?: ComponentChildren;
   /** How often the present is asked for. */
@@ -125,27 +134,34 @@ export function Console(props: ConsoleProps) {
           {props.header}
         </header>
         <main class={error === undefined ? momentClass : 'outdated'}>
-          <p class={`notice ${trouble === '' ? 'quiet' : 'bad'}`} role="status">
-            {trouble || hint}
-          </p>
-          {props.guide}
-          {cautions !== '' && <p class="notice busy">{cautions}</p>}
-          <ClusterMap overlay={props.overlay} />
+          <div class="strip">
+            {props.guide}
+            <p class={`notice state ${trouble === '' ? 'quiet' : 'bad'}`} role="status" title={trouble}>
+              {trouble || hint}
+            </p>
+            {cautions !== '' && <p class="notice state busy">{cautions}</p>}
+          </div>
+          <div class="stage">{props.standIn || <ClusterMap subject={props.subject} overlay={props.overlay} />}</div>
         </main>
         {props.dock}
-        <aside>
-          {selected !== '' && <Inspector key={selected} />}
-          <Panels {...props} />
-        </aside>
-        <TimeSlider wanted={moment}>{props.footer}</TimeSlider>
-        {refusal !== undefined && (
-          <div class="toast notice bad" role="alert">
-            {refusal}
-            <button type="button" class="action" onClick={() => setRefusal(undefined)}>
-              Dismiss
-            </button>
+        <div class="side">
+          <aside>
+            {selected !== '' && <Inspector key={selected} />}
+            <Panels {...props} />
+          </aside>
+          <div class="toasts">
+            {props.toasts}
+            {refusal !== undefined && (
+              <div class="toast notice bad" role="alert">
+                <span>{refusal}</span>
+                <button type="button" class="action" onClick={() => setRefusal(undefined)}>
+                  Dismiss
+                </button>
+              </div>
+            )}
           </div>
-        )}
+        </div>
+        <TimeSlider wanted={moment}>{props.footer}</TimeSlider>
       </div>
     </PageContext.Provider>
   );

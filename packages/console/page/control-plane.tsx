@@ -1,111 +1,95 @@
-import type { DaemonView, RaftView, Tone } from '../src/view/view.ts';
+import type { ComponentChildren } from 'preact';
+import { isNamed, type Subject } from '../src/view/subject.ts';
+import type { DaemonView } from '../src/view/view.ts';
 import { isForwarder } from '../src/view/wiring.ts';
 import { usePage } from './api.ts';
 import { Countdowns } from './countdown.tsx';
-import { counted, Pick } from './parts.tsx';
+import { daemonStatus, FaultTags, holdsElections } from './daemon-status.tsx';
+import { count, counted, Pick } from './parts.tsx';
+import { StoreMember } from './store-member.tsx';
 
-const TERM_COLOURS = 4;
-
-export function daemonStatus(daemon: DaemonView): { status: string; tone: Tone } {
-  const { status, tone } = presentStatus(daemon);
-  const restarts = daemon.restarts ? counted(daemon.restarts, 'restart') : '';
-  return { status: [status, restarts].filter(Boolean).join(', '), tone };
+/** The daemons that are not on a node, by their part of the map. */
+export function controlPlaneOf(daemons: readonly DaemonView[]) {
+  const store = daemons.filter(({ kind }) => kind === 'store');
+  const api = daemons.filter((each) => ['apiserver', 'balancer'].includes(each.kind) && !isForwarder(each));
+  const controllers = daemons.filter((each) => each.node === undefined && ![...store, ...api].includes(each));
+  return { store, api, controllers };
 }
 
-function presentStatus({ state, backingOff, healthy, leader, kind, raft }: DaemonView): { status: string; tone: Tone } {
-  if (backingOff) return { status: 'in back-off', tone: 'bad' };
-  if (state === 'gone') return { status: 'not running', tone: 'bad' };
-  if (state === 'paused') return { status: 'paused', tone: 'busy' };
-  const role = raft && `${raft.role}${raft.term === undefined ? '' : `, term ${raft.term}`}`;
-  if (state === 'unknown') return { status: role ?? 'not recorded', tone: 'idle' };
-  if (!healthy) return { status: role ?? 'unhealthy', tone: 'busy' };
-  const elects = kind === 'scheduler' || kind === 'controller-manager';
-  const leaseRole = leader ? 'leader' : 'standby';
-  return { status: role ?? (elects ? leaseRole : ''), tone: 'good' };
-}
-
-/** The names of the faults that are aimed at a daemon or a node. */
-export function FaultTags({ target }: { target: string }) {
-  const faults = usePage().view.faults.filter(({ targets }) => targets.includes(target));
-  return faults.map(({ id, kind, name = kind }) => (
-    <span key={id} class="tag">
-      {name}
-    </span>
-  ));
-}
-
-export function ControlPlane() {
-  const { daemons } = usePage().view;
-  const ofKinds = (...kinds: readonly string[]) => daemons.filter(({ kind }) => kinds.includes(kind));
-  const stores = ofKinds('store');
-  const servers = ofKinds('apiserver', 'balancer').filter((daemon) => !isForwarder(daemon));
-  const clients = daemons.filter((each) => each.node === undefined && ![...stores, ...servers].includes(each));
-  const commits = stores.flatMap(({ raft, rate }) => (raft?.role === 'leader' ? (rate ?? []) : []));
-  const column = (title: string, members: readonly DaemonView[], name: string, note = '') => (
-    <section class={name}>
-      <h2>
-        {title} <small>{note}</small>
-      </h2>
-      <div class="members">
-        {members.map((daemon) => (
-          <Daemon key={daemon.name} daemon={daemon} />
-        ))}
-        {members.length === 0 && <p class="soft">None on this machine.</p>}
-      </div>
-    </section>
-  );
+/** @param parts those of the map that are shown */
+export function ControlPlane({ parts }: { parts: Subject }) {
+  const { store, api, controllers } = controlPlaneOf(usePage().view.daemons);
+  const commits = store.flatMap(({ raft, rate }) => (raft?.role === 'leader' ? (rate ?? []) : []));
+  const shown = (name: string) => parts.find(({ part }) => part === name);
+  const only = shown('controllers')?.only;
+  const cards = (daemons: readonly DaemonView[]) => daemons.map((each) => <Daemon key={each.name} daemon={each} />);
   return (
     <div class="control-plane">
-      {column(
-        'Store (Raft)',
-        stores,
-        'stores',
-        commits.length === 0 ? '' : `${counted(Math.max(...commits), 'commit')}/s`,
+      {shown('store') && (
+        <Column
+          title="Store (Raft)"
+          class={`stores ${store.length > 1 ? 'several' : ''}`}
+          note={commits.length === 0 ? '' : `${counted(Math.max(...commits), 'commit')}/s`}
+        >
+          {store.map((member) => (
+            <StoreMember key={member.name} daemon={member} />
+          ))}
+        </Column>
       )}
-      {column('API', servers, 'servers')}
-      {column('Controllers and add-ons', clients, 'clients')}
+      {shown('api') && (
+        <Column title="API" class="servers">
+          {cards(api)}
+        </Column>
+      )}
+      {shown('controllers') && (
+        <Column title={only === undefined ? 'Controllers and add-ons' : 'Controllers'} class="clients">
+          {cards(controllers.filter(({ name }) => isNamed(name, only)))}
+        </Column>
+      )}
     </div>
   );
 }
 
-function Daemon({ daemon }: { daemon: DaemonView }) {
-  const { name, kind, state, raft, rate } = daemon;
-  const { status, tone } = daemonStatus(daemon);
-  const leads = raft === undefined ? daemon.leader : raft.role === 'leader';
-  const load = rate === undefined ? '' : `${counted(rate, 'request')}/s`;
+function Column(props: { title: string; class: string; note?: string; children: readonly ComponentChildren[] }) {
   return (
-    <Pick id={name} class={`card daemon ${tone} ${state}`}>
+    <section class={props.class}>
+      <h2>
+        {props.title} <small>{props.note}</small>
+      </h2>
+      <div class="members">
+        {props.children}
+        {props.children.length === 0 && <p class="soft">None on this machine.</p>}
+      </div>
+    </section>
+  );
+}
+
+/** The card of an API server, or of a daemon with a Lease, has a second line from the start, so that it never grows. */
+export function Daemon({ daemon }: { daemon: DaemonView }) {
+  const { name, kind, state, rate, leader, load } = daemon;
+  const { status, tone } = daemonStatus(daemon);
+  const isMajor = kind === 'apiserver' || holdsElections(daemon);
+  // Without a fault, the requests that are pending are mostly the console's own.
+  const queue = usePage().view.faults.length === 0 ? 0 : (load?.queue ?? 0);
+  const requests = rate === undefined ? '' : `${counted(rate, 'request')}/s`;
+  const leads = leader && state === 'running';
+  const text = <span class={leads ? 'leader' : 'status name'}>{status || requests}</span>;
+  return (
+    <Pick id={name} class={`card daemon ${isMajor ? 'major' : ''} ${leads ? 'leads' : ''} ${tone} ${state}`}>
       <span class="line">
         <b class="name dot">{name}</b>
         {daemon.official && <span class="chip">official</span>}
         <FaultTags target={name} />
-        <span class={leads ? 'leader' : 'status'}>{status || (kind === 'apiserver' ? '' : load)}</span>
+        {!isMajor && text}
+        {!isMajor && <Countdowns targets={[name]} />}
       </span>
-      <Countdowns targets={[name]} />
-      {raft?.committed !== undefined && <RaftLog raft={raft} />}
-      {kind === 'apiserver' && <span class="soft figures">{load}</span>}
+      {isMajor && (
+        <span class="line">
+          {text}
+          {queue > 1 && <b class="queue">{count(queue)} pending</b>}
+          <Countdowns targets={[name]} />
+        </span>
+      )}
     </Pick>
-  );
-}
-
-/** One cell for each of the last entries, with its term. A hollow cell is not committed. */
-function RaftLog({ raft: { entries = [], committed = 0, applied, lastIndex } }: { raft: RaftView }) {
-  return (
-    <>
-      <span class="entries" aria-hidden="true">
-        {entries.map(({ index, term, what }) => (
-          <i
-            key={index}
-            class={`term-${term % TERM_COLOURS} ${index > committed ? 'uncommitted' : ''}`}
-            title={`${index}: ${what}`}
-          >
-            {term % 100}
-          </i>
-        ))}
-      </span>
-      <span class="soft figures">
-        {lastIndex !== undefined && `last ${lastIndex} · `}commit {committed} · applied {applied}
-      </span>
-    </>
   );
 }

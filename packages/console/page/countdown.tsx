@@ -1,7 +1,6 @@
 import { usePage } from './api.ts';
 
-function timeLeft(ms: number): string {
-  const seconds = Math.ceil(ms / 1000);
+export function timeText(seconds: number): string {
   return seconds < 60 ? `${seconds} s` : `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
 
@@ -21,7 +20,7 @@ export function Countdowns({ targets }: { targets: readonly string[] }) {
       <span key={outcome} class="countdown" title={setting === undefined ? reason : `${reason}: ${setting}`}>
         <i style={{ '--left': `${(100 * leftMs) / (toMs - fromMs)}%` }} />
         {targets.length > 1 && `${others.length + 1} of ${targets.length}: `}
-        {outcome} in {timeLeft(leftMs)}
+        {outcome} in {timeText(Math.ceil(leftMs / 1000))}
       </span>
     );
   });

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { DaemonView, ObjectView, Section, Tone } from '../src/view/view.ts';
 import { DaemonActions, ObjectActions } from './actions.tsx';
 import { query, useAnswer, usePage } from './api.ts';
-import { daemonStatus } from './control-plane.tsx';
+import { daemonStatus } from './daemon-status.tsx';
 import { LoadCharts } from './load.tsx';
 import { clockTime, Diff, ItemList, More, Pending, Sections, Tabs } from './parts.tsx';
 

@@ -33,7 +33,7 @@ export function LoadSection() {
   const fromMs = load[0]?.points[0]?.atMs ?? 0;
   if (!bands.some((band) => isLimit(band) && band.toMs >= fromMs)) return null;
   return load.map((history) => (
-    <section key={history.daemon}>
+    <section key={history.daemon} class="loads">
       <h2>
         Load <small>{history.daemon} · a dashed line is the end of a trigger</small>
       </h2>

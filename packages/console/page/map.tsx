@@ -1,197 +1,97 @@
 import type { ComponentChildren } from 'preact';
-import { useMemo, useState } from 'preact/hooks';
-import type { NodeView, ProbeView, ServiceView, Some } from '../src/view/view.ts';
+import { useState } from 'preact/hooks';
+import { type MapPart, mapParts, type Subject } from '../src/view/subject.ts';
+import type { Tone, View } from '../src/view/view.ts';
+import { wiresOf } from '../src/view/wiring.ts';
 import { usePage } from './api.ts';
 import { Clients } from './clients.tsx';
-import { ControlPlane, daemonStatus, FaultTags } from './control-plane.tsx';
-import { Countdowns } from './countdown.tsx';
+import { ControlPlane, controlPlaneOf } from './control-plane.tsx';
+import { daemonStatus } from './daemon-status.tsx';
 import { LoadSection } from './load.tsx';
-import { count, counted, fullName, More, Pick } from './parts.tsx';
+import { Machines } from './machines.tsx';
+import { Namespaces } from './namespaces.tsx';
+import { Nodes } from './nodes.tsx';
+import { Services } from './services.tsx';
 import { Wires } from './wires.tsx';
+import { Workloads } from './workloads.tsx';
 
-/** A node with more pods than this shows them as cells. */
-const POD_ROWS_MAX = 8;
+const everything: Subject = mapParts.filter((part) => part !== 'machines').map((part) => ({ part }));
+const controlPlaneParts: readonly MapPart[] = ['store', 'api', 'controllers'];
 
-export function ClusterMap({ overlay }: { overlay: ComponentChildren }) {
+/** @param subject the parts to bring forward; the others are folded into one line until the user asks for them */
+export function ClusterMap({ subject, overlay }: { subject: Subject | undefined; overlay: ComponentChildren }) {
   const { view } = usePage();
-  const { nodes, dense, unscheduled, services } = view.map;
-  const ready = nodes.filter(({ tone }) => tone !== 'bad').length;
-  const pods = nodes.reduce((sum, node) => sum + node.pods.total, unscheduled.total);
+  const [showsAll, setShowsAll] = useState(false);
+  const parts = subject === undefined || showsAll ? everything : subject;
+  const isFocused = parts !== everything;
+  const has = (wanted: MapPart) =>
+    parts.some(({ part }) => part === wanted || (part === 'machines' && controlPlaneParts.includes(wanted)));
+  const firstOfControlPlane = parts.find(({ part }) => controlPlaneParts.includes(part))?.part;
+  const draw = ({ part, only }: Subject[number]): ComponentChildren => {
+    switch (part) {
+      case 'store':
+      case 'api':
+      case 'controllers':
+        return part === firstOfControlPlane && <ControlPlane key="control plane" parts={parts} />;
+      case 'machines':
+        return <Machines key={part} only={only} />;
+      case 'clients':
+        return [<Clients key={part} />, <LoadSection key="load" />];
+      case 'nodes':
+        return <Nodes key={part} />;
+      case 'services':
+        return <Services key={part} only={only} />;
+      case 'workloads':
+        return <Workloads key={part} />;
+      case 'namespaces':
+        return <Namespaces key={part} isSubject={isFocused} />;
+    }
+  };
+  // In a subject, the lines from a Service to its nodes would cross the workloads between them.
+  const wires = wiresOf(view).filter(({ from }) => !(isFocused && has('workloads') && from.startsWith('services/')));
   return (
-    <div class={`map ${view.stale ? 'stale' : ''}`}>
-      <Wires view={view} />
-      <ControlPlane />
-      <Clients />
-      <LoadSection />
-      <section>
-        <h2>
-          Nodes{' '}
-          <small>
-            {count(ready)} of {count(nodes.length)} ready · {counted(pods, 'pod')}
-            {view.stale && ' · last known state'}
-          </small>
-        </h2>
-        {dense && <NodeCells nodes={nodes} />}
-        <div class="cards">
-          {nodes
-            .filter(({ name }) => !dense || view.daemons.some(({ node }) => node === name))
-            .map((node) => (
-              <NodeCard key={node.key} node={node} />
-            ))}
-          {unscheduled.total > 0 && (
-            <div class="card node unscheduled">
-              <b class="line">Not scheduled</b>
-              <Pods pods={unscheduled} />
-            </div>
-          )}
-        </div>
-      </section>
-      <section>
-        <h2>Services</h2>
-        <div class="cards">
-          {services.items.map((service) => (
-            <ServiceCard key={service.key} service={service} />
-          ))}
-        </div>
-        <More of={services} />
-      </section>
-      <p class="soft figures">
-        The store does the job of etcd. Each cell in a member’s card is a write in its log, with the term of the leader
-        that took it; an unfilled one is not committed yet. Blue lines carry traffic now.
-        {view.simulation && ' A pod’s figure is the requests that it gets.'}
-      </p>
+    <div class={`map ${isFocused ? 'focused' : 'overview'} ${view.stale ? 'stale' : ''}`}>
+      <Wires wires={wires} />
+      {parts.map(draw)}
+      <div class="legend soft figures">
+        {has('store') && (
+          <p>
+            The store does the job of etcd. A member’s ring is its election timeout, around its term. Each cell is a
+            write in its log; an unfilled one is not committed yet. Blue lines carry traffic now.
+          </p>
+        )}
+        {subject !== undefined && (
+          <p class="folded">
+            {isFocused && <Folded view={view} has={has} />}
+            <button type="button" class="link" onClick={() => setShowsAll(!showsAll)}>
+              {showsAll ? 'Show only the lesson’s subject' : 'Show the whole cluster'}
+            </button>
+          </p>
+        )}
+      </div>
       {overlay}
     </div>
   );
 }
 
-function ServiceCard({ service }: { service: ServiceView }) {
-  const { probe, otherRequests = [] } = usePage().view;
-  const requests = [probe, ...otherRequests].find((each) => each?.service === service.key);
-  const tone = requests !== undefined && requests.failed > 0 ? 'bad' : service.tone;
-  return (
-    <Pick id={service.key} class={`card service ${tone}`}>
-      <span class="line">
-        <b class="name dot">{service.name}</b>
-        <span class="status">
-          {service.ready}/{service.endpoints.total} ready
+/** The parts that are not shown, each in the colour of its worst member. */
+function Folded({ view, has }: { view: View; has: (part: MapPart) => boolean }) {
+  const { store, api, controllers } = controlPlaneOf(view.daemons);
+  const all: readonly (readonly [MapPart, string, readonly { tone: Tone }[]])[] = [
+    ['store', 'Store', store.map(daemonStatus)],
+    ['api', 'API', api.map(daemonStatus)],
+    ['controllers', 'Controllers', controllers.map(daemonStatus)],
+    ['nodes', 'Nodes', view.map.nodes],
+    ['workloads', 'Workloads', view.map.workloads?.items ?? []],
+  ];
+  return all
+    .filter(([part, , members]) => !has(part) && members.length > 0)
+    .map(([part, title, members]) => {
+      const worst = ['bad', 'busy'].find((wanted) => members.some(({ tone }) => tone === wanted));
+      return (
+        <span key={part} class={`chip dot ${worst ?? 'good'}`}>
+          {title}
         </span>
-      </span>
-      <span class="soft figures name">
-        {service.namespace} · {service.status}
-      </span>
-      {requests !== undefined && <Probe {...requests} />}
-    </Pick>
-  );
-}
-
-const Probe = ({ answered, failed, total }: ProbeView) => (
-  <span class="figures probe">
-    Requests: {count(total.answered)} answered, {count(total.failed)} failed{' '}
-    {answered + failed === 0 ? (
-      <b class="soft">Waiting for an answer</b>
-    ) : (
-      <b class={failed > 0 ? 'bad' : 'good'}>
-        {failed === 0 ? 'None' : failed} of the last {answered + failed} failed
-      </b>
-    )}
-  </span>
-);
-
-function NodeCard({ node }: { node: NodeView }) {
-  const daemons = usePage().view.daemons.filter((daemon) => daemon.node === node.name);
-  return (
-    <div class={`card node ${node.tone}`}>
-      <Pick id={node.key} class="line">
-        <b class="name dot">{node.name}</b>
-        <FaultTags target={node.name} />
-        <span class="status">{node.status}</span>
-      </Pick>
-      <Countdowns targets={[node.key]} />
-      <div class="agents">
-        {daemons.map((daemon) => {
-          const { status, tone } = daemonStatus(daemon);
-          return (
-            <Pick key={daemon.name} id={daemon.name} class={`chip dot ${tone}`} title={daemon.name}>
-              {daemon.kind} {tone !== 'idle' && status} <FaultTags target={daemon.name} />
-              <Countdowns targets={[daemon.name]} />
-            </Pick>
-          );
-        })}
-      </div>
-      <Pods pods={node.pods} />
-    </div>
-  );
-}
-
-const byteRate = (bytes: number): string => (bytes < 1000 ? `${bytes} B/s` : `${count(Math.round(bytes / 1000))} kB/s`);
-
-function Pods({ pods }: { pods: Some }) {
-  const { view, selected } = usePage();
-  const endpoints = view.map.services.items.find(({ key }) => key === selected)?.endpoints.items ?? [];
-  const rateText = view.simulation === undefined ? byteRate : (rate: number) => `${count(rate)}/s`;
-  const isCompact = pods.total > POD_ROWS_MAX;
-  return (
-    <div class={isCompact ? 'cells' : 'pods'}>
-      {pods.items.map((pod) => {
-        const rate = view.podTraffic[pod.key];
-        const isMarked = endpoints.some((each) => each.pod === pod.key) || view.probe?.pods.includes(pod.key);
-        const note = view.notSimulated?.[pod.key];
-        const tone = note !== undefined && pod.tone === 'good' ? 'idle' : pod.tone;
-        const look = `${isCompact ? 'cell' : 'row pod'} ${tone} ${isMarked ? 'marked' : ''}`;
-        const status = note === undefined ? rate && rateText(rate) : 'not simulated';
-        return (
-          <Pick key={pod.key} id={pod.key} class={look} title={`${fullName(pod)}: ${note ?? pod.status}`}>
-            {!isCompact && <span class="name dot">{pod.name}</span>}
-            {!isCompact && <FaultTags target={pod.key} />}
-            {!isCompact && (
-              <span class="status">{pod.tone === 'good' || (note && pod.tone === 'idle') ? status : pod.status}</span>
-            )}
-            {!isCompact && <Countdowns targets={[pod.key]} />}
-          </Pick>
-        );
-      })}
-      {isCompact && <Countdowns targets={pods.items.map(({ key }) => key)} />}
-      {pods.total > pods.items.length && <span class="soft">{counted(pods.total, 'pod')}</span>}
-    </div>
-  );
-}
-
-const keySteps: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -1, ArrowDown: 1 };
-
-/** Thousands of nodes. Tab stops at one cell, and the arrow keys move among them. */
-function NodeCells({ nodes }: { nodes: readonly NodeView[] }) {
-  const { selected, select } = usePage();
-  const [cursor, setCursor] = useState(0);
-  const cells = useMemo(() => {
-    const podsMax = nodes.reduce((max, { pods }) => Math.max(max, pods.total), 1);
-    return nodes.map(({ key, name, status, tone, pods, unready }, index) => (
-      <button
-        key={key}
-        type="button"
-        class={`cell ${tone === 'good' && unready > 0 ? 'busy' : tone} load-${Math.ceil((3 * pods.total) / podsMax)}`}
-        title={`${name}: ${status}, ${counted(pods.total, 'pod')}${unready > 0 ? `, ${unready} not ready` : ''}`}
-        aria-current={key === selected}
-        tabIndex={index === Math.min(cursor, nodes.length - 1) ? 0 : -1}
-        onFocus={() => setCursor(index)}
-        onClick={() => select(key)}
-      />
-    ));
-  }, [nodes, selected, select, cursor]);
-  const onKeyDown = (event: KeyboardEvent & { currentTarget: HTMLElement }) => {
-    const step = keySteps[event.key];
-    if (step === undefined) return;
-    event.preventDefault();
-    const all = [...event.currentTarget.children] as HTMLElement[];
-    const columns = all.filter(({ offsetTop }) => offsetTop === all[0]?.offsetTop).length;
-    all[cursor + step * (/Up|Down/.test(event.key) ? columns : 1)]?.focus();
-  };
-  return (
-    <div class="card many">
-      <div class="cells" role="toolbar" aria-label="Nodes" onKeyDown={onKeyDown}>
-        {cells}
-      </div>
-      <p class="soft figures">A stronger green has more pods. Amber: a pod is not ready. Red: NotReady.</p>
-    </div>
-  );
+      );
+    });
 }

@@ -14,7 +14,14 @@ export const fullName = ({ namespace, name }: Item): string =>
   namespace === '' || namespace === 'default' ? name : `${namespace}/${name}`;
 
 /** A button that opens an object or a daemon in the side panel. */
-export function Pick(props: { id: string; class: string; title?: string; children: ComponentChildren }) {
+export function Pick(props: {
+  id: string;
+  class: string;
+  title?: string;
+  /** The `id` of its owner, from which a line leads to it. */
+  'data-owner'?: string | undefined;
+  children?: ComponentChildren;
+}) {
   const { selected, select } = usePage();
   const { id, ...rest } = props;
   return <button type="button" data-id={id} aria-current={selected === id} onClick={() => select(id)} {...rest} />;

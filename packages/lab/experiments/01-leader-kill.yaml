@@ -23,15 +23,17 @@ steps:
     target: store-leader
     for: 3m
     name: killed
-    note: kill -9, as a crash would
+    note: The leader is killed. The followers get no more heartbeats, so their election timeouts run out.
   - until: { leader: store, changed: true }
     name: elected
+    note: Another member has won the election, and leads in a new term.
   - wait: 8s
-    note: the writes that went to the dead leader wait for their timeout
+    note: The writes that went to the dead leader wait for their timeout.
   - until: { writes: acknowledged }
     name: later
+    note: Writes succeed again.
   - stop: killed
-    note: it comes back as a follower and catches up
+    note: The old leader is started again. It comes back as a follower, and catches up.
   - until: { run: store status, matches: '(\nstore-\d +\S+ +(leader|follower) .*){{{stores}}}' }
   - until: { writes: acknowledged }
 expect:

@@ -23,15 +23,17 @@ steps:
     target: [store-leader, store-followers]
     for: 3m
     name: cut
+    note: The leader is cut off from its followers. It cannot commit, and their election timeouts run out.
   - until: { leader: store, changed: true }
     name: elected
+    note: The followers have elected one of themselves, in a new term.
   - until: { writes: acknowledged }
     name: written
-    note: the writes that the old leader could not commit first wait for their timeout
+    note: Writes succeed again. Those that the old leader could not commit had to wait for their timeout.
   - stop: cut
-    note: the old leader sees the new term and becomes a follower
+    note: The network is repaired.
   - until: { run: store status, matches: 'er +\d+ +(\d+) .*(\n.*er +\d+ +\1 .*){2}' }
-    note: all three are in one term
+    note: The old leader has seen the new term, and follows. All three are in one term.
   - until: { writes: acknowledged }
   - wait: 3s
 expect:

@@ -23,14 +23,16 @@ steps:
     target: [store-follower, store]
     for: 3m
     name: cut
-    note: one follower is partitioned; the other two members have a quorum
+    note: One follower is cut off. The other two members have a quorum.
   - wait: '{{outage}}'
-    note: several election timeouts
+    note: Its election timeout runs out again and again, but nobody answers its pre-vote.
   - stop: cut
     name: back
+    note: The network is repaired.
   - wait: 1s
   - until: { writes: acknowledged }
     name: later
+    note: Writes succeed again.
   - assert: { event: '^store.*: (candidate|leader) in term', logged: false }
     assumesDefaults: true
     for: 3s

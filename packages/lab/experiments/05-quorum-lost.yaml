@@ -30,19 +30,22 @@ steps:
     target: '{{killed}}'
     for: 5m
     name: lost
+    note: Members of the store are killed.
   - until: { writes: stopped }
     assumesDefaults: true
+    note: No write succeeds.
   - run: get --raw /api/v1/namespaces/default/pods?timeout=2s
     assumesDefaults: true
     fails: true
-    note: a linearizable read needs a quorum too
+    note: A linearizable read needs a quorum too, and fails.
   - run: get --raw /api/v1/namespaces/default/pods?resourceVersion=0
     matches: lab-alive
-    note: reads from the API server's watch cache still work
+    note: Reads from the API server's watch cache still work.
   - until: { fact: scheduler exited }
     assumesDefaults: true
   - until: { fact: controller-manager exited }
     assumesDefaults: true
+    note: The scheduler and the controller-manager could not renew their Leases, and have exited.
   - until: { fact: a watch ended }
     assumesDefaults: true
     name: emptied
@@ -55,11 +58,13 @@ steps:
     note: The API server answers even cached lists with 429.
   - assert: { traffic: users, is: succeeding }
     for: 2s
-    note: the application's users notice nothing
+    note: The application's users notice nothing.
   - stop: lost
     name: back
+    note: The members are started again.
   - until: { writes: acknowledged }
     name: written
+    note: The store has a quorum, and writes succeed again.
   - until: { fact: scheduler listed again, since: back }
     assumesDefaults: true
     within: 150s

@@ -17,13 +17,16 @@ steps:
     target: apiserver-1
     for: 120s
     name: killed
+    note: apiserver-1 fails.
   - until: { writes: acknowledged }
     name: written
+    note: Writes go on through the other server. The Service "kubernetes" still has both addresses.
   - until: { endpoints: default/kubernetes, count: 1 }
     name: left
     phase: reaction
     note: The dead server's address has left the Service "kubernetes".
   - stop: killed
+    note: apiserver-1 comes back.
   - until: { endpoints: default/kubernetes, count: 2 }
     within: 120s
     phase: recovery

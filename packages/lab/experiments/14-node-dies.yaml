@@ -45,10 +45,11 @@ steps:
     target: node-2
     for: 15m
     name: died
+    note: node-2 loses power. Its pods still count as ready, so the requests that go to them fail.
   - until: { node: node-2, ready: false }
     within: { upstream: 80s, fast: 20s }
     name: noticed
-    note: until now, every request routed to the dead node has failed
+    note: The missing heartbeat has been noticed, and node-2 is NotReady.
   - until: { traffic: users, is: succeeding }
     name: rerouted
     phase: recovery
@@ -60,9 +61,9 @@ steps:
     note: Four pods are ready again, all on node-1.
   - run: get pods -l app=lab-web
     matches: Terminating
-    note: only their kubelet can confirm that the old pods have stopped
+    note: The old pods stay Terminating, since only their kubelet can confirm that they have stopped.
   - stop: died
-    note: the node comes back, its old pods are gone for good
+    note: The node is switched on again. Its old pods are gone for good.
   - until: { node: node-2, ready: true }
     within: 120s
   - stop: users

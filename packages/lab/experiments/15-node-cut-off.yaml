@@ -47,9 +47,11 @@ steps:
     target: node-2
     for: 15m
     name: unplugged
+    note: node-2 loses its network. Its pod keeps running.
   - until: { node: node-2, ready: false }
     within: { upstream: 80s, fast: 20s }
     name: noticed
+    note: The missing heartbeat has been noticed, and node-2 is NotReady.
   - until: { run: get pods -l app=lab-db, matches: Terminating }
     within: 60s
   - assert: { pods: app=lab-db, ready: 1 }
@@ -58,6 +60,7 @@ steps:
     note: The pod on node-2 stays Terminating, and is not replaced.
   - stop: unplugged
     name: back
+    note: The network is repaired.
   - until: { pods: app=lab-db, ready: 2 }
     within: 180s
     name: whole
@@ -65,14 +68,14 @@ steps:
     note: The kubelet has confirmed the pod's end, and two pods are ready again.
   - until: { run: 'get node node-2 -o jsonpath=[{.spec.taints}]', matches: '\[\]' }
   - run: delete pod lab-db-1
-    note: one pod on each node again
+    note: For the second half, lab-db-1 is replaced, so that each node has one pod again.
   - until: { pods: app=lab-db, ready: 2 }
   - until: { pods: app=lab-db, ready: 1, onNode: node-2 }
   - fault: kill-node
     target: node-2
     for: 15m
     name: switched-off
-    note: the alternative; an operator confirms that the machine is off
+    note: This time node-2 is switched off.
   - until: { node: node-2, ready: false }
     within: { upstream: 80s, fast: 20s }
   - run: taint node node-2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
@@ -85,6 +88,7 @@ steps:
     phase: recovery
     note: Both pods are ready on node-1.
   - stop: switched-off
+    note: node-2 is switched on again.
   - until: { node: node-2, ready: true }
     within: 120s
   - run: taint node node-2 node.kubernetes.io/out-of-service-

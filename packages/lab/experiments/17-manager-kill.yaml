@@ -22,6 +22,7 @@ steps:
     target: controller-manager-leader
     for: 120s
     name: killed
+    note: The leading controller-manager is killed.
   - apply:
       - apiVersion: v1
         kind: Namespace
@@ -34,6 +35,7 @@ steps:
     note: A namespace that was created meanwhile has no service account.
   - until: { leader: controller-manager, changed: true }
     name: led
+    note: The Lease has expired, and the standby has taken it.
   - until: { object: serviceaccounts/made-meanwhile/default, exists: true }
     name: reconciled
     phase: recovery

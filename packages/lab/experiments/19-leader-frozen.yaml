@@ -31,10 +31,13 @@ steps:
     target: scheduler-leader
     for: 120s
     name: frozen
+    note: The leading scheduler is frozen, so it does not renew its Lease.
   - until: { leader: scheduler, changed: true }
     name: led
+    note: The Lease has expired, and the standby has taken it.
   - stop: frozen
     name: awake
+    note: The old leader resumes, and ten pods are created.
   - parallel:
       - - apply:
             - apiVersion: v1
@@ -49,16 +52,16 @@ steps:
         - until: { event: 'create pods/default/lab-contested-\d+/binding, answered with 409', logged: true }
           assumesDefaults: true
           within: 30s
-          note: both schedulers have bound the same pod, and the slower one is refused
+          note: Both schedulers have bound the same pod, and the slower one is refused.
       - until: { run: status, matches: 'scheduler-1 .* yes .*\nscheduler-2 .* yes ' }
         assumesDefaults: true
         within: 30s
-        note: two leaders
+        note: Two schedulers lead.
       - until: { event: '^scheduler.*: (leaderelection lost|starting anew)', logged: true }
         name: resigned
-        note: the old leader's renew deadline has passed
+        note: The old leader's renew deadline has passed, and it gives up.
   - until: { fact: scheduler listed again, since: awake }
-    note: it has exited, and is restarted as a standby
+    note: It has been restarted as a standby.
   - run: delete pods -l lab=two-leaders
     phase: cleanup
   - delete: nodes/lab-node

@@ -28,11 +28,11 @@ steps:
   - run: wait pod/{{pod}} --for=jsonpath={.status.containerStatuses[0].restartCount}=2 --timeout=60s
     name: second
     phase: reaction
-    note: The second restart, after a back-off, which is 10 s by default.
+    note: The second restart has come after a back-off, by default of at least 10 s.
   - run: wait pod/{{pod}} --for=jsonpath={.status.containerStatuses[0].restartCount}=3 --timeout=90s
     name: third
     phase: reaction
-    note: The third restart, after a back-off, which is 20 s by default.
+    note: The third restart has come after a longer one, by default of at least 20 s.
   - until: { run: 'logs {{pod}}', matches: 'usage: client' }
   - run: get pods -l app=lab-app -o name
     matches: '^pod/\S+\n?$'

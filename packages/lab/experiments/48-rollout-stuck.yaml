@@ -54,6 +54,7 @@ steps:
     phase: impact
     note: Nothing is rolled back, and three old pods still serve.
   - run: rollout undo deployment/lab-web
+    note: An operator undoes the rollout.
   - until: { pods: app=lab-web, ready: 4 }
     within: 90s
     phase: recovery

@@ -7,6 +7,8 @@ import type { Session } from './session.ts';
 /** What every part of the playground needs. */
 export interface Playground {
   readonly status: RunStatus;
+  readonly start: Session['start'];
+  readonly toast: Session['toast'];
   /** Replaces the cluster with a new one, and resolves to whether it has. */
   readonly open: (scene: Scene) => Promise<boolean>;
   /** Shows the error if it fails. */

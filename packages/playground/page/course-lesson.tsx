@@ -1,3 +1,4 @@
+import { duration } from '@wherry/console/page';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { CHOICE_LETTERS, type Lesson } from '../src/course/lesson.ts';
@@ -5,7 +6,7 @@ import type { ExperimentStatus } from '../src/protocol/status.ts';
 import { useLayout, usePlayground } from './context.ts';
 import { Text } from './course-prose.tsx';
 
-const RUNNING = 'Watch the map, and the steps below.';
+const RUNNING = 'Watch the map.';
 
 export function LessonPage(props: {
   lesson: Lesson;
@@ -79,25 +80,22 @@ export function LessonPage(props: {
       </form>
       <p class={`notice ${tone}`} role="status" ref={notice}>
         {message}
-        {hasPassed && <Text of={lesson.choices[lesson.right] ?? []} />}
       </p>
-      {outcome?.point && <p class="point">{outcome.point}</p>}
-      {run !== undefined && !hasPassed && <Steps steps={run.steps} isLive />}
       {hasPassed && <Text of={lesson.explanation} />}
+      {outcome !== undefined && <h3>What happened</h3>}
+      {run !== undefined && <Narration {...run} />}
       {outcome !== undefined && (
         <>
-          <button type="button" class="action" onClick={openReport}>
-            Open the report
-          </button>
           <Story {...outcome} />
+          <p>
+            <button type="button" class="action" onClick={openReport}>
+              Open the report
+            </button>
+          </p>
         </>
       )}
       {hasPassed && (
         <>
-          <details>
-            <summary>The experiment's steps</summary>
-            <Steps steps={run?.steps ?? []} />
-          </details>
           <h3>Try it</h3>
           <Text of={lesson.exercises} />
           <h3>Questions</h3>
@@ -135,34 +133,25 @@ function noticeOf({ isReady, isPaused, run, choice, right }: LessonState): reado
   if (run.outcome === undefined) return ['busy', isPaused ? 'The experiment is paused.' : RUNNING];
   const { verdict } = run.outcome;
   if (verdict !== 'passed') return ['bad', `This run did not go as the lesson expects (${verdict}). Start again.`];
-  const answer = `The answer is ${CHOICE_LETTERS[right]}: `;
+  const answer = `The answer is ${CHOICE_LETTERS[right]}.`;
   if (choice === undefined) return ['idle', answer];
-  return choice === right ? ['good', `You predicted right. ${answer}`] : ['bad', `Not this time. ${answer}`];
+  return choice === right ? ['good', 'You predicted right.'] : ['bad', `Not this time. ${answer}`];
 }
 
-const isWorthShowing = ({ what, note, problem }: ExperimentStatus['steps'][number]): boolean =>
-  !what.startsWith('wait ') || (note ?? problem) !== undefined;
-
-/** The report has the regular expressions and the fields that a step waits for. */
-const withoutPatterns = (what: string): string =>
-  what
-    .replace(/ logged "\^.*/, ' logged it')
-    .replace(/ (prints|contains) (\{|.*[\\^[(]).*/, ' is as expected')
-    .replace(/\{\{(\w+)\}\}/g, '<$1>');
-
-function Steps({ steps, isLive = false }: { steps: ExperimentStatus['steps']; isLive?: boolean }) {
+/** The sentences that were above the map, each with its time. */
+function Narration({ told, problem, outcome }: ExperimentStatus) {
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
     list.current?.scrollTo({ top: list.current.scrollHeight });
-  }, [steps.length]);
+  }, [told.length]);
   return (
-    <ol class={isLive ? 'activity live' : 'activity'} aria-label="Steps" ref={list}>
-      {steps.filter(isWorthShowing).map(({ what, note, problem }, index) => (
-        <li key={index} class={problem === undefined ? 'good' : 'bad'}>
-          {withoutPatterns(what)}
-          <span class="soft">{problem ?? note}</span>
+    <ol class={outcome === undefined ? 'narration live' : 'narration'} aria-label="What happened" ref={list}>
+      {told.map(({ afterMs, text }, index) => (
+        <li key={index}>
+          <span class="soft figures">{duration(afterMs)}</span> <span>{text}</span>
         </li>
       ))}
+      {problem !== undefined && <li class="notice bad">{problem}</li>}
     </ol>
   );
 }
@@ -171,12 +160,11 @@ const phaseTones = { fault: 'bad', detection: 'busy', reaction: 'term-1', impact
 
 const Story = ({ episodes, violations }: NonNullable<ExperimentStatus['outcome']>) => (
   <>
-    <h3>What happened</h3>
-    {episodes.map((lines, episode) => (
-      <details key={episode} open>
-        <summary>{lines[0]?.text}</summary>
-        <ol class="activity">
-          {lines.slice(1).map(({ phase, afterMs, text }, index) => (
+    <details>
+      <summary>In detail, from the daemons’ logs</summary>
+      {episodes.map((lines, episode) => (
+        <ol key={episode} class="activity">
+          {lines.map(({ phase, afterMs, text }, index) => (
             <li key={index} class={phaseTones[phase]}>
               <span class="soft figures">
                 {phase} · {afterMs === undefined ? 'overall' : `${(afterMs / 1000).toFixed(1)} s`}
@@ -185,8 +173,8 @@ const Story = ({ episodes, violations }: NonNullable<ExperimentStatus['outcome']
             </li>
           ))}
         </ol>
-      </details>
-    ))}
+      ))}
+    </details>
     {violations.map((violation) => (
       <p key={violation} class="notice bad">
         Violated: {violation}

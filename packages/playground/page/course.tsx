@@ -35,10 +35,10 @@ function partOf(scene: Scene): Part | undefined {
 
 /** The list of lessons and challenges, or the one whose scene is running. */
 export default function Course() {
-  const { status, open, showPane } = usePlayground();
+  const { status, start: starting, open, showPane } = usePlayground();
   const { chapter } = useLayout().session;
-  const running = partOf(status.scene);
-  // Ahead of `running` from a click until the Worker answers.
+  const running = partOf(starting?.scene ?? status.scene);
+  // Ahead of `running` from a click until the run before has been kept.
   const [part, setPart] = useState(running);
   const [showsList, setShowsList] = useState(false);
   const [attempt, setAttempt] = useState(0);

@@ -1,4 +1,4 @@
-// Effects that bring the right part of the page into view, and that take dropped files.
+// Effects that bring the right part of the page into view, and that take keys and dropped files.
 import { usePage } from '@wherry/console/page';
 import { useEffect, useRef } from 'preact/hooks';
 
@@ -16,21 +16,31 @@ export function Deselect({ on }: { on: unknown }) {
   return null;
 }
 
-/** On a small screen, what a new fault has hit may be out of view. So may the requests that an experiment sends. */
+/** On a small screen, what a new fault has hit may be out of view. A lesson's subject is in view from its start. */
 export function FollowFaults() {
-  const { faults, otherRequests = [], probe } = usePage().view;
-  const newest = faults.at(-1);
-  const isFailing = otherRequests.some(({ failed }) => failed > 0);
-  const hasRequests = otherRequests.some(({ service }) => service !== probe?.service);
+  const newest = usePage().view.faults.at(-1);
   useEffect(() => {
-    if (hasRequests || isFailing)
-      document.querySelector('.map .service:has(.probe)')?.scrollIntoView({ block: 'nearest' });
-  }, [hasRequests, isFailing]);
-  useEffect(() => {
-    const tag = [...document.querySelectorAll('.map .tag')].find(({ textContent }) => textContent === newest?.kind);
+    const name = newest?.name ?? newest?.kind;
+    const tag = [...document.querySelectorAll('.map.overview .tag')].find(({ textContent }) => textContent === name);
     tag?.closest('.card')?.scrollIntoView({ block: 'nearest' });
   }, [newest?.id]);
   return null;
+}
+
+/** Calls a function when a letter is typed anywhere but in a field, the terminal, the editor or a dialog. */
+export function useKey(letter: string, onKey: () => void): void {
+  const latest = useRef(onKey);
+  latest.current = onKey;
+  useEffect(() => {
+    const gone = new AbortController();
+    const onKeyDown = ({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent) => {
+      const takesText = 'input:not([type=radio], [type=checkbox], [type=range]), textarea, select, .cm-editor, dialog';
+      const isTyping = target instanceof Element && target.closest(takesText) !== null;
+      if (key.toLowerCase() === letter && !ctrlKey && !metaKey && !altKey && !isTyping) latest.current();
+    };
+    addEventListener('keydown', onKeyDown, gone);
+    return () => gone.abort();
+  }, [letter]);
 }
 
 /** Shows the editor while a command waits for it, and afterwards what was shown before. */

@@ -4,13 +4,19 @@ import { namedScene } from '../src/link/link.ts';
 import { useLayout, usePlayground } from './context.ts';
 
 export function Hint() {
-  const { status, open } = usePlayground();
+  const { status, start, open } = usePlayground();
   const { session, showTab } = useLayout();
-  if (status.experiment !== undefined && status.experiment.outcome === undefined) return 'The experiment is running.';
+  const { view, select } = usePage();
+  if (start !== undefined) return 'A new cluster is starting.';
+  if (status.experiment !== undefined && status.experiment.outcome === undefined)
+    return status.experiment.caption === undefined ? 'The experiment is running.' : null;
+  if (status.subject !== undefined && status.experiment === undefined)
+    return 'The map shows what this lesson is about. Predict what happens, and then watch it here.';
   if (session.chapter !== undefined)
     return 'The chapter’s commands are in the terminal, and the tab Course explains them.';
   if (status.scene.kind !== 'application') return 'Select anything to look into it, or to break it.';
 
+  const leader = view.daemons.find(({ raft }) => raft?.role === 'leader');
   const begin = () => {
     showTab('Course');
     void open(namedScene('experiment', 'pod-deleted'));
@@ -21,18 +27,23 @@ export function Hint() {
       <button type="button" class="link" onClick={begin}>
         Begin the course
       </button>
-      , or select the store’s leader and kill it.
+      , or{' '}
+      <button type="button" class="link" onClick={() => select(leader?.name ?? '')}>
+        select the store’s leader
+      </button>{' '}
+      and kill it.
     </span>
   );
 }
 
 /** Says what the running experiment has just done or seen. */
 export function Caption() {
-  const { experiment, speed, election } = usePlayground().status;
+  const { experiment, speed, election, phase } = usePlayground().status;
+  if (phase === 'starting') return null;
   if (experiment?.caption === undefined || experiment.outcome !== undefined || election === 'slow') return null;
   return (
-    <p class={`notice caption ${experiment.isCleaningUp ? 'idle' : 'busy'}`} role="status">
-      {experiment.caption} {speed > 0 && speed < 1 && <b>In slow motion.</b>}
+    <p class={`caption ${experiment.isCleaningUp ? 'soft' : ''}`} role="status">
+      {experiment.caption} {speed > 0 && speed < 1 && <span class="chip soft">slow motion</span>}
     </p>
   );
 }
@@ -45,12 +56,12 @@ export function ElectionGuide() {
   const stores = view.daemons.filter(({ kind }) => kind === 'store');
   const [dead, ...alsoDead] = stores.filter(({ state }) => state === 'gone');
   const leader = stores.find(({ state, raft }) => state === 'running' && raft?.role === 'leader');
+  if (status.phase === 'starting') return null;
   if (status.election === undefined || view.past !== undefined || alsoDead.length > 0) return null;
   if (status.election === 'slow') {
     return (
-      <p class="notice busy guide" role="status">
-        <b>The election, 500 times slower.</b> A member has heard no heartbeat for a second or two, and asks for votes.
-        Each arrow is a message.
+      <p class="guide" role="status">
+        <b>The election, 500 times slower.</b> A member’s timeout has run out, and it asks the others for their votes.
       </p>
     );
   }
@@ -60,12 +71,12 @@ export function ElectionGuide() {
     showPane('Panel');
   };
   return (
-    <p class="notice good guide" role="status">
-      <b>{leader.name} leads now</b>: two of three members are a quorum. Next,{' '}
+    <p class="guide" role="status">
+      <b>{leader.name} leads now</b>: two of three are a quorum. Next,{' '}
       <button type="button" class="link" onClick={() => select(dead.name)}>
         bring {dead.name} back
       </button>{' '}
-      with Undo, kill a second member to lose the quorum, or{' '}
+      with Undo, kill a second member, or{' '}
       <button type="button" class="link" onClick={openCourse}>
         begin the course
       </button>

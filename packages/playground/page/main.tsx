@@ -7,7 +7,7 @@ import { Deselect, FollowFaults, type Pane, panes, useDrop, useEditing } from '.
 import { readText } from './files.ts';
 import { Caption, ElectionGuide, Hint } from './guide.tsx';
 import { MessageDots, MessageList } from './messages.tsx';
-import { Splash, TimeNotice, ToastNotice } from './notices.tsx';
+import { Splash, StartProgress, TimeNotice, ToastNotice } from './notices.tsx';
 import { Session } from './session.ts';
 import { HeaderButtons, Report } from './share.tsx';
 import { TimeControls } from './time-controls.tsx';
@@ -46,7 +46,7 @@ function App() {
   const [file, edit] = useState('echo.yaml');
   const [message, openMessage] = useState<number>();
   const [report, setReport] = useState<string>();
-  const { status, toast, changes, generation, complain } = session;
+  const { status, start, toast, changes, generation, complain } = session;
   useEffect(() => {
     session.listeners.add(() => redraw({}));
     redraw({});
@@ -85,7 +85,7 @@ function App() {
   const openReport = () => {
     void session.call('report').then(setReport, complain);
   };
-  const controls = useMemo<Omit<Playground, 'status'>>(
+  const controls = useMemo<Omit<Playground, 'status' | 'start' | 'toast'>>(
     () => ({
       open: (scene) => session.open(scene),
       act: async (action) => {
@@ -102,6 +102,7 @@ function App() {
   );
   const backend = useMemo(() => ({ request, openReport, isStarting: () => session.status?.phase !== 'ready' }), []);
   const isRunning = status !== undefined;
+  const isStarting = start !== undefined;
   // The status changes ten times a second. Only the parts that use it are drawn again.
   const page = useMemo(
     () => (
@@ -115,6 +116,9 @@ function App() {
             <Caption />
           </>
         }
+        subject={status?.subject}
+        standIn={isStarting && <StartProgress />}
+        toasts={<ToastNotice />}
         live={<TimeNotice />}
         everyMs={VIEW_EVERY_MS}
         refresh={changes}
@@ -145,19 +149,19 @@ function App() {
         }
       />
     ),
-    [changes, tab, pane, isWide],
+    [changes, tab, pane, isWide, isStarting],
   );
   useDrop(addFiles);
+  const isLessonRunning = status?.subject && status.experiment && status.experiment.outcome === undefined;
   return (
     <LayoutContext.Provider value={layout}>
-      <PlaygroundContext.Provider value={{ ...controls, status: status as RunStatus }}>
+      <PlaygroundContext.Provider value={{ ...controls, status: status as RunStatus, start, toast }}>
         <div
-          class={`playground shows-${pane.toLowerCase()} ${isWide ? 'wide' : ''} ${session.isTerminalUsed ? '' : 'idle-terminal'} ${status?.speed === 0 ? 'paused' : ''}`}
+          class={`playground shows-${pane.toLowerCase()} ${isWide ? 'wide' : ''} ${session.isTerminalUsed ? '' : 'idle-terminal'} ${status?.speed === 0 ? 'paused' : ''} ${isLessonRunning ? 'lesson-runs' : ''}`}
         >
           {isRunning ? page : <Splash session={session} />}
         </div>
         {report !== undefined && <Report html={report} onClose={() => setReport(undefined)} />}
-        <ToastNotice session={session} toast={toast} />
       </PlaygroundContext.Provider>
     </LayoutContext.Provider>
   );
@@ -186,4 +190,6 @@ async function request<T>(path: string, body?: object): Promise<T> {
   return (await session.act({ kind: 'experiment' })) as T;
 }
 
+// index.html has a splash screen for the time in which this script loads.
+document.querySelector('.splash')?.remove();
 render(<App />, document.body);

@@ -85,11 +85,11 @@ export function MessageDots() {
       dot.hidden = points === undefined;
       if (points === undefined) continue;
       // It keeps clear of the cards at the ends of its line.
-      const share = 0.15 + 0.7 * progress;
+      const share = 0.2 + 0.6 * progress;
       const [x, y] = pointOn(points, share);
       const [nextX, nextY] = pointOn(points, share + 0.01);
       dot.style.translate = `${x}px ${y}px`;
-      dot.style.rotate = `${Math.atan2(nextY - y, nextX - x)}rad`;
+      dot.style.setProperty('--angle', `${Math.atan2(nextY - y, nextX - x)}rad`);
     }
   });
   const open = (id: number) => {
@@ -99,16 +99,17 @@ export function MessageDots() {
   };
   return (
     <div class="dots" ref={layer}>
-      {messages.map(({ id, kind, from, to, summary }) => (
+      {messages.map(({ id, kind, from, to, summary, label }) => (
         <button
           key={id}
           type="button"
           tabIndex={-1}
-          class={kind}
+          class={label === 'yes' ? 'good' : kind}
           title={`${from} → ${to}: ${summary}`}
           onClick={() => open(id)}
         >
-          ➤
+          <i>➤</i>
+          {label}
         </button>
       ))}
     </div>

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { RunStatus } from '../src/protocol/status.ts';
 import { useLayout, usePlayground } from './context.ts';
-import type { Session, Toast } from './session.ts';
+import type { Session } from './session.ts';
 
 const TOAST_MS = 10_000;
 
@@ -18,7 +18,7 @@ export function TimeNotice() {
 }
 
 function timeText({ phase, speed, nowUs, isCommandRunning, isSkipping }: RunStatus, replayUntilUs: number): string {
-  if (phase === 'starting') return 'A new cluster is starting…';
+  if (phase === 'starting') return '';
   if (phase === 'replaying') return `Replaying the run: ${Math.floor((100 * nowUs) / replayUntilUs)} %`;
   if (isSkipping) return 'Running ahead…';
   if (speed !== 0) return '';
@@ -26,7 +26,9 @@ function timeText({ phase, speed, nowUs, isCommandRunning, isSkipping }: RunStat
 }
 
 /** A toast that only informs goes away by itself. The others stay until they are dismissed. */
-export function ToastNotice({ session, toast }: { session: Session; toast: Toast | undefined }) {
+export function ToastNotice() {
+  const { session } = useLayout();
+  const { toast } = usePlayground();
   const dismiss = () => session.say(undefined);
   useEffect(() => {
     if (toast?.tone !== 'idle') return undefined;
@@ -42,7 +44,7 @@ export function ToastNotice({ session, toast }: { session: Session; toast: Toast
     <div role={toast?.tone === 'bad' ? 'alert' : 'status'}>
       {toast !== undefined && (
         <div class={`toast notice ${toast.tone}`}>
-          {toast.text}
+          <span>{toast.text}</span>
           {earlierRun !== undefined && (
             <button type="button" class="action" onClick={() => returnTo(earlierRun)}>
               Return to it
@@ -57,16 +59,29 @@ export function ToastNotice({ session, toast }: { session: Session; toast: Toast
   );
 }
 
+/** How far the start of a cluster has come. */
+export function StartProgress() {
+  const { text = '', share = 0 } = usePlayground().start?.progress ?? {};
+  return (
+    <div class="starting">
+      <progress aria-label="Start of the cluster" {...(share > 0 && { value: share })} />
+      <p class="soft figures">{text}</p>
+    </div>
+  );
+}
+
 export const Splash = ({ session }: { session: Session }): ComponentChildren => (
   <main class="splash">
     <h1>
       Wherry <span class="soft">playground</span>
     </h1>
     <p role="status">A Kubernetes cluster is starting in this tab. Nothing is installed, and nothing leaves it.</p>
+    <StartProgress />
     {location.hash !== '' && (
       <button type="button" class="link" onClick={() => session.open({ kind: 'application' })}>
         Start a new cluster in place of this link’s
       </button>
     )}
+    <ToastNotice />
   </main>
 );

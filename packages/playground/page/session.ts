@@ -1,7 +1,7 @@
 import { fromLink, newRecording, toFragment } from '../src/link/link.ts';
 import type { Calls, Output } from '../src/protocol/calls.ts';
 import type { Action, Recording, Scene } from '../src/protocol/recording.ts';
-import type { RunStatus } from '../src/protocol/status.ts';
+import type { RunStatus, StartProgress } from '../src/protocol/status.ts';
 import { chapterCommands } from './chapter-link.ts';
 import { Connection, type Notice, Replaced } from './connection.ts';
 import { Files } from './files.ts';
@@ -27,10 +27,14 @@ export interface Toast {
   readonly earlierRun?: string;
 }
 
+const LOADING: StartProgress = { text: 'Loading the programs', share: 0 };
+
 /** The page's state: the current run, and how it is replaced by another. */
 export class Session {
   /** Undefined until the first cluster runs. */
   status: RunStatus | undefined;
+  /** The cluster that is starting, and how far it has come. */
+  start: { readonly scene: Scene; readonly progress: StartProgress } | undefined;
   toast: Toast | undefined;
   /** The chapter of the book whose link opened this run. */
   chapter: string | undefined;
@@ -199,11 +203,18 @@ export class Session {
   #start(recording: Recording, speed: number): Promise<boolean> {
     const early: Notice[] = [];
     const next = new Connection((notice) => {
-      if (next === this.#current) this.#receive(notice);
-      else early.push(notice);
+      if (next === this.#current) {
+        this.#receive(notice);
+      } else if (notice.kind !== 'starting') {
+        early.push(notice);
+      } else if (next === this.#starting) {
+        this.start = { scene: recording.scene, progress: notice.progress };
+        this.#notify();
+      }
     });
     this.#starting?.close();
     this.#starting = next;
+    this.start = { scene: recording.scene, progress: LOADING };
     if (this.status !== undefined) this.status = { ...this.status, phase: 'starting' };
     this.#notify();
     const started = next.call('start', recording, speed).then(
@@ -211,6 +222,7 @@ export class Session {
         this.#current?.close();
         this.#current = next;
         this.#starting = undefined;
+        this.start = undefined;
         this.replayUntilUs = recording.untilUs;
         this.generation++;
         this.#hasFailed = false;
@@ -225,6 +237,7 @@ export class Session {
         next.close();
         if (this.#starting !== next) return false;
         this.#starting = undefined;
+        this.start = undefined;
         if (this.status !== undefined) this.status = { ...this.status, phase: 'ready' };
         this.complain(error);
         return false;
@@ -235,6 +248,7 @@ export class Session {
   }
 
   #receive(notice: Notice): void {
+    if (notice.kind === 'starting') return;
     if (notice.kind === 'file') {
       this.files.take(notice);
       this.#notify();

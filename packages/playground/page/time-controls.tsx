@@ -1,6 +1,7 @@
 import { usePage } from '@wherry/console/page';
 import { useRef, useState } from 'preact/hooks';
 import { useLayout, usePlayground } from './context.ts';
+import { useKey } from './effects.ts';
 
 const speeds: readonly (readonly [number, string])[] = [
   [0.001, '1/1000'],
@@ -41,6 +42,9 @@ export function TimeControls() {
     showTab('Messages');
     session.call('step', session.skipsRoutine).catch(session.complain);
   };
+  const playOrPause = () => setSpeed(isPaused ? playing.current : 0);
+  useKey('p', () => disabled || playOrPause());
+  useKey('s', () => disabled || step());
   const skip = () => session.call('skip').then((text) => session.say(text), session.complain);
   const pastMs = view.past?.atMs;
   const rewind = (atMs: number) => {
@@ -57,11 +61,20 @@ export function TimeControls() {
         type="button"
         class="action play"
         disabled={disabled}
-        onClick={() => setSpeed(isPaused ? playing.current : 0)}
+        title="Key: P"
+        aria-keyshortcuts="P"
+        onClick={playOrPause}
       >
         {isPaused ? 'Play' : 'Pause'}
       </button>
-      <button type="button" class="action" disabled={disabled} title="Until the next message is sent" onClick={step}>
+      <button
+        type="button"
+        class="action"
+        disabled={disabled}
+        title="Until the next message is sent. Key: S"
+        aria-keyshortcuts="S"
+        onClick={step}
+      >
         Step
       </button>
       <button

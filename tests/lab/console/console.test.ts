@@ -102,6 +102,9 @@ afterAll(async () => {
 
 test('shows the Raft members, and a pod on its node with its events, log and causes', async () => {
   await shows('.stores .card', /leader, term \d+.*last \d+ · commit \d+ · applied \d+/);
+  await shows('.stores .card', /follower, term \d+/);
+  await shows('.node', /heartbeat \d+ s ago/);
+  await shows('.unowned .replica', /web.*Running.*hollow-node-1/);
   await shows('.node:has([data-id="nodes//hollow-node-1"]) .pod.good', 'web');
   await select('pods/default/web');
   await shows('.inspector pre', 'nodeName: hollow-node-1');

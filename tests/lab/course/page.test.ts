@@ -49,8 +49,13 @@ const evidence = {
 
 test.each(lessons)('lesson $title', async ({ title, experiment, right }) => {
   const { page, predict, says, press, shows } = await visit(`#experiment=${experiment}`);
+  await says('Choose an answer');
+  await page.locator('.map.focused').waitFor();
   await predict(right);
   await says(/predicted right|did not go/);
+  const told = await page.locator('.narration li > :last-child').allTextContents();
+  expect(told.length).toBeGreaterThan(2);
+  for (const sentence of told) expect(sentence).toMatch(/^(?!The fault begins|until |wherry )[^{|]*\.$/);
   const text = await page.locator('.course').textContent();
   expect(text).toContain('You predicted right');
   expect(text).toMatch(evidence[experiment]);
@@ -80,13 +85,34 @@ test.each(challengeCatalog.filter(({ whyNot }) => !whyNot))('challenge $name', a
   await shows('.course .entry', new RegExp(`${title}.*solved`));
 });
 
+test.each([
+  [
+    'connection-refused',
+    `kubectl patch service web -n shop -p '{"spec":{"selector":{"tier":null}}}'`,
+    ['does not lead to them', 'they refuse the connections'],
+  ],
+  [
+    'pipeline-fails',
+    'kubectl create rolebinding half -n staging --role deployer --serviceaccount ci:deployer',
+    ['has been given no rights', 'not the one that its last step needs'],
+  ],
+])('after half a repair of %s, the check says what is left', async (name, line, [before, after]) => {
+  const { press, says, enter } = await visit(`#challenge=${name}`);
+  await says('Any repair counts');
+  await press('Check');
+  await says(before);
+  await enter(line, /patched|created/);
+  await press('Check');
+  await says(after);
+});
+
 test('a lesson by keyboard, with a wrong prediction; the progress outlasts the page until it is reset', async () => {
   const { page, says, shows, press, focused } = await visit();
   await page.locator('.course .entry').nth(3).press('Enter');
   await says('Choose an answer');
   expect(await focused()).toBe(lessons[3].title);
   for (const key of ['Tab', 'Space', 'Tab', 'Enter']) await page.keyboard.press(key);
-  await says('Not this time. The answer is B: A follower');
+  await says(/^Not this time\. The answer is B\.$/);
   expect(await focused()).toBe('Run the experiment');
   const source = page.getByRole('link', { name: 'The election' });
   expect(await source.getAttribute('href')).toBe('docs/source/packages/store/src/raft/election.ts.html');
@@ -109,7 +135,7 @@ test('a lesson by keyboard, with a wrong prediction; the progress outlasts the p
 test('a pause is not overruled, and the prediction outlasts other tabs', async () => {
   const { page, predict, says, press, shows } = await visit('#experiment=manager-kill');
   await predict(1);
-  await shows('.course .activity', 'kill controller-manager-leader');
+  await shows('.course .narration', 'controller-manager is killed');
   await press('Pause');
   await says('The experiment is paused');
   await press('Editor');
@@ -121,13 +147,29 @@ test('a pause is not overruled, and the prediction outlasts other tabs', async (
   expect(await page.getByLabel('Speed').inputValue()).toBe('10');
 });
 
-test("a Service is not green while an experiment's requests fail", async () => {
+test('a silent node says so while it is Ready, and its Service is not green while requests fail', async () => {
   const { predict, shows } = await visit('#experiment=node-dies');
   await predict(2);
-  await shows('.service.bad', /lab-web4\/4 ready.*[1-9]\d* of the last 40 failed/);
+  await shows('.node.silent', /node-2.*Ready, but silent.*no heartbeat for \d+ s/);
+  await shows('.service.bad', /lab-web4\/4 ready.*[1-9]\d* of the last 40 requests failed/);
 });
 
 const phone = { viewport: { width: 375, height: 700 } };
+
+test("a phone has a rollout's revisions on its first screen, and the rest of the cluster on request", async () => {
+  const { page, predict, shows, press } = await visit('#experiment=rollout-stuck', {
+    viewport: { width: 390, height: 844 },
+  });
+  await predict(2);
+  await shows('.group', /new ReplicaSetrevision 20 of 2 ready/);
+  await press('Pause');
+  await shows('.group', /old ReplicaSetrevision 1/);
+  const [trees, stage] = await Promise.all(['.trees', '.stage'].map((each) => page.locator(each).boundingBox()));
+  expect(trees.y + trees.height).toBeLessThan(stage.y + stage.height);
+  expect(await page.locator('.member').count()).toBe(0);
+  await press('Show the whole cluster');
+  await shows('.member', 'store-1');
+});
 
 test('a phone without storage shows the map during the run, and then the answer', async () => {
   const { page, predict, says, press, shows } = await visit('#experiment=leader-cut-off', phone);

@@ -279,6 +279,58 @@ test('the terminal has history, completion and Ctrl-C, and Tab leaves an empty l
   expect(await page.evaluate(() => document.activeElement.closest('.xterm'))).toBeNull();
 });
 
+test('P pauses and S steps, but not in the terminal', async () => {
+  const { page, shows, enter } = await visit();
+  await enter('get pods', 'NAME');
+  expect(await page.locator('.play').textContent()).toBe('Pause');
+  await page.locator('h1').click();
+  await page.keyboard.press('p');
+  await shows('.time-notice', 'Time is paused');
+  await page.keyboard.press('s');
+  await page.locator('.message').first().waitFor();
+  await page.keyboard.press('p');
+  await shows('.play', 'Pause');
+});
+
+test.each([
+  { width: 1440, height: 900 },
+  { width: 390, height: 844 },
+])('at $width pixels no banner or toast moves the map, or covers anything', async (viewport) => {
+  const { page, press, shows } = await visit('', { viewport });
+  const box = (selector) => page.locator(selector).boundingBox();
+  const places = () => Promise.all(['.stores', '.servers'].map(box));
+  await shows('.member', 'leader');
+  const before = await places();
+  await press('select the store’s leader');
+  await press('Kill');
+  await press('Close');
+  await shows('.strip', 'Not running');
+  await press('Pause');
+  await press('Skip');
+  await page.locator('.toast').waitFor();
+  expect(await places()).toEqual(before);
+  const toast = await box('.toast');
+  for (const other of await Promise.all(['.console > main', 'aside', '.console > footer'].map(box))) {
+    const isBeside = other.x + other.width <= toast.x;
+    expect(isBeside || other.y + other.height <= toast.y || other.y >= toast.y + toast.height).toBe(true);
+  }
+});
+
+test('a new cluster shows its progress in the place of the map, beside its lesson', async () => {
+  const { page, press, shows } = await visit();
+  await page.evaluate(() => {
+    window.seen = new Set();
+    const note = () => {
+      const texts = ['.stage .starting', '.course h2'].map((each) => document.querySelector(each)?.textContent);
+      window.seen.add(texts.join(' | '));
+    };
+    new MutationObserver(note).observe(document.body, { subtree: true, childList: true, characterData: true });
+  });
+  await press('Begin the course');
+  await shows('.course [role=status]', 'Choose an answer');
+  expect(await page.evaluate(() => [...window.seen].join('\n'))).toMatch(/^Loading the programs \| A pod is deleted/m);
+});
+
 test('a phone shows each part within its width', async () => {
   const { page, press, enter, shows } = await visit('', { viewport: { width: 375, height: 700 }, colorScheme: 'dark' });
   await page.locator('.stores .card:has(.leader)').click();
@@ -287,6 +339,6 @@ test('a phone shows each part within its width', async () => {
   await shows('.stores .card', 'not running');
   await page.locator('.panes').getByText('Terminal').click();
   await enter('fault add kill-node node-3', 'ends in');
-  await expect.poll(() => page.locator('.console > main').evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
+  await expect.poll(() => page.locator('.stage').evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(375);
 });

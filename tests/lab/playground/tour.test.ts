@@ -7,7 +7,7 @@ test('a visitor kills the leader, scales, and drops a message; the link replays 
   onTestFinished(() => site.close());
   const { page, press, shows, enter, share } = await site.open();
   await shows('.service', '3/3 ready');
-  await shows('.service', /[1-9]\d* answered/);
+  await shows('.service', /None of the last \d+ requests failed/);
   // As upstream's, the API server sends requests to every member of the store.
   await expect.poll(() => page.locator('.wires [data-from="apiserver-1"]').count()).toBe(3);
 
@@ -15,10 +15,14 @@ test('a visitor kills the leader, scales, and drops a message; the link replays 
   await press('Kill');
   await shows('.stores .card', 'not running');
   await shows('.guide', '500 times slower');
+  await shows('.member', /has 1 of 3 (pre-)?votes/);
+  await shows('.member', /times out in \d\.\d s/);
+  await shows('.dots', 'vote?');
   await shows('.guide', /store-\d leads now/);
   await shows('.stores .leader', /term [2-9]/);
   await enter('kubectl scale deployment echo --replicas 4', 'deployment.apps/echo scaled');
   await shows('.service', '4/4 ready');
+  await shows('.tree', /Deploymentecho4 of 4 ready.*ReplicaSetrevision 14 of 4 ready/);
 
   await press('Pause');
   await enter('label pod --all seen=yes', 'seen=yes');

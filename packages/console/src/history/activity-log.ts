@@ -35,6 +35,7 @@ export class ActivityLog {
   add(event: TimelineEvent): Activity | undefined {
     const { atMs, lane, kind, text, details } = event;
     if (kind === 'watch' || text === WAIT_MESSAGE || text === 'fault injection is enabled') return undefined;
+    if (isReadOfCompacted(event)) return undefined;
     const activity = activityOf(event);
     // Many daemons log the same warning, each for several resources.
     const key = kind === 'problem' ? text : `${lane} ${text}`;
@@ -88,6 +89,14 @@ export class ActivityLog {
   find(isWanted: (event: TimelineEvent) => boolean): readonly Activity[] {
     return this.#events.filter((event) => isWanted(event) && isNotable(event)).map(activityOf);
   }
+}
+
+/**
+ * The API server logs each read of a compacted revision, which it answers with 410. That is no problem of the cluster,
+ * and the console itself reads so, to find the oldest revision.
+ */
+function isReadOfCompacted({ text, details = [] }: TimelineEvent): boolean {
+  return text.startsWith('retrying of unary invoker failed') && details.some((line) => line.includes('been compacted'));
 }
 
 function rowAsOf({ repeats, total, lastMs, ...row }: Row, untilMs: number): ActivityRow {

@@ -22,6 +22,15 @@ test('gives each revision the earliest time known, whatever the order of the not
   expect([times.revisionAt(900), times.revisionAt(2_000)]).toEqual([0, 15]);
 });
 
+test('Activity has no row for a read of a compacted revision, but for other calls that fail', () => {
+  const log = new ActivityLog(100);
+  const failure = { atMs: 1, lane: 'apiserver-1', kind: 'problem', text: 'retrying of unary invoker failed' };
+  log.add({ ...failure, details: ['err: etcdserver: mvcc: required revision has been compacted'] });
+  expect([log.rows(9), log.between(0, 9)]).toEqual([[], []]);
+  log.add({ ...failure, details: ['err: etcdserver: request timed out'] });
+  expect(log.rows(9)).toMatchObject([{ text: expect.stringContaining('timed out') }]);
+});
+
 test('keeps of old samples the changes of state, without figures that were true only then', () => {
   const samples = new DaemonSamples(20);
   const store = (second) => ({

@@ -5,9 +5,13 @@ import { listed } from '@wherry/lab';
 import { type ConsoleCluster, Refused } from '../cluster/console-cluster.ts';
 import { SAMPLE_MS_MAX } from '../history/daemon-samples.ts';
 import { countWhile } from '../history/sorted.ts';
+import { heartbeatsOf } from '../objects/heartbeats.ts';
 import { describeChange, type Journal } from '../objects/journal.ts';
-import { mapped, objectMap, some } from '../objects/map.ts';
+import { some } from '../objects/lists.ts';
+import { mapped, objectMap } from '../objects/map.ts';
 import { daemonProblems, failingServers } from '../objects/problems.ts';
+import type { ObjectRecord, Objects } from '../objects/record.ts';
+import { workloadTypes } from '../objects/workloads.ts';
 import { yamlDiff } from '../objects/yaml-diff.ts';
 import type { BandView, DaemonView, ObjectMap, View } from '../view/view.ts';
 import { DaemonWatcher } from './daemon-watcher.ts';
@@ -21,6 +25,10 @@ const DIFFERENCES_MAX = 100;
 const DENSITY_PARTS = 120;
 const BANDS_MAX = 100;
 const LOGS_LATE_MS = 3_000;
+/** For this long the map shows where a deleted pod was. */
+const DELETED_MS = 60_000;
+
+const drawn = [...mapped, ...workloadTypes];
 
 const clockTime = (ms: number): string => `${new Date(ms).toISOString().slice(11, 19)} UTC`;
 
@@ -41,7 +49,7 @@ export class Monitor {
   readonly experiments: ExperimentRunner;
   readonly #stories: Stories;
   #news = { count: 0, text: '' };
-  #shown: { readonly journal: Journal; readonly generation: number; readonly map: ObjectMap } | undefined;
+  #shown: { readonly journal: Journal; readonly version: string; readonly map: ObjectMap } | undefined;
 
   constructor(cluster: ConsoleCluster, client: ApiClient, clock: Clock) {
     this.cluster = cluster;
@@ -103,9 +111,10 @@ export class Monitor {
   async #present() {
     const daemons = (await this.cluster.simulation?.daemonsNow()) ?? this.daemons.samples.last?.daemons;
     const { journal } = this.objects;
-    const { generation } = journal;
-    if (this.#shown?.journal !== journal || this.#shown.generation !== generation)
-      this.#shown = { journal, generation, map: objectMap(journal.latest) };
+    const deleted = this.#deletedPods(journal.latest, journal.head, this.clock.now());
+    const version = `${journal.generation} ${deleted.length}`;
+    if (this.#shown?.journal !== journal || this.#shown.version !== version)
+      this.#shown = { journal, version, map: objectMap(journal.latest, deleted) };
     const { map } = this.#shown;
     const probe = this.traffic.probe(map);
     const { load } = this.daemons;
@@ -118,12 +127,13 @@ export class Monitor {
       ...(load?.overloaded && {
         overload: `This machine is overloaded: ${load.load} threads want its ${counted(load.cores, 'core')}. Daemons may look unhealthy, and timeouts may expire, without any fault.`,
       }),
-      stale: this.isStale(mapped, false),
+      stale: this.isStale(drawn, false),
       daemons: daemons ?? [],
       load: this.daemons.samples.loadUntil(this.clock.now()),
       faults: this.cluster.faults(),
       countdowns: this.daemons.countdowns.at(this.clock.now(), daemons ?? []),
       map,
+      heartbeats: heartbeatsOf(map, journal.latest, this.objects.leasesHeardMs),
       podTraffic: this.cluster.podTraffic?.(map) ?? {},
       ...(probe && { probe }),
       clients: this.cluster.clients?.() ?? [],
@@ -161,16 +171,30 @@ export class Monitor {
         ...outage.map((each) => outageText(each, daemons)),
       ],
       delays: [],
-      stale: this.isStale(mapped, true),
+      stale: this.isStale(drawn, true),
       daemons,
       load: this.daemons.samples.loadUntil(untilMs),
       faults: this.daemons.outages.faultsAt(untilMs),
       countdowns: this.daemons.countdowns.at(untilMs, daemons),
-      map: objectMap(objects),
+      map: objectMap(objects, atMs === undefined ? [] : this.#deletedPods(objects, revision, atMs)),
       podTraffic: {},
       activity: this.daemons.activity.rows(untilMs),
       stories: this.#stories.until(untilMs),
     };
+  }
+
+  /** The pods that were deleted shortly before a moment, unless another has the name by then. */
+  #deletedPods(objects: Objects, revision: number, atMs: number): readonly ObjectRecord[] {
+    const { journal, times } = this.objects;
+    const countUpTo = (last: number) => countWhile(journal.changes, (change) => change.revision <= last);
+    const deleted = new Map<string, ObjectRecord>();
+    const recent = journal.changes.slice(countUpTo(times.revisionAt(atMs - DELETED_MS)), countUpTo(revision));
+    for (const { before, after } of recent) {
+      if (after === undefined && before?.item.key.startsWith('pods/') && !objects.has(before.item.key)) {
+        deleted.set(before.item.key, before);
+      }
+    }
+    return [...deleted.values()];
   }
 
   #readProblems(daemons: readonly DaemonView[]): readonly string[] {

@@ -63,6 +63,8 @@ export class ObjectWatcher {
   readonly failures = new Map<string, string>();
   /** Resources of which the journal may lack changes: their watch still replays, has failed, or delivers late. */
   readonly behind = new Set<string>();
+  /** When each Lease was last seen to change, by its key. */
+  readonly leasesHeardMs = new Map<string, number>();
   readonly #client: ApiClient;
   readonly #clock: Clock;
   readonly #watching: Watching;
@@ -143,6 +145,7 @@ export class ObjectWatcher {
     this.journal = this.#newJournal(this.#storeOldest);
     this.behind.clear();
     this.failures.clear();
+    this.leasesHeardMs.clear();
     this.#probed = [];
     this.#check.revision = revision;
     this.#past = undefined;
@@ -276,6 +279,7 @@ export class ObjectWatcher {
           journal.replace(type, list.revision, list.records);
           this.#served.set(type, resource);
           cursor.revision = list.revision;
+          if (resource.resource === 'leases') this.leasesHeardMs.clear();
         }
         await this.#watch(cursor, signal);
         failures.delete(type);
@@ -332,6 +336,8 @@ export class ObjectWatcher {
           if (event.type === 'BOOKMARK') continue;
           const record = toRecord(resource, event.object);
           journal.record(record.item.key, cursor.revision, event.type === 'DELETED' ? undefined : record);
+          if (event.type === 'DELETED') this.leasesHeardMs.delete(record.item.key);
+          else if (resource.resource === 'leases') this.leasesHeardMs.set(record.item.key, this.#clock.now());
           if (cursor.revision > this.#overdue) continue;
           behind.add(type);
           if (!isCheck) return;

@@ -46,6 +46,25 @@ test.each([
   expect(daemonProblems(members).join(' ')).toMatch(expected);
 });
 
+test('says so if two schedulers lead, but not for one that is paused', () => {
+  const scheduler = (name, state) => ({ name, kind: 'scheduler', state, leader: true });
+  expect(daemonProblems([scheduler('a', 'running'), scheduler('b', 'running')])).toEqual([
+    'a, b each believe that they lead.',
+  ]);
+  expect(daemonProblems([scheduler('a', 'running'), scheduler('b', 'paused')])).toEqual(['Paused: b.']);
+});
+
+test('tells what is left in a namespace, and which finalizer holds it', () => {
+  const deletionTimestamp = '2026-01-01T00:00:00Z';
+  const namespace = (name, more) => toRecord(resources.namespaces, { metadata: { name, ...more } });
+  const metadata = { name: 'held', namespace: 'n', deletionTimestamp, finalizers: ['example.com/a'] };
+  const all = [namespace('a'), namespace('default'), namespace('n', { deletionTimestamp }), pod('p')];
+  expect(mapOf([...all, toRecord(resources.pods, { metadata })]).namespaces).toMatchObject([
+    { name: 'n', contents: [{ kind: 'Pod', total: 2, terminating: 1, finalizers: ['example.com/a'] }] },
+    { name: 'a', contents: [] },
+  ]);
+});
+
 test("leaves out the pod of the lab's background load", () => {
   const labs = toRecord(resources.pods, { metadata: { name: 'changing', namespace: 'wherry-lab' } });
   expect(mapOf([labs, pod('changing')]).unscheduled.items.map(({ key }) => key)).toEqual(['pods/n/changing']);

@@ -1,6 +1,9 @@
-import type { Endpoint, Item, ObjectMap, Some } from '../view/view.ts';
+import type { Endpoint, ObjectMap } from '../view/view.ts';
 import { type Change, subjectOf } from './journal.ts';
+import { byKey, some } from './lists.ts';
+import { namespacesOf } from './namespaces.ts';
 import type { ObjectRecord, Objects } from './record.ts';
+import { workloadsOf } from './workloads.ts';
 
 /** More nodes than this are drawn as cells, without their pods. */
 const NODE_CARDS_MAX = 12;
@@ -10,16 +13,16 @@ const ENDPOINTS_MAX = 30;
 /** Part of every experiment's background load. It comes and goes all the time, and never runs. */
 const LABS_POD = 'pods/wherry-lab/changing';
 
-export const some = <T>(all: readonly T[], max: number): Some<T> => ({ items: all.slice(0, max), total: all.length });
+const isShown = ({ item }: ObjectRecord): boolean => item.key !== LABS_POD;
 
-const collator = new Intl.Collator('en', { numeric: true });
-export const byKey = (a: Item, b: Item): number => collator.compare(a.key, b.key);
-
-/** Nodes, pods and Services, in a size that does not grow with the number of pods. */
-export function objectMap(objects: Objects): ObjectMap {
+/**
+ * Nodes, pods, Services and workloads, in a size that does not grow with the number of pods.
+ * @param deleted pods that were deleted a moment ago, the latest last
+ */
+export function objectMap(objects: Objects, deleted: readonly ObjectRecord[] = []): ObjectMap {
   const byType = Map.groupBy(objects.values(), ({ resource }) => resource.group || resource.resource);
   const items = (records: readonly ObjectRecord[] = []) => records.map(({ item }) => item).sort(byKey);
-  const shown = byType.get('pods')?.filter(({ item }) => item.key !== LABS_POD) ?? [];
+  const shown = byType.get('pods')?.filter(isShown) ?? [];
   const pods = Map.groupBy(shown, ({ node }) => node ?? '');
   const slices = Map.groupBy(byType.get('discovery.k8s.io') ?? [], ({ slice }) => slice?.service);
   const nodes = items(byType.get('nodes'));
@@ -27,6 +30,8 @@ export function objectMap(objects: Objects): ObjectMap {
   const services = some(items(byType.get('services')), SERVICES_MAX);
   return {
     dense,
+    ...workloadsOf([...objects.values()].filter(isShown), deleted.filter(isShown)),
+    namespaces: namespacesOf([...objects.values()]),
     nodes: nodes.map((node) => {
       const own = pods.get(node.name) ?? [];
       const unready = own.filter(({ item }) => item.tone === 'busy' || item.tone === 'bad').length;
@@ -48,7 +53,7 @@ export function objectMap(objects: Objects): ObjectMap {
   };
 }
 
-/** The resources that the map is made of. */
+/** The resources whose watches show within seconds if they are stuck, and whose changes are news. */
 export const mapped: readonly string[] = ['pods', 'nodes', 'services', 'endpointslices.discovery.k8s.io'];
 
 /** A sentence about a change, if the map shows it. */

@@ -15,6 +15,7 @@ export function daemonProblems(daemons: readonly DaemonView[], upCommand = 'wher
   const failing = failingServers(daemons);
   return [
     ...storeProblems(daemons.filter(({ kind }) => kind === 'store')),
+    ...['scheduler', 'controller-manager'].flatMap((kind) => twoLeaders(daemons, kind)),
     ...(failing.length === 0 ? [] : [`Unhealthy: ${names(failing)}. Another API server is healthy.`]),
     ...inState('gone', 'Not running'),
     ...backingOff.map(
@@ -22,6 +23,11 @@ export function daemonProblems(daemons: readonly DaemonView[], upCommand = 'wher
     ),
     ...inState('paused', 'Paused'),
   ];
+}
+
+function twoLeaders(daemons: readonly DaemonView[], kind: string): readonly string[] {
+  const leaders = daemons.filter((daemon) => daemon.kind === kind && daemon.state === 'running' && daemon.leader);
+  return leaders.length > 1 ? [`${names(leaders)} each believe that they lead.`] : [];
 }
 
 /** The API servers that run and fail their health check, while another passes it. */

@@ -36,12 +36,58 @@ export interface ServiceView extends Item {
   readonly ready: number;
 }
 
+/** A pod, as its workload has it. */
+export interface ReplicaView extends Item {
+  readonly node?: string;
+  readonly createdMs: number;
+  readonly restarts: number;
+  /** It was deleted a moment ago. */
+  readonly isDeleted?: true;
+}
+
+/** The pods of one revision of a workload. */
+export interface PodGroup {
+  readonly revision?: number;
+  /** In a Deployment: the ReplicaSet, and how many pods it asks for. */
+  readonly replicaSet?: Item;
+  readonly wanted?: number;
+  readonly pods: Some<ReplicaView>;
+}
+
+/** A Deployment, StatefulSet, DaemonSet or Job, or a ReplicaSet that has no Deployment. */
+export interface WorkloadView extends Item {
+  /** The reason of a condition by which it has failed. */
+  readonly problem?: string;
+  /** The oldest revision first. */
+  readonly groups: readonly PodGroup[];
+}
+
+export interface NamespaceView extends Item {
+  readonly contents: readonly {
+    readonly kind: string;
+    readonly total: number;
+    readonly terminating: number;
+    /** Some of those that hold the terminating ones. */
+    readonly finalizers: readonly string[];
+  }[];
+}
+
+/** The last renewal of a node's Lease, and the time between two. */
+export interface HeartbeatView {
+  readonly atMs: number;
+  readonly everyMs: number;
+}
+
 export interface ObjectMap {
   readonly nodes: readonly NodeView[];
   /** Whether there are so many nodes that they come without their pods. */
   readonly dense: boolean;
   readonly unscheduled: Some;
   readonly services: Some<ServiceView>;
+  readonly workloads?: Some<WorkloadView>;
+  /** The pods that have no owner. */
+  readonly unowned?: Some<ReplicaView>;
+  readonly namespaces?: readonly NamespaceView[];
 }
 
 /** What one member of the store says of itself. etcd tells only its role and two indexes. */
@@ -51,6 +97,12 @@ export interface RaftView {
   readonly lastIndex?: number;
   readonly committed?: number;
   readonly applied?: number;
+  /** Of a voter that does not lead: how long it has heard no leader, and after how long it asks for votes. */
+  readonly electionTimer?: { readonly elapsedMs: number; readonly timeoutMs: number };
+  /** The member that has its vote in this term. */
+  readonly votedFor?: string;
+  /** Of a candidate or pre-candidate: the votes that it has, with its own, and the number of voters. */
+  readonly votes?: { readonly granted: number; readonly voters: number };
   readonly entries?: readonly { readonly index: number; readonly term: number; readonly what: string }[];
 }
 
@@ -257,6 +309,8 @@ export interface View {
   readonly load?: readonly LoadHistory[];
   readonly faults: readonly FaultView[];
   readonly map: ObjectMap;
+  /** By the node's name. Their past is not kept. */
+  readonly heartbeats?: Readonly<Record<string, HeartbeatView>>;
   /** Bytes a second that pods receive and send, by key. In a simulation, the requests a second that they get. */
   readonly podTraffic: Readonly<Record<string, number>>;
   /** Set for a simulated cluster. `lacks` has the kinds of faults that it cannot make, with the reasons. */

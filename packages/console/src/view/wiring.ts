@@ -33,9 +33,10 @@ export function wiresOf(view: View): readonly Wire[] {
   for (const store of stores) {
     if (leader !== undefined && store !== leader) join(leader, store, store.rate);
   }
-  if (leader === undefined) {
-    for (const [index, store] of stores.entries()) {
-      for (const peer of stores.slice(0, index)) join(peer, store);
+  if (leader === undefined || stores.some(({ raft }) => raft?.votes !== undefined)) {
+    const others = stores.filter((store) => store !== leader);
+    for (const [index, store] of others.entries()) {
+      for (const peer of others.slice(0, index)) join(peer, store);
     }
   }
   for (const server of servers) {

@@ -1,3 +1,5 @@
+import type { Subject } from '@wherry/console/subject';
+
 /** Text as a tree that a page can draw without parsing markup. */
 export type Prose = readonly (string | ProseElement)[];
 
@@ -16,6 +18,8 @@ export interface Lesson {
   readonly isWarmUp: boolean;
   /** The built-in experiment that it runs. */
   readonly experiment: string;
+  /** The parts of the map that it is about. */
+  readonly subject: Subject;
   readonly introduction: Prose;
   readonly question: Prose;
   readonly choices: readonly Prose[];

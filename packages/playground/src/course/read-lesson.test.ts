@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { readLesson } from './read-lesson.ts';
 
 const whole = `# 1. A title
+<!-- map: api, services web db -->
 
 See [the store](../../operate/store.md#backups) and
 \`<b>\`.
@@ -54,6 +55,7 @@ test.each(['\n', '\r\n'])('a lesson with the line end %j becomes a tree, with li
     title: '1. A title',
     isWarmUp: false,
     experiment: 'mine',
+    subject: [{ part: 'api' }, { part: 'services', only: ['web', 'db'] }],
     introduction: [element('p', 'See ', store, ' and', ' ', element('code', '<b>'), '.')],
     question: [element('p', 'Which?')],
     choices: [['One.'], [element('em', 'Two'), '.'], ['Three.']],
@@ -70,6 +72,8 @@ test.each([
   ['## Questions', '## FAQ', 'it needs a section "## Questions"'],
   ['*Why?* Therefore.', '', 'it needs a section "## Questions"'],
   ['## Source', '## More\n\nText.\n\n## Source', 'it may have only the sections'],
+  ['<!-- map: api, services web db -->', '', 'it needs a line such as "<!-- map: '],
+  ['map: api', 'map: etcd', 'the map has no part "etcd", only store, api'],
   ['Which?', '', '"Predict" needs a question'],
   ['- **C.** Three.', '', '"Predict" needs a question and a list of three answers'],
   ['**C.** Because', 'Because', '"Answer" must begin with the right letter'],

@@ -1,9 +1,13 @@
 import { basename } from 'node:path';
+import { mapParts, type Subject } from '@wherry/console/subject';
 import { messageOf } from '@wherry/formats';
 import { CHOICE_LETTERS, type Lesson, type Prose, type ProseElement } from './lesson.ts';
 import { readProse } from './read-prose.ts';
 
 const headings = ['Predict', 'Run', 'Answer', 'Try it in the playground', 'Questions', 'Source'] as const;
+
+/** Such as `<!-- map: api, services kubernetes -->`. */
+const SUBJECT_LINE = /^<!-- map: (.+) -->\n/m;
 
 /**
  * Parses a lesson. tests/lab/README.md says how to add one.
@@ -19,7 +23,7 @@ export function readLesson(file: string, markdown: string, experiments: readonly
 }
 
 function parse(markdown: string, experiments: readonly string[]): Omit<Lesson, 'isWarmUp'> {
-  const [head = '', ...rest] = markdown.split(/^## /m);
+  const [head = '', ...rest] = markdown.replace(SUBJECT_LINE, '').split(/^## /m);
   const [, title, introduction = ''] = /^# (.+)\n+(\S[\s\S]*)/.exec(head) ?? [];
   if (title === undefined) throw new Error('it must begin with a title and an introduction');
   const sections = new Map(rest.map((text) => [text.split('\n', 1)[0], text.replace(/.*/, '').trim()]));
@@ -39,6 +43,7 @@ function parse(markdown: string, experiments: readonly string[]): Omit<Lesson, '
   return {
     title,
     experiment,
+    subject: readSubject(markdown),
     introduction: readProse(introduction),
     question: readProse(question),
     choices: labelled.map((choice) => readProse(choice.slice(label.length)).flatMap(childrenOf)),
@@ -48,6 +53,16 @@ function parse(markdown: string, experiments: readonly string[]): Omit<Lesson, '
     questions: readProse(questions).map(splitQuestion),
     source: readProse(source),
   };
+}
+
+function readSubject(markdown: string): Subject {
+  const [, line] = SUBJECT_LINE.exec(markdown) ?? fail('it needs a line such as "<!-- map: workloads, nodes -->"');
+  return (line ?? '').split(', ').map((words) => {
+    const [name, ...only] = words.split(' ');
+    const part = mapParts.find((each) => each === name);
+    if (part === undefined) throw new Error(`the map has no part "${name}", only ${mapParts.join(', ')}`);
+    return only.length === 0 ? { part } : { part, only };
+  });
 }
 
 function splitQuestion(paragraph: Prose[number]): Lesson['questions'][number] {

@@ -1,6 +1,6 @@
 // The messages between the page and the Worker.
 import type { Action, Recording } from './recording.ts';
-import type { RunStatus } from './status.ts';
+import type { RunStatus, StartProgress } from './status.ts';
 
 /** What the page can ask of a run. Each rejects with a message for the user. */
 export interface Calls {
@@ -58,6 +58,7 @@ export type FromWorker =
   | { readonly kind: 'result'; readonly id: number; readonly value: unknown }
   | { readonly kind: 'refusal'; readonly id: number; readonly message: string }
   | { readonly kind: 'status'; readonly status: RunStatus; readonly output: readonly Output[] }
+  | { readonly kind: 'starting'; readonly progress: StartProgress }
   | ({ readonly kind: 'file' } & FileChange)
   /** The run cannot go on. */
   | { readonly kind: 'failure'; readonly message: string };

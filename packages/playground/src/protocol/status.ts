@@ -1,4 +1,5 @@
 // What the Worker tells the page about a run, besides the console's view.
+import type { Subject } from '@wherry/console/subject';
 import type { Scene } from './recording.ts';
 
 /** Above this speed a message is gone before it can be seen. */
@@ -12,6 +13,8 @@ export interface MessageView {
   readonly from: string;
   readonly to: string;
   readonly summary: string;
+  /** For a request for a vote or its answer, a word or two. */
+  readonly label?: string;
   /** Whether it changes nothing, like a heartbeat. */
   readonly isRoutine: boolean;
   /** How far it has travelled, from 0 to 1. */
@@ -27,8 +30,10 @@ export interface StoryLine {
 
 export interface ExperimentStatus {
   readonly name: string;
-  /** The steps that have ended. */
-  readonly steps: readonly { readonly what: string; readonly note?: string; readonly problem?: string }[];
+  /** What has happened, in sentences. `afterMs` counts from the first. */
+  readonly told: readonly { readonly afterMs: number; readonly text: string }[];
+  /** Why a step has failed. */
+  readonly problem?: string;
   /** The latest thing that has happened, as a sentence. */
   readonly caption?: string;
   readonly isCleaningUp?: true;
@@ -61,8 +66,17 @@ export interface ChallengeStatus {
   readonly solution: readonly string[];
 }
 
+/** How far a cluster's start has come. */
+export interface StartProgress {
+  readonly text: string;
+  /** From 0 to 1. */
+  readonly share: number;
+}
+
 export interface RunStatus {
   readonly scene: Scene;
+  /** What a lesson is about. */
+  readonly subject?: Subject;
   readonly seed: number;
   /** The user can act only when it is `ready`. */
   readonly phase: 'starting' | 'replaying' | 'ready';

@@ -1,9 +1,10 @@
 import { type ClientsView, clientsViews, type StepClients } from '@wherry/console';
 import { messageOf } from '@wherry/formats';
-import { describeStep, type Experiment, type RunResult, type StepResult } from '@wherry/lab';
+import type { Experiment, RunResult, StepResult } from '@wherry/lab';
 import type { SimulatedCluster } from '@wherry/simulation';
 import type { ExperimentStatus } from '../protocol/status.ts';
 import type * as Lab from './lab.ts';
+import { sentenceAfter, sentenceBefore } from './narration.ts';
 
 type Outcome = NonNullable<ExperimentStatus['outcome']>;
 type Step = Experiment['steps'][number];
@@ -12,7 +13,7 @@ type Step = Experiment['steps'][number];
 export const HELD_MS_MAX = 20 * 60_000;
 /** A caption that is followed this soon stays beside the next, since nobody could have read it. */
 const UNREAD_MS = 400;
-const CAPTIONS_MAX = 3;
+const CAPTIONS_MAX = 2;
 
 /** One run of an experiment. It can be held after its set-up, so that a lesson's scene stands before its question. */
 export class ExperimentRun {
@@ -29,7 +30,9 @@ export class ExperimentRun {
   readonly #stop = new AbortController();
   readonly #held = Promise.withResolvers<void>();
   readonly #released = Promise.withResolvers<void>();
-  #stepsBeforeHold: number;
+  readonly #holdsAfter: number;
+  #stepsBegun = 0;
+  #firstToldMs: number | undefined;
   #latest: { readonly captions: readonly string[]; readonly atMs: number } = { captions: [], atMs: 0 };
   #onLine: (line: string) => void = () => undefined;
 
@@ -45,14 +48,19 @@ export class ExperimentRun {
   ) {
     this.#cluster = cluster;
     this.#onNews = options.onNews;
-    this.#stepsBeforeHold = options.holdsAfter;
-    this.status = { name: experiment.name, steps: [] };
+    this.#holdsAfter = options.holdsAfter;
+    this.status = { name: experiment.name, told: [] };
     this.ended = this.#play(lab, experiment, options.seed);
     this.setUp = Promise.race([this.#held.promise, this.ended]);
   }
 
   get clients(): readonly ClientsView[] {
     return clientsViews(this.#clients);
+  }
+
+  /** How much of its set-up is done, from 0 to 1. */
+  get setUpShare(): number {
+    return Math.min(1, this.#stepsBegun / (this.#holdsAfter + 1));
   }
 
   /** Lets it go on, and reports its further steps. */
@@ -85,13 +93,13 @@ export class ExperimentRun {
     }
 
     this.isHeld = false;
-    this.#tell({ outcome });
+    this.#change({ outcome });
     return outcome;
   }
 
   #beforeStep(step: Step): Promise<void> | undefined {
-    const holds = this.#stepsBeforeHold === 0;
-    this.#stepsBeforeHold--;
+    const holds = this.#stepsBegun === this.#holdsAfter;
+    this.#stepsBegun++;
     if (holds) return this.#hold().then(() => this.#announce(step));
     this.#announce(step);
     return undefined;
@@ -101,38 +109,38 @@ export class ExperimentRun {
     const giveUp = () => this.#released.reject(new Error(`it has waited for ${HELD_MS_MAX / 60_000} minutes`));
     const timer = this.#cluster.world.clock.setTimer(HELD_MS_MAX, giveUp);
     this.isHeld = true;
-    this.status = { name: this.status.name, steps: [] };
+    this.status = { name: this.status.name, told: [] };
+    this.#firstToldMs = undefined;
+    this.#latest = { captions: [], atMs: 0 };
     this.#held.resolve();
     return this.#released.promise.finally(() => timer.cancel());
   }
 
-  /** A step with a phase has a note, which `#afterStep` shows. */
   #announce(step: Step): void {
-    if (step.phase === 'cleanup') this.#tell({ isCleaningUp: true, caption: 'The rest is clean-up.' });
-    else if (step.phase === undefined && step.kind === 'fault')
-      this.#tell({ caption: `The fault begins: ${describeStep(step)}.` });
+    if (step.phase === 'cleanup') this.#change({ isCleaningUp: true, caption: 'The rest is clean-up.' });
+    this.#tell(sentenceBefore(step));
   }
 
-  #afterStep({ what, note, phase, problem }: StepResult): void {
-    const steps = [...this.status.steps, { what, ...(note && { note }), ...(problem && { problem }) }];
-    this.status = { ...this.status, steps };
+  #afterStep(step: StepResult): void {
+    const { what, problem } = step;
     this.#onLine(problem === undefined ? `ok      ${what}` : `FAILED  ${what}: ${problem}`);
-    if (problem !== undefined || this.status.isCleaningUp) return;
-
-    if (phase !== undefined && note !== undefined) this.#tell({ caption: note });
-    else if (/^until (another |\S+ is (Not)?Ready)/.test(what))
-      this.#tell({ caption: `${what.replace('until', 'Now')}.` });
+    if (problem === undefined) this.#tell(sentenceAfter(step));
+    else this.status = { ...this.status, problem };
   }
 
-  #tell(news: Partial<ExperimentStatus>): void {
+  #tell(text: string | undefined): void {
+    if (text === undefined || this.status.isCleaningUp) return;
+    const atMs = this.#cluster.world.clock.now();
+    const unread = atMs - this.#latest.atMs < UNREAD_MS ? this.#latest.captions : [];
+    const captions = [...unread, text].slice(-CAPTIONS_MAX);
+    this.#latest = { captions, atMs };
+    this.#firstToldMs ??= atMs;
+    const told = [...this.status.told, { afterMs: atMs - this.#firstToldMs, text }];
+    this.#change({ told, caption: captions.join(' ') });
+  }
+
+  #change(news: Partial<ExperimentStatus>): void {
     this.status = { ...this.status, ...news };
-    if (news.caption !== undefined) {
-      const atMs = this.#cluster.world.clock.now();
-      const unread = atMs - this.#latest.atMs < UNREAD_MS ? this.#latest.captions : [];
-      const captions = [...unread, news.caption].slice(-CAPTIONS_MAX);
-      this.status = { ...this.status, caption: captions.join(' ') };
-      this.#latest = { captions, atMs };
-    }
     this.#onNews();
   }
 }

@@ -35,6 +35,8 @@ export class LessonPace {
     if (experiments.status?.isCleaningUp && nowUs - this.#newsUs >= speeds[1].afterS * 1e6) return CLEANUP_SPEED;
     if (this.election?.state === 'slow') return ELECTION_SPEED;
     if (this.#caption === undefined) return BEFORE_FAULT_SPEED;
+    // The followers' election timeouts are running out.
+    if (this.election !== undefined && this.election.state === undefined) return speeds[0].speed;
     return speeds.findLast(({ afterS }) => nowUs - this.#newsUs >= afterS * 1e6)?.speed;
   }
 

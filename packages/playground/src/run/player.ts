@@ -4,7 +4,7 @@ import { EPOCH_MS } from '@wherry/simulation';
 import { onlyReads } from '@wherry/simulation/lab';
 import type { Calls } from '../protocol/calls.ts';
 import type { Action, Recording } from '../protocol/recording.ts';
-import { MESSAGES_SPEED_MAX, type MessageView, type RunStatus } from '../protocol/status.ts';
+import { MESSAGES_SPEED_MAX, type MessageView, type RunStatus, type StartProgress } from '../protocol/status.ts';
 import { complete } from './complete.ts';
 import { HELD_MS_MAX } from './experiment-run.ts';
 import { LessonPace } from './lesson-pace.ts';
@@ -35,6 +35,7 @@ export class Player implements Calls {
   /** The real one. */
   readonly #clock: Clock;
   readonly #onFailure: (error: unknown) => void;
+  #starting: Run | undefined;
   #started: { readonly run: Run; readonly recording: Recording } | undefined;
   /** The end of the last work that lets time pass. */
   #queue: Promise<unknown> = Promise.resolve();
@@ -59,6 +60,7 @@ export class Player implements Calls {
     const election = (this.#pace?.election ?? this.#election).state;
     return {
       scene: recording.scene,
+      ...(run.scene.subject && { subject: run.scene.subject }),
       seed: recording.seed,
       phase: this.#isReplaying ? 'replaying' : 'ready',
       nowUs: run.nowUs,
@@ -76,8 +78,15 @@ export class Player implements Calls {
     };
   }
 
+  /** Until `status` is defined. */
+  get progress(): StartProgress | undefined {
+    return this.#starting?.progress;
+  }
+
   async start(recording: Recording, speed: number): Promise<void> {
-    const run = await Run.start(recording, this.#host);
+    const run = await Run.start(recording, this.#host, (starting) => {
+      this.#starting = starting;
+    });
     this.#started = { run, recording };
     this.#speed = speed;
     this.#isReplaying = recording.untilUs > run.nowUs;
@@ -243,6 +252,14 @@ export class Player implements Calls {
 
 const messagesOf = ({ inFlight }: Run): readonly MessageView[] =>
   [...inFlight.messages].slice(0, MESSAGES_MAX).map(([id, message]) => {
-    const { kind, from, to, summary, isRoutine } = message.open();
-    return { id, kind, from, to, summary, isRoutine, progress: inFlight.progress(message) };
+    const { kind, raftKind, from, to, summary, isRoutine, fields } = message.open();
+    const label = voteLabel(raftKind, fields);
+    return { id, kind, from, to, summary, isRoutine, progress: inFlight.progress(message), ...(label && { label }) };
   });
+
+function voteLabel(raftKind: string | undefined, fields: object): string | undefined {
+  if (raftKind === 'preVote') return 'pre-vote?';
+  if (raftKind === 'requestVote') return 'vote?';
+  if (!('granted' in fields)) return undefined;
+  return fields.granted ? 'yes' : 'no';
+}

@@ -8,6 +8,7 @@ import { consoleTransport } from '../console/console-transport.ts';
 import { ACTIONS_MAX } from '../link/check.ts';
 import type { FileChange, Output } from '../protocol/calls.ts';
 import type { Action, Recording } from '../protocol/recording.ts';
+import type { StartProgress } from '../protocol/status.ts';
 import { Draft } from './draft.ts';
 import { Experiments } from './experiments.ts';
 import { type PreparedScene, prepareScene } from './scenes.ts';
@@ -45,13 +46,16 @@ export class Run {
   readonly #actions: Recording['actions'][number][];
   #done = 0;
   #characters = 0;
+  #isUp = false;
 
   /**
    * Resolves when the scene is set.
+   * @param onBegin gets the run before that, to ask for its `progress`
    * @throws Error if it cannot be
    */
-  static async start(recording: Recording, host: RunHost): Promise<Run> {
+  static async start(recording: Recording, host: RunHost, onBegin?: (run: Run) => void): Promise<Run> {
     const run = new Run(recording, await prepareScene(recording.scene), host);
+    onBegin?.(run);
     await run.#runUntil(run.#setScene());
     return run;
   }
@@ -77,6 +81,19 @@ export class Run {
     this.monitor = new Monitor(simulatedConsole(this.cluster, this.experiments), client, this.cluster.world.clock);
     this.api = consoleApi(this.monitor);
     this.shell = new Shell(this.cluster, this.experiments, this.draft, host);
+  }
+
+  /** Of the start. The daemons count for half of it, and the scene for the rest. */
+  get progress(): StartProgress {
+    if (!this.#isUp) {
+      const daemons = [...this.cluster.processes.values()];
+      const started = daemons.filter(({ host }) => host?.hasStarted).length;
+      const text = `Starting the daemons: ${started} of ${daemons.length}`;
+      return { text, share: started / Math.max(1, daemons.length) / 2 };
+    }
+    const seconds = Math.floor(this.cluster.world.timeline.nowMs / 1000);
+    const text = `Creating the objects, and waiting for them: ${seconds} s of the cluster’s time`;
+    return { text, share: 0.5 + (this.experiments.last?.setUpShare ?? 0.5) / 2 };
   }
 
   get recording(): Recording {
@@ -121,6 +138,7 @@ export class Run {
   async #setScene(): Promise<void> {
     const { timeline } = this.cluster.world;
     await this.cluster.up();
+    this.#isUp = true;
     this.monitor.run(new AbortController().signal).catch((error: unknown) => timeline.fail(error));
     await this.scene.set(this);
     this.draft.begin();

@@ -1,6 +1,7 @@
 import { type ApiObject, resources } from '@wherry/api';
 import { readDocuments } from '@wherry/client';
 import type { ConsoleApi } from '@wherry/console';
+import type { Subject } from '@wherry/console/subject';
 import type { Experiment } from '@wherry/lab';
 import { ensureObjects } from '@wherry/presets/addons';
 import { type ClusterOptions, type SimulatedCluster, untilNoProblem } from '@wherry/simulation';
@@ -23,6 +24,7 @@ interface Stage {
 export interface PreparedScene {
   readonly settings: Omit<ClusterOptions, 'seed' | 'nextTurn'>;
   readonly experiment?: Experiment;
+  readonly subject?: Subject;
   readonly challenge?: { readonly status: ChallengeStatus; check(): Promise<void> };
   /** Runs on the timeline, when the cluster is up. */
   set(stage: Stage): Promise<void>;
@@ -48,18 +50,20 @@ async function experimentScene({
   text,
   asLesson,
 }: Extract<Scene, { kind: 'experiment' }>): Promise<PreparedScene> {
-  const [{ loadExperiment }, { hasLesson, withFlagsAtStart }] = await Promise.all([
+  const [{ loadExperiment }, { lessonOf, withFlagsAtStart }] = await Promise.all([
     import('./lab.ts'),
     import('./lesson-experiment.ts'),
   ]);
   const written = loadExperiment(name, text);
-  if (!asLesson || text !== undefined || !hasLesson(written))
+  const lesson = lessonOf(written);
+  if (!asLesson || text !== undefined || lesson === undefined)
     return { settings: written.cluster, experiment: written, set: letConsoleFollow };
 
   const experiment = withFlagsAtStart(written);
   return {
     settings: experiment.cluster,
     experiment,
+    subject: lesson.subject,
     async set(stage) {
       await stage.experiments.setUp(experiment);
       await letConsoleFollow(stage);

@@ -53,7 +53,8 @@ const player = new Player({ nextTurn, write, onFile }, clock, (error) =>
 );
 
 function sendStatus(): void {
-  const { status } = player;
+  const { status, progress } = player;
+  if (status === undefined && progress !== undefined) scope.postMessage({ kind: 'starting', progress });
   const text = JSON.stringify(status);
   if (status === undefined || (text === lastSent && output.length === 0)) return;
   scope.postMessage({ kind: 'status', status, output });
