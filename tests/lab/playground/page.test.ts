@@ -292,6 +292,20 @@ test('P pauses and S steps, but not in the terminal', async () => {
   await shows('.play', 'Pause');
 });
 
+test("an election shows the followers' timeouts, and the votes between them", async () => {
+  const { page, shows, press, share } = await visit();
+  await press('Pause');
+  await press('select the store’s leader');
+  await press('Kill');
+  while ((await page.locator('.dots button', { hasText: 'pre-vote?' }).count()) === 0) {
+    await press('Step');
+    // The dialog opens only when the step has ended.
+    await share();
+  }
+  await shows('.member', 'has 1 of 3 pre-votes');
+  await shows('.member', /times out in \d\.\d s/);
+});
+
 test.each([
   { width: 1440, height: 900 },
   { width: 390, height: 844 },
@@ -306,8 +320,8 @@ test.each([
   await press('Close');
   await shows('.strip', 'Not running');
   await press('Pause');
-  await press('Skip');
-  await page.locator('.toast').waitFor();
+  await page.evaluate(() => location.assign('#version=1&run=AAAA'));
+  await shows('.toast', 'damaged');
   expect(await places()).toEqual(before);
   const toast = await box('.toast');
   for (const other of await Promise.all(['.console > main', 'aside', '.console > footer'].map(box))) {

@@ -15,9 +15,6 @@ test('a visitor kills the leader, scales, and drops a message; the link replays 
   await press('Kill');
   await shows('.stores .card', 'not running');
   await shows('.guide', '500 times slower');
-  await shows('.member', /has 1 of 3 (pre-)?votes/);
-  await shows('.member', /times out in \d\.\d s/);
-  await shows('.dots', 'vote?');
   await shows('.guide', /store-\d leads now/);
   await shows('.stores .leader', /term [2-9]/);
   await enter('kubectl scale deployment echo --replicas 4', 'deployment.apps/echo scaled');
