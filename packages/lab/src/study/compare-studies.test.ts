@@ -102,3 +102,16 @@ test('of the comparisons with too few runs, that which needs the most seeds is n
   const [first, second] = conclusionsOf(compareStudies(a, b)).filter((line) => line.startsWith('  '));
   expect([first, second]).toEqual([expect.stringContaining(': exit: '), expect.stringContaining(': passed: ')]);
 });
+
+test.each([[{ name: 'exit', unit: '%' }], [{ name: 'other', unit: 's' }]])(
+  'a time named "exit" is not compared with %j',
+  (measurement) => {
+    const runs = [studyRun({ x: 1 }, 5)];
+    const { rows, unmatchedMeasurements } = compareStudies(
+      studyOf(runs),
+      studyOf(runs, { measurements: [measurement] }),
+    );
+    expect(rows.map(({ what }) => what)).toEqual(['passed']);
+    expect(unmatchedMeasurements.map(({ length }) => length)).toEqual([1, 1]);
+  },
+);
