@@ -34,7 +34,8 @@ export function startCloudNodeLifecycle(context: ControllerContext): void {
     const machines = isNodeReady(node) ? [] : await listMachines();
     const plan = planLifecycle(node, context.options.clusterName, machines);
     if (plan?.kind === 'taint') {
-      await sync.patch(resources.nodes, node, 'taint', ifUnchanged(node, { spec: { taints: plan.taints } }));
+      const verb = isNodeReady(node) ? 'untaint' : 'taint';
+      await sync.patch(resources.nodes, node, verb, ifUnchanged(node, { spec: { taints: plan.taints } }));
     }
     if (plan?.kind === 'delete') {
       const { uid, resourceVersion } = node.metadata;

@@ -28,7 +28,7 @@ import { NodeWaits } from '../../runtime/node-waits.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { type Health, observe } from './health.ts';
 import { type Limiter, newLimiter, swapLimiter, takeToken, untilTokenMs, withRate } from './limiter.ts';
-import { betaLabels, isBeingEvicted, type NodePlan, planNode, withEviction } from './plan.ts';
+import { betaLabels, isBeingEvicted, type NodePlan, planNode, verbOfWrite, withEviction } from './plan.ts';
 import { assessZones, type Zones, zoneStateNames } from './zones.ts';
 
 const LEASE_NAMESPACE = 'kube-node-lease';
@@ -325,7 +325,7 @@ class NodeLifecycle {
     const isLabelled = Object.keys(labels).length === 0;
     try {
       const patch = { metadata: { resourceVersion, ...(!isLabelled && { labels }) }, spec: { taints } };
-      await sync.patch(resources.nodes, node, 'taint', patch);
+      await sync.patch(resources.nodes, node, verbOfWrite(node.spec?.taints ?? [], taints), patch);
       if (isBeingEvicted(taints) && !isBeingEvicted(node.spec?.taints ?? []))
         this.#metrics.addEvictions(zoneKeyOf(node), 1);
     } catch (error) {

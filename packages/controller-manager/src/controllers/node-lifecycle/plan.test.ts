@@ -1,7 +1,7 @@
 import type { Node, NodeCondition, Taint } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { type Health, observe } from './health.ts';
-import { betaLabels, type NodePlan, planNode, withEviction } from './plan.ts';
+import { betaLabels, type NodePlan, planNode, verbOfWrite, withEviction } from './plan.ts';
 import { assessZones } from './zones.ts';
 
 const NOW = '2025-01-01T01:00:00Z';
@@ -164,4 +164,11 @@ it('keeps the beta labels of a node equal to their successors', () => {
   const labels = { 'kubernetes.io/os': 'linux', 'kubernetes.io/arch': 'arm64', 'beta.kubernetes.io/arch': 'arm64' };
   expect(betaLabels({ metadata: { labels } })).toEqual({ 'beta.kubernetes.io/os': 'linux' });
   expect(betaLabels({ metadata: { labels: { 'beta.kubernetes.io/os': 'linux' } } })).toEqual({});
+});
+
+it('calls a write by what it does to the taints', () => {
+  const [notReady, unreachable] = ['not-ready', 'unreachable'].map((key) => ({ key, effect: 'NoExecute' }));
+  expect(verbOfWrite([notReady], [unreachable])).toBe('taint');
+  expect(verbOfWrite([notReady, unreachable], [unreachable])).toBe('untaint');
+  expect(verbOfWrite([notReady], [notReady])).toBe('label');
 });

@@ -125,3 +125,12 @@ export function betaLabels({ metadata }: Node): Readonly<Record<string, string>>
   }
   return labels;
 }
+
+/** What the log calls the write of a node's taints and labels. */
+export function verbOfWrite(before: readonly Taint[], after: readonly Taint[]): 'taint' | 'untaint' | 'label' {
+  const isNew = ({ key, effect }: Taint) => !before.some((taint) => taint.key === key && taint.effect === effect);
+  if (after.some(isNew)) {
+    return 'taint';
+  }
+  return after.length < before.length ? 'untaint' : 'label';
+}
