@@ -31,3 +31,9 @@ test.each([40, 60, 80, 100])('at %i columns no line is too long, and every word 
   expect(text.split('\n').filter((line) => line.length > width)).toEqual([]);
   expect(wordsOf(text)).toEqual(wordsOf(table(header, rows)));
 });
+
+test('a cell that fits nowhere gets a line of its own, and the other rows keep their columns', () => {
+  const socket = `unix:///${'x'.repeat(60)}`;
+  const lines = fitTable(header, [...rows, ['containerd', 'containerd', '7', 'healthy', '', socket]], 80, ['KIND']);
+  expect(lines).toBe(`${fitTable(header, rows, 80, ['KIND'])}\ncontainerd             7         healthy\n${socket}`);
+});

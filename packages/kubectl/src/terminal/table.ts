@@ -39,7 +39,8 @@ export function fitTable(
   }
   const [first, ...others] = expendable;
   if (first === undefined) {
-    return wrap(text, '', width).join('\n');
+    const lines = text.split('\n').flatMap((line) => (line.length <= width ? [line] : wrap(line, '', width)));
+    return lines.map((line) => line.trimEnd()).join('\n');
   }
   const without = (row: readonly string[]) => row.filter((_, column) => header[column] !== first);
   return fitTable(without(header), rows.map(without), width, others);
