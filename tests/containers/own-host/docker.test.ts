@@ -2,12 +2,11 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { eventually } from '../../harness/eventually.ts';
 import { OwnMachine } from '../../lab/own-machine.ts';
-import { create, fetchOn } from './workloads.ts';
+import { create, dockerOn, fetchOn } from './workloads.ts';
 
 const machine = new OwnMachine('hosts-docker');
 const network = `wherry-${machine.clusterName}`;
-/** The socket is named, so that no Docker context can lead a prune to another engine. */
-const docker = (...words) => machine.run('docker', '--host=unix:///run/docker.sock', ...words);
+const docker = dockerOn(machine);
 const containers = async (...filters) =>
   (await docker('ps', '-aq', ...filters.map((filter) => `--filter=${filter}`))).split('\n').filter(Boolean);
 const field = (object, path) => machine.wherry('get', object, '-o', `jsonpath={${path}}`);

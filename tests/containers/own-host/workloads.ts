@@ -14,3 +14,9 @@ export function fetchOn(machine: OwnMachine, address: string): Promise<string> {
   const script = `console.log(await (await fetch('http://${address}', { signal: AbortSignal.timeout(3000) })).text())`;
   return machine.run(process.execPath, '-e', script);
 }
+
+/** Runs `docker`. The socket is named, so that no Docker context can lead a prune to another engine. */
+export const dockerOn =
+  (machine: OwnMachine) =>
+  (...words: readonly string[]): Promise<string> =>
+    machine.run('docker', '--host=unix:///run/docker.sock', ...words);

@@ -60,7 +60,7 @@ export async function upInContainer(
   // Without a record the volumes may still exist, and then they hold a cluster.
   const hasData = await container.hasData();
   const isNew = recorded === undefined && !hasData;
-  if (!hasData) warnOfLostVolumes(context, layout);
+  if (recorded !== undefined && !hasData) warnOfLostVolumes(context, layout);
   // Written before anything is created, so that `down` can clean up.
   if (recorded === undefined) await writeContainerRecord(layout, wanted);
   try {

@@ -127,7 +127,7 @@ async function nextRecord(
   const docker = connectEngine(engine);
   const prefix = before?.prefix ?? machinesPrefix(layout);
   const hasData = await hasMachineData(docker, prefix);
-  if (!hasData) warnOfLostVolumes(context, layout);
+  if (before !== undefined && !hasData) warnOfLostVolumes(context, layout);
   if (before === undefined && hasData) {
     throw new Failure(
       `The engine still has the machines of an earlier cluster "${layout.name}", whose folder is gone: put that back, or remove them with ${hintFor(layout, 'down --delete')}`,
