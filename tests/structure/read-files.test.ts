@@ -9,6 +9,7 @@ const daemons =
 /** These read what no administrator gives or repairs. */
 const exceptions = {
   "the kernel's files": [
+    'daemon/src/host/open-files.ts',
     'daemon/src/host/process-metrics.ts',
     'daemon/src/host/read-process.ts',
     'kubelet/src/cgroups/cgroup-files.ts',

@@ -1,6 +1,6 @@
 import { hintFor, type NamedCluster } from '@wherry/presets';
 import { type ClusterConfig, clusterCidrFlag, nodeNetworks, serviceCidrFlag } from '../state/config.ts';
-import { findOverlap, type TakenRange } from '../state/ranges.ts';
+import { findOverlap, type TakenRange } from '../state/ranges/ranges.ts';
 import { type Check, fail, warn } from './check.ts';
 
 interface OwnRange {

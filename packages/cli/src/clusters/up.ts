@@ -8,7 +8,6 @@ import { type Endpoint, findEndpoint } from '../engine/endpoint.ts';
 import { engineFinder, type FindEngine } from '../engine/provider.ts';
 import { ensureSampleImages } from '../images/samples.ts';
 import { imageLoader } from '../lifecycle/containerd.ts';
-import { describeActions } from '../lifecycle/describe-actions.ts';
 import { recordLocation } from '../lifecycle/record-location.ts';
 import { shareKubeconfig } from '../lifecycle/sudo-user.ts';
 import { checkContainerFolder, takeOverFolder } from '../lifecycle/take-over.ts';
@@ -24,6 +23,7 @@ import { unlessDamaged } from '../state/format-version.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { withLockInTurn } from '../state/lock.ts';
 import { officialVersions } from '../state/official.ts';
+import { describeActions } from './describe-actions.ts';
 
 const SECRETS_MS_MAX = 30_000;
 

@@ -15,7 +15,7 @@ import { HOME_LABEL, mtuOption, ROLE_LABEL } from '../nodes/network.ts';
 import { readOuterRanges, readSurroundings, takenCidrs } from '../nodes/taken-ranges.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-import { findOverlap } from '../state/ranges.ts';
+import { findOverlap } from '../state/ranges/ranges.ts';
 import { reserveSubnet } from '../state/subnet.ts';
 import { ENTRYPOINT, type ExecOptions, execIn } from './exec.ts';
 import { copyRelease, ensureClusterImage } from './image.ts';

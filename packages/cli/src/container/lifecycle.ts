@@ -12,7 +12,6 @@ import { killProcess } from '../daemons/stop.ts';
 import { connectEngine, isLocalSocket, unlessMissing } from '../engine/docker.ts';
 import type { Endpoint } from '../engine/endpoint.ts';
 import { stateOf } from '../host/process-identity.ts';
-import { warnOfLostVolumes } from '../lifecycle/lost-volumes.ts';
 import type { UpSummary } from '../lifecycle/up-summary.ts';
 import { HOME_LABEL } from '../nodes/network.ts';
 import { readOuterRanges } from '../nodes/taken-ranges.ts';
@@ -26,6 +25,7 @@ import { unlessDamaged } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { chosenComponents } from '../state/official.ts';
 import { ClusterContainer, PORT_LABEL } from './cluster-container.ts';
+import { warnOfLostVolumes } from './lost-volumes.ts';
 import {
   type ContainerRecord,
   hostPorts,

@@ -6,6 +6,7 @@ import type Docker from 'dockerode';
 import { dockerAt } from '../engine/docker.ts';
 import type { EngineOutcome } from '../engine/provider.ts';
 import { hasIpv6 } from '../host/ipv6.ts';
+import { chooseRanges } from '../nodes/choose-ranges.ts';
 import type { Surroundings } from '../nodes/taken-ranges.ts';
 import { ALL_ADDRESSES, LOOPBACK } from '../specs/addresses.ts';
 import { choosePorts, type PortRequest } from '../specs/ports.ts';
@@ -20,9 +21,8 @@ import {
 } from '../state/config.ts';
 import { changeDisabled } from '../state/disabled-addons.ts';
 import { chooseEtcd } from '../state/external-etcd.ts';
-import { parseRangeFlags } from '../state/range-flags.ts';
+import { parseRangeFlags } from '../state/ranges/range-flags.ts';
 import { addServerNames } from '../state/server-names.ts';
-import { chooseRanges } from './choose-ranges.ts';
 
 const NO_SURROUNDINGS: Surroundings = { inUse: [], recorded: [] };
 

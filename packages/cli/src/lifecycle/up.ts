@@ -51,7 +51,7 @@ import { changedKinds, expandShorthands } from '../state/extra-flags.ts';
 import { hasClusterData, hasRecord, isStoreEmpty, namesIn, readRemains } from '../state/folder-contents.ts';
 import { removeVersioned } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-import type { TakenRange } from '../state/ranges.ts';
+import type { TakenRange } from '../state/ranges/ranges.ts';
 import { writeConfig } from '../state/stored-config.ts';
 import { configure } from './configure.ts';
 import { checkContainerdFolder, prepareContainerd, writeContainerdFiles } from './containerd.ts';

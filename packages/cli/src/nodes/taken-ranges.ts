@@ -9,7 +9,7 @@ import { CLUSTER_CIDR, type ClusterConfig, clusterCidrFlag, nodeNetwork, REPLICA
 import { readVersionedIfExists } from '../state/format-version.ts';
 import { layoutsIn } from '../state/kubeconfig-cluster.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-import { SERVICE_CIDR, type TakenRange } from '../state/ranges.ts';
+import { SERVICE_CIDR, type TakenRange } from '../state/ranges/ranges.ts';
 import { readConfig } from '../state/stored-config.ts';
 import { ipv6PodNetwork, podNetwork, type Subnet, serverAddress } from '../state/subnet.ts';
 import { readHostRoutes } from './host-routes.ts';

@@ -5,8 +5,8 @@ import { hintFor } from '@wherry/presets';
 import { changeDisabled, type OptionalAddon } from './disabled-addons.ts';
 import type { EtcdFlags, ExternalEtcd } from './external-etcd.ts';
 import type { OfficialFlags, OfficialPrograms } from './official.ts';
-import { parseRangeFlags, type RangeFlags } from './range-flags.ts';
-import { addressIn, IPV6_SERVICE_CIDR, SERVICE_CIDR, type TakenRange } from './ranges.ts';
+import { parseRangeFlags, type RangeFlags } from './ranges/range-flags.ts';
+import { addressIn, IPV6_SERVICE_CIDR, SERVICE_CIDR, type TakenRange } from './ranges/ranges.ts';
 import { nodeAddress, type Subnet } from './subnet.ts';
 
 export type Runtime = 'docker' | 'containerd' | 'hollow';

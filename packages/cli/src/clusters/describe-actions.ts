@@ -1,8 +1,8 @@
 import { assert, counted } from '@wherry/formats';
 import { failureOptions } from '@wherry/presets';
 import { CHANGED, type DaemonAction } from '../daemons/plan.ts';
+import type { UpResult } from '../lifecycle/up.ts';
 import type { ClusterConfig } from '../state/config.ts';
-import type { UpResult } from './up.ts';
 
 /** More daemons with the same reason are only counted. */
 const NAMED_MAX = 3;

@@ -4,9 +4,8 @@ import { counted, type IpFamily } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import { reservePodRangeNumber } from '../host/port-reservations.ts';
-import type { Ranges } from '../nodes/taken-ranges.ts';
 import { CLUSTER_CIDR, type Ipv6Networks, NODES_MAX, WIDE_CLUSTER_CIDR } from '../state/config.ts';
-import type { GivenRanges } from '../state/range-flags.ts';
+import type { GivenRanges } from '../state/ranges/range-flags.ts';
 import {
   blockOf,
   enclosing,
@@ -17,7 +16,7 @@ import {
   SERVICE_CIDR,
   serviceCandidates,
   type TakenRange,
-} from '../state/ranges.ts';
+} from '../state/ranges/ranges.ts';
 import {
   chooseIpv6Subnet,
   chooseSubnet,
@@ -27,6 +26,7 @@ import {
   type Subnet,
   subnetAt,
 } from '../state/subnet.ts';
+import type { Ranges } from './taken-ranges.ts';
 
 export interface RangeRequest {
   readonly name: string;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { checkRanges, rangesOf } from '../checks/range-clashes.ts';
 import { clusterCidrFlag, dnsIp, serviceCidrFlag, serviceIp } from '../state/config.ts';
-import { parseRangeFlags } from '../state/range-flags.ts';
-import { overlaps } from '../state/ranges.ts';
+import { parseRangeFlags } from '../state/ranges/range-flags.ts';
+import { overlaps } from '../state/ranges/ranges.ts';
 import { chooseRanges } from './choose-ranges.ts';
 
 const vpn = (...cidrs) => cidrs.map((cidr) => ({ cidr, owner: 'a route through tun0' }));
