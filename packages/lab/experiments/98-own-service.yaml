@@ -16,11 +16,11 @@ parameters:
   service: echo # it gets the requests
   namespace: default # for objects that name none
   nodes: 7 # with node-1
+  toleration: { upstream: 300, fast: 2 } # the seconds for which a pod stays on a dead node, unless it says otherwise
   zones: 3
   cpu: 4 # of each node
   memory: 8Gi
   reboot: { upstream: 1m, fast: 2s } # for how long a drained node stays away
-  toleration: { upstream: 300, fast: 2 } # the seconds for which a pod stays on a dead node, unless it says otherwise
   patience: { upstream: 10m, fast: 2m } # how long each wait may take
 cluster:
   nodes: '{{nodes}}'

@@ -32,6 +32,7 @@ test('an export loses what its cluster has made, and what is left out is told', 
   const ownerReferences = [{ kind: 'ReplicaSet', name: 'web-1', controller: true }];
   const { byLabel, labels, notes } = plan([
     { ...web(), status: { replicas: 9 } },
+    object('PersistentVolume', 'pvc-1', {}, { uid: 'b' }),
     object('Pod', 'web-1-a', {}, { ownerReferences }),
     object('Pod', 'probe', {}, { annotations: { 'helm.sh/hook': 'test' } }),
     service({ clusterIP: '172.20.0.9', ports: [{ port: 80, nodePort: 30_080 }] }, { uid: 'a', resourceVersion: '7' }),
@@ -44,7 +45,7 @@ test('an export loses what its cluster has made, and what is left out is told', 
   expect(JSON.stringify(byLabel)).not.toMatch(/status|uid|resourceVersion|clusterIP|nodePort/);
   expect(byLabel['Deployment shop/web'].spec.replicas).toBe(2);
   expect(notes).toMatch(
-    /itself: Pod\..*Helm hooks.*: Pod probe.*minReplicas.*pretend.*: own\..*operator.*: Prometheus/s,
+    /itself: PersistentVolume, Pod\..*Helm hooks.*: Pod probe.*minReplicas.*pretend.*: own\..*operator.*: Prometheus/s,
   );
 });
 

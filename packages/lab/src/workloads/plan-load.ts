@@ -104,7 +104,13 @@ function isWanted(object: ApiObject, notes: Assumptions): boolean {
     notes.add('Left out, as Helm hooks that are no part of an installation', `${kind} ${metadata?.name}`);
     return false;
   }
-  if (recordKinds.includes(kind) || (controlledKinds.includes(kind) && controllerOf(metadata) !== undefined)) {
+  // The claims get new volumes here.
+  const isExportedVolume = kind === 'PersistentVolume' && metadata?.uid !== undefined;
+  if (
+    isExportedVolume ||
+    recordKinds.includes(kind) ||
+    (controlledKinds.includes(kind) && controllerOf(metadata) !== undefined)
+  ) {
     notes.add('Left out, as a cluster makes them itself', kind);
     return false;
   }
@@ -144,15 +150,9 @@ function asNew(original: ApiObject, defaultNamespace: string): ApiObject {
     ...(labels && { labels }),
     annotations: Object.fromEntries(own),
   };
-  const assigned: Readonly<Record<string, readonly string[]>> = {
-    Pod: ['nodeName', 'priority'],
-    PersistentVolume: ['claimRef', 'nodeAffinity'],
-  };
-  const fields = uid === undefined ? [] : (assigned[object.kind ?? ''] ?? []);
-  const spec =
-    object.kind === 'Service'
-      ? serviceSpec(object as Service)
-      : object.spec && omit(object.spec as Record<string, unknown>, ...fields);
+  const assigned = object.kind === 'Pod' && uid !== undefined ? ['nodeName', 'priority'] : [];
+  const given = object.spec && omit(object.spec as Record<string, unknown>, ...assigned);
+  const spec = object.kind === 'Service' ? serviceSpec(object as Service) : given;
   return { ...object, metadata, ...(spec && { spec }) };
 }
 
