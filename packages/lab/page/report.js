@@ -148,12 +148,14 @@ function expectations() {
   return [make('h2', {}, 'Expected and observed'), make('table', {}, make('tr', {}, ...header), ...rows), load()];
 }
 
-/** The table of workloads, and counts and metrics against time. They come as HTML in which all text is escaped. */
-function overTime() {
+/** The table of workloads and the curves come as HTML in which all text is escaped. */
+function rendered(html) {
   const section = make('div', {});
-  section.innerHTML = run.workloadsHtml + (run.curvesHtml && `<h2>Over time</h2>${run.curvesHtml}`);
-  return section.childElementCount === 0 ? [] : [section];
+  section.innerHTML = html;
+  return html === '' ? [] : [section];
 }
+
+const overTime = () => rendered(run.curvesHtml && `<h2>Over time</h2>${run.curvesHtml}`);
 
 /** One bar for each measured time, and under it the parts in the same order. */
 function whereTimeWent() {
@@ -299,7 +301,7 @@ function rerunSection() {
 }
 
 const explanation = make('section', {}, ...lesson(), ...circumstances());
-root.append(...head(), ...whereTimeWent(), ...timeline.elements());
+root.append(...head(), ...rendered(run.workloadsHtml), ...whereTimeWent(), ...timeline.elements());
 root.append(make('div', { class: 'opening' }, make('section', {}, ...story()), explanation));
 root.append(...overTime(), ...incident());
 root.append(...expectations(), ...observedFacts(), ...costs(), ...invariants(), ...steps(), ...rerunSection());

@@ -199,7 +199,7 @@ export interface MetricQuery {
 export interface CountQuery {
   /** The plural of a built-in resource. */
   readonly resource: string;
-  /** `*` for all but the lab's own. @default 'default' */
+  /** `*` for all but the lab's own. By default the namespace `default`. */
   readonly namespace?: string;
   readonly selector?: string;
   /** Whether the object has the condition Ready, and is not being deleted. */
@@ -229,7 +229,7 @@ export interface Expectation extends Partial<MetricQuery> {
     | 'most'
     | 'timeAtOrBelow';
   readonly count?: CountQuery;
-  /** The value at or below which `timeAtOrBelow` counts. @default 0 */
+  /** The value at or below which `timeAtOrBelow` counts; 0 if absent. */
   readonly level?: number;
   /** How often a metric is read between the steps. Without it, it is read only at them. */
   readonly everyMs?: number;

@@ -1,3 +1,4 @@
+import { systemClock } from '@wherry/daemon';
 import { type RunResult, readExperiment } from '@wherry/lab';
 import { textFiles } from '../commands/text-files.ts';
 import { simulate } from '../lab/simulate.ts';
@@ -11,5 +12,6 @@ export function play(
   const { signal } = new AbortController();
   const options = { seed: 1, profile: 'upstream', command: '', node: '', signal, onStep() {} } as const;
   const experiment = readExperiment('test', file, true, values);
-  return simulate(experiment, { ...options, nextTurn: setImmediate, files: textFiles(files) });
+  const nextTurn = (fn: () => void) => systemClock.setTimer(0, fn);
+  return simulate(experiment, { ...options, nextTurn, files: textFiles(files) });
 }
