@@ -158,10 +158,15 @@ export class Causes {
     return [...byObject.values()].flatMap(([first]) => (first === undefined ? [] : this.#ofEvent(first)));
   }
 
-  #lastInput({ atMs, inputs = [], event }: Point): Cause | undefined {
+  #lastInput({ atMs, controller, inputs = [], event }: Point): Cause | undefined {
     const untilMs = event === undefined ? atMs + TIMESTAMP_MS : atMs;
     const input = latest(inputs.filter((write) => write.atMs <= untilMs && !this.#passed.has(write)));
-    return input && this.#ofEvent(input);
+    if (input === undefined || input.atMs <= atMs + SLACK_MS || controller !== 'kubelet') {
+      return input && this.#ofEvent(input);
+    }
+    // A kubelet counts from when it saw a write. The write's plan was logged later, when all its requests were answered.
+    this.#passed.add(input);
+    return causeAt({ ...this.#evidence.writes.pointOf(input), atMs, event: undefined });
   }
 
   #waitsOfKey(point: Point): readonly Cause[] {

@@ -129,6 +129,21 @@ describe('work and its waits', () => {
       [36_000, 'back-off'],
     ]);
   });
+
+  test('does not blame what held up a plan after a kubelet had seen its write', () => {
+    const ofJob = { controller: 'job', key: 'default/j' };
+    const deadline = wait('delay', 'deadline', 0, 28_000, ofJob);
+    const answers = wait('timeout', 'answers', 28_000, 28_900, { ...ofJob, awaits: 'api' });
+    const deleted = plan(28_900, 'job', 'default/j', [], ['5']);
+    const ofPod = { lane: 'kubelet-n', controller: 'kubelet', key: 'default/a' };
+    const grace = wait('delay', 'grace', 28_000, 40_000, { ...ofPod, causes: ['5'] });
+    const stopped = { ...plan(40_000, 'kubelet', 'default/a', [], []), lane: 'kubelet-n' };
+    const outages = [fault('pause', ['apiserver-1'], 2_000, 28_900)];
+    expect(partsOf([deadline, answers, grace, deleted, stopped], { outages })).toEqual([
+      [28_000, 'deadline'],
+      [12_000, 'grace'],
+    ]);
+  });
 });
 
 describe('a back-off, and a fault that ends within it', () => {
