@@ -138,7 +138,7 @@ export function listLogs(layout: ClusterLayout): readonly { readonly member: str
 export async function runWherry(
   context: Context,
   words: readonly string[],
-  environment: Readonly<Record<string, string>>,
+  environment: Readonly<Record<string, string | undefined>>,
 ): Promise<{ readonly code: number; readonly output: string }> {
   const child = spawn(context.node, [commandLineFile(context.root), ...words], {
     stdio: ['ignore', 'pipe', 'pipe'],
