@@ -29,7 +29,7 @@ export interface ClusterFailures {
 }
 
 /** What the nodes are like, hollow ones too. */
-export interface NodeTraits {
+interface NodeTraits {
   /** The nodes are in `zone-1`, `zone-2` and so on, in turn. */
   readonly zones?: number;
   /** Quantities. `readExperiment` adds them to the flags of the kubelets. */

@@ -5,7 +5,7 @@ import { someOf } from './assumptions.ts';
 import type { WorkloadResult } from './harm.ts';
 
 /** The results of one measurement, from each run that has them. */
-export interface HarmColumn {
+interface HarmColumn {
   readonly name: string;
   readonly runs: readonly (readonly WorkloadResult[])[];
 }

@@ -19,7 +19,7 @@ import { type Assumptions, someOf } from './assumptions.ts';
 import { templateOf } from './pod-templates.ts';
 import { standInsFor } from './stand-ins.ts';
 
-export interface LoadRequest {
+interface LoadRequest {
   /** For objects that name none. */
   readonly namespace: string;
   /** The Service that is to get requests, as `namespace/name`. */
