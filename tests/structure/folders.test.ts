@@ -46,8 +46,7 @@ describe.each(Object.keys(boundaries.packages))('folders of %s', (name) => {
   });
 
   it('import only from lower layers of boundaries.json', () => {
-    const layers = Object.values(boundaries.layers[name]).map((layer) => layer.split(' '));
-    const areNamed = !Array.isArray(boundaries.layers[name]);
+    const layers = boundaries.layers[name].map((layer) => layer.split(' '));
     const present = new Set(sources.map(({ path }) => childOf(top, path)).filter((folder) => folder !== '.'));
     expect(layers.flat().toSorted()).toEqual([...present].toSorted());
     // The files of src/ itself are the entry points, above all folders.
@@ -55,8 +54,7 @@ describe.each(Object.keys(boundaries.packages))('folders of %s', (name) => {
     const upwards = imports.filter(({ from, to }) => {
       const importer = childOf(top, from);
       const imported = childOf(top, to);
-      if (rank(imported) === rank(importer)) return importer !== imported && !areNamed;
-      return rank(imported) > rank(importer);
+      return importer !== imported && rank(imported) >= rank(importer);
     });
     expect(upwards.map(({ from, to }) => `${from} imports ${to}`)).toEqual([]);
   });
