@@ -64,7 +64,7 @@ export function StartProgress() {
   const { text = '', share = 0 } = usePlayground().start?.progress ?? {};
   return (
     <div class="starting">
-      <progress aria-label="Start of the cluster" {...(share > 0 && { value: share })} />
+      <progress aria-label="Start of the cluster" value={share} />
       <p class="soft figures">{text}</p>
     </div>
   );
