@@ -84,12 +84,23 @@ export class Causes {
       inputs: [...started, ...(work?.inputs ?? [])],
       awaits: wait.awaits,
     };
-    const within = this.#within(wait, atEnd);
+    const within = this.#withoutHarmlessDelay(this.#within(wait, atEnd), wait);
     if (within !== undefined) {
       return { point: { ...atEnd, atMs: within.atMs }, cause: within };
     }
     const atStart = { ...atEnd, atMs: wait.fromMs };
     return { point: atStart, cause: this.#timestampOf(started, atStart) ?? this.of(atStart) };
+  }
+
+  /** If a plan was late, but was due within the same retry or period anyway, its delay has changed nothing. */
+  #withoutHarmlessDelay(within: Cause | undefined, { kind, fromMs }: RecordedWait): Cause | undefined {
+    const point = within?.point;
+    if (point?.event?.kind !== 'plan' || (kind !== 'retry' && kind !== 'period')) {
+      return within;
+    }
+    this.#passed.add(point.event);
+    const due = this.#lastNeeded(point);
+    return due !== undefined && due.atMs > fromMs && point.atMs - due.atMs > AT_ONCE_MS ? due : within;
   }
 
   /** A wait may count from a timestamp that was written only later. What led to that timestamp is then its cause. */
