@@ -19,6 +19,8 @@ async function play(failures, skipsIdleTime) {
   await cluster.run(client.create(resources.cronjobs, cronJob, { namespace: 'default' }));
   await cluster.advance(600_000);
   const { items, metadata } = await list(resources.jobs, 'default');
+  const [pod] = (await list(resources.pods, 'default')).items;
+  const { finishedAt } = pod.status.containerStatuses[0].state.terminated;
   const [lease] = (await list(resources.leases, 'kube-node-lease')).items;
   const leaseAgeMs = cluster.world.clock.now() - Date.parse(lease.spec.renewTime);
   await cluster.faults.begin({ kind: 'kill-node', targets: ['node-1'], forMs: 600_000 });
@@ -26,7 +28,7 @@ async function play(failures, skipsIdleTime) {
   const [node] = (await list(resources.nodes)).items;
   const ready = node.status.conditions.find(({ type }) => type === 'Ready').status;
   const events = (await list(resources.events, 'default')).items.map(({ reason }) => reason).sort();
-  return { revision: Number(metadata.resourceVersion), leaseAgeMs, job: items[0].status, ready, events };
+  return { revision: Number(metadata.resourceVersion), leaseAgeMs, job: items[0].status, finishedAt, ready, events };
 }
 
 test.each(['upstream', 'mitigated'])(
@@ -35,9 +37,10 @@ test.each(['upstream', 'mitigated'])(
     const plain = await play(failures, false);
     const cheap = await play(failures, true);
     expect(cheap.job.startTime).toBe('2025-01-01T00:05:00Z');
-    // The kubelet polls its runtime once a second.
+    expect(cheap.finishedAt).toBe(plain.finishedAt);
+    // The kubelet polls its runtime once a second, and upstream's Job controller collects changes for another.
     expect(Math.abs(Date.parse(cheap.job.completionTime) - Date.parse(plain.job.completionTime))).toBeLessThanOrEqual(
-      1_000,
+      failures === 'upstream' ? 2_000 : 1_000,
     );
     expect(cheap.leaseAgeMs).toBeLessThanOrEqual(10_000);
     expect(cheap.ready).toBe('Unknown');

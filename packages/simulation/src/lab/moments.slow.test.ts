@@ -122,6 +122,9 @@ test('the step after the end of a fault reaches what that has restarted', async 
     { stop: 'hindered', name: 'at-once' },
     { stop: 'paused' },
     { apply: [configMap('after-both')] },
+    // These outages have cost the scheduler its Lease.
+    { until: { fact: 'scheduler exited' } },
+    { until: { daemon: 'scheduler-1', state: 'running' } },
     { fault: 'pause', target: 'scheduler', for: '1s', name: 'short' },
     { wait: '3s' },
     { stop: 'short', name: 'expired' },
