@@ -34,7 +34,8 @@ export function concernOf(step: Step, labNamespace: string): ((object: ApiObject
   }
   if ('workloads' in condition) {
     // Only a StatefulSet waits for a pod to go before it makes the next.
-    const mayMatter = ({ metadata }: ApiObject) => !metadata?.deletionTimestamp || controllerOf(metadata)?.kind === 'StatefulSet';
+    const mayMatter = ({ metadata }: ApiObject) =>
+      !metadata?.deletionTimestamp || controllerOf(metadata)?.kind === 'StatefulSet';
     return (object) => inNamespace(undefined)(object) && mayMatter(object);
   }
   const dependsOnPods = ['object', 'run', 'traffic'].some((key) => key in condition);

@@ -5,8 +5,8 @@ import type { Expectation, Experiment } from '../experiments/experiment.ts';
 import type { ParameterValues } from '../experiments/parameters.ts';
 import { partsByReason } from '../explain/part-lines.ts';
 import { describeObserved, isAsExpected, isTime, NOT_MEASURED } from '../run/evaluate.ts';
-import type { WorkloadResult } from '../workloads/harm.ts';
 import type { Absence, Manifest, RunResult, TimePart } from '../run/result.ts';
+import type { WorkloadResult } from '../workloads/harm.ts';
 import type { Sought } from './sought.ts';
 
 /** It is stored as JSON, and every output is made from it alone. */
