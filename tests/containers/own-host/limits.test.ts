@@ -12,7 +12,11 @@ import { create, fetchOn } from './workloads.ts';
 const SHORTAGE_MS = 35_000;
 const SERVERS = ['store', 'apiserver', 'balancer'];
 
-const machine = new OwnMachine('hosts-limits', ['cannot program network policies', 'nftables sync failed']);
+const machine = new OwnMachine('hosts-limits', [
+  'cannot program network policies',
+  'nftables sync failed',
+  'Unable to read config path',
+]);
 const sh = (script, ...args) => machine.run('sh', '-ec', script, 'sh', ...args);
 const statuses = async () => JSON.parse(await machine.wherry('status', '-o', 'json')).daemons;
 const logOf = (daemon, cluster = machine.clusterName) =>
