@@ -48,9 +48,13 @@ function standingLines({ runs, measurements, sought }: Study, waits: readonly Up
   }
   const judged = parts.map((part) => ({ ...part, ...standingOf(part, waits) }));
   const doubtful = judged.filter(({ standing, ms }) => standing !== 'checked' && ms >= SHARE_MIN * totalMs);
+  let earlier = 0;
   const shares = (Object.keys(phrases) as Standing[]).flatMap((standing) => {
     const share = sumMs(judged.filter((part) => part.standing === standing)) / totalMs;
-    return share < SHARE_MIN ? [] : `${Math.round(100 * share)}% ${phrases[standing]}`;
+    // Rounding the running sum keeps the whole at 100 %.
+    const percent = Math.round(100 * (earlier + share)) - Math.round(100 * earlier);
+    earlier += share;
+    return share < SHARE_MIN ? [] : `${percent}% ${phrases[standing]}`;
   });
   const isAllChecked = judged.every(({ standing }) => standing === 'checked');
   const headline = isAllChecked

@@ -79,3 +79,8 @@ test('nothing is claimed without parts, for a search, or for a mitigated cluster
   );
   expect(basisFor(checked, { basis: { kind: 'mitigated' } })[0]).toContain('This does not hold for Kubernetes');
 });
+
+test('the shares add up to the whole', () => {
+  const [text] = basisFor([{ ms: 915, reason: 'checked' }, { ms: 37, reason: 'unknown' }, { ms: 48 }]);
+  expect(text.match(/\d+%/g)).toEqual(['92%', '3%', '5%']);
+});
