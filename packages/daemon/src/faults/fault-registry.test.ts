@@ -116,7 +116,7 @@ test('data that a fault has lost is sent again when later data arrives, and does
 });
 
 test.each([
-  [{ kind: 'wind' }, 'A fault\'s kind must be link, clock, disk, cache, watch, field or client, not "wind"'],
+  [{ kind: 'wind' }, 'A fault\'s kind must be link, clock, disk, cache, watch, field, nodes or client, not "wind"'],
   [{ kind: 'link', peers: [], effect: 'cut' }, '"peers" must be 1 to 100 addresses'],
   [{ kind: 'link', peers: ['a:1'], effect: 'burn' }, '"effect" must be one of cut, delay, drop, not "burn"'],
   [{ kind: 'clock', rate: 0 }, '"rate" must be a number from 0.01 to 100, not 0'],
