@@ -62,7 +62,7 @@ test('a cluster and an experiment run from the read-only package, and write only
   );
   expect(next).not.toContain('./wherry');
   expect(next).toContain(`${root}/docs/use/hollow-nodes.md`);
-  expect(next).toContain(`KUBECONFIG=${user.home}/.wherry/one/kubeconfig`);
+  expect(next).toContain(`kubectl --kubeconfig ${user.home}/.wherry/one/kubeconfig`);
   const kubeconfig = ['--kubeconfig', join(user.home, '.wherry/one/kubeconfig')];
   await wherry('apply', '-f', join(root, 'examples/echo.yaml'), ...kubeconfig);
   await wherry('rollout', 'status', 'deployment/echo', ...kubeconfig);
