@@ -262,7 +262,7 @@ test("after sudo the kubeconfig is the calling user's, also when root's folder i
   onTestFinished(() => run(installed.command, ['down', '--delete'], { environment }));
   const kubeconfig = join(member.home, '.wherry/sudo/kubeconfig');
   expect(await succeed(installed.command, ['up', '--nodes', '0'], { environment })).toContain(
-    `KUBECONFIG=${kubeconfig}\n`,
+    `kubectl --kubeconfig ${kubeconfig} `,
   );
   expect(statSync(kubeconfig)).toMatchObject({ uid: USER_ID, mode: 0o100600 });
   expect(await member.ok('get namespaces -o name', { KUBECONFIG: kubeconfig })).toContain('namespace/default');
