@@ -100,7 +100,7 @@ test.each([
   ['restart -t 0', 'POD'],
   ['rm -f', 'web'],
   ['stop -t 0', 'POD'],
-])("the kubelet mends docker %s of a pod's container %s", async (line, name) => {
+])("the kubelet repairs docker %s of a pod's container %s", async (line, name) => {
   const ofPod = ['label=io.kubernetes.pod.name=web', 'status=running'];
   const [id] = await containers(...ofPod, `label=io.kubernetes.container.name=${name}`);
   await docker(...line.split(' '), id);
@@ -116,7 +116,7 @@ test.each([
   ['restart -t 0', 'up'],
   ['stop -t 0', 'node start node-2'],
   ['rm -f', 'up'],
-])("status and doctor see docker %s of a node's container, and %s mends it", async (line, cure) => {
+])("status and doctor see docker %s of a node's container, and %s repairs it", async (line, cure) => {
   await docker(...line.split(' '), `${network}-node-2`);
   const status = await machine.attempt(['status'], 60_000);
   expect(status).toMatchObject({
@@ -129,13 +129,13 @@ test.each([
   await expectWorking();
 });
 
-test('up mends a node that was disconnected from its network', async () => {
+test('up repairs a node that was disconnected from its network', async () => {
   await docker('network', 'disconnect', network, `${network}-node-2`);
   await machine.wherry('up');
   await expectWorking();
 });
 
-test('up mends a running cluster whose containers were all stopped and pruned', async () => {
+test('up repairs a running cluster whose containers were all stopped and pruned', async () => {
   await docker('stop', '-t', '0', ...(await containers('status=running')));
   await docker('system', 'prune', '--force', '--all', '--volumes');
   expect((await machine.attempt(['status'], 60_000)).code).toBe(2);

@@ -33,7 +33,7 @@ test("its network and its Services avoid the host's routes", async () => {
   expect(await machine.wherry('get', 'service/kubernetes', '-o', 'jsonpath={.spec.clusterIP}')).toBe('10.112.0.1');
 });
 
-test.each(['restart -t 0', 'pause', 'rm -f'])('status fails after docker %s, and up mends it', async (line) => {
+test.each(['restart -t 0', 'pause', 'rm -f'])('status fails after docker %s, and up repairs it', async (line) => {
   await docker(...line.split(' '), container);
   expect((await machine.attempt(['status'], 60_000)).code).not.toBe(0);
   await machine.wherry('up');

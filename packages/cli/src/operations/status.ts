@@ -65,7 +65,7 @@ export async function showDaemons(context: Context, name: string, output: 'json'
   }
   const lost = new Set(known.filter(hasLostNode).map(({ record }) => record.spec.node));
   for (const node of lost) {
-    say(`\nThe container of ${node} was stopped or restarted: ${hintFor(layout, 'up')} mends the node`);
+    say(`\nThe container of ${node} was stopped or restarted: ${hintFor(layout, 'up')} repairs the node`);
   }
   const exited = restartRows(daemons, context.clock.now());
   if (exited.length > 0) out(`\n${fitTable(restartColumns, exited, columns)}`);
