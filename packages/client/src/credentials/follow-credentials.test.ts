@@ -80,6 +80,7 @@ it('reads a token again after 50 s, and keeps the last one while its file is emp
   rmSync(join(folder, 'token'));
   await clock.advance(1_000);
   expect(tokenOf(credentials)).toBe('second');
+  expect(tokenOf(credentials), 'without a further warning').toBe('second');
   expect(warnings).toEqual([
     `Unable to rotate token: read empty token from file "${folder}/token"`,
     expect.stringContaining(`Unable to rotate token: failed to read token file "${folder}/token"`),
@@ -122,6 +123,29 @@ it('leaves the inline token once the file has one', async () => {
   write('token', 'of-the-file');
   await clock.advance(1_000);
   expect(tokenOf(credentials)).toBe('of-the-file');
+});
+
+it.each([
+  ['an inline token', { token: 'inline' }, { token: 'inline' }],
+  ['a key without a certificate, which is not even read', { 'client-key': 'missing.pem' }, {}],
+  ['a certificate without a key', { 'client-certificate-data': btoa(first.cert) }, {}],
+])('a daemon with only %s', (_, user, credentials) => {
+  expect(daemon().follow(user)).toEqual(credentials);
+});
+
+it('follows a pair once, however many kubeconfigs name it', () => {
+  const { follow, write } = daemon();
+  write('pair.pem', `${first.cert}\n${first.key}`);
+  expect(follow(PAIR).certificateSource).toBe(follow(PAIR).certificateSource);
+});
+
+it('keeps its connections while the certificate stays the same', async () => {
+  const { clock, follow, write } = daemon();
+  write('pair.pem', `${first.cert}\n${first.key}`);
+  const { seen, openCount } = await connect(follow(PAIR));
+  await seen();
+  await clock.advance(600_000);
+  expect(openCount()).toBe(1);
 });
 
 it('presents a new certificate when it connects again', async () => {

@@ -25,6 +25,7 @@ class LeaseServer {
       if (method === 'GET' && !path.includes('resourceVersion=0')) this.consistentReads++;
       if (method === 'GET') return this.lease === undefined ? refusal(404, 'NotFound') : json(this.lease);
       const sent = JSON.parse(String(body)) as Lease;
+      if (method === 'POST' && this.lease !== undefined) return refusal(409, 'AlreadyExists');
       if (method === 'PUT' && sent.metadata?.resourceVersion !== this.lease?.metadata?.resourceVersion) {
         return refusal(409, 'Conflict');
       }
@@ -33,7 +34,7 @@ class LeaseServer {
     });
   }
 }
-const refusal = (code: number, reason: 'NotFound' | 'Conflict') =>
+const refusal = (code: number, reason: 'NotFound' | 'Conflict' | 'AlreadyExists') =>
   json(new StatusError({ status: 'Failure', code, reason, message: reason }).status, code);
 
 const named = (resourceVersion: string) => ({ namespace: 'kube-system', name: 'kube-scheduler', resourceVersion });
@@ -42,6 +43,7 @@ describe('LeaderElector', () => {
   let clock: VirtualClock;
   let server: LeaseServer;
   let log: string[];
+  let latest: LeaderElector;
   const scopes: Scope[] = [];
 
   beforeEach(() => {
@@ -64,6 +66,7 @@ describe('LeaderElector', () => {
       identity,
       ...options,
     });
+    latest = elector;
     const note = (what: string) => log.push(`${identity} ${what} at ${Math.round(clock.monotonicMs() / 1000)}`);
     elector.run(
       scope,
@@ -96,6 +99,143 @@ describe('LeaderElector', () => {
     expect(warnings).toEqual([]);
     await clock.advance(20_000);
     await closed;
+  });
+
+  it('does not warn when another candidate creates the lease first', async () => {
+    const warnings: string[] = [];
+    server.onRequest = (method) => {
+      if (method === 'POST') server.lease = { metadata: named('0'), spec: { holderIdentity: 'quicker' } };
+    };
+    candidate('a', { ...silentLogger, warn: (_, message) => warnings.push(message) });
+    await clock.advance(1_000);
+    expect([log, warnings]).toEqual([[], []]);
+  });
+
+  it.each([
+    ['GET', undefined, 'error retrieving resource lock kube-system/kube-scheduler'],
+    ['POST', undefined, 'error initially creating leader election record'],
+    ['PUT', { metadata: named('0'), spec: {} }, 'Failed to update lock'],
+  ])("warns in client-go's words when a %s fails", async (failing, lease, message) => {
+    const warnings: string[] = [];
+    server.lease = lease;
+    server.onRequest = (method) => {
+      server.down = method === failing;
+    };
+    candidate('a', { ...silentLogger, warn: (_, text) => warnings.push(text) });
+    await clock.advance(1_000);
+    expect([log, warnings]).toEqual([[], [message]]);
+  });
+
+  it('records an event when it becomes the leader', async () => {
+    const events: string[] = [];
+    const event = (lease, ...texts) => events.push([lease.kind, lease.metadata.name, ...texts].join(' '));
+    candidate('a', silentLogger, { events: { event } });
+    await clock.advance(10_000);
+    expect(events).toEqual(['Lease kube-scheduler Normal LeaderElection a became leader']);
+  });
+
+  it.each([
+    ['loses the lease', true, ['a lost at 12']],
+    ['stops', false, []],
+  ])('is no longer the leader when it %s, and logs only a loss', async (_, isLost, later) => {
+    const messages: string[] = [];
+    const scope = candidate('a', { ...silentLogger, info: (_, message) => messages.push(message) });
+    await clock.advance(1_000);
+    expect(latest.isLeader).toBe(true);
+    server.down = isLost;
+    await (isLost ? clock.advance(60_000) : scope.close());
+    expect([latest.isLeader, latest.problem, log.slice(1)]).toEqual([false, undefined, later]);
+    const loss = 'failed to renew lease kube-system/kube-scheduler: context deadline exceeded';
+    expect(messages.includes(loss)).toBe(isLost);
+  });
+
+  it('is unhealthy when it still leads 20 s after the end of its lease', async () => {
+    candidate('a', silentLogger, { renewDeadlineMs: 60_000 });
+    await clock.advance(3_000);
+    server.down = true;
+    await clock.advance(33_999);
+    expect(latest.problem).toBeUndefined();
+    await clock.advance(1);
+    expect(latest.problem).toBe('failed election to renew leadership on lease kube-scheduler');
+  });
+
+  describe('logs its waits:', () => {
+    /** Each as its reason, its length and its end, in seconds. Attempts are exactly 2 s apart. */
+    function waitsOf(identity: string, options = {}): string[] {
+      const waits: string[] = [];
+      const info = ({ wait }) => {
+        if (wait === undefined) return;
+        const endMs = clock.monotonicMs() + wait.leftMs;
+        waits.push(`${wait.isCancelled ? 'cancelled: ' : ''}${wait.reason}, ${wait.ms / 1000} until ${endMs / 1000}`);
+      };
+      candidate(identity, { ...silentLogger, info }, { random: { ...seededRandom(1), next: () => 0 }, ...options });
+      return waits;
+    }
+    const renewBy = (holderIdentity: string) => {
+      const renewTime = String(clock.now());
+      server.lease = { metadata: named(renewTime), spec: { holderIdentity, renewTime } };
+    };
+
+    it('a standby tells what lay between the last renewal and its own leadership', async () => {
+      renewBy('dying');
+      const waits = waitsOf('b');
+      await clock.advance(1_000);
+      renewBy('dying');
+      await clock.advance(6_900);
+      expect(waits, 'while a leader that is well could be just as late').toEqual([]);
+      await clock.advance(20_000);
+      expect(waits).toEqual([
+        "the leader's Lease was not renewed, 15 until 17",
+        "until the standby read the leader's last renewal, 2 until 2",
+        "the leader's Lease was not renewed, 15 until 17",
+        'until the next attempt to take the Lease, 2 until 18',
+      ]);
+    });
+
+    it.each([
+      ['renews', 'slow', []],
+      ['releases', '', ['until the next attempt to take the Lease, 2 until 8']],
+    ])('a standby cancels its countdown when a late leader %s the lease', async (_, holder, later) => {
+      renewBy('slow');
+      const waits = waitsOf('b');
+      await clock.advance(7_000);
+      renewBy(holder);
+      await clock.advance(2_000);
+      const runsOut = "the leader's Lease was not renewed, 15 until 15";
+      expect(waits).toEqual([runsOut, `cancelled: ${runsOut}`, ...later]);
+    });
+
+    it('a standby tells of a request without an answer, and of the pause after it', async () => {
+      renewBy('other');
+      await clock.advance(1_000);
+      server.silent = true;
+      const waits = waitsOf('b');
+      await clock.advance(13_000);
+      server.silent = false;
+      await clock.advance(3_000);
+      expect(waits).toEqual([
+        'a request for the Lease had no answer, 5 until 6',
+        'until the next attempt to take the Lease, 2 until 8',
+        'a request for the Lease had no answer, 5 until 13',
+        'until the next attempt to take the Lease, 2 until 15',
+      ]);
+    });
+
+    it.each([
+      ['with', {}],
+      ['without', { mitigations: new Set() }],
+    ])('a leader %s step-down-at-once counts down only while a renewal is overdue', async (_, options) => {
+      const waits = waitsOf('a', options);
+      await clock.advance(9_000);
+      expect(waits).toEqual([]);
+      server.down = true;
+      await clock.advance(4_000);
+      server.down = false;
+      await clock.advance(30_000);
+      const inVain = 'the leader tried in vain to renew its Lease, 10 until 20';
+      expect(waits).toEqual(['until the next renewal of the Lease, 2 until 10', inVain, `cancelled: ${inVain}`]);
+      expect(log).toEqual(['a leads at 0']);
+    });
   });
 
   it('leads at once when there is no leader, and renews', async () => {
