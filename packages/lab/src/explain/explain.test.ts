@@ -1,65 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { waitsOf } from '../record/waits.ts';
-import { explainRun } from './explain-run.ts';
+import { becomes, explained, fault, MANAGER, partsOf, plan, request, step, wait } from '../testing/run-records.ts';
 import { partLines, partsByReason } from './part-lines.ts';
-
-const MANAGER = 'controller-manager-1';
-const STORES = ['store-1', 'store-2', 'store-3'];
-const lanes = [...STORES, 'apiserver-1', MANAGER, 'scheduler-1', 'kubelet-n', 'kubelet-other', 'hollow-nodes'];
-
-const plan = (atMs, controller, key, read, wrote, objects = ['pods/default/a']) => ({
-  atMs,
-  lane: MANAGER,
-  kind: 'plan',
-  text: `${controller} ${key}: why`,
-  controller,
-  key,
-  read,
-  wrote,
-  objects,
-});
-/** The record of a wait, logged at its start. */
-const wait = (kind, reason, fromMs, toMs, { lane = MANAGER, ...more } = {}) => ({
-  atMs: fromMs,
-  lane,
-  kind: 'other',
-  text: 'wait',
-  wait: { kind, reason, setting: `--${reason}`, ms: toMs - fromMs, leftMs: toMs - fromMs, ...more },
-});
-const request = (atMs, user, path, more = {}) => ({
-  atMs,
-  lane: 'apiserver-1',
-  kind: 'request',
-  text: `${user} (client): update ${path}`,
-  request: { user, verb: 'update', path, receivedMs: atMs, ...more },
-  ...(more.isRefused ? {} : { objects: [path.split('/').slice(0, 3).join('/')] }),
-});
-const becomes = (atMs, lane, what) => ({ atMs, lane, kind: 'leader', text: `is ${what}`, becomes: what });
-const fault = (kind, members, fromMs, toMs, more = {}) => ({
-  what: `${kind} it`,
-  kind,
-  members,
-  fromMs,
-  toMs,
-  ...more,
-});
-const step = (fields, startedMs, endedMs) => ({ step: fields, result: { what: fields.kind, startedMs, endedMs } });
-
-/** Explains the time from 0 to the last of the events. */
-function explained(events, { outages = [], steps = [], changes = {}, isOfficial = false } = {}) {
-  const last = { ...events.at(-1), text: `${events.at(-1).text} (measured)` };
-  const until = step({ kind: 'until', as: 'to', condition: { event: 'measured', logged: true } }, 0, last.atMs + 100);
-  return explainRun({
-    result: { events: [...events.slice(0, -1), last], outages, lanes, expectations: [{}], writes: { failedMs: [] } },
-    steps: [...steps, { ...until, result: { ...until.result, momentMs: last.atMs } }],
-    periods: [{ fromMs: 0, toMs: last.atMs, step: 'to' }],
-    changesOf: (resource) => changes[resource] ?? [],
-    clientWaits: [],
-    isOfficial,
-  });
-}
-const partsOf = (...given) =>
-  explained(...given).expectations[0].parts.map(({ ms, reason }) => (reason === undefined ? [ms] : [ms, reason]));
 
 const taint = plan(10_000, 'nodes', 'n', [], ['5'], ['nodes/n']);
 const evict = plan(40_000, 'evictions', 'default/a', ['5'], ['6']);
@@ -289,9 +231,170 @@ describe('a silence', () => {
   });
 });
 
+describe('a period', () => {
+  const ofNode = { controller: 'nodes', key: 'n' };
+  const period = wait('period', 'period', 2_000, 10_000, ofNode);
+  const written = (atMs, object, revision) => ({ ...request(atMs, 'admin', object), wrote: [revision] });
+  const checked = (...read) => plan(10_000, 'nodes', 'n', read, ['9'], ['nodes/n']);
+
+  test.each([
+    ['the write that its check has found', [written(6_000, 'pods/default/a', '1')], 4_000],
+    [
+      'the first of two writes to one object',
+      [written(4_000, 'pods/default/a', '1'), written(6_000, 'pods/default/a', '2')],
+      6_000,
+    ],
+    ['the last of two objects', [written(4_000, 'pods/default/a', '1'), written(6_000, 'pods/default/b', '2')], 4_000],
+    ['its start, if the check before has seen the write', [written(2_000, 'pods/default/a', '1')], 8_000],
+    [
+      'the first write that the check before has not seen',
+      [written(2_000, 'pods/default/a', '1'), written(6_000, 'pods/default/a', '2')],
+      4_000,
+    ],
+    ['its start, if a timer ran out before it', [wait('delay', 'earlier', 0, 1_000, ofNode)], 8_000],
+    ['its start, whatever other period ends within it', [wait('period', 'other', 0, 6_000)], 8_000],
+    ['its start, if its daemon began to lead before it', [becomes(1_000, MANAGER, 'leader')], 8_000],
+    ['its start, if its daemon began to lead after it', [becomes(11_000, MANAGER, 'leader')], 8_000],
+  ])('counts from %s', (_, events, ms) => {
+    expect(partsOf([period, ...events, checked('1', '2')]).at(-1)).toEqual([ms, 'period']);
+  });
+});
+
+describe('a queue', () => {
+  test.each([
+    ['that lasts until the work', 10_000, 40_000, {}, [[10_000], [30_000, 'queue']]],
+    ['that lasts beyond the work', 10_000, 90_000, {}, [[10_000], [30_000, 'queue']]],
+    ['that has ended long before', 10_000, 30_000, {}, [[40_000]]],
+    ['that begins with the work', 40_000, 90_000, {}, [[40_000]]],
+    ['of another controller', 10_000, 40_000, { controller: 'jobs' }, [[40_000]]],
+  ])('%s', (_, fromMs, toMs, more, parts) => {
+    expect(partsOf([taint, wait('queue', 'queue', fromMs, toMs, more), evict])).toEqual(parts);
+  });
+});
+
+describe('what gives a daemon the API back', () => {
+  const backOff = wait('retry', 'back-off', 3_000, 10_000, { awaits: 'api' });
+  const ofServer = (more) => wait('delay', 'server', 0, 6_000, { lane: 'apiserver-1', ...more });
+
+  test.each([
+    ['the start of the API server', [becomes(6_000, 'apiserver-1', 'serving')], 4_000],
+    ['no start before the back-off', [becomes(2_000, 'apiserver-1', 'serving')], 7_000],
+    ['no start after it', [becomes(12_000, 'apiserver-1', 'serving')], 7_000],
+    ['a wait of the whole API server', [ofServer()], 4_000],
+    ['no wait for one key', [ofServer({ key: 'default/a' })], 7_000],
+    ['no wait of one watch', [ofServer({ watches: 'pods' })], 7_000],
+    ['its own retransmission', [wait('timeout', 'retransmission', 0, 6_000, { awaits: 'network' })], 4_000],
+  ])('is %s', (_, events, ms) => {
+    expect(partsOf([backOff, ...events, taint]).at(-1)).toEqual([ms, 'back-off']);
+  });
+
+  test('is the end of a fault of the daemon itself, also if another of its kind could work', () => {
+    const circumstances = { outages: [fault('down', [MANAGER], 0, 6_000)], otherLanes: ['controller-manager-2'] };
+    expect(partsOf([backOff, taint], circumstances)[0]).toEqual([6_000, 'the fault lasted']);
+  });
+
+  test('is a member whose fault does not leave the others a quorum only while that lasts', () => {
+    const outages = [fault('kill', ['store-1'], 0, 6_000), fault('kill', ['store-2'], 7_000, 99_000)];
+    expect(partsOf([backOff, taint], { outages })).toEqual([[3_000], [7_000, 'back-off']]);
+  });
+});
+
+test.each([
+  ['before the back-off', 2_000],
+  ['after it', 12_000],
+])('a write to the awaited object %s has not ended it', (_, atMs) => {
+  const backOff = wait('retry', 'back-off', 3_000, 10_000, { awaits: ['configmaps/default/a'] });
+  expect(partsOf([backOff, request(atMs, 'admin', 'configmaps/default/a'), taint])).toEqual([
+    [3_000],
+    [7_000, 'back-off'],
+  ]);
+});
+
+test.each([
+  ['deletecollection', 4_000],
+  ['create', 7_000],
+])('a request to %s the collection of an awaited object leaves %i ms of the back-off', (verb, ms) => {
+  const backOff = wait('retry', 'back-off', 3_000, 10_000, { awaits: ['pods/default/b'] });
+  expect(partsOf([backOff, request(6_000, 'admin', 'pods/default', { verb }), taint]).at(-1)).toEqual([ms, 'back-off']);
+});
+
+describe('a request without a plan answers', () => {
+  const KUBELET = 'system:node:n';
+  const bound = [wait('delay', 'before the binding', 0, 10_000), plan(10_000, 'binding', 'default/a', [], [])];
+  const reported = request(10_100, KUBELET, 'pods/default/a/status');
+
+  test.each([
+    ['the last write of another to its object', []],
+    ['no write of its own', [request(10_050, KUBELET, 'pods/default/a/status')]],
+    ['no later write', [request(10_300, 'admin', 'pods/default/a')]],
+  ])('%s', (_, others) => {
+    const { expectations, timers } = explained([...bound, ...others, reported]);
+    expect(expectations[0].parts.map(({ ms }) => ms)).toEqual([10_000, 100]);
+    expect(timers).toMatchObject([{ reason: 'before the binding' }]);
+  });
+
+  test('the plan of its own kubelet for that pod, and none of another controller', () => {
+    const ofKubelet = (atMs, controller) => ({ ...plan(atMs, controller, 'default/a', [], []), lane: 'kubelet-n' });
+    const started = wait('delay', 'start', 0, 10_000, { lane: 'kubelet-n', controller: 'kubelet' });
+    const events = [started, ofKubelet(10_000, 'kubelet'), ofKubelet(10_050, 'proxy'), reported];
+    expect(partsOf(events)[0]).toEqual([10_000, 'start']);
+  });
+});
+
+describe('the timers of a run', () => {
+  const countdown = { controller: 'nodes', key: 'h', countdown: { beside: 'node', outcome: 'NotReady' } };
+
+  test('are the waits that have decided, the elections and the countdowns, each once', () => {
+    const { timers } = explained([
+      wait('delay', 'toleration', 10_000, 40_000, { ...ofEviction, countdown: countdown.countdown }),
+      wait('silence', 'election-timeout', 1_000, 2_000, { lane: 'store-1' }),
+      wait('retry', 'election-timeout', 1_000, 2_000, { lane: 'store-2' }),
+      wait('silence', 'grace', 0, 5_000, countdown),
+      wait('silence', 'without a countdown', 0, 5_000),
+      evict,
+    ]);
+    expect(timers.map(({ setting, subject, hasDecided }) => [setting, subject, hasDecided])).toEqual([
+      ['--toleration', 'default/a', true],
+      ['--election-timeout', undefined, undefined],
+      ['--grace', 'h', undefined],
+    ]);
+  });
+
+  test.each([
+    ['is killed', { outages: [fault('kill', [MANAGER], 8_000, 9_000)] }, 8_000],
+    ['exits', { exits: [{ daemon: MANAGER, atMs: 7_000 }] }, 7_000],
+    ['is only paused', { outages: [fault('pause', [MANAGER], 8_000, 9_000)] }, undefined],
+    ['was killed before', { outages: [fault('kill', [MANAGER], 1_000, 2_000)] }, undefined],
+    ['outlives another', { exits: [{ daemon: 'scheduler-1', atMs: 7_000 }] }, undefined],
+  ])('have the time of their cancellation if their daemon %s', (_, circumstances, cancelledMs) => {
+    const { timers } = explained([wait('silence', 'grace', 5_000, 20_000, countdown), evict], circumstances);
+    expect(timers.map((timer) => timer.cancelledMs)).toEqual([cancelledMs]);
+  });
+});
+
+describe('the parts of a time', () => {
+  test('keep two waits of one setting apart', () => {
+    const waits = [wait('delay', 'first', 0, 4_000, ofEviction), wait('delay', 'second', 4_000, 40_000, ofEviction)];
+    const events = waits.map((each) => ({ ...each, wait: { ...each.wait, setting: 'the same' } }));
+    expect(partsOf([...events, evict]).map(([, reason]) => reason)).toEqual(['first', 'second']);
+  });
+
+  test('count a very short first one with the next', () => {
+    expect(partsOf([wait('delay', 'toleration', 50, 40_000, ofEviction), evict])).toEqual([[40_000, 'toleration']]);
+  });
+
+  test('add up to the whole, although each is rounded', () => {
+    const ends = [0, 1_000.4, 2_000.8, 40_000];
+    const waits = ends.slice(1).map((toMs, index) => wait('delay', `wait ${index}`, ends[index], toMs, ofEviction));
+    expect(partsOf([...waits, evict]).map(([ms]) => ms)).toEqual([1_000, 1_000, 38_000]);
+  });
+});
+
 test.each([
   [30_000, 'the fault delayed it'],
   [15_000, 'the fault delayed it'],
+  [5_000, 'the fault delayed it'],
+  [30_000 / 7, undefined],
   [20_000, undefined],
   [3_000, undefined],
 ])('a gap of 30 s under a delay of %i ms is: %s', (delayMs, reason) => {
@@ -366,6 +469,73 @@ describe('on the official programs', () => {
     );
   });
 
+  test.each([
+    [
+      'only since the node was first tainted',
+      'taint-eviction-controller',
+      true,
+      [30_000, 'the pod tolerated the taint'],
+    ],
+    ['nothing on a node without a taint', 'taint-eviction-controller', false, [40_000]],
+    ['nothing if another controller deletes it', 'pod-garbage-collector', true, [40_000]],
+  ])('a pod has tolerated %s', (_, controller, isTainted, last) => {
+    const node = (name, isEvicting = isTainted) => ({
+      metadata: { name },
+      spec: { taints: isEvicting ? [{ effect: 'NoExecute' }] : [] },
+    });
+    const pods = [{ atMs: 0, after: { metadata: { namespace: 'default', name: 'a' }, spec: { nodeName: 'n' } } }];
+    const nodes = [
+      { atMs: 10_000, before: node('n', false), after: node('n') },
+      { atMs: 20_000, before: node('n'), after: node('n') },
+      { atMs: 30_000, before: node('other', false), after: node('other', true) },
+    ];
+    const events = [
+      line(40_000, 'Deleting pod: default/a', [`controller: ${controller}`]),
+      ofController(40_000, 'pods/default/a'),
+    ];
+    expect(partsOf(events, { changes: { pods, nodes }, isOfficial: true }).at(-1)).toEqual(last);
+  });
+
+  describe('a member that campaigns has heard no leader', () => {
+    const ofStore = (fromMs) => fault('pause', ['store-2'], fromMs, 99_000);
+    const changed = (atMs, lane, kind = 'leader') => ({ ...line(atMs, 'follower in term 2', [], lane), kind });
+
+    test.each([
+      ['since the last fault of the store', [], [ofStore(2_000), ofStore(8_500), ofStore(11_000)], [8_500]],
+      ['since no fault of another daemon', [], [ofStore(8_500), fault('kill', [MANAGER], 9_000, 99_000)], [8_500]],
+      ['for an unknown time without a fault', [], [], []],
+      ['for an unknown time if it has found one since', [changed(9_000, 'store-1')], [ofStore(8_500)], []],
+      ['since the fault, if it had found one before', [changed(1_000, 'store-1')], [ofStore(8_500)], [8_500]],
+      [
+        'since the fault, whatever else is logged',
+        [changed(9_000, 'store-3'), changed(9_000, 'store-1', 'other')],
+        [ofStore(8_500)],
+        [8_500],
+      ],
+    ])('%s', (_, before, outages, startsMs) => {
+      const campaign = { ...line(10_000, 'preCandidate in term 2', [], 'store-1'), kind: 'leader' };
+      const { timers } = explained([...before, campaign], { outages, isOfficial: true });
+      expect(timers.map(({ fromMs }) => fromMs)).toEqual(startsMs);
+    });
+  });
+
+  test.each([
+    ['that was released', '', 'kube-scheduler', 'became leader'],
+    ['of another daemon', 'a', 'kube-controller-manager', 'became leader'],
+    ['beside another line of the log', 'a', 'kube-scheduler', 'at work'],
+  ])('a Lease %s proves nothing', (_, holder, name, text) => {
+    const lease = (holderIdentity) => ({
+      metadata: { namespace: 'kube-system', name },
+      spec: { holderIdentity, leaseDurationSeconds: 15 },
+    });
+    const leases = [
+      { atMs: 1_000, before: lease('a'), after: lease(holder) },
+      { atMs: 18_000, before: lease(holder), after: lease('b') },
+    ];
+    const events = [line(18_000, text, [], 'scheduler-1')];
+    expect(partsOf(events, { changes: { leases }, isOfficial: true })).toEqual([[18_000]]);
+  });
+
   test('requests in quick succession are not called work, since they may have been throttled', () => {
     const events = Array.from({ length: 20 }, (_, index) => ofController(200 * (index + 1), `pods/default/${index}`));
     expect(partsOf(events, { isOfficial: true })).toEqual([[4_000]]);
@@ -384,6 +554,7 @@ describe('on the official programs', () => {
       spec: { holderIdentity, leaseDurationSeconds: 15 },
     });
     const leases = [
+      { atMs: -9_000, before: lease('earlier'), after: lease('a') },
       { atMs: -1_000, before: lease('a'), after: lease('a') },
       { atMs: 18_000, before: lease('a'), after: lease('b') },
     ];
@@ -398,6 +569,16 @@ test('partLines adds up many parts, and moves a setting that has no room to the 
   const parts = Array.from({ length: 6 }, () => turn).flat();
   expect(partLines(parts)).toEqual(['      36s  timed out, 6 times  timeout', '       3s  unexplained, 6 times']);
   expect(partLines(turn, 25)).toEqual(['       6s  timed out', '             timeout', '    500ms  unexplained']);
+});
+
+test('partLines shows up to ten parts in their order', () => {
+  const parts = Array.from({ length: 10 }, (_, index) => ({
+    ms: 1_000,
+    reason: index % 2 ? 'odd' : 'even',
+    object: 'a',
+  }));
+  expect(partLines(parts)).toHaveLength(10);
+  expect(partLines(parts)[0]).toBe('       1s  even  a');
 });
 
 test('a sum of parts keeps an object that all of them have, and a line shows it from a second on', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseLogEvent } from '../record/log-event.ts';
-import { withCauses } from './writers.ts';
+import { causalChain, withCauses } from './writers.ts';
 
 const plan = (time: string, controller: string, read: string, wrote: string) =>
   parseLogEvent(
@@ -34,6 +34,25 @@ test('the cause of a decision is the newest write that it read, regardless of cl
     'deployment default/web: two replicas are missing',
   ]);
   expect(told.map(({ cause }) => cause)).toEqual([1, undefined]);
+});
+
+test('the write of another that has woken a controller is its cause, before all that it has read', () => {
+  const event = (atMs, actor, more) => ({ atMs, text: `${actor}: why`, ...more });
+  const told = withCauses([
+    event(1, 'job', { wrote: ['1'] }),
+    event(2, 'user', { wrote: ['2'] }),
+    event(3, 'kubelet', { wrote: ['3'] }),
+    event(4, 'job', { wokenBy: ['1', '2'], read: ['3'] }),
+  ]);
+  expect(told[3].cause).toBe(1);
+});
+
+test.each([
+  ['the first cause', [undefined, 0, 0, 1], [3, 1, 0]],
+  ['an event that it has passed', [1, 0, 0, 1], [3, 1, 0]],
+])('a chain of causes ends at %s', (_, causes, chain) => {
+  const events = causes.map((cause, atMs) => ({ atMs, cause }));
+  expect(causalChain(events, events[3]).map(({ atMs }) => atMs)).toEqual(chain);
 });
 
 test('log lines become events of the right kind, and other lines are skipped', () => {

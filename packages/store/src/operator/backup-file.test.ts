@@ -4,7 +4,9 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { Backup } from '../etcd/bolt/backup.ts';
+import { revisionKey, uint64 } from '../etcd/bolt/etcd-layout.ts';
 import { hashKv } from '../etcd/bolt/kv-hash.ts';
+import { BoltWriter } from '../etcd/bolt/writer.ts';
 import { Mvcc } from '../mvcc/mvcc.ts';
 import { isRefusal } from '../mvcc/refusal.ts';
 import { deleteRange, grantLease, put } from '../mvcc/txn.ts';
@@ -110,6 +112,79 @@ describe('a backup', () => {
       }),
       { numRuns: 100 },
     );
+  });
+});
+
+/** A machine with one file. `seen` counts what is read of it, and whether it is open. */
+function machineWith(bytes: Buffer) {
+  const seen = { readBytes: 0, isOpen: true };
+  const file = {
+    async read(position, length) {
+      const read = bytes.subarray(position, position + length);
+      seen.readBytes += read.length;
+      return read;
+    },
+    size: async () => bytes.length,
+    async close() {
+      seen.isOpen = false;
+    },
+  };
+  return { seen, openFile: async () => file };
+}
+
+describe('a backup of etcd', () => {
+  const at = (main: number) => revisionKey({ main, sub: 0, tombstone: false });
+
+  /** @param buckets in the order of their names, as are their items */
+  function open(buckets: Record<string, [string | Buffer, Buffer][]>) {
+    const writer = new BoltWriter(
+      Object.entries(buckets).map(([name, given]) => {
+        const items = given.map(([key, value]) => [Buffer.from(key), value]);
+        return { name, items: () => items, sizes: () => items.map(([key, value]) => [key.length, value.length]) };
+      }),
+    );
+    Array.from(writer.measure());
+    const bytes = Buffer.concat(Array.from(writer.write(), (chunk) => Buffer.from(chunk)));
+    return BackupFile.open(machineWith(bytes), 'db', true);
+  }
+
+  it('is refused if it is the database of another program', async () => {
+    await expect((await open({ other: [] })).restore(0)).rejects.toThrow('it has no bucket "key": it is not etcd\'s');
+  });
+
+  it("has the revision to which etcdutl's --bump-revision has raised it", async () => {
+    const meta = [
+      ['finishedCompactRev', at(5)],
+      ['scheduledCompactRev', at(1_000)],
+    ];
+    const backup = await open({ key: [[at(1_000), Buffer.alloc(0)]], meta });
+    expect(await backup.restore(0)).toMatchObject({ revision: 1_000, compactRevision: 1_000 });
+  });
+
+  it.each([0, 1])('tells its last applied index, and whether authentication is on: %i', async (flag) => {
+    const meta = [
+      ['confState', Buffer.from('{}')],
+      ['consistent_index', uint64(7)],
+    ];
+    const backup = await open({ auth: [['authEnabled', Buffer.of(flag)]], meta });
+    expect(await backup.serverState()).toEqual({ consistentIndex: 7, isAuthEnabled: flag === 1, alarms: [] });
+  });
+});
+
+describe('the file of a backup', () => {
+  it('is read only once for a restore, and is closed afterwards', async () => {
+    const bytes = readFileSync(await saved(sample()));
+    const machine = machineWith(bytes);
+    const backup = await BackupFile.open(machine, 'db', true);
+    await backup.restore(0);
+    await backup[Symbol.asyncDispose]();
+    expect(machine.seen).toEqual({ readBytes: bytes.length, isOpen: false });
+  });
+
+  it('is closed when it is refused', async () => {
+    const machine = machineWith(Buffer.alloc(100));
+    await expect(BackupFile.open(machine, 'db', false)).rejects.toThrow('Cannot trust db');
+    expect(machine.seen.isOpen).toBe(false);
   });
 });
 

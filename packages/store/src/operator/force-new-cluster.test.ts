@@ -1,6 +1,7 @@
 import { seededRandom, silentLogger } from '@wherry/daemon';
 import { stallFreeClock } from '@wherry/daemon/testing';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { ClusterState } from '../replica/cluster-state.ts';
 import { replicaDefaults } from '../replica/options.ts';
 import { noPeers } from '../replica/peers.ts';
 import { recoverMember } from '../replica/recovery.ts';
@@ -36,4 +37,25 @@ test('a forced start drops a member that never started, and keeps every write wh
     expect(await put(replica)).toMatchObject({ revision });
     expect(replica.cluster.isRemoved(2)).toBe(true);
   }
+});
+
+test('a forced start follows the log with a new term, so that no former member has a later entry', async () => {
+  const disk = new SimulatedDisk({ random: () => 0 });
+  const replica = await start(disk);
+  await put(replica);
+  await replica.close();
+  const before = await recoverMember(disk, expect.unreachable, silentLogger);
+  const last = before.persisted.entries.at(-1);
+  const close = vi.spyOn(before.wal, 'close');
+  await forceNewCluster(disk, before, silentLogger);
+  expect(close).toHaveBeenCalledOnce();
+  const { persisted } = await recoverMember(disk, expect.unreachable, silentLogger);
+  expect(persisted.snapshot).toMatchObject({ index: last.index + 1, term: last.term + 1 });
+});
+
+test('a forced start is refused for a member that the data does not list', async () => {
+  const disk = new SimulatedDisk({ random: () => 0 });
+  const cluster = new ClusterState('', [{ id: 2, name: 'other', peerUrls: [], clientUrls: [] }]);
+  const removed = await recoverMember(disk, () => ({ identity: { clusterId: 7, memberId: 1 }, cluster }), silentLogger);
+  await expect(forceNewCluster(disk, removed, silentLogger)).rejects.toThrow('member 1 was removed');
 });
