@@ -11,6 +11,8 @@ const anonymous = { name: 'system:anonymous', groups: ['system:unauthenticated']
 const lines = [
   line({ user: 'bob', namespace: 'dev', resource: 'pods', readonly: true }),
   line({ user: '*', nonResourcePath: '/open/*' }),
+  line({ user: 'bob', nonResourcePath: '/exact' }),
+  line({ nonResourcePath: '/nobody' }),
 ];
 const abac = abacAuthorizer(read(lines.join('\n')));
 
@@ -19,9 +21,26 @@ test.each([
   [forResource(bob, 'delete', { namespace: 'dev', resource: 'pods' }), 'noOpinion'],
   [forResource(bob, 'list', { resource: 'pods' }), 'noOpinion'],
   [forPath(bob, 'get', '/open/a'), 'allow'],
+  [forPath(bob, 'get', '/exact'), 'allow'],
+  [forPath(bob, 'get', '/nobody'), 'noOpinion'],
   [forPath(anonymous, 'get', '/open/a'), 'noOpinion'],
 ])('decides request %#', (attributes, kind) => {
   expect(abac.authorize(attributes).kind).toBe(kind);
+});
+
+// Upstream: pkg/apis/abac/v0/conversion.go.
+test.each([
+  [{}, { group: 'system:authenticated', resource: '*', namespace: '*', nonResourcePath: '*' }],
+  [
+    { user: 'bob', resource: 'pods' },
+    { user: 'bob', resource: 'pods', namespace: '*', nonResourcePath: '' },
+  ],
+  [
+    { group: 'dev', namespace: 'dev' },
+    { group: 'dev', resource: '*', namespace: 'dev', nonResourcePath: '' },
+  ],
+])('in the unversioned rule %j a missing field matches everything', (rule, policy) => {
+  expect(readAbacPolicies(JSON.stringify(rule), 'abac.jsonl', () => {})).toEqual([{ apiGroup: '*', ...policy }]);
 });
 
 test("lists a user's rules in a namespace", () => {

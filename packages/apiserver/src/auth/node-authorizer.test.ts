@@ -1,5 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { startTestServer, type TestServer } from '../testing/test-server.ts';
+import { forResource } from './authorizer.ts';
+import { NodeAuthorizer } from './node-authorizer.ts';
 
 let api: TestServer;
 
@@ -110,8 +112,74 @@ describe('a kubelet may', () => {
       'can only list/watch/deletecollection resourceslices with nodeName field selector',
     ],
     ['watch', ':services', '', 'yes'],
+    ['delete', ':services', '', 'no'],
+    ['create', ':nodes', '', 'yes'],
+    ['patch', ':nodes n1', '', 'yes'],
+    ['update', ':nodes/status n1', '', 'yes'],
+    ['get', ':nodes/proxy n1', '', 'no'],
+    ['get', ':secrets/other used', '', 'cannot read subresource'],
+    ['get', ':secrets kube-system/other', '', unrelated('n1')],
+    ['create', 'coordination.k8s.io:leases kube-node-lease/', '', 'yes'],
+    [
+      'get',
+      'coordination.k8s.io:leases kube-node-lease/n2',
+      '',
+      'can only access node lease with the same name as the requesting node',
+    ],
+    ['get', 'storage.k8s.io:csinodes n1', '', 'yes'],
+    ['get', 'storage.k8s.io:csinodes/status n1', '', 'cannot authorize CSINode subresources'],
+    ['watch', 'storage.k8s.io:csinodes n1', '', 'can only get, create, update, patch, or delete a CSINode'],
+    ['get', 'resource.k8s.io:resourceslices/status slice', '', 'cannot authorize ResourceSlice subresources'],
     ['create', 'events.k8s.io:events', '', 'yes'],
   ])('%s %s %s: %s', async (verb, target, selector, answer) => {
     expect(await ask('n1', verb, target, selector)).toBe(answer);
+  });
+});
+
+describe('the pods of a node', () => {
+  function setUp() {
+    const roleDelay = { isWaiting: false };
+    let onPod = (_event) => {};
+    const onChange = (_resource, handler) => {
+      onPod = handler;
+    };
+    const authorizer = new NodeAuthorizer({ onChange }, roleDelay);
+    const on = (node) => node && { attributes: { fields: { 'spec.nodeName': node } } };
+    const kubelet = { name: 'system:node:n1', groups: ['system:nodes'] };
+    return {
+      authorizer,
+      roleDelay,
+      kubelet,
+      move: (name, from, to) => onPod({ entry: { namespace: 'default', name }, previous: on(from), current: on(to) }),
+      get: (name, user = kubelet) =>
+        authorizer.authorize(forResource(user, 'get', { resource: 'pods', namespace: 'default', name })),
+    };
+  }
+
+  it('are its own until they are deleted, and not before the server has read them', () => {
+    const { roleDelay, move, get } = setUp();
+    move('a', undefined, 'n1');
+    move('b', undefined, 'n1');
+    move('a', 'n1', undefined);
+    expect([get('a').kind, get('b').kind]).toEqual(['noOpinion', 'allow']);
+    roleDelay.isWaiting = true;
+    expect(get('b').kind).toBe('noOpinion');
+  });
+
+  it.each([
+    [{ name: 'system:node:n1', groups: [] }, ''],
+    [{ name: 'system:node:', groups: ['system:nodes'] }, 'unknown node for user "system:node:"'],
+  ])('are not those of %j', (user, reason) => {
+    const { move, get } = setUp();
+    move('a', undefined, 'n1');
+    expect(get('a', user)).toEqual({ kind: 'noOpinion', reason });
+  });
+
+  it("make a kubelet's list of rules incomplete", () => {
+    const { authorizer, kubelet } = setUp();
+    expect([kubelet, { name: 'ann', groups: [] }].map((user) => authorizer.rulesFor(user).incomplete)).toEqual([
+      true,
+      false,
+    ]);
   });
 });

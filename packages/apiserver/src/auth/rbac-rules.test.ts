@@ -2,7 +2,7 @@ import type { PolicyRule } from '@wherry/api';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { AuthorizationAttributes } from './authorizer.ts';
-import { ruleAllows, uncovered } from './rbac-rules.ts';
+import { describeRules, permissionCount, ruleAllows, uncovered } from './rbac-rules.ts';
 
 const pods: PolicyRule = { verbs: ['get', 'list'], apiGroups: [''], resources: ['pods', '*/scale'] };
 
@@ -27,6 +27,7 @@ describe('ruleAllows', () => {
   it.each<[string, PolicyRule, Partial<AuthorizationAttributes>, boolean]>([
     ['a granted verb', pods, {}, true],
     ['another verb', pods, { verb: 'delete' }, false],
+    ['a rule without resources', { verbs: ['get'], apiGroups: [''] }, { subresource: 'log' }, false],
     ['another group', pods, { group: 'apps' }, false],
     ['a subresource of a granted resource', pods, { subresource: 'log' }, false],
     ['a subresource granted for all resources', pods, { resource: 'x', subresource: 'scale' }, true],
@@ -114,4 +115,21 @@ describe('the escalation check', () => {
   it('accepts the rules that the author has', () => {
     fc.assert(fc.property(fc.array(anyRule), (rules) => uncovered(rules, rules).length === 0));
   });
+});
+
+it('counts the single permissions of rules, and those without a verb once', () => {
+  expect(permissionCount([pods])).toBe(4);
+  expect(permissionCount([{ ...pods, resourceNames: ['a', 'b', 'c'], verbs: [] }])).toBe(6);
+});
+
+it('describes the verbs of one resource in one line, and each path in its own', () => {
+  const parts = ['get', 'list'].flatMap((verb) => [
+    { verbs: [verb], apiGroups: [''], resources: ['pods'] },
+    { verbs: [verb], nonResourceURLs: ['/a'] },
+  ]);
+  expect(describeRules(parts).split('\n')).toEqual([
+    '{APIGroups:[""], Resources:["pods"], Verbs:["get" "list"]}',
+    '{NonResourceURLs:["/a"], Verbs:["get"]}',
+    '{NonResourceURLs:["/a"], Verbs:["list"]}',
+  ]);
 });

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { forPath } from './authorizer.ts';
 import { RbacAuthorizer } from './rbac.ts';
 
 it('resolves aggregated ClusterRoles that select each other', () => {
@@ -23,7 +24,7 @@ it("lists the rules of a user's roles, and names each role that does not exist",
     roleRef: { kind: 'ClusterRole', name },
     subjects: [{ kind: 'User', name: 'ann' }],
   });
-  const role = { metadata: { name: 'reader' }, rules: [{ verbs: ['get'] }] };
+  const role = { metadata: { name: 'reader' }, rules: [{ verbs: ['get'], nonResourceURLs: ['*'] }] };
   const authorizer = new RbacAuthorizer({
     onChange: () => undefined,
     all: ({ resource }) => (resource === 'clusterrolebindings' ? [binding('gone'), binding('reader')] : []),
@@ -32,4 +33,7 @@ it("lists the rules of a user's roles, and names each role that does not exist",
   const found = authorizer.rulesFor({ name: 'ann', groups: [] }, '');
   expect(found.rules).toEqual(role.rules);
   expect(JSON.stringify(found)).toMatch(/gone\\" not found/);
+  const ask = (verb) => authorizer.authorize(forPath({ name: 'ann', groups: [] }, verb, '/metrics')).reason;
+  expect(ask('post')).toBe('RBAC: clusterrole.rbac.authorization.k8s.io "gone" not found');
+  expect(ask('get')).toBe('RBAC: allowed by ClusterRoleBinding "reader" of ClusterRole "reader" to User "ann"');
 });

@@ -52,6 +52,23 @@ describe('work and its waits', () => {
     expect(partsOf(events)).toEqual([[7_000, 'lease'], [3_000]]);
   });
 
+  test('follows the first work of a daemon back to its start, also in the same millisecond', () => {
+    expect(partsOf([becomes(0, MANAGER, 'restarting'), becomes(10_000, MANAGER, 'serving'), taint])).toEqual([
+      [10_000, 'the daemon started'],
+    ]);
+  });
+
+  test('takes no write that came after the work that has read it', () => {
+    const late = plan(40_100, 'nodes', 'n', [], ['7'], ['nodes/n']);
+    const read = plan(40_000, 'evictions', 'default/a', ['5', '7'], ['6']);
+    const woken = { ...read, wokenBy: ['5'] };
+    expect(partsOf([taint, toleration, late, woken])).toEqual([[10_000], [30_000, 'toleration']]);
+  });
+
+  test('takes the back-off of any watch for work that has read nothing', () => {
+    expect(partsOf([wait('retry', 'watch', 0, 10_000, { watches: 'pods' }), taint])).toEqual([[10_000, 'watch']]);
+  });
+
   test('enters a period where the timer ran out that its check found', () => {
     const ofNode = { controller: 'nodes', key: 'n' };
     const waits = [wait('silence', 'grace', -2_000, 8_000, ofNode), wait('period', 'period', 5_000, 10_000, ofNode)];
@@ -115,6 +132,12 @@ describe('a back-off, and a fault that ends within it', () => {
       'those of another',
       'api',
       fault('cut-off', ['apiserver-1'], 0, 6_000, { clients: 'user/system:node:n' }),
+      notBlamed,
+    ],
+    [
+      'the link of another, while it awaits the network',
+      'network',
+      fault('cut', [], 0, 6_000, sides(['scheduler-1'], ['apiserver-1'])),
       notBlamed,
     ],
     ['a clock', 'api', fault('clock', ['apiserver-1'], 0, 6_000), notBlamed],
@@ -197,6 +220,11 @@ describe('a silence', () => {
       3_000,
     ],
     ['its start, if its sender has failed before', [ofNode(-1_000), fault('pause', ['store-1'], 2_000, 3_000)], 0],
+    [
+      'the fault of the API, if that of its sender is over',
+      [fault('pause', ['kubelet-n'], -9_000, 0), fault('pause', ['store-1'], 2_000, 9_000)],
+      2_000,
+    ],
     ['its start, if only another node fails', [fault('kill-node', ['kubelet-other'], 4_000, 99_000)], 0],
   ])('counts from %s', (_, outages, fromMs) => {
     expect(beginsAt(...outages)).toBe(fromMs);
@@ -251,12 +279,14 @@ describe('a period', () => {
       [written(2_000, 'pods/default/a', '1'), written(6_000, 'pods/default/a', '2')],
       4_000,
     ],
+    ['its end, if the write came just then', [written(10_000, 'pods/default/a', '1')], undefined],
     ['its start, if a timer ran out before it', [wait('delay', 'earlier', 0, 1_000, ofNode)], 8_000],
     ['its start, whatever other period ends within it', [wait('period', 'other', 0, 6_000)], 8_000],
     ['its start, if its daemon began to lead before it', [becomes(1_000, MANAGER, 'leader')], 8_000],
     ['its start, if its daemon began to lead after it', [becomes(11_000, MANAGER, 'leader')], 8_000],
   ])('counts from %s', (_, events, ms) => {
-    expect(partsOf([period, ...events, checked('1', '2')]).at(-1)).toEqual([ms, 'period']);
+    const parts = partsOf([period, ...events, checked('1', '2')]);
+    expect(parts.find(([, reason]) => reason === 'period')?.[0]).toBe(ms);
   });
 });
 
@@ -348,7 +378,7 @@ describe('the timers of a run', () => {
     const { timers } = explained([
       wait('delay', 'toleration', 10_000, 40_000, { ...ofEviction, countdown: countdown.countdown }),
       wait('silence', 'election-timeout', 1_000, 2_000, { lane: 'store-1' }),
-      wait('retry', 'election-timeout', 1_000, 2_000, { lane: 'store-2' }),
+      wait('retry', 'election-timeout', 1_000, 2_000, { lane: 'store-2', key: 'no election' }),
       wait('silence', 'grace', 0, 5_000, countdown),
       wait('silence', 'without a countdown', 0, 5_000),
       evict,
@@ -532,8 +562,22 @@ describe('on the official programs', () => {
       { atMs: 1_000, before: lease('a'), after: lease(holder) },
       { atMs: 18_000, before: lease(holder), after: lease('b') },
     ];
-    const events = [line(18_000, text, [], 'scheduler-1')];
+    const events = [line(18_000, text, [], 'scheduler-1'), line(18_000, 'goes on', [], 'scheduler-1')];
     expect(partsOf(events, { changes: { leases }, isOfficial: true })).toEqual([[18_000]]);
+  });
+
+  test.each([
+    ['a request answers a write of the same millisecond', 10_000, ofController, true],
+    ['and one of half a second before', 10_500, ofController, true],
+    ['but no earlier one', 10_501, ofController, false],
+    ['and a line of the log answers none', 10_100, (atMs) => line(atMs, 'at work', [], 'scheduler-1'), false],
+  ])('%s', (_, atMs, event, isLinked) => {
+    const events = [
+      wait('delay', 'before', 0, 10_000, { lane: 'kubelet-n' }),
+      request(10_000, 'system:node:n', 'nodes/n'),
+    ];
+    const [first] = partsOf([...events, event(atMs, 'pods/default/a')], { isOfficial: true });
+    expect(first[1] === 'before').toBe(isLinked);
   });
 
   test('requests in quick succession are not called work, since they may have been throttled', () => {
@@ -568,6 +612,7 @@ test('partLines adds up many parts, and moves a setting that has no room to the 
   const turn = [{ ms: 6_000, reason: 'timed out', setting: 'timeout' }, { ms: 500 }];
   const parts = Array.from({ length: 6 }, () => turn).flat();
   expect(partLines(parts)).toEqual(['      36s  timed out, 6 times  timeout', '       3s  unexplained, 6 times']);
+  expect(partLines(turn, 10).at(-1)).toBe('    500ms  unexplained');
   expect(partLines(turn, 25)).toEqual(['       6s  timed out', '             timeout', '    500ms  unexplained']);
 });
 

@@ -117,7 +117,7 @@ describe('a condition leads to the daemon that has made it true:', () => {
     [
       'the last plan, for a command that shows Events',
       { run: 'get events' },
-      [write(SCHEDULER, 'nodes/n'), request(10_000, 'system:node:n', 'nodes/n')],
+      [write(SCHEDULER, 'nodes/n'), request(10_000, 'system:node:n', 'nodes/other')],
       {},
       SCHEDULER,
     ],
@@ -212,6 +212,21 @@ describe('the time of an earlier step', () => {
     ['one that never held', until(ofScheduler, 0, 10_000, { ignoredProblem: 'no' }), [[10_000, ownReasons.waitInVain]]],
   ])('%s', (_, earlier, parts) => {
     expect(partsUntil(10_000, [earlier, next], scheduled)).toEqual(parts);
+  });
+
+  test('a time to a command ends with that command', () => {
+    expect(partsUntil(10_000, [step({ kind: 'run', command: 'up' }, 0, 10_000)])).toEqual([
+      [10_000, 'the command ran'],
+    ]);
+  });
+
+  test('leads from a request of the experiment to the action that was running', () => {
+    const steps = [
+      step({ kind: 'wait' }, 0, 5_000),
+      step({ kind: 'apply' }, 5_000, 5_000),
+      step({ kind: 'apply' }, 9_000, 9_000),
+    ];
+    expect(partsOf([request(5_000, 'admin', 'configmaps/default/a')], { steps })).toEqual([[5_000, ownReasons.wait]]);
   });
 
   test.each([

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { studyOf, studyRun } from '../testing/studies.ts';
-import { compareStudies, conclusionsOf } from './compare-studies.ts';
+import { compareStudies, conclusionsOf, describeAgreement } from './compare-studies.ts';
 import { outcomeOf } from './study.ts';
 
 const times = (count, run) => Array.from({ length: count }, () => run);
@@ -10,6 +10,9 @@ test.each([
   [[10, 10.2, 10.4], [13, 13.5, 14], 'disagree'],
   [[13, 13.5, 14], [10, 10.2, 10.4], 'disagree'],
   [[0.1, 0.1, 0.1], [0.4, 0.4], 'agree'],
+  [[100, 100, 100], [111, 111, 111], 'agree'],
+  [[1, 1, 1], [1.5, 1.5, 1.5], 'agree'],
+  [[10, 10, 10, 10], [null, null, null, null], 'disagree'],
   [[2, 2.1], [14, 17], 'unclear'],
   [[5, 5, 5, 5, 5], [300, 300, 300, 300, 5], 'disagree'],
   [[null, null, null], [null, null, null], 'agree'],
@@ -53,6 +56,50 @@ test('a value that a search did not try is compared with its neighbours there', 
     { values: { x: '15s' }, what: 'it', seen: ['6/6 at 10s and 20s', '0/2'], agreement: 'disagree' },
   ]);
   expect(compareStudies(check, search).rows[1].seen).toEqual(['0/2', '6/6 at 10s and 20s']);
+});
+
+test('a value between two at which a search never found it is expected to lack it', () => {
+  const tried = ['5s', '10s'].flatMap((x) => times(3, studyRun({ x }, null, { found: false })));
+  const sought = { kind: 'failure' };
+  const search = studyOf(tried, { sought });
+  const check = (more) => studyOf(times(4, studyRun({ x: '8s' }, null, { found: false })), more);
+  expect(compareStudies(search, check({ sought })).rows).toMatchObject([
+    { seen: ['0/6 at 5s and 10s', '0/4'], agreement: 'agree' },
+  ]);
+  expect(compareStudies(search, check()).rows, 'unless the other study did not look for it').toEqual([]);
+});
+
+test.each([
+  [{ kind: 'step', name: 'up' }, [['2/3', '0/3']]],
+  [{ kind: 'failure' }, []],
+])('what two searches found is compared if the second also looks for the step: %j', (sought, seen) => {
+  const runs = (count) =>
+    [0, 1, 2].map((at) => studyRun({ x: 1 }, 5, { found: at < count, verdict: at < count ? 'failed' : 'passed' }));
+  const { rows } = compareStudies(
+    studyOf(runs(2), { sought: { kind: 'step', name: 'up' } }),
+    studyOf(runs(0), { sought }),
+  );
+  expect(rows.map((row) => row.seen)).toEqual([['1/3', '3/3'], ['5s', '5s'], ...seen]);
+});
+
+test('a parameter with one value in both studies does not differ', () => {
+  const study = studyOf([studyRun({ x: 1, y: '60s' }, 5)], { varied: ['x'] });
+  expect(compareStudies(study, studyOf([studyRun({ x: 1, y: '1m' }, 5)], { varied: ['x'] })).differingValues).toEqual([
+    {},
+    {},
+  ]);
+});
+
+test('an unclear row is shown as one with too few runs', () => {
+  expect(['agree', 'unclear'].map(describeAgreement)).toEqual(['agree', 'too few runs']);
+});
+
+test('one value is taken to vary as those of the other study do', () => {
+  const [a, b] = [[10], [10, 11, 12, 13, 14, 15]].map((values) =>
+    studyOf(values.map((time) => studyRun({ x: 1 }, time))),
+  );
+  const [more] = compareStudies(a, b).rows.find(({ what }) => what === 'exit').moreRuns;
+  expect(more).toBeGreaterThan(10);
 });
 
 test('a comparison says that a host was overloaded', () => {

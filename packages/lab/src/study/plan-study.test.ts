@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readExperiment } from '../experiments/read-experiment.ts';
 import { studyRun } from '../testing/studies.ts';
-import { planStudy, rejectRanges, sortRuns } from './plan-study.ts';
+import { nextRound, planStudy, rejectRanges, sortRuns } from './plan-study.ts';
 import { parseSettings, settingText, withCpuMarks } from './settings.ts';
 import { stepTimes } from './step-times.ts';
 
@@ -26,6 +26,10 @@ test.each([
   ['memory=256Mi..2Gi', '256Mi 800Mi 1200Mi 1600Mi 2048Mi'],
   ['share=100m..2', '100m 600m 1000m 1600m 2000m'],
   ['limit=10m..90m', '10m 30m 50m 70m 90m'],
+  ['share=10m..100m', '10m 30m 60m 80m 100m'],
+  ['outage=1h..81h', '1h 20h 40h 60h 81h'],
+  ['outage=1s..2m1s', '1s 30s 1m 1m30s 2m1s'],
+  ['nodes=1..2', '1 2'],
   ['outage=10m..90m', '10m 30m 50m 1h10m 1h30m'],
 ])('a search of %s begins with %s', (flag, values) => {
   const settings = withCpuMarks(parseSettings([flag]), "limits: { cpu: '{{limit}}' }");
@@ -46,6 +50,9 @@ test.each([
   [['a=1..9'], { isSearch: true, seedCount: 401 }, 'This study may need 10025 runs'],
   [['a=1..9'], { isSearch: true, seedCount: 1 }, '--find claims nothing from one seed'],
   [['a=9s..1s'], { isSearch: true }, 'must go from a lower value to a higher one'],
+  [['a=5..5'], { isSearch: true }, 'must go from a lower value to a higher one'],
+  [['a=1'], { isSearch: true }, '--find needs a range'],
+  [['a=1,x'], { isSearch: true }, '--find needs a range'],
   [['a=1..9', 'b=1..9'], { isSearch: true }, '--find searches one range'],
   [['a=1s .. 30s'], { isSearch: true }, 'and got "a=1s .. 30s"'],
   [['\u001b[2J'], {}, '--set is "\\u001b[2J"'],
@@ -53,6 +60,19 @@ test.each([
   [['a=x,y'], { isSearch: true }, '--find needs a range'],
 ])('the settings %j with %j are refused', (flags, more, problem) => {
   expect(() => plan(flags, more)).toThrow(problem);
+});
+
+test.each([
+  [[`a=${numbers(40)}`, `b=${numbers(25)}`], { seedCount: 10 }],
+  [['a=1..9'], { isSearch: true, seedCount: 2 }],
+])('the settings %j with %j are just within the limits', (flags, more) => {
+  expect(plan(flags, more).seeds).toHaveLength(more.seedCount);
+});
+
+test('the next round of a search of CPU halves in thousandths', () => {
+  const settings = withCpuMarks(parseSettings(['limit=10m..90m']), "cpu: '{{limit}}'");
+  const runs = ['10m', '90m'].flatMap((limit) => [1, 2].map(() => studyRun({ limit }, 1, { found: limit === '90m' })));
+  expect(nextRound(plan([], { settings, isSearch: true }), runs)).toEqual([{ limit: '60m' }]);
 });
 
 test('a range needs --find only where the default is an amount', () => {

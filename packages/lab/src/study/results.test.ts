@@ -17,9 +17,33 @@ test.each([
   [{ 1: [5], 2: [20], 3: [8] }, 'changes with x: from 5s with x=1 to 20s with x=2.'],
   [{ a: [5], b: [20] }, 'changes with x: from 5s with x=a to 20s with x=b.'],
   [{ 1: [10], 2: [10.4] }, 'shows no change with x: it is 10.2s (10s-10.4s).'],
+  [{ 1: [100], 2: [111] }, 'shows no change with x: it is 1m46s (1m40s-1m51s).'],
+  [{ 1: [0.1], 2: [0.5] }, 'shows no change with x: it is 300ms (100ms-500ms).'],
+  [{ 1: [1], 2: [1.5] }, 'shows no change with x: it is 1.25s (1s-1.5s).'],
+  [{ 1: [10, 20], 2: [4, 10] }, 'shows no change with x: it is 10s (4s-20s).'],
   [{ 1: [2, 15], 2: [9, 21] }, 'shows no change with x: it is 12s (2s-21s).'],
 ])('the times %j: it %s', (byValue, sentence) => {
   expect(resultsOf(studyOf(curve(byValue), { measurements }))).toEqual([`${subject} ${sentence}`]);
+});
+
+test.each([
+  ['without a varied parameter', studyOf([studyRun({}, 5), studyRun({}, 7)]), '"exit" is 6s (5s-7s) in 2 runs.'],
+  ['whose runs all crashed', studyOf([studyRun({ x: 1 }, null, { verdict: 'crashed' })]), 'No run had a result.'],
+  [
+    'that searches',
+    studyOf(
+      [1, 2].map((seed) => studyRun({ x: 1 }, 5, { seed, found: false })),
+      { sought: { kind: 'fact', name: 'it' } },
+    ),
+    'There is no point in this range at which "it" begins: it was never seen with x=1 (0 of 2 runs).',
+  ],
+])('the result of a study %s', (_, study, result) => {
+  expect(resultsOf(study)).toEqual([result]);
+});
+
+test('runs that waited in vain for different times are known to have waited the shortest', () => {
+  const runs = [90_000, 50_000].map((ms) => studyRun({}, null, { absences: [{ kind: 'not-within', ms }] }));
+  expect(resultsOf(studyOf(runs))).toEqual(['"exit" has no value: not within 50s 2/2.']);
 });
 
 test('each parameter has its own trend', () => {

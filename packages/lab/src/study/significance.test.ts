@@ -20,6 +20,7 @@ test.each([
   [share(3, 4), share(1, 4), 34 / 70],
   [share(5, 5), share(0, 2), 1 / 21],
   [share(4, 4), share(9, 9), 1],
+  [share(2_000, 4_000), share(2_000, 4_000), 1],
 ])("Fisher's test of %j and %j gives %d", (one, other, p) => {
   expect(fisherExact(one, other)).toBeCloseTo(p, 9);
 });
@@ -33,6 +34,18 @@ test.each([
   [share(0, 0), share(9, 9), 'unclear'],
 ])('the shares %j and %j: %s', (one, other, agreement) => {
   expect(compareShares(one, other)).toBe(agreement);
+});
+
+test('one value is too few, however many the other sample has', () => {
+  expect(compareMeans({ size: 1, mean: 1, variance: 0 }, { size: 9, mean: 9, variance: 0 }, 1)).toBe('unclear');
+});
+
+// With equal variances Welch's test has 4 degrees of freedom here, for which t must exceed 2.776.
+test.each([
+  [2.77, 'unclear'],
+  [2.78, 'disagree'],
+])('two samples of three whose means are %d standard errors beyond the margin: %s', (t, agreement) => {
+  expect(compareMeans({ size: 3, mean: 0, variance: 1.5 }, { size: 3, mean: 1 + t, variance: 1.5 }, 1)).toBe(agreement);
 });
 
 describe('of a thousand pairs of samples', () => {

@@ -33,6 +33,12 @@ test('the table counts values that never came, and crashed runs apart from them'
   ]);
 });
 
+test('the table of a search has one column for what it looks for', () => {
+  const runs = [true, false].map((found) => studyRun({ x: 1 }, 5, { found, facts: found ? ['it'] : [] }));
+  const { results } = summaryTable(studyOf(runs, { sought: { kind: 'fact', name: 'it' } }));
+  expect(results.filter(({ heading }) => heading === 'it')).toEqual([{ heading: 'it', cells: ['1/2'] }]);
+});
+
 test('a table that is too wide is split, and each part has the values', () => {
   const headings = fitColumns(summaryTable(study), 50, 3).map((columns) => columns.map(({ heading }) => heading));
   expect(headings).toEqual([
