@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { FaultRegistry, seededRandom, VirtualClock } from '@wherry/daemon';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Disk } from './disk.ts';
 import { faultyDisk } from './faulty-disk.ts';
 import { openRealDisk } from './real-disk.ts';
@@ -60,20 +60,19 @@ test('a full disk rejects new files but not writes to existing ones', async () =
   expect(await disk.freeBytes()).toBe(0);
   await file.writeDurably(Buffer.from('abcd'), 0);
   await file.close();
+  await (await disk.open('log')).close();
 });
 
-test('a slow disk delays its operations', async () => {
-  const file = await disk.open('log');
-  registry.add({ kind: 'disk', effect: 'slow', delayMs: 100 }, 'a test', 60_000);
-  let done = false;
-  const written = file.writeDurably(Buffer.from('abcd'), 0).then(() => {
-    done = true;
-  });
+test('a slow disk delays a sync by the longest of its faults', async () => {
+  const sync = vi.fn();
+  const file = await faultyDisk({ open: async () => ({ sync }) }, registry, clock).open('log');
+  for (const delayMs of [100, 50]) registry.add({ kind: 'disk', effect: 'slow', delayMs }, 'a test', 60_000);
+  const synced = file.sync();
   await clock.advance(99);
-  expect(done).toBe(false);
+  expect(sync).not.toHaveBeenCalled();
   await clock.advance(1);
-  await written;
-  await file.close();
+  await synced;
+  expect(sync).toHaveBeenCalledOnce();
 });
 
 test('a second fault hits although the first one lasts', async () => {

@@ -1,7 +1,7 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, open, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Disk, DiskFile } from './disk.ts';
 import { openRealDisk } from './real-disk.ts';
 
@@ -19,7 +19,7 @@ beforeEach(async () => {
 });
 afterEach(async () => {
   await file.close();
-  await rm(folder, { recursive: true });
+  await rm(folder, { recursive: true, force: true });
 });
 
 /** Each byte is derived from its offset. */
@@ -67,4 +67,37 @@ test('long, short and non-durable writes do not overwrite each other', async () 
     position += length;
   }
   await expectWritten(position, 1 << 20);
+});
+
+test('a read ends with the file, and so does a truncation', async () => {
+  await file.write(pattern(0, 100), 0);
+  await file.truncate(50);
+  expect(await file.read(40, 100)).toEqual(pattern(40, 10));
+});
+
+test('a write that overwrites an earlier one keeps what precedes it in its block', async () => {
+  await file.writeDurably(pattern(0, 5_000), 0);
+  await file.writeDurably(pattern(100, 3_996), 100);
+  await expectWritten(5_000, FILE_BYTES);
+});
+
+/** Counts the syncs of all open files. */
+async function spyOnSyncs() {
+  await using handle = await open(folder, 'r');
+  const spies = ['sync', 'datasync'].map((name) => vi.spyOn(Object.getPrototypeOf(handle), name));
+  onTestFinished(() => vi.restoreAllMocks());
+  return () => spies.map(({ mock }) => mock.calls.length);
+}
+
+test.each([
+  ['and its name', false, [1, 1]],
+  ['also if its directory is gone', true, [0, 1]],
+])('a lazy write is synced at the latest when its file is closed, %s', async (_, isRemoved, syncs) => {
+  const lazy = await disk.open('lazy');
+  const counts = await spyOnSyncs();
+  await lazy.writeLazily(pattern(0, 10), 0);
+  if (isRemoved) await rm(folder, { recursive: true });
+  await lazy.close();
+  expect(counts()).toEqual(syncs);
+  await expect(lazy.size()).rejects.toMatchObject({ code: 'EBADF' });
 });

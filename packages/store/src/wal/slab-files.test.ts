@@ -71,3 +71,31 @@ it('warns of a file that it cannot create, and goes on with the next', async () 
   await write(bytes);
   expect([written, warn, fatal].map(({ mock }) => mock.calls.length)).toEqual([0, 1, 0]);
 });
+
+it('warns once of failures in a row', async () => {
+  await write(bytes);
+  for (const name of ['2', '3', '5']) await mkdir(join(path, name));
+  for (const failures of [2, 1]) {
+    for (let count = 0; count < failures; count++) files.write(bytes, expect.unreachable);
+    await write(bytes);
+  }
+  expect(warn).toHaveBeenCalledTimes(2);
+});
+
+it('writes nothing once it is closed, and a late read does not stop the member', async () => {
+  const file = await write(bytes);
+  const written = vi.fn();
+  files.write(bytes, written);
+  await files.close();
+  expect(() => file.read(0, 1)).toThrow();
+  expect([written, fatal].map(({ mock }) => mock.calls.length)).toEqual([0, 0]);
+});
+
+it('returns no bytes of a read that has failed', async () => {
+  const one = await write(bytes);
+  const other = await write(Buffer.alloc(5_000));
+  one.read(0, 100);
+  await writeFile(join(path, '2'), Buffer.alloc(5_000, 1));
+  expect(() => other.read(0, 100)).toThrow('is corrupt');
+  expect(one.read(0, 100).equals(bytes.subarray(0, 100))).toBe(true);
+});
