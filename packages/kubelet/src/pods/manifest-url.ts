@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { get as httpGet, type IncomingMessage } from 'node:http';
 import { get as httpsGet } from 'node:https';
-import { readYaml } from '@wherry/client';
+import { parseTypedFile } from '@wherry/client';
 import { readAtMost, TlsAgent, TlsClient } from '@wherry/daemon';
 import { isList, isObject, type Json } from '@wherry/formats';
 
@@ -21,7 +21,7 @@ export async function fetchManifests(url: string, signal: AbortSignal): Promise<
   const bytes = await readAtMost(response, MANIFEST_BYTES_MAX, tooLong);
   if (response.statusCode !== 200) throw new Error(`${url}: ${response.statusCode} ${response.statusMessage}`);
   if (bytes.length === 0) return [];
-  const document = (readYaml(bytes).value ?? null) as Json;
+  const document = (parseTypedFile(bytes).value ?? null) as Json;
   if (document === null || !isObject(document) || document['kind'] !== 'PodList') return [document];
   const items = document['items'] ?? [];
   if (!isList(items)) throw new Error(`${url}: the items of the PodList are not a list`);

@@ -52,6 +52,25 @@ async function folderWithPod() {
   return folder;
 }
 
+// Upstream: extractFromDir in pkg/kubelet/config/file.go, and ToJSON, which takes all that begins with "{" for JSON.
+it('StaticPods logs a folder, and a manifest in flow YAML, as upstream', async () => {
+  const path = await folderWithPod();
+  await mkdir(join(path, 'a'));
+  await writeFile(
+    join(path, 'b'),
+    '{ apiVersion: v1, kind: Pod, metadata: { name: b }, spec: { containers: [{ name: c, image: x }] } }',
+  );
+  const errors: string[] = [];
+  const logger = { ...silentLogger, error: (_, message) => errors.push(message) };
+  const pods = new StaticPods({ path, nodeName: 'n', clock: systemClock, logger });
+  await pods.read();
+  expect(pods.list().map(({ metadata }) => metadata.name)).toEqual(['z-n']);
+  expect(errors).toEqual([
+    'Provided manifest path is a directory, not recursing into manifest path',
+    'Could not process manifest file',
+  ]);
+});
+
 it('StaticPods keeps a pod however many other files its folder has', async () => {
   const path = await folderWithPod();
   const pods = new StaticPods({ path, nodeName: 'n', clock: systemClock, logger: silentLogger });

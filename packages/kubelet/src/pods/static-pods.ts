@@ -1,10 +1,11 @@
 // Reads static pods from the manifests in a file or directory, and at a URL. They run with or without an API server.
 // Upstream: pkg/kubelet/config/file.go.
 
+import type { Stats } from 'node:fs';
 import { readdir, stat, watch } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type BoundPod, objectKey } from '@wherry/api';
-import { readYaml } from '@wherry/client';
+import { parseTypedFile } from '@wherry/client';
 import { type Clock, type Logger, pause, readBytes } from '@wherry/daemon';
 import { hasCode, type Json, jsonEqual, messageOf } from '@wherry/formats';
 import { unlessMissing } from '../host/errors.ts';
@@ -187,24 +188,28 @@ export class StaticPods {
   async #podIn(file: string): Promise<BoundPod | undefined> {
     const { nodeName, clock, logger } = this.#options;
     try {
-      // The file may have been removed since the folder was listed.
-      const document = await readManifest(file).catch(unlessMissing);
-      return document === undefined ? undefined : staticPod(document, { file, nodeName, nowMs: clock.now() });
+      const stats = await stat(file);
+      if (stats.isDirectory()) {
+        logger.error({ path: file }, 'Provided manifest path is a directory, not recursing into manifest path');
+        return undefined;
+      }
+      return staticPod(readManifest(file, stats), { file, nodeName, nowMs: clock.now() });
     } catch (error) {
-      logger.error({ err: error, file }, 'Could not process manifest file');
+      // The file may have been removed since the folder was listed.
+      if (!hasCode(error, 'ENOENT')) {
+        logger.error({ err: error, file }, 'Could not process manifest file');
+      }
       return undefined;
     }
   }
 }
 
-async function readManifest(file: string): Promise<Json> {
-  const stats = await stat(file);
-  if (stats.isDirectory()) throw new Error('Provided manifest path is a directory, not recursing into manifest path');
+function readManifest(file: string, stats: Stats): Json {
   if (!stats.isFile()) throw new Error('Manifest path is not a directory or file');
   if (stats.size > MANIFEST_BYTES_MAX) throw new Error(`the read limit of ${MANIFEST_BYTES_MAX} bytes is reached`);
   const bytes = readBytes(file, MANIFEST_BYTES_MAX);
   try {
-    return (readYaml(bytes).value ?? null) as Json;
+    return (parseTypedFile(bytes).value ?? null) as Json;
   } catch (error) {
     throw notAPod(file, messageOf(error));
   }
