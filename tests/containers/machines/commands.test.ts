@@ -126,7 +126,7 @@ test('node shell passes on words, input, both outputs and the exit code', async 
   expect(await cluster.wherry('node shell node-1', { input: 'hostname' })).toBe('node-1\n');
   expect(await cluster.wherry('node shell node-1 -- head -c 1', { input: 'x'.repeat(4 << 20) })).toBe('x');
   expect((await cluster.attempt('node shell node-1 -- nothing')).code).toBe(127);
-  expect((await cluster.attempt('node shell node-9')).stderr).toContain('it has control-plane-1, node-1');
+  expect((await cluster.attempt('node shell node-9')).stderr).toContain('has no node "node-9"; did you mean "node-1"?');
 });
 
 test('a port is published, and moved without restarting a machine', async () => {
