@@ -57,7 +57,7 @@ describe('a restart', () => {
   it('makes the last batch durable, which a killed process may have left only in the page cache', async () => {
     const { disk, simulated, wal } = await written({ entries: [entry(1)] });
     simulated.failingSyncs = 1;
-    await expect(wal.append({ entries: [entry(2), entry(3)] })).rejects.toSatisfy(isDiskBroken);
+    await expect(wal.append({ entries: [entry(2, 9_000), entry(3, 9_000)] })).rejects.toSatisfy(isDiskBroken);
     simulated.kill();
     expect((await recover(disk)).entries).toHaveLength(3);
     simulated.crash();
