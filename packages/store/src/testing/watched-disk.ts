@@ -8,6 +8,7 @@ export interface WatchedDisk {
   openFiles(): readonly string[];
   /** The name of the file of each `sync`. */
   readonly syncs: string[];
+  readonly durableWrites: { readonly position: number; readonly sizeBytes: number }[];
 }
 
 /** A simulated disk on which a crash loses all that was not synced. */
@@ -15,6 +16,7 @@ export function watchedDisk(): WatchedDisk {
   const simulated = new SimulatedDisk({ random: () => 0 });
   const open = new Map<DiskFile, string>();
   const syncs: string[] = [];
+  const durableWrites: WatchedDisk['durableWrites'] = [];
   const disk: Disk = {
     path: simulated.path,
     list: () => simulated.list(),
@@ -28,6 +30,10 @@ export function watchedDisk(): WatchedDisk {
       open.set(file, name);
       return {
         ...file,
+        writeDurably(bytes, position) {
+          durableWrites.push({ position, sizeBytes: bytes.length });
+          return file.writeDurably(bytes, position);
+        },
         sync() {
           syncs.push(name);
           return file.sync();
@@ -41,5 +47,5 @@ export function watchedDisk(): WatchedDisk {
       };
     },
   };
-  return { simulated, disk, syncs, openFiles: () => [...open.values()] };
+  return { simulated, disk, syncs, durableWrites, openFiles: () => [...open.values()] };
 }

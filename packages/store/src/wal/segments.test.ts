@@ -54,14 +54,13 @@ describe('a restart', () => {
     expect(await segmentsOf(disk)).toEqual([1, 2]);
   });
 
-  it('makes the last batch durable, which a killed process may have left only in the page cache', async () => {
-    const { disk, simulated, wal } = await written({ entries: [entry(1)] });
-    simulated.failingSyncs = 1;
-    await expect(wal.append({ entries: [entry(2, 9_000), entry(3, 9_000)] })).rejects.toSatisfy(isDiskBroken);
-    simulated.kill();
-    expect((await recover(disk)).entries).toHaveLength(3);
-    simulated.crash();
-    expect((await recover(disk)).entries).toHaveLength(3);
+  // After a failed fsync Linux takes the pages for clean, so another fsync alone would not write them.
+  it('writes the last batch again, which a killed process may have left only in the page cache', async () => {
+    const { disk, wal, durableWrites } = await written({ entries: [entry(1)] });
+    await wal.append({ entries: [entry(2), entry(3)] });
+    const lastWrite = durableWrites.splice(0).at(-1);
+    await recover(disk);
+    expect(durableWrites).toEqual([lastWrite]);
   });
 
   it.each([
