@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Scope, silentLogger } from '@wherry/daemon';
-import { stallFreeClock } from '@wherry/daemon/testing';
+import { clockWithoutPeriod } from '@wherry/daemon/testing';
 import { controlPlaneCertificates, ensureTree } from '@wherry/pki';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { runApiServiceController } from '../controllers/apiservice-controller.ts';
@@ -82,7 +82,8 @@ beforeAll(async () => {
   };
   api = await startTestServer({ proxyCredentials, frontProxy: { authority: tls.ca, allowedNames: [], ...headers } });
   scope = new Scope('test', silentLogger);
-  scope.run('APIServices', (signal) => runApiServiceController(api.server, stallFreeClock, silentLogger, signal));
+  const clock = clockWithoutPeriod(30_000);
+  scope.run('APIServices', (signal) => runApiServiceController(api.server, clock, silentLogger, signal));
 });
 
 afterAll(async () => {

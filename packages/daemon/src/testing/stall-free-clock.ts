@@ -37,3 +37,16 @@ export const stallFreeClock: Clock = {
   },
   sleep: (ms, signal) => sleepOn(stallFreeClock, ms, signal),
 };
+
+/**
+ * The same, except that a timer of `periodMs` or more never fires. A test that waits for a reaction to an event needs it,
+ * since it would otherwise pass at the next periodic check.
+ */
+export function clockWithoutPeriod(periodMs: number): Clock {
+  const clock: Clock = {
+    ...stallFreeClock,
+    setTimer: (ms, fn) => (ms < periodMs ? stallFreeClock.setTimer(ms, fn) : { cancel() {} }),
+    sleep: (ms, signal) => sleepOn(clock, ms, signal),
+  };
+  return clock;
+}

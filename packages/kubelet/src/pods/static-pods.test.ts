@@ -3,6 +3,7 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { closerOf, listenOn, silentLogger, systemClock, VirtualClock } from '@wherry/daemon';
+import { clockWithoutPeriod } from '@wherry/daemon/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { StaticPods } from './static-pods.ts';
 
@@ -69,6 +70,20 @@ it('StaticPods logs a folder, and a manifest in flow YAML, as upstream', async (
     'Provided manifest path is a directory, not recursing into manifest path',
     'Could not process manifest file',
   ]);
+});
+
+it.runIf(process.platform === 'linux')('StaticPods notices a change before its periodic check', async () => {
+  const path = await folderWithPod();
+  const pods = new StaticPods({ path, nodeName: 'n', clock: clockWithoutPeriod(20_000), logger: silentLogger });
+  const ending = new AbortController();
+  const running = pods.run(ending.signal);
+  onTestFinished(() => {
+    ending.abort();
+    return running;
+  });
+  await pods.synced;
+  await rm(join(path, 'z.yaml'));
+  await expect.poll(() => pods.list()).toEqual([]);
 });
 
 it('StaticPods keeps a pod however many other files its folder has', async () => {

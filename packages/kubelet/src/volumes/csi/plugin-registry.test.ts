@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Server, ServerCredentials } from '@grpc/grpc-js';
 import { Scope, silentLogger, VirtualClock } from '@wherry/daemon';
-import { stallFreeClock } from '@wherry/daemon/testing';
+import { clockWithoutPeriod, stallFreeClock } from '@wherry/daemon/testing';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { until } from '../../testing/test-kubelet.ts';
 import { csiMessages } from './messages.ts';
@@ -156,6 +156,16 @@ it.runIf(process.platform === 'linux')('registers a driver whose socket has a pa
   await startDraDriver(root);
   await until('the driver is registered', () => registerDra.mock.calls.length > 0);
   expect(registerDra.mock.calls[0][1]).toBe(join(root, 'plugins_registry/d.sock'));
+});
+
+it('finds a driver when its folder changes, without a periodic scan', async () => {
+  const watch = vi.fn(() => ({ on() {}, close() {} }));
+  const { root, registerDra } = await startRegistry('d', { watch, clock: clockWithoutPeriod(10_000) });
+  await startDraDriver(root);
+  const [folder, onChange] = watch.mock.lastCall;
+  expect(folder).toBe(join(root, 'plugins_registry'));
+  onChange();
+  await until('the driver is registered', () => registerDra.mock.calls.length > 0);
 });
 
 it('finds drivers by its periodic scan when no inotify instance is left', async () => {
