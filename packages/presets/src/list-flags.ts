@@ -37,6 +37,10 @@ export function listSeparator(option: string, name: string): string | undefined 
   if (option === 'kubelet-arg' && name === 'authorization-mode') {
     return undefined;
   }
+  // One process serves all hollow nodes, with a certificate for each group of them.
+  if (option === 'hollow-nodes-arg' && ['tls-cert-file', 'tls-private-key-file'].includes(name)) {
+    return ',';
+  }
   if (repeated.includes(name)) {
     return LINE_BREAK;
   }
