@@ -14,3 +14,11 @@ test.each([
   const observed = async () => [{ fact: 'a write hung', atMs: 2000 }];
   expect(await checkCondition(condition, 0, { clock: new VirtualClock(), afterMs, observed })).toBe(answer);
 });
+
+test.each([
+  ['scheduler-1', 'scheduler-1 is running'],
+  ['scheduler', 'there is no daemon "scheduler"; did you mean "scheduler-1"?'],
+])('a condition on the daemon %s says why it does not hold', async (daemon, answer) => {
+  const cluster = { members: async () => [{ name: 'scheduler-1', state: 'running' }] };
+  expect(await checkCondition({ daemon, state: 'gone' }, 0, { cluster, clock: new VirtualClock() })).toBe(answer);
+});

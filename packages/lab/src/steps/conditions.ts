@@ -1,6 +1,7 @@
 import { type ApiObject, type Pod, resources } from '@wherry/api';
 import { type ApiClient, unlessNotFound, withTimeout } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
+import { didYouMean } from '@wherry/formats';
 import { strayContainers } from '../checks/container-runs.ts';
 import { settledResources } from '../checks/settled.ts';
 import type { ApiLoad } from '../clients/api-load.ts';
@@ -84,8 +85,14 @@ async function check(
     return (leaders.length === 1 && isOther === (condition.changed ?? isOther)) || `leaders: ${names(leaders)}`;
   }
   if ('daemon' in condition) {
-    const found = (await cluster.members()).find(({ name }) => name === condition.daemon);
-    return found?.state === condition.state || `${condition.daemon} is ${found?.state ?? 'unknown'}`;
+    const members = await cluster.members();
+    const found = members.find(({ name }) => name === condition.daemon);
+    if (found === undefined) {
+      // A later step, or another branch, may still add it.
+      const known = members.map(({ name }) => name);
+      return `there is no daemon "${condition.daemon}"${didYouMean(condition.daemon, known) ?? ''}`;
+    }
+    return found.state === condition.state || `${condition.daemon} is ${found.state}`;
   }
   if ('node' in condition) return judgeNode(condition, await client.get(resources.nodes, condition.node, { signal }));
   if ('pods' in condition) {

@@ -122,13 +122,13 @@ function outageStatements(run: StoryRecord, outage: Outage, period: Period): rea
     text: `The fault “${what}” ends, having lasted ${roughly(toMs - fromMs)}.`,
   });
   // The end of a fault is recorded once it is undone everywhere, so a member may have rejoined just before.
-  const mend = run.steps.find(
+  const stop = run.steps.find(
     (step) => step.what.startsWith('end "') && step.startedMs <= toMs && toMs <= step.endedMs,
   );
   const event = run.events.findIndex(
     (each) =>
       members.includes(each.lane) &&
-      isWithin({ ...period, fromMs: mend?.startedMs ?? toMs }, each.atMs) &&
+      isWithin({ ...period, fromMs: stop?.startedMs ?? toMs }, each.atMs) &&
       each.text.startsWith('follower in term') &&
       each.details?.includes('leader: 0') === false,
   );
