@@ -393,11 +393,14 @@ describe('LeaderElector', () => {
     expect(server.lease.spec.holderIdentity).toBe('thief');
   });
 
-  it('does not release a lease that it knows to have another holder', async () => {
+  it.each([
+    ['before', 0],
+    ['after', 2_000],
+  ])('does not release a lease that has another holder, %s its next renewal', async (_, laterMs) => {
     const scope = candidate('a', silentLogger, upstream);
     await clock.advance(1_000);
     server.lease = { ...server.lease, spec: { holderIdentity: 'thief' }, metadata: named('x') };
-    await clock.advance(2_000);
+    await clock.advance(laterMs);
     await scope.close();
     expect(server.lease.spec.holderIdentity).toBe('thief');
   });
