@@ -71,6 +71,12 @@ it('does not pass with tests left out, or with a setting that changes the suite'
   });
 });
 
+it("passes with the runner's own variables, under which the parts of one VM write their record", async () => {
+  const { record } = await newCheckout();
+  const environment = { WHERRY_TEST_LEFT_OUT: 'left-out', WHERRY_TEST_DAEMON_LOGS: 'daemons' };
+  expect(await record({}, environment)).toMatchObject({ verdict: 'passed' });
+});
+
 it('merges the runs of two branches, and takes the later one of a suite', async () => {
   const { folder, git, commit } = await newCheckout();
   const add = (suite: string, verdict: string, day: number) =>

@@ -1,4 +1,6 @@
 // Decides what a run proves about a commit, and writes that to the record.
+import { DAEMON_LOGS_FOLDER } from '../../tests/harness/daemon-logs.ts';
+import { LEFT_OUT_FILE } from '../../tests/harness/left-out.ts';
 import { run, succeed } from '../../tests/harness/run.ts';
 import { SEED_VARIABLE } from '../../tests/harness/seed.ts';
 import { addToRecord, RECORD_PATH, type RecordedRun } from './record.ts';
@@ -6,6 +8,9 @@ import { addToRecord, RECORD_PATH, type RecordedRun } from './record.ts';
 /** Settings that take nothing away from a suite. Any other, such as WHERRY_TEST_RUNTIME, changes what it tests. */
 const harmlessVariables = [
   SEED_VARIABLE,
+  // The runner sets these two, also for a suite that writes its own record.
+  DAEMON_LOGS_FOLDER,
+  LEFT_OUT_FILE,
   'WHERRY_TEST_CHROMIUM',
   'WHERRY_TEST_DEBIAN_MIRROR',
   'WHERRY_TEST_DRILL_VARIANTS',
