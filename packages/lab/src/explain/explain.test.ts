@@ -182,6 +182,13 @@ describe('a back-off, and a fault that ends within it', () => {
     expect(partsOf(events, { outages: [fault('pause', [MANAGER], 0, 6_000)] })).toEqual([[4_000], [6_000, 'back-off']]);
   });
 
+  test('a fault that has delayed the awaited write into the back-off has its part', () => {
+    const ready = { ...request(1_000, 'system:node:n', 'pods/default/a/status'), wrote: ['2'] };
+    const budget = plan(6_000, 'disruption', 'default/b', ['2'], ['3'], ['poddisruptionbudgets/default/b']);
+    const events = [backOff(['poddisruptionbudgets/default/b']), ready, budget, taint];
+    expect(partsOf(events, { outages: [fault('pause', [MANAGER], 0, 6_000)] })).toEqual(blamed);
+  });
+
   test('a fault that has hidden a later obstacle has no part', () => {
     const ofKey = { controller: 'nodes', key: 'n' };
     const events = [

@@ -7,12 +7,13 @@ import { applyCommand, encodeCommand } from '../replica/command.ts';
 import { recoverMember } from '../replica/recovery.ts';
 import { SimulatedDisk } from '../simulated/simulated-disk.ts';
 import { recordBorders } from '../testing/record-borders.ts';
+import { watchedDisk } from '../testing/watched-disk.ts';
 import { LOG_END } from '../wal/log-end.ts';
 import { segmentName } from '../wal/recovery.ts';
 import { isSnapshotName, SnapshotWriter } from '../wal/snapshot-file.ts';
 import { countKeys, readMemberData } from './member-data.ts';
 import { inspectMember, recoverAlone } from './recover.ts';
-import { writeState } from './restore.ts';
+import { restoreMember, writeState } from './restore.ts';
 import { salvageMemberData } from './salvage.ts';
 
 const identity = { clusterId: 7, memberId: 1 };
@@ -108,6 +109,13 @@ it('a disk that fails is not taken for damage', async () => {
   const disk = await written({ snapshot: { index: 2, term: 1 } });
   const failing = { ...disk.mount(), open: () => Promise.reject(new Error('EIO')) };
   await expect(salvageMemberData(failing)).rejects.toThrow('EIO');
+});
+
+it('restoring a member, and reading its data, leave no file open', async () => {
+  const { disk, openFiles } = watchedDisk();
+  await restoreMember(new Mvcc(), disk, { identity, cluster: clusterOf(1) });
+  await readMemberData({ openDataDir: async () => disk }, 'data');
+  expect(openFiles()).toEqual([]);
 });
 
 describe('an operator', () => {

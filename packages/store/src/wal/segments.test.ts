@@ -63,16 +63,27 @@ describe('a restart', () => {
     expect(durableWrites).toEqual([lastWrite]);
   });
 
+  it('makes the name of a segment durable, which a killed process has just renamed', async () => {
+    const { disk, simulated, wal } = await written({ entries: [entry(1)] });
+    await wal.close();
+    await simulated.rename(FIRST, 'new.tmp');
+    await simulated.syncDirectory();
+    await simulated.rename('new.tmp', FIRST);
+    await recover(disk);
+    simulated.crash();
+    expect(await segmentsOf(disk)).toEqual([1]);
+  });
+
   it.each([
     ['a record that is cut off', 0],
     ['bytes after the end', 2_000],
   ])('discards %s for good, and leaves no file open', async (_, gapBytes) => {
-    const { disk, simulated, wal, openFiles } = await written({ entries: [entry(1)] });
+    const { disk, simulated, wal, openFiles, syncs } = await written({ entries: [entry(1)] });
     await wal.close();
     const { position } = await recover(disk);
     await (await simulated.open(FIRST)).writeDurably(Buffer.from([0, 0, 0, 50, 1]), position + gapBytes);
     expect((await recover(disk)).torn).toMatchObject({ offset: position });
-    expect(openFiles()).toEqual([]);
+    expect([openFiles(), syncs.at(-1)]).toEqual([[], FIRST]);
     simulated.crash();
     expect((await recover(disk)).torn).toBeUndefined();
   });
