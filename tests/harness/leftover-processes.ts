@@ -24,7 +24,9 @@ export async function endEverythingOf(place: ProcessPlace): Promise<void> {
     const pids = processesOf(place);
     if (pids.length === 0) break;
     if (Date.now() > deadlineMs) throw new Error(`Processes of ${place.name} do not end: ${pids.join(', ')}`);
-    for (const pid of pids) killed(pid);
+    // Otherwise an engine could still record the death of a container that was killed before it.
+    for (const pid of pids) signal(pid, 'SIGSTOP');
+    for (const pid of pids) signal(pid, 'SIGKILL');
     await sleep(50);
   }
   for (const path of sockets) rmSync(path, { force: true });
@@ -59,9 +61,9 @@ function processesOf({ namespace, controlGroup }: ProcessPlace): readonly number
     });
 }
 
-function killed(pid: number): void {
+function signal(pid: number, name: 'SIGSTOP' | 'SIGKILL'): void {
   try {
-    process.kill(pid, 'SIGKILL');
+    process.kill(pid, name);
   } catch (error) {
     if (!hasCode(error, 'ESRCH')) throw error;
   }

@@ -9,8 +9,9 @@ export const PREPARED_FOLDER = '/var/lib/prepared';
 /** Has a named pipe for each container, which runs each line that it reads there. */
 export const PIPES_FOLDER = '/var/lib/pipes';
 
+// A read that begins before the last writer has closed the pipe ends without a line.
 const OBEY = `echo started; [ -p "$PIPE" ] || mkfifo "$PIPE"
-while :; do read -r line <"$PIPE"; eval "$line" >"$PIPE.draft" 2>&1; mv "$PIPE.draft" "$PIPE.out"; done`;
+while :; do read -r line <"$PIPE" || continue; eval "$line" >"$PIPE.draft" 2>&1; mv "$PIPE.draft" "$PIPE.out"; done`;
 
 export const kinds = ['files', 'storage', 'devices', 'too-large', 'done', 'ends', 'orphan'] as const;
 export type Kind = (typeof kinds)[number];
