@@ -1,7 +1,7 @@
 // The Available condition of an APIService, as far as its Service and EndpointSlices determine it.
 // Upstream: k8s.io/kube-aggregator/pkg/controllers/status, AvailableConditionController.
 
-import type { APIService } from '@wherry/api';
+import { type APIService, quote } from '@wherry/api';
 import { DEFAULT_SERVICE_PORT, readyAddresses, type ServiceEndpoints } from '../proxying/service-endpoints.ts';
 
 export interface Availability {
@@ -24,7 +24,7 @@ export function failedCheck(message: string): Availability {
 /** @returns the failure; undefined when the Service looks fine and the discovery check decides */
 export function checkService({ spec }: APIService, { service, slices }: ServiceEndpoints): Availability | undefined {
   const { namespace = '', name = '', port = DEFAULT_SERVICE_PORT } = spec?.service ?? {};
-  const serviceText = `service/${name} in ${JSON.stringify(namespace)}`;
+  const serviceText = `service/${name} in ${quote(namespace)}`;
   const unavailable = (reason: string, message: string): Availability => ({ status: 'False', reason, message });
   if (service === undefined) return unavailable('ServiceNotFound', `${serviceText} is not present`);
   if ((service.spec?.type ?? 'ClusterIP') !== 'ClusterIP') return undefined;
@@ -34,5 +34,5 @@ export function checkService({ spec }: APIService, { service, slices }: ServiceE
   const portName = served.name ?? '';
   if (readyAddresses(slices, portName).length > 0) return undefined;
   const slicesText = `endpointslices for ${serviceText}`;
-  return unavailable('MissingEndpoints', `${slicesText} have no addresses with port name ${JSON.stringify(portName)}`);
+  return unavailable('MissingEndpoints', `${slicesText} have no addresses with port name ${quote(portName)}`);
 }

@@ -1,6 +1,6 @@
 // Upstream: k8s.io/apiserver/pkg/authorization/authorizer/interfaces.go and
 // k8s.io/apiserver/pkg/authorization/union/union.go.
-import type { FieldRequirement, PolicyRule } from '@wherry/api';
+import { type FieldRequirement, type PolicyRule, quote } from '@wherry/api';
 import type { RequestInfo } from '../request/request-info.ts';
 import type { UserInfo } from './user.ts';
 
@@ -104,13 +104,13 @@ export function forbiddenText(attributes: AuthorizationAttributes, reason: strin
   const { user, verb } = attributes;
   const tail = reason === '' ? '' : `: ${reason}`;
   if (!attributes.isResourceRequest) {
-    return `User ${JSON.stringify(user.name)} cannot ${verb} path ${JSON.stringify(attributes.path)}${tail}`;
+    return `User ${quote(user.name)} cannot ${verb} path ${quote(attributes.path)}${tail}`;
   }
   const resource =
     attributes.subresource === '' ? attributes.resource : `${attributes.resource}/${attributes.subresource}`;
   const scope =
-    attributes.namespace === '' ? 'at the cluster scope' : `in the namespace ${JSON.stringify(attributes.namespace)}`;
-  return `User ${JSON.stringify(user.name)} cannot ${verb} resource ${JSON.stringify(resource)} in API group ${JSON.stringify(attributes.group)} ${scope}${tail}`;
+    attributes.namespace === '' ? 'at the cluster scope' : `in the namespace ${quote(attributes.namespace)}`;
+  return `User ${quote(user.name)} cannot ${verb} resource ${quote(resource)} in API group ${quote(attributes.group)} ${scope}${tail}`;
 }
 
 /** The first authorizer with an opinion decides. */

@@ -1,5 +1,5 @@
 // Upstream: plugin/pkg/auth/authenticator/token/bootstrap/bootstrap.go.
-import { resources, type Secret } from '@wherry/api';
+import { quote, resources, type Secret } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { constantTimeEqual, parseRfc3339 } from '@wherry/formats';
 import type { ObjectReader } from '../cache/object-reader.ts';
@@ -65,7 +65,7 @@ function checkToken(tokenSecret: Secret, id: string, secret: string, nowMs: numb
   const extra = list === '' ? [] : list.split(',');
   const invalidGroup = extra.find((group) => !extraGroupPattern.test(group));
   if (invalidGroup !== undefined) {
-    return `bootstrap token ${id} has invalid auth-extra-groups: ${JSON.stringify(invalidGroup)}`;
+    return `bootstrap token ${id} has invalid auth-extra-groups: ${quote(invalidGroup)}`;
   }
   const names = [...new Set([GROUP, ...extra])].toSorted();
   return { name: `${USER_PREFIX}${id}`, uid: '', groups: [...names, groups.authenticated], extra: {} };

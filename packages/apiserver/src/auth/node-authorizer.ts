@@ -4,6 +4,7 @@ import {
   configMapsOf,
   exactFieldValue,
   type Pod,
+  quote,
   type ResourceSlice,
   resourceClaimsOf,
   resources,
@@ -97,7 +98,7 @@ export class NodeAuthorizer implements Authorizer {
       return noOpinion('');
     }
     if (node === '') {
-      return noOpinion(`unknown node for user ${JSON.stringify(attributes.user.name)}`);
+      return noOpinion(`unknown node for user ${quote(attributes.user.name)}`);
     }
     const check = attributes.isResourceRequest ? this.#checks[`${attributes.group}/${attributes.resource}`] : undefined;
     if (check !== undefined) {
@@ -209,7 +210,7 @@ function ownLease({ verb, namespace, name }: AuthorizationAttributes, node: stri
     return noOpinion('can only get, create, update, patch, or delete a node lease');
   }
   if (namespace !== LEASE_NAMESPACE) {
-    return noOpinion(`can only access leases in the ${JSON.stringify(LEASE_NAMESPACE)} system namespace`);
+    return noOpinion(`can only access leases in the ${quote(LEASE_NAMESPACE)} system namespace`);
   }
   return verb === 'create' || name === node
     ? allowed

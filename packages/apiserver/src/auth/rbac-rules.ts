@@ -1,6 +1,6 @@
 // Upstream: pkg/apis/rbac/v1/evaluation_helpers.go and
 // k8s.io/component-helpers/auth/rbac/validation/policy_comparator.go.
-import type { PolicyRule } from '@wherry/api';
+import { type PolicyRule, quote } from '@wherry/api';
 import type { AuthorizationAttributes } from './authorizer.ts';
 
 /** Whether a rule allows a request. */
@@ -121,7 +121,7 @@ export function describeRules(parts: readonly PolicyRule[]): string {
 
 /** Go's %q of a list. */
 export function quotedList(items: readonly string[]): string {
-  return `[${items.map((item) => JSON.stringify(item)).join(' ')}]`;
+  return `[${items.map(quote).join(' ')}]`;
 }
 
 function describeRule({ apiGroups, resources, nonResourceURLs, resourceNames, verbs }: PolicyRule): string {

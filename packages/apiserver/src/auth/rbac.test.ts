@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { forPath } from './authorizer.ts';
+import { forbiddenText, forPath } from './authorizer.ts';
 import { RbacAuthorizer } from './rbac.ts';
 
 it('resolves aggregated ClusterRoles that select each other', () => {
@@ -36,4 +36,9 @@ it("lists the rules of a user's roles, and names each role that does not exist",
   const ask = (verb) => authorizer.authorize(forPath({ name: 'ann', groups: [] }, verb, '/metrics')).reason;
   expect(ask('post')).toBe('RBAC: clusterrole.rbac.authorization.k8s.io "gone" not found');
   expect(ask('get')).toBe('RBAC: allowed by ClusterRoleBinding "reader" of ClusterRole "reader" to User "ann"');
+});
+
+it("quotes a user's name as Go does, so that no character of it is invisible", () => {
+  const attributes = forPath({ name: '\ufeffann\x7f', groups: [] }, 'get', '/');
+  expect(forbiddenText(attributes, '')).toBe('User "\\ufeffann\\x7f" cannot get path "/"');
 });

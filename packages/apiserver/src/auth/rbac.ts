@@ -3,6 +3,7 @@ import {
   type ClusterRole,
   labelSelectorMatches,
   type PolicyRule,
+  quote,
   type RoleBinding,
   type RoleRef,
   resources,
@@ -163,5 +164,5 @@ function grantsOf({ users, groups }: GrantsBySubject, user: UserInfo): readonly 
 
 function missingText(grant: Grant): string {
   const { kind, name } = grant.roleRef;
-  return `${kind.toLowerCase()}.rbac.authorization.k8s.io ${JSON.stringify(name)} not found`;
+  return `${kind.toLowerCase()}.rbac.authorization.k8s.io ${quote(name)} not found`;
 }

@@ -1,3 +1,4 @@
+import { quote } from '@wherry/api';
 import type { FrontProxy } from '@wherry/client';
 import type { Profiles, ZPages } from '@wherry/daemon';
 import {
@@ -333,7 +334,7 @@ function authorizers(login: Login, reader: ObjectReader, rbac: RbacAuthorizer, r
       case 'ABAC':
         return abacAuthorizer(login.abacPolicies ?? []);
       default:
-        throw new Error(`authorization-mode ${JSON.stringify(mode)} is not a valid mode`);
+        throw new Error(`authorization-mode ${quote(mode)} is not a valid mode`);
     }
   };
   return (

@@ -1,3 +1,4 @@
+import { quote } from '@wherry/api';
 import { type Clock, inGoWording } from '@wherry/daemon';
 import { hostWithoutBrackets, messageOf } from '@wherry/formats';
 import { type Outbound, readBodyText } from '../proxying/outbound.ts';
@@ -40,7 +41,7 @@ async function probeHttp(url: string, outbound: Outbound, clock: Clock): ReturnT
   } catch (error) {
     return {
       healthy: false,
-      message: `Get ${JSON.stringify(url)}: ${inGoWording(messageOf(late.signal.reason ?? error))}`,
+      message: `Get ${quote(url)}: ${inGoWording(messageOf(late.signal.reason ?? error))}`,
     };
   } finally {
     timer.cancel();

@@ -1,5 +1,12 @@
 // Upstream: pkg/registry/flowcontrol/rest/storage_flowcontrol.go.
-import { type ApiObject, type FlowSchema, type PriorityLevelConfiguration, resources, type Stored } from '@wherry/api';
+import {
+  type ApiObject,
+  type FlowSchema,
+  type PriorityLevelConfiguration,
+  quote,
+  resources,
+  type Stored,
+} from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import { jsonEqual, rfc3339 } from '@wherry/formats';
 import { AUTO_UPDATE, mandatoryLevels, mandatorySchemas, suggestedLevels, suggestedSchemas } from '@wherry/kinds';
@@ -70,7 +77,7 @@ function maintain({ registry, kinds }: ControllerContext, desired: Configured, i
 async function setDangling(server: ControllerContext, schema: Stored<FlowSchema>, clock: Clock): Promise<void> {
   const level = schema.spec?.priorityLevelConfiguration.name ?? '';
   const exists = server.registry.reader.read(resources.prioritylevelconfigurations, '', level) !== undefined;
-  const refers = `This FlowSchema references the PriorityLevelConfiguration object named ${JSON.stringify(level)}`;
+  const refers = `This FlowSchema references the PriorityLevelConfiguration object named ${quote(level)}`;
   const condition = {
     type: 'Dangling',
     status: exists ? 'False' : 'True',

@@ -1,6 +1,6 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/handlers/responsewriters/errors.go and status.go.
 
-import { internalError, StatusError } from '@wherry/api';
+import { internalError, quote, StatusError } from '@wherry/api';
 import { describeError, messageOf } from '@wherry/formats';
 import { isPretty, negotiate, plainJson, type Representation } from '../codecs/negotiate.ts';
 import { statusResponse, textResponse } from '../codecs/respond.ts';
@@ -21,7 +21,7 @@ export const withErrorResponses: Filter = async ({ logger }, { request, info, qu
     if (error instanceof FilterError) {
       logger.warn(fields, 'Unhandled Error');
       const uri = request.query === '' ? request.path : `${request.path}?${request.query}`;
-      return textResponse(500, `Internal Server Error: ${JSON.stringify(uri)}: ${error.message}\n`);
+      return textResponse(500, `Internal Server Error: ${quote(uri)}: ${error.message}\n`);
     }
     if (!(error instanceof StatusError)) {
       logger.error(fields, 'unhandled error in request');

@@ -1,4 +1,4 @@
-import { reportable } from '@wherry/api';
+import { quote, reportable } from '@wherry/api';
 import { memberCount, pathsOf } from './field-set.ts';
 import { type ManagerIdentity, managerId } from './managers.ts';
 import type { Taken } from './ownership.ts';
@@ -59,7 +59,7 @@ function conflictText(conflicts: readonly Conflict[], count: number): string {
 }
 
 function managerText({ manager, operation, apiVersion, subresource }: ManagerIdentity): string {
-  const name = JSON.stringify(manager);
-  const named = subresource === '' ? name : `${name} with subresource ${JSON.stringify(subresource)}`;
+  const name = quote(manager);
+  const named = subresource === '' ? name : `${name} with subresource ${quote(subresource)}`;
   return operation === 'Update' ? `${named} using ${apiVersion}` : named;
 }

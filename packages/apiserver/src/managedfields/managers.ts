@@ -1,5 +1,5 @@
 // Converts between managers and the entries of metadata.managedFields.
-import type { ManagedFieldsEntry } from '@wherry/api';
+import { type ManagedFieldsEntry, quote } from '@wherry/api';
 import { jsonEqual, messageOf } from '@wherry/formats';
 import { type FieldSet, readFieldSet, union } from './field-set.ts';
 import { FieldsV1, quotedElement } from './fields-v1.ts';
@@ -101,7 +101,7 @@ export function readManagers(entries: readonly ManagedFieldsEntry[]): readonly M
     if (apiVersion === '') return 'apiVersion must not be empty';
     if (fieldsType === '') return `missing fieldsType in managed fields entry ${index}`;
     if (fieldsType !== 'FieldsV1') {
-      return `invalid fieldsType ${JSON.stringify(fieldsType)} in managed fields entry ${index}`;
+      return `invalid fieldsType ${quote(fieldsType)} in managed fields entry ${index}`;
     }
     let fields: FieldSet;
     try {

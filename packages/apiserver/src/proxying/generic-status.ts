@@ -1,4 +1,5 @@
 // Upstream: k8s.io/apimachinery/pkg/api/errors, NewGenericServerResponse.
+import { quote } from '@wherry/api';
 
 /** By status code: the reason, and the message unless the server's own text stands for it. */
 const known: Readonly<Record<number, readonly [reason: string, message?: string]>> = {
@@ -29,6 +30,6 @@ export function genericStatus(code: number, serverText: string): { readonly reas
       message: `the server responded with the status code ${code} but did not return more information`,
     };
   }
-  const message = `an error on the server (${JSON.stringify(serverText)}) has prevented the request from succeeding`;
+  const message = `an error on the server (${quote(serverText)}) has prevented the request from succeeding`;
   return { reason: 'InternalError', message };
 }

@@ -11,6 +11,7 @@ import {
   notSupported,
   parseFieldSelector,
   parseLabelSelector,
+  quote,
   required,
 } from '@wherry/api';
 import { isInt64, jsonInteger } from '@wherry/formats';
@@ -93,7 +94,7 @@ export function parseResourceVersion(text: string, prefix = ''): number | undefi
   const value = Number(text);
   if (!/^\d+$/.test(text) || !Number.isSafeInteger(value)) {
     throw badRequest(
-      `${prefix}resourceVersion: Invalid value: ${JSON.stringify(text)}: strconv.ParseUint: parsing ${JSON.stringify(text)}: invalid syntax`,
+      `${prefix}resourceVersion: Invalid value: ${quote(text)}: strconv.ParseUint: parsing ${quote(text)}: invalid syntax`,
     );
   }
   return value;
@@ -106,7 +107,7 @@ export function parseInt64(query: URLSearchParams, name: string): number | bigin
   }
   const value = /^-?\d+$/.test(text) ? jsonInteger(text) : undefined;
   if (!isInt64(value)) {
-    throw badRequest(`strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`);
+    throw badRequest(`strconv.ParseInt: parsing ${quote(text)}: invalid syntax`);
   }
   return value;
 }

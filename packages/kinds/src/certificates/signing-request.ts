@@ -1,8 +1,9 @@
 // Upstream: pkg/registry/certificates/certificates/strategy.go; pkg/apis/certificates/validation/validation.go.
-import type {
-  CertificateSigningRequest,
-  CertificateSigningRequestCondition,
-  CertificateSigningRequestSpec,
+import {
+  type CertificateSigningRequest,
+  type CertificateSigningRequestCondition,
+  type CertificateSigningRequestSpec,
+  quote,
 } from '@wherry/api';
 import {
   type CheckSignature,
@@ -195,7 +196,7 @@ function validateCertificate(errors: ErrorList, next: string, old: string): void
 function certificateProblem(pem: string): string | undefined {
   const blocks = decodePem(pem);
   for (const { type, hasHeaders, bytes } of blocks) {
-    if (type !== 'CERTIFICATE') return `only CERTIFICATE PEM blocks are allowed, found ${JSON.stringify(type)}`;
+    if (type !== 'CERTIFICATE') return `only CERTIFICATE PEM blocks are allowed, found ${quote(type)}`;
     if (hasHeaders) return 'no PEM block headers are permitted';
     if (bytes.length === 0) return 'found CERTIFICATE PEM block containing 0 certificates';
     try {

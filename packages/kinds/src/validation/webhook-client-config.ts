@@ -1,6 +1,7 @@
 // A webhook's `clientConfig`: a URL, or a Service of the cluster.
 // Upstream: k8s.io/apiserver/pkg/util/webhook/validation.go.
 
+import { quote } from '@wherry/api';
 import { urlProblem } from '@wherry/formats';
 import { type ErrorList, invalid, required } from './errors.ts';
 import { validateRequired } from './fields.ts';
@@ -63,7 +64,7 @@ export function validatePort(errors: ErrorList, port: number | undefined, path: 
 function validateUrl(errors: ErrorList, url: string, path: string): void {
   const problem = urlProblem(url);
   if (problem !== undefined) {
-    errors.push(required(path, `url must be a valid URL: parse ${JSON.stringify(url)}: ${problem}${DESIRED_FORM}`));
+    errors.push(required(path, `url must be a valid URL: parse ${quote(url)}: ${problem}${DESIRED_FORM}`));
     return;
   }
   const [, scheme = '', user, host = '', query = '', fragment = ''] = urlParts.exec(url) ?? [];

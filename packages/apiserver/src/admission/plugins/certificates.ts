@@ -36,7 +36,7 @@ export function certificateApproval(authorizer: Authorizer): AdmissionPlugin {
       // Taken from the old object, so that the same update cannot change the signer.
       const signer = (old as CertificateSigningRequest).spec.signerName;
       if (!isAuthorizedForSigner(attributes, 'approve', signer, authorizer)) {
-        throw deny(attributes, `user not permitted to approve requests with signerName ${JSON.stringify(signer)}`);
+        throw deny(attributes, `user not permitted to approve requests with signerName ${quote(signer)}`);
       }
     },
   });
@@ -59,7 +59,7 @@ export function certificateSigning(authorizer: Authorizer): AdmissionPlugin {
         next.status?.certificate === old.status?.certificate &&
         conditionsSchema.equal(next.status?.conditions ?? [], old.status?.conditions ?? []);
       if (!isUnchanged && !isAuthorizedForSigner(attributes, 'sign', signer, authorizer)) {
-        throw deny(attributes, `user not permitted to sign requests with signerName ${JSON.stringify(signer)}`);
+        throw deny(attributes, `user not permitted to sign requests with signerName ${quote(signer)}`);
       }
     },
   });
@@ -129,7 +129,7 @@ export function clusterTrustBundleAttest(authorizer: Authorizer): AdmissionPlugi
       }
       const isGcUpdate = changesOnlyGcFields(attributes);
       if (signer !== '' && !isGcUpdate && !isAuthorizedForSigner(attributes, 'attest', signer, authorizer)) {
-        throw deny(attributes, `user not permitted to attest for signerName ${JSON.stringify(signer)}`);
+        throw deny(attributes, `user not permitted to attest for signerName ${quote(signer)}`);
       }
     },
   });

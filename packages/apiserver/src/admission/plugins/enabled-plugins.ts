@@ -1,5 +1,6 @@
 // Upstream: pkg/kubeapiserver/options/plugins.go, AllOrderedPlugins.
 
+import { quote } from '@wherry/api';
 import type { Clock, Logger, Metrics, Random } from '@wherry/daemon';
 import { assert, type Gated, isGateOn, messageOf } from '@wherry/formats';
 import type { Authorizer } from '../../auth/authorizer.ts';
@@ -116,8 +117,7 @@ export function admissionPlugins(dependencies: AdmissionDependencies): readonly 
   );
   for (const [flag, names] of Object.entries({ enable, disable })) {
     const unknown = names.find((name) => !known.includes(name));
-    if (unknown !== undefined)
-      throw new Error(`${flag}-admission-plugins plugin ${JSON.stringify(unknown)} is unknown`);
+    if (unknown !== undefined) throw new Error(`${flag}-admission-plugins plugin ${quote(unknown)} is unknown`);
   }
   return all
     .filter(({ name }) => !disable.includes(name))

@@ -1,6 +1,6 @@
 // Upstream: plugin/pkg/admission/noderestriction/admission.go, admitPodCreate.
 
-import { configMapsOf, type Node, notFound, type Pod, secretsOf, type Volume } from '@wherry/api';
+import { configMapsOf, type Node, notFound, type Pod, quote, secretsOf, type Volume } from '@wherry/api';
 import { MIRROR_ANNOTATION } from '../../auth/node-authorizer.ts';
 
 /**
@@ -9,9 +9,9 @@ import { MIRROR_ANNOTATION } from '../../auth/node-authorizer.ts';
  * @throws StatusError NotFound when the Node does not exist yet
  */
 export function checkMirrorPod(pod: Pod, node: string, nodeObject: Node | undefined): string | undefined {
-  const quoted = JSON.stringify(node);
+  const quoted = quote(node);
   if (pod.metadata?.annotations?.[MIRROR_ANNOTATION] === undefined) {
-    return `pod does not have ${JSON.stringify(MIRROR_ANNOTATION)} annotation, node ${quoted} can only create mirror pods`;
+    return `pod does not have ${quote(MIRROR_ANNOTATION)} annotation, node ${quoted} can only create mirror pods`;
   }
   if (pod.spec?.nodeName !== node) {
     return `node ${quoted} can only create pods with spec.nodeName set to itself`;
@@ -24,7 +24,7 @@ export function checkMirrorPod(pod: Pod, node: string, nodeObject: Node | undefi
 }
 
 function ownerProblem(pod: Pod, node: string, nodeObject: Node | undefined): string | undefined {
-  const quoted = JSON.stringify(node);
+  const quoted = quote(node);
   const [owner, ...others] = pod.metadata?.ownerReferences ?? [];
   if (others.length > 0) {
     return `node ${quoted} can only create pods with a single owner reference set to itself`;

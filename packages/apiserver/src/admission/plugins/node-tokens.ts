@@ -1,5 +1,5 @@
 // Upstream: plugin/pkg/admission/noderestriction/admission.go, admitServiceAccount.
-import { claimNameOf, notFound, type Pod, resources, type TokenRequest, type Volume } from '@wherry/api';
+import { claimNameOf, notFound, type Pod, quote, resources, type TokenRequest, type Volume } from '@wherry/api';
 import { type Authorizer, forResource, retryUntilWebhooksAnswer } from '../../auth/authorizer.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { AdmissionAttributes } from '../chain.ts';
@@ -64,13 +64,13 @@ function audienceProblem(
   if ((pod.spec?.volumes ?? []).some((volume) => wantsToken(volume, pod, audience, read))) return undefined;
   if (missing.size > 0) {
     const reasons = [...missing].join(', ');
-    return `error validating audience ${JSON.stringify(audience)}: ${missing.size > 1 ? `[${reasons}]` : reasons}`;
+    return `error validating audience ${quote(audience)}: ${missing.size > 1 ? `[${reasons}]` : reasons}`;
   }
   // Audiences that no volume needs, such as those of image credential providers, must be allowed by RBAC.
   const target = { version: 'v1', resource: audience, namespace, name };
   return authorizer.authorize(forResource(user, 'request-serviceaccounts-token-audience', target)).kind === 'allow'
     ? undefined
-    : `audience ${JSON.stringify(audience)} not found in pod spec volume, ${user.name} is not authorized to request tokens for this audience`;
+    : `audience ${quote(audience)} not found in pod spec volume, ${user.name} is not authorized to request tokens for this audience`;
 }
 
 function wantsToken(volume: Volume, pod: Pod, audience: string, read: Read): boolean {

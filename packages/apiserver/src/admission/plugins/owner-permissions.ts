@@ -1,5 +1,5 @@
 // Upstream: plugin/pkg/admission/gc/gc_admission.go.
-import { forbidden, type OwnerReference, type StatusError } from '@wherry/api';
+import { forbidden, type OwnerReference, quote, type StatusError } from '@wherry/api';
 import { metadataSchema } from '@wherry/kinds';
 import { type Authorizer, type Decision, forResource, retryUntilWebhooksAnswer } from '../../auth/authorizer.ts';
 import type { KindTable } from '../../resources/served-kind.ts';
@@ -56,7 +56,7 @@ function checkFinalize(
   for (const { apiVersion, kind, name } of owners) {
     const served = kinds.ofKind(apiVersion, kind);
     if (served === undefined) {
-      const cause = `no matches for kind ${JSON.stringify(kind)} in version ${JSON.stringify(apiVersion)}`;
+      const cause = `no matches for kind ${quote(kind)} in version ${quote(apiVersion)}`;
       const text = `cannot find RESTMapping for APIVersion ${apiVersion} Kind ${kind}: ${cause}`;
       throw deny(attributes, `cannot set blockOwnerDeletion in this case because ${text}`);
     }

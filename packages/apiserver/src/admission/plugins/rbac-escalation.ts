@@ -1,6 +1,6 @@
 // Upstream: pkg/registry/rbac/escalation_check.go and pkg/registry/rbac/validation/rule.go, ConfirmNoEscalation.
 
-import { type ClusterRole, forbidden, type PolicyRule, type RoleBinding, resources } from '@wherry/api';
+import { type ClusterRole, forbidden, type PolicyRule, quote, type RoleBinding, resources } from '@wherry/api';
 import { type Authorizer, forResource, retryUntilWebhooksAnswer } from '../../auth/authorizer.ts';
 import type { RbacAuthorizer } from '../../auth/rbac.ts';
 import { describeRules, permissionCount, quotedList, uncovered } from '../../auth/rbac-rules.ts';
@@ -89,7 +89,7 @@ function confirmNoEscalation(
   const held = rbac.rulesFor(user, namespace);
   const missing = uncovered(held.rules, rules);
   if (missing.length > 0) {
-    const userText = `user ${JSON.stringify(user.name)} (groups=${quotedList(user.groups)})`;
+    const userText = `user ${quote(user.name)} (groups=${quotedList(user.groups)})`;
     const resolutionErrors = held.error === '' ? '' : `; resolution errors: [${held.error}]`;
     const text = `${userText} is attempting to grant RBAC permissions not currently held:\n${describeRules(missing)}${resolutionErrors}`;
     throw forbidden(storedKind, objectName(attributes), text);

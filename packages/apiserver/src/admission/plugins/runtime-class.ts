@@ -2,6 +2,7 @@
 import {
   forbidden,
   type Pod,
+  quote,
   type RuntimeClass,
   resources,
   type StatusError,
@@ -55,7 +56,7 @@ async function withRuntimeClass(
 
 async function readClass(attributes: AdmissionAttributes, name: string, reader: ObjectReader): Promise<RuntimeClass> {
   const found = await reader.readFresh(resources.runtimeclasses, '', name);
-  if (found === undefined) throw deny(attributes, `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`);
+  if (found === undefined) throw deny(attributes, `pod rejected: RuntimeClass ${quote(name)} not found`);
   return found;
 }
 

@@ -1,6 +1,6 @@
 // The checks of the baseline Pod Security Standard, which prevents known privilege escalations.
 // Upstream: k8s.io/pod-security-admission/policy.
-import type { Container, PodSpec } from '@wherry/api';
+import { type Container, type PodSpec, quote } from '@wherry/api';
 import {
   containerNamesWhere,
   containersText,
@@ -30,7 +30,7 @@ export const appArmor: PodCheck = (spec, metadata) => {
   const { isBadPod, containers, types } = forbiddenProfiles(spec, 'appArmorProfile');
   const annotations = Object.entries(metadata.annotations ?? {})
     .filter(([key, value]) => key.startsWith(APP_ARMOR_PREFIX) && !isAppArmorAnnotation(value))
-    .map(([key, value]) => `${key}=${JSON.stringify(value)}`)
+    .map(([key, value]) => `${key}=${quote(value)}`)
     .sort();
   const setters = [
     settersText(isBadPod, containers),
@@ -174,7 +174,7 @@ export const seccompAnnotations: PodCheck = (spec, { annotations = {} }) => {
   const keys = [SECCOMP_POD, ...everyContainer(spec).map(({ name }) => `${SECCOMP_CONTAINER}${name}`)];
   const bad = keys.flatMap((key) => {
     const value = annotations[key];
-    return value === undefined || isSeccompAnnotation(value) ? [] : [`${key}=${JSON.stringify(value)}`];
+    return value === undefined || isSeccompAnnotation(value) ? [] : [`${key}=${quote(value)}`];
   });
   if (bad.length === 0) return undefined;
   const listed = sortedUnique(bad);

@@ -1,4 +1,4 @@
-import type { Pod } from '@wherry/api';
+import { type Pod, quote } from '@wherry/api';
 import { getOrInsert } from '@wherry/formats';
 import { podViolations, reasonText } from './checks.ts';
 import { type LevelVersion, policyText } from './policy.ts';
@@ -40,7 +40,7 @@ export function existingPodWarnings(
       : []),
     ...(lines.length > 0
       ? [
-          `existing pods in namespace ${JSON.stringify(namespace)} violate the new PodSecurity enforce level "${policyText(enforce)}"`,
+          `existing pods in namespace ${quote(namespace)} violate the new PodSecurity enforce level "${policyText(enforce)}"`,
         ]
       : []),
     ...lines,

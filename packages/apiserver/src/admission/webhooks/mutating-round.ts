@@ -1,5 +1,5 @@
 // Upstream: k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go.
-import { type ApiObject, applyJsonPatch, internalError, jsonKind, PatchError } from '@wherry/api';
+import { type ApiObject, applyJsonPatch, internalError, jsonKind, PatchError, quote } from '@wherry/api';
 import { isList, type Json, jsonEqual, jsonSyntaxProblem, parseJson } from '@wherry/formats';
 import type { Round } from '../chain.ts';
 import { decodeMutated } from '../matching/decode-mutated.ts';
@@ -90,14 +90,14 @@ function patchOf(
   if (patch === '') return undefined;
   const operations = parsePatch(patch, webhook);
   if (operations.length === 0) return undefined;
-  const quotedName = JSON.stringify(webhook);
+  const quotedName = quote(webhook);
   if (object === undefined) {
     throw internalError(
       `admission webhook ${quotedName} attempted to modify the object, which is not supported for this operation`,
     );
   }
   if (patchType !== 'JSONPatch') {
-    throw new CallFailure(webhook, `unsupported patch type ${JSON.stringify(patchType)}`, 400);
+    throw new CallFailure(webhook, `unsupported patch type ${quote(patchType)}`, 400);
   }
   return operations;
 }

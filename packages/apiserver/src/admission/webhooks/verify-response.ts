@@ -1,6 +1,6 @@
 // Checks a webhook's response against the request.
 // Upstream: k8s.io/apiserver/pkg/admission/plugin/webhook/request/admissionreview.go, VerifyAdmissionResponse.
-import { type Status, StatusError } from '@wherry/api';
+import { quote, type Status, StatusError } from '@wherry/api';
 import type { AdmissionReview } from './decode-response.ts';
 import type { ReviewVersion } from './review.ts';
 
@@ -27,7 +27,7 @@ export function verifyResponse(
   if (response === undefined) throw new Error('webhook response was absent');
   if (version === 'v1') {
     if ((response.uid ?? '') !== uid) {
-      throw new Error(`expected response.uid=${JSON.stringify(uid)}, got ${JSON.stringify(response.uid ?? '')}`);
+      throw new Error(`expected response.uid=${quote(uid)}, got ${quote(response.uid ?? '')}`);
     }
     if (apiVersion === '' || kind === '') {
       const got = `${apiVersion || '/'}, Kind=${kind}`;
@@ -73,7 +73,7 @@ export function denial(webhook: string, status: Partial<Status> = {}): Denial {
     apiVersion: 'v1',
     metadata: status.metadata ?? {},
     status: 'Failure',
-    message: `admission webhook ${JSON.stringify(webhook)} denied the request${explanation === '' ? ' without explanation' : `: ${explanation}`}`,
+    message: `admission webhook ${quote(webhook)} denied the request${explanation === '' ? ' without explanation' : `: ${explanation}`}`,
     code: Math.max(code, 400),
   });
 }

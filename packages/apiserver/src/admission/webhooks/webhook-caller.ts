@@ -1,5 +1,5 @@
 // Calls one admission webhook, and applies its failurePolicy.
-import { badRequest, internalError, timeout } from '@wherry/api';
+import { badRequest, internalError, quote, timeout } from '@wherry/api';
 import type { Clock, Logger, Random } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { CredentialsByHost } from '../../webhook-client/credentials.ts';
@@ -26,7 +26,7 @@ export class CallFailure extends Error {
   readonly code: number;
 
   constructor(webhook: string, reason: string, code: number, options?: { readonly cause: unknown }) {
-    super(`failed calling webhook ${JSON.stringify(webhook)}: ${reason}`, options);
+    super(`failed calling webhook ${quote(webhook)}: ${reason}`, options);
     this.code = code;
   }
 }
@@ -156,6 +156,6 @@ function checked<T>(name: string, stage: string, code: number, read: () => T): T
 /** @throws StatusError BadRequest */
 function checkDryRun({ name, sideEffects }: Webhook, { attributes }: AdmissionRequest): void {
   if (attributes.dryRun && sideEffects !== 'None' && sideEffects !== 'NoneOnDryRun') {
-    throw badRequest(`admission webhook ${JSON.stringify(name)} does not support dry run`);
+    throw badRequest(`admission webhook ${quote(name)} does not support dry run`);
   }
 }

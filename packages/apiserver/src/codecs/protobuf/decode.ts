@@ -1,4 +1,5 @@
 // Upstream: k8s.io/apimachinery/pkg/runtime/serializer/protobuf/protobuf.go.
+import { quote } from '@wherry/api';
 import type { Json } from '@wherry/formats';
 import { MalformedBytes, WireReader } from '@wherry/formats';
 import { MAGIC } from './encode.ts';
@@ -28,7 +29,7 @@ export function decodeProtobuf(body: Buffer, fallback: KindName = { apiVersion: 
   const apiVersion = envelope.apiVersion === '' ? fallback.apiVersion : envelope.apiVersion;
   const message = messageOf(apiVersion, kind);
   if (message === undefined) {
-    const text = `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)} in scheme "pkg/api/legacyscheme/scheme.go:30"`;
+    const text = `no kind ${quote(kind)} is registered for version ${quote(apiVersion)} in scheme "pkg/api/legacyscheme/scheme.go:30"`;
     throw new ProtobufError(text, { named: { apiVersion, kind } });
   }
   const into: Record<string, Json> = kind === '' ? {} : { kind, apiVersion };

@@ -90,7 +90,7 @@ function assigned(pod: Stored<Pod>, binding: Binding, { clock, consistency }: Re
     throw bindConflict(`pod ${name} is being deleted, cannot be assigned to a host`);
   }
   if (consistency.isBound(pod)) {
-    throw bindConflict(`pod ${name} is already assigned to node ${JSON.stringify(pod.spec?.nodeName)}`);
+    throw bindConflict(`pod ${name} is already assigned to node ${quote(pod.spec?.nodeName ?? '')}`);
   }
   if ((pod.spec?.schedulingGates ?? []).length > 0) {
     throw bindConflict(`pod ${name} has non-empty .spec.schedulingGates`);

@@ -1,6 +1,6 @@
 // Upstream: pkg/registry/core/pod/rest/subresources.go.
 
-import { badRequest, internalError, type KubeletAddress, type Pod, resources, type Stored } from '@wherry/api';
+import { badRequest, internalError, type KubeletAddress, type Pod, quote, resources, type Stored } from '@wherry/api';
 import { type Clock, inGoWording, type Logger } from '@wherry/daemon';
 import { formatHostPort, messageOf } from '@wherry/formats';
 import { bytesResponse } from '../../codecs/respond.ts';
@@ -130,7 +130,7 @@ export class ConnectHandler {
       return { host, port: kubelet.port, secure: true, kubelet: true };
     }
     if (!/^\d+$/.test(port)) {
-      throw badRequest(`invalid node request ${JSON.stringify(context.info.name)}`);
+      throw badRequest(`invalid node request ${quote(context.info.name)}`);
     }
     return { host, port: Number(port), secure: scheme === 'https' };
   }

@@ -1,4 +1,4 @@
-import { badRequest, type Pod, resources, type Service, type Stored, serviceUnavailable } from '@wherry/api';
+import { badRequest, type Pod, quote, resources, type Service, type Stored, serviceUnavailable } from '@wherry/api';
 import type { Destination } from '../../proxying/outbound.ts';
 import { proxyableIp } from '../../proxying/proxyable.ts';
 import { readyAddresses, serviceEndpoints } from '../../proxying/service-endpoints.ts';
@@ -32,7 +32,7 @@ export async function proxyTarget(context: RequestContext): Promise<ProxyTarget>
   // Only pods of the namespace qualify. Otherwise, write access to EndpointSlices would allow reaching any address.
   const chosen = [...candidates.slice(first), ...candidates.slice(0, first)].find(isPodAddress);
   if (chosen === undefined) {
-    throw serviceUnavailable(`no endpoints available for service ${JSON.stringify(name)}`);
+    throw serviceUnavailable(`no endpoints available for service ${quote(name)}`);
   }
   return { ...chosen, host: proxyableIp(chosen.host), secure };
 }
@@ -44,7 +44,7 @@ export async function proxyTarget(context: RequestContext): Promise<ProxyTarget>
 export function splitName({ resource, name: text }: RequestInfo): { scheme: string; name: string; port: string } {
   // The part before the first colon is a scheme only if another colon follows.
   const [, scheme = '', name, port = ''] = /^(?:(https?|):(?=.*:))?([^:]+)(?::([^:]*))?$/s.exec(text) ?? [];
-  if (name === undefined) throw badRequest(`invalid ${resource.slice(0, -1)} request ${JSON.stringify(text)}`);
+  if (name === undefined) throw badRequest(`invalid ${resource.slice(0, -1)} request ${quote(text)}`);
   return { scheme, name, port };
 }
 
@@ -54,7 +54,7 @@ function podAddress(pod: Stored<Pod>, port: string): Destination {
   const named = ports.find(({ name }) => name === port && port !== '');
   const number = named?.containerPort ?? (port === '' ? (ports[0]?.containerPort ?? 80) : Number(port));
   if (!Number.isInteger(number)) {
-    throw badRequest(`no port ${JSON.stringify(port)} found on pod`);
+    throw badRequest(`no port ${quote(port)} found on pod`);
   }
   const { namespace = '', name } = pod.metadata;
   return { host, port: number, pod: { namespace, name } };
@@ -63,7 +63,5 @@ function podAddress(pod: Stored<Pod>, port: string): Destination {
 function portNameOf({ metadata, spec }: Stored<Service>, port: string): string {
   const found = spec?.ports?.find((item) => port === '' || item.name === port || String(item.port) === port);
   if (found !== undefined) return found.name ?? '';
-  throw serviceUnavailable(
-    `no service port ${JSON.stringify(port)} found for service ${JSON.stringify(metadata.name)}`,
-  );
+  throw serviceUnavailable(`no service port ${quote(port)} found for service ${quote(metadata.name)}`);
 }

@@ -8,6 +8,7 @@ import {
   type FieldValidation,
   invalid,
   invalidValue,
+  quote,
   resources,
   type Stored,
   type TokenRequest,
@@ -158,7 +159,7 @@ async function boundObject(context: StoredContext, { spec }: TokenRequest): Prom
       const pod = await reader.readExisting(resources.pods, namespace, name);
       if (pod.spec?.serviceAccountName !== account) {
         throw badRequest(
-          `cannot bind token for serviceaccount ${JSON.stringify(account)} to pod running with different serviceaccount name.`,
+          `cannot bind token for serviceaccount ${quote(account)} to pod running with different serviceaccount name.`,
         );
       }
       const bound = referenceTo(pod);

@@ -1,7 +1,13 @@
 // The strategy of one version of a custom resource, derived from its schema.
 // Upstream: k8s.io/apiextensions-apiserver/pkg/registry/customresource/strategy.go;
 // k8s.io/apiextensions-apiserver/pkg/registry/customresource/status_strategy.go.
-import { type ApiObject, type CustomResourceDefinitionVersion, type FieldError, valuesAtPath } from '@wherry/api';
+import {
+  type ApiObject,
+  type CustomResourceDefinitionVersion,
+  type FieldError,
+  quote,
+  valuesAtPath,
+} from '@wherry/api';
 import type { JsonObject } from '@wherry/formats';
 import { withAllOldMetadata } from '../../strategy/old-metadata.ts';
 import type { Strategy, UpdateStrategy } from '../../strategy/strategy.ts';
@@ -71,7 +77,7 @@ function finalizerWarnings({ metadata }: ApiObject, old: ApiObject | undefined):
   return added.toSorted().map((finalizer) => {
     const name = finalizer.includes('.') ? 'name including a path (/)' : 'name';
     const advice = `prefer a domain-qualified finalizer ${name} to avoid accidental conflicts with other finalizer writers`;
-    return `metadata.finalizers: ${JSON.stringify(finalizer)}: ${advice}`;
+    return `metadata.finalizers: ${quote(finalizer)}: ${advice}`;
   });
 }
 
