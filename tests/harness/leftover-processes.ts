@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync, rmdirSync, rmSync, statSync } fr
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hasCode } from './error-code.ts';
+import { eventually } from './eventually.ts';
 import { succeed } from './run.ts';
 
 const CGROUP = '/sys/fs/cgroup';
@@ -79,7 +80,7 @@ export async function unmountBelow(folder: string): Promise<void> {
 }
 
 /** Removes a cgroup, children first, from every v1 hierarchy or from the v2 one. */
-export function removeControlGroup(group: string): void {
+export async function removeControlGroup(group: string): Promise<void> {
   for (const root of [CGROUP, ...readdirSync(CGROUP).map((name) => join(CGROUP, name))]) {
     const folder = join(root, group);
     if (!existsSync(folder)) continue;
@@ -87,6 +88,9 @@ export function removeControlGroup(group: string): void {
       .filter((entry) => entry.isDirectory())
       .map((entry) => join(entry.parentPath, entry.name))
       .sort((a, b) => b.length - a.length);
-    for (const path of [...inner, folder]) rmdirSync(path);
+    for (const path of [...inner, folder]) {
+      // A killed process leaves its cgroup last, when /proc no longer shows it there.
+      await eventually(`${path} has no process`, () => rmdirSync(path), { everyMs: 50 });
+    }
   }
 }

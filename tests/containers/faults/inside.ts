@@ -16,7 +16,7 @@ async function removePlace(): Promise<void> {
   for (const folder of [engineFolder, clusterHome]) await unmountBelow(folder);
   const present = (await succeed('ip', ['netns', 'list'])).split('\n').map((line) => line.split(' ')[0]);
   if (present.includes(place.namespace)) await succeed('ip', ['netns', 'del', place.namespace]);
-  removeControlGroup(place.controlGroup);
+  await removeControlGroup(place.controlGroup);
   rmSync(engineFolder, { recursive: true, force: true });
 }
 

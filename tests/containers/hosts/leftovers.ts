@@ -16,6 +16,6 @@ export async function removeEverything(folder: string): Promise<void> {
   for (const place of [...places, balancerPlace]) await cutPower(place);
   await unmountBelow(folder);
   await removeLan();
-  removeControlGroup(groupOfAll);
+  await removeControlGroup(groupOfAll);
   rmSync(folder, { recursive: true, force: true });
 }

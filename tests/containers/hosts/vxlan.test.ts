@@ -123,7 +123,7 @@ async function removeEverything(): Promise<void> {
   for (const place of cloudPlaces) await cutPower(place);
   await unmountBelow(folder);
   await removeCloud();
-  removeControlGroup(CLOUD_GROUP);
+  await removeControlGroup(CLOUD_GROUP);
   rmSync(folder, { recursive: true, force: true });
 }
 

@@ -57,7 +57,7 @@ export async function prepareSite(site: Site, options: SiteOptions): Promise<str
 export async function removeSite(site: Site): Promise<void> {
   await endEverythingOf(site);
   if (existsSync(`/run/netns/${site.namespace}`)) await succeed('ip', ['netns', 'delete', site.namespace]);
-  removeControlGroup(site.controlGroup);
+  await removeControlGroup(site.controlGroup);
   rmSync(site.folder, { recursive: true, force: true });
 }
 

@@ -79,7 +79,7 @@ export class TakeoverNode {
   /** All processes and mounts are lost, as in a power failure. No kubelet runs afterwards. */
   async reboot(): Promise<void> {
     await this.#powerOff();
-    removeControlGroup(this.#site.controlGroup);
+    await removeControlGroup(this.#site.controlGroup);
     makeControlGroup(this.#site);
     await this.#boot();
   }
