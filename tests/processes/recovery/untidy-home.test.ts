@@ -11,7 +11,7 @@ const parent = testFolder('untidy');
 const home = join(parent, `O'Neil, "Zoë" $HOME #1 100%: (a&b) [c]*`);
 const flags = ['--bind-address=127.0.0.1', '--runtime', 'hollow', '--secrets-encryption', '--enable-fault-injection'];
 // As upstream's, the kubelet logs an error for a folder among its static pods.
-const expectedErrors = ['not recursing into manifest path'];
+const expectedErrors = ['Provided manifest path is a directory, not recursing into manifest path'];
 const cluster = new Cluster({ name: 'untidy', nodes: 1, port: 17_848, flags, home, expectedErrors });
 const withoutVariables = { environment: { KUBECONFIG: undefined, WHERRY_CLUSTER: undefined } };
 const named = (line) => cluster.wherry([...line.split(' '), '--name=untidy'], withoutVariables);
