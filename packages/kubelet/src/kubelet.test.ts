@@ -384,7 +384,7 @@ describe('kubelet', () => {
     const folder = await mkdtemp(join(tmpdir(), 'wherry-manifests-'));
     const file = join(folder, 'a.yaml');
     const manifest = (image: string) =>
-      `{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {hostNetwork: true, terminationGracePeriodSeconds: 1, containers: [{name: c, image: "${image}"}]}}`;
+      `apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {hostNetwork: true, terminationGracePeriodSeconds: 1, containers: [{name: c, image: "${image}"}]}`;
     await writeFile(file, manifest('x:1'));
     const runtime = newRuntime();
     // Like a real engine, it keeps its own state instead of recovering it from the API.

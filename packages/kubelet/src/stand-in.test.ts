@@ -36,7 +36,7 @@ it('leaves the network to the runtime, and is not ready until that is', async ()
 it('keeps a mirror pod when it lists the API before it has read the manifests', async () => {
   const path = await mkdtemp(join(tmpdir(), 'wherry-manifests-'));
   onTestFinished(() => rm(path, { recursive: true }));
-  const manifest = '{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: c, image: "x:1"}]}}';
+  const manifest = 'apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {containers: [{name: c, image: "x:1"}]}';
   await writeFile(join(path, 'a.yaml'), manifest);
   const runtime = newRuntime();
   await using first = await startTestKubelet({ runtime, config: { manifestPath: path } });
@@ -56,7 +56,7 @@ it('keeps a mirror pod when it lists the API before it has read the manifests', 
 it('logs why a static pod has no mirror', async () => {
   const path = await mkdtemp(join(tmpdir(), 'wherry-manifests-'));
   onTestFinished(() => rm(path, { recursive: true }));
-  const manifest = '{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: c, image: "x:1"}]}}';
+  const manifest = 'apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {containers: [{name: c, image: "x:1"}]}';
   await writeFile(join(path, 'a.yaml'), manifest);
   const api = new FakeApi();
   const answer = api.request.bind(api);
