@@ -11,10 +11,14 @@ export function omitZeros<T extends object>(status: T, fields: readonly (keyof T
   return Object.fromEntries(kept) as T;
 }
 
-/** Whether two statuses are equal, treating a missing count as zero. */
+/** The counts that are pointers in upstream's types, and that its controllers compare. */
+const NULLABLE_COUNTS = new Set(['terminatingReplicas', 'ready', 'terminating']);
+
+/** Whether two statuses are equal. A missing count is zero, unless it is nullable. */
 export function sameStatus(next: object, old: object | undefined): boolean {
   if (old === undefined) return false;
-  const meaningful = (status: object) =>
-    Object.fromEntries(Object.entries(status).filter(([, value]) => value !== 0 && value !== ''));
+  const isMeaningful = ([field, value]: [string, unknown]): boolean =>
+    NULLABLE_COUNTS.has(field) || (value !== 0 && value !== '');
+  const meaningful = (status: object) => Object.fromEntries(Object.entries(status).filter(isMeaningful));
   return canonicalJson(meaningful(next)) === canonicalJson(meaningful(old));
 }

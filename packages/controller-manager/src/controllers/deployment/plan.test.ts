@@ -4,6 +4,7 @@ import type { Owner } from '../../pods/ownership.ts';
 import type { DeploymentAction } from './draft.ts';
 import { type DeploymentPlan, planDeployment } from './plan.ts';
 import { buildReplicaSet } from './replica-sets.ts';
+import { computeStatus } from './status.ts';
 
 const NOW = '2025-01-01T00:10:00Z';
 const NOW_MS = Date.parse(NOW);
@@ -339,6 +340,15 @@ describe('planDeployment, conditions', () => {
     expect(first.status).toBeDefined();
     const again = plan(deploymentOf({ revision: '1', status: first.status }), [{ image: 'v1', size: 4, revision: 1 }]);
     expect(again).toMatchObject({ actions: [], status: undefined, revision: undefined });
+  });
+
+  it.each([
+    ['counts as none before its first sync', { replicas: 0 }, 0],
+    ['makes the sum unknown if its sync counted none', { replicas: 0, observedGeneration: 1 }, undefined],
+    ['adds to the sum', { replicas: 0, observedGeneration: 1, terminatingReplicas: 2 }, 2],
+  ])('terminatingReplicas: a ReplicaSet %s', (_, status, sum) => {
+    const set = { ...setOf({ image: 'v1', size: 0, revision: 1 }), status };
+    expect(computeStatus(deploymentOf(), [set], set, NOW).terminatingReplicas).toBe(sum);
   });
 
   it('refuses an empty selector', () => {

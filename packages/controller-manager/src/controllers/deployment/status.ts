@@ -85,12 +85,13 @@ export function computeStatus(
   };
 }
 
-/** Undefined unless every ReplicaSet reports the count. */
+/** Undefined if a ReplicaSet that has been synced lacks the count. */
 function sumTerminating(all: readonly ReplicaSet[]): number | undefined {
   let sum = 0;
-  for (const replicaSet of all) {
-    if (replicaSet.status?.terminatingReplicas === undefined) return undefined;
-    sum += replicaSet.status.terminatingReplicas;
+  for (const { status } of all) {
+    const isSynced = (status?.observedGeneration ?? 0) !== 0;
+    if (isSynced && status?.terminatingReplicas === undefined) return undefined;
+    sum += status?.terminatingReplicas ?? 0;
   }
   return sum;
 }
