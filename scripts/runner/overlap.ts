@@ -33,10 +33,18 @@ function disturbsBrowser(suite: Suite, other: Suite): boolean {
   return hasBrowser === true && (exclusiveOf(suite) === 'machines' || exclusiveOf(suite) === 'routes for pods');
 }
 
+/** `containers/machines` asserts that its host gets no new cgroup or mount, and suites that need root make them. */
+function disturbsHostCheck({ name, packages }: Suite, other: Suite): boolean {
+  return other.name === 'containers/machines' && (packages !== undefined || name.endsWith('.long'));
+}
+
+const disturbs = (suite: Suite, other: Suite): boolean =>
+  disturbsBrowser(suite, other) || disturbsHostCheck(suite, other);
+
 function conflicts(a: Suite, b: Suite): boolean {
   const sharesExclusive = exclusiveOf(a) !== undefined && exclusiveOf(a) === exclusiveOf(b);
   const sharesFolder = foldersOf(a).some((folder) => foldersOf(b).includes(folder));
-  return sharesExclusive || sharesFolder || disturbsBrowser(a, b) || disturbsBrowser(b, a);
+  return sharesExclusive || sharesFolder || disturbs(a, b) || disturbs(b, a);
 }
 
 function coresOf({ load }: Suite, cores: number): number {
