@@ -313,6 +313,8 @@ describe.skipIf(program === undefined)('as the official programs', () => {
           metadata: { name: 'a', labels: { case: String(index) } },
         });
       await eventually('the webhooks are called', async () => expect((await call(0)).code).not.toBe(201));
+      // The webhooks here run on OpenSSL, which drops its first client in Go if it takes its own chain for invalid.
+      if (side === official) await inTurn(chains.keys(), call);
       return inTurn(
         chains.entries(),
         async ([index, { about }]) =>
