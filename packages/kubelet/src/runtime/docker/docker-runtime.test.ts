@@ -99,6 +99,35 @@ it('drops the queued creations and starts of a deleted pod, and starts another p
   expect(requests.slice(12).map(({ line }) => line)).toEqual(['POST /containers/new/start']);
 });
 
+it('shows an exit whose event overtakes an inspection, while the list still has the container as running', async () => {
+  const Labels = containerLabels(nodeSettings.owner, containerSpec);
+  const inspection = (State: object) => JSON.stringify({ Id: 'f00', State, Config: { Labels }, HostConfig: {} });
+  const events = Promise.withResolvers<ServerResponse>();
+  const firstInspection = Promise.withResolvers<ServerResponse>();
+  const answers: Record<string, Answer> = {
+    'GET /events': events.resolve,
+    'GET /containers/json': [{ Id: 'f00', State: 'running', Labels }],
+    'GET /containers/f00/json': firstInspection.resolve,
+  };
+  const { runtime } = await runtimeOn(answers);
+  const stop = new AbortController();
+  onTestFinished(() => stop.abort());
+  const hinted = Promise.withResolvers<void>();
+  void runtime.watch(({ kind }) => kind === 'container' && hinted.resolve(), stop.signal);
+
+  const firstRead = runtime.pod(podIdentity);
+  const overtaken = await firstInspection.promise;
+  (await events.promise).write(`${JSON.stringify({ Action: 'die', Actor: { ID: 'f00', Attributes: Labels } })}\n`);
+  await hinted.promise;
+  overtaken.end(inspection({ Status: 'running', Running: true }));
+  expect((await firstRead).containers).toMatchObject([{ phase: 'running' }]);
+
+  const at = '2026-01-01T00:00:00Z';
+  answers['GET /containers/f00/json'] = (response) =>
+    response.end(inspection({ Status: 'exited', ExitCode: 1, StartedAt: at, FinishedAt: at }));
+  expect((await runtime.pod(podIdentity)).containers).toMatchObject([{ phase: 'exited', exitCode: 1 }]);
+});
+
 it('asks for the size of a writable layer whose folder it cannot see', async () => {
   const Labels = containerLabels(nodeSettings.owner, containerSpec);
   const inspection = {

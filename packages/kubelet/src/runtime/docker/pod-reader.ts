@@ -33,6 +33,8 @@ export class PodReader {
   readonly #groups: ContainerCgroups;
   readonly #inspections = new Semaphore(INSPECTIONS_MAX);
   readonly #known = new Map<string, Inspection>();
+  /** Containers whose last event was their exit. An inspection that began before it may be answered after it. */
+  readonly #exited = new Set<string>();
   readonly #cgroupReader = new CgroupReader();
   readonly #oomKills = new OomKills();
   readonly #causes: ExitCauses;
@@ -123,8 +125,9 @@ export class PodReader {
 
   async #inspect(listed: ContainerInfo): Promise<ContainerInspectInfo | undefined> {
     const known = this.#known.get(listed.Id);
+    const isOutdated = known?.info.State.Running === true && this.#exited.has(listed.Id);
     // A created container may fail to start without leaving that state.
-    if (known?.listedState === listed.State && listed.State !== 'created') return known.info;
+    if (known?.listedState === listed.State && listed.State !== 'created' && !isOutdated) return known.info;
     const found = await this.#inspections.run(() => this.#engine.inspect(listed.Id));
     const info = found && (await this.#causes.settled(found));
     if (info !== undefined) this.remember(info);
@@ -135,7 +138,10 @@ export class PodReader {
     // The engine sends an exit event before its list shows the exit, whereas an inspection waits for it. Dropping the
     // cached inspection makes the next read inspect the container whatever the list says.
     const forget = (hint: RuntimeHint) => {
-      if (hint.kind === 'container') this.#forget(hint.id);
+      if (hint.kind === 'container') {
+        this.#forget(hint.id);
+        if (hint.action === 'die') this.#exited.add(hint.id);
+      }
       onHint(hint);
     };
     return followEvents({ ...this.#options, causes: this.#causes }, forget, signal);
@@ -149,6 +155,7 @@ export class PodReader {
 
   #forget(id: string): void {
     this.#known.delete(id);
+    this.#exited.delete(id);
     this.#cgroupReader.forget(id);
   }
 
