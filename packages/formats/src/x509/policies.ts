@@ -56,6 +56,8 @@ export function arePoliciesValid(
   let any = Infinity;
   // The policies that the next certificate may name: the last level of the RFC's tree.
   let expected: ReadonlySet<string> = new Set([ANY]);
+  // A certificate without policies ends the tree, and the mappings below it are not read.
+  let hasTree = true;
   // The root's own policies do not count. The leaf has the depth 0.
   const downToLeaf = [...chain.slice(0, -1).entries()].reverse();
   for (const [depth, { policies, isSelfIssued }] of downToLeaf) {
@@ -64,7 +66,8 @@ export function arePoliciesValid(
     const named = identifiers.filter((policy) => policy !== ANY && (expected.has(policy) || expected.has(ANY)));
     const valid = new Set([...named, ...(mayBeAny ? expected : [])]);
     if (depth === 0) return valid.size > 0 || (explicit > 1 && policies.requireExplicit > 0);
-    if (identifiers.length > 0 && mapping > 0 && mappings.flat().includes(ANY)) return false;
+    hasTree &&= identifiers.length > 0;
+    if (hasTree && mapping > 0 && mappings.flat().includes(ANY)) return false;
     const mapped = mapping > 0 ? mappings.filter(([from]) => valid.has(from) || valid.has(ANY)) : [];
     for (const [from] of mappings) valid.delete(from);
     expected = new Set([...valid, ...mapped.map(([, to]) => to)]);

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { arePoliciesValid, parsePolicies } from './policies.ts';
+
+const ANY = '551d2000';
+const POLICY = '2a03';
+
+const none = parsePolicies(undefined, undefined, undefined, undefined);
+const certificate = (policies = {}) => ({ policies: { ...none, ...policies }, isSelfIssued: false });
+
+// As Go's policiesValid, which reads no mappings once a certificate has ended the tree of policies.
+test.each([
+  ['a CA with policies', { identifiers: [POLICY] }, false],
+  ['a CA without policies', {}, true],
+])('a mapping to anyPolicy below %s', (_, above, isValid) => {
+  const mapping = certificate({ identifiers: [POLICY], mappings: [[POLICY, ANY]] });
+  expect(arePoliciesValid([certificate(), mapping, certificate(above), certificate()])).toBe(isValid);
+});
