@@ -178,6 +178,20 @@ describe('the next segment', () => {
     expect([await hasSpare(disk), wal.full]).toEqual([true, false]);
   });
 
+  it('no longer counts as missed for lack of space if it fails otherwise, and the write that needs it fails', async () => {
+    const { simulated, wal } = await written();
+    simulated.capacityBytes = simulated.usedBytes;
+    wal.ensureReserve();
+    await settle();
+    expect(wal.full).toBe(true);
+    simulated.capacityBytes = Number.POSITIVE_INFINITY;
+    simulated.failingSyncs = 1;
+    wal.retryPreallocation();
+    await settle();
+    expect(wal.full).toBe(false);
+    await expect(wal.append({ entries: [entry(1, FIRST_SEGMENT_BYTES)] })).rejects.toMatchObject({ code: 'EIO' });
+  });
+
   it('is not prepared by a closed log', async () => {
     const { disk, wal } = await written();
     await wal.close();

@@ -233,8 +233,10 @@ export class Wal {
       return spare;
     };
     const spare = prepare();
-    // `#roll` reports a failure; until then it must not count as an unhandled rejection.
-    spare.catch(() => undefined);
+    // `#roll` reports a failure. While `full` is set, writes are refused, and the log might never get that far.
+    spare.catch(() => {
+      this.#full = false;
+    });
     return spare;
   }
 
