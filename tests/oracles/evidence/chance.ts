@@ -77,7 +77,7 @@ export const exceptions: readonly Exception[] = [
   // Whether the API server reads a new certificate before its key.
   ...each(isOneOf('expired-certificate'), /key failed with/),
   // Whether the API server checks the metrics-server during the cluster's start, before that listens.
-  ...each(isOneOf('expired-certificate'), /v1beta1\.metrics\.k8s\.io failed with/),
+  ...each(isOneOf('expired-certificate', 'store-quota'), /v1beta1\.metrics\.k8s\.io failed with/),
   // Wherry's API server has one watch, which need not be on that member.
   ...each(isOneOf('follower-returns', 'leader-cut-off'), /watch chan error/),
   // The last renewal is due at the moment of the deadline. If it starts first, upstream's rate limiter refuses its read.
