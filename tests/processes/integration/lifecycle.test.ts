@@ -9,6 +9,16 @@ import { Cluster, onEtcd } from '../../harness/cluster.ts';
 import { eventually } from '../../harness/eventually.ts';
 import { repository } from '../../harness/repository.ts';
 
+test.skipIf(onEtcd)('with --failures upstream, a first up ends only when pods are admitted', async () => {
+  const cluster = new Cluster({ name: 'admitting', nodes: 0, port: 17443 });
+  onTestFinished(async () => {
+    await cluster.down();
+    rmSync(cluster.home, { recursive: true, force: true });
+  });
+  await cluster.wherryOk(['up', '--name', 'admitting', '--nodes', '0', '--port', '17443', '--failures', 'upstream']);
+  expect(await cluster.wherryOk(['run', 'first', '--image', 'wherry/echo:1'])).toContain('pod/first created');
+});
+
 describe('a first up that does not finish', () => {
   test.skipIf(onEtcd)('an interrupted first up leaves nothing', async () => {
     const other = new Cluster({ name: 'interrupted', nodes: 0, port: 17444 });

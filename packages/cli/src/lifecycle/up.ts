@@ -185,7 +185,8 @@ class Startup {
     const names = nodeNames(config);
     const nodes = names.length === 0 ? [] : await this.#waitForNodes(names);
     await this.#hollowNodes(config);
-    if (official?.['controller-manager'] !== undefined && runsController(config, 'serviceaccount-controller'))
+    const startsAsUpstream = official?.['controller-manager'] !== undefined || config.failures === 'upstream';
+    if (startsAsUpstream && runsController(config, 'serviceaccount-controller'))
       await waitForControllers(this.#context, this.#layout);
     const unhealthy = await waitForHealth(this.#context, this.#layout);
     for (const warning of await warnings.read()) this.#progress.note(warning);

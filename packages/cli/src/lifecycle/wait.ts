@@ -48,9 +48,12 @@ export async function waitForApi(context: Context, layout: ClusterLayout, client
   });
 }
 
-/** kube-controller-manager is healthy some seconds before its controllers run. Until then no pod is admitted. */
+/**
+ * kube-controller-manager is healthy some seconds before its controllers run, and so is Wherry's with
+ * `--failures upstream`. Until then no pod is admitted.
+ */
 export function waitForControllers(context: Context, layout: ClusterLayout): Promise<void> {
-  const needed = ({ official }: DaemonSpec) => official !== undefined;
+  const needed = ({ kind, official }: DaemonSpec) => kind === 'controller-manager' || official !== undefined;
   const wait: DaemonWait = {
     context,
     layout,
