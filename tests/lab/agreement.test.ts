@@ -3,6 +3,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { recordedResults } from '../../scripts/measure/results-page.ts';
 import { repository } from '../harness/repository.ts';
 import { succeed } from '../harness/run.ts';
 import { someOf } from '../harness/some-of.ts';
@@ -27,14 +28,21 @@ const LEASE_MS = 8_800;
 /** An API server renews its own lease, and removes those of others from the endpoints, every 10 s. */
 const ENDPOINTS_MS = 10_000;
 
+/** Whether the daemon lost its Lease in only some of the experiment's recorded runs on one kind of programs. */
+function exitsByChance(name, daemon) {
+  const { agreement } = recordedResults().find(({ experiment }) => experiment.name === name);
+  return agreement?.unsteady.includes(`${daemon.replace(/-\d+$/, '')} exited`) === true;
+}
+
 /**
  * The faults, how they were detected and the reactions, in the story's order, without what chance decides: which of
- * several equal daemons it was, and whether an old leader had stepped down before the new one won.
+ * several equal daemons it was, whether an old leader had stepped down before the new one won, and such an exit.
  */
-const outline = ({ timeline }, side) =>
+const outline = (name, { timeline }, side) =>
   timeline
     .filter((line) => line.side === side && ['fault', 'detection', 'reaction'].includes(line.phase))
     .filter(({ text }) => !/^(Has not stepped|Steps) down/.test(text))
+    .filter(({ lane, text }) => !(text.startsWith('Has not renewed') && exitsByChance(name, lane)))
     .toSorted((a, b) => a.number - b.number)
     .map(({ phase, lane, text }) => `${phase} ${lane} ${text.split(' ').slice(0, 3).join(' ')}`.replace(/-\d+/g, ''));
 
@@ -57,8 +65,8 @@ test.each(someOf(spreads, 3))(
     const real = await lab('run', name, '--seed=1');
     const simulated = await lab('run', name, '--seed=1', '--simulate');
     const comparison = await lab('compare', real.run, simulated.run);
-    expect(outline(comparison, 0)).not.toEqual([]);
-    expect(outline(comparison, 1)).toEqual(outline(comparison, 0));
+    expect(outline(name, comparison, 0)).not.toEqual([]);
+    expect(outline(name, comparison, 1)).toEqual(outline(name, comparison, 0));
     for (const { what, observedMs } of comparison.expectations)
       expect(Math.abs(observedMs[0] - observedMs[1]), what).toBeLessThanOrEqual(spreadMs);
   },
