@@ -27,6 +27,12 @@ const ELECTION_MS = 2_000;
 const LEASE_MS = 8_800;
 /** An API server renews its own lease, and removes those of others from the endpoints, every 10 s. */
 const ENDPOINTS_MS = 10_000;
+/**
+ * A write waits so long at a member that is cut off, and the next may go there too. So the official programs' time
+ * without a write is about 7 s in some recorded runs, and 12 to 14 s in others.
+ */
+const REQUEST_TIMEOUT_MS = 7_000;
+const cutsMemberOff = ['leader-cut-off', 'follower-returns'];
 
 /** Whether the daemon lost its Lease in only some of the experiment's recorded runs on one kind of programs. */
 function exitsByChance(name, daemon) {
@@ -67,7 +73,10 @@ test.each(someOf(spreads, 3))(
     const comparison = await lab('compare', real.run, simulated.run);
     expect(outline(name, comparison, 0)).not.toEqual([]);
     expect(outline(name, comparison, 1)).toEqual(outline(name, comparison, 0));
-    for (const { what, observedMs } of comparison.expectations)
-      expect(Math.abs(observedMs[0] - observedMs[1]), what).toBeLessThanOrEqual(spreadMs);
+    for (const { what, observedMs } of comparison.expectations) {
+      const mayWaitTwice = cutsMemberOff.includes(name) && what === 'longest time without an acknowledged write';
+      const differenceMs = Math.abs(observedMs[0] - observedMs[1]);
+      expect(differenceMs, what).toBeLessThanOrEqual(mayWaitTwice ? REQUEST_TIMEOUT_MS : spreadMs);
+    }
   },
 );
