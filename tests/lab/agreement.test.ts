@@ -3,11 +3,11 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { recordedResults } from '../../scripts/measure/results-page.ts';
 import { repository } from '../harness/repository.ts';
 import { succeed } from '../harness/run.ts';
 import { someOf } from '../harness/some-of.ts';
 import { memoryDisk, testFolder } from '../harness/test-folder.ts';
+import { isLeftToChance, measured } from './real-facts.ts';
 
 const home = testFolder('lab-agreement', memoryDisk);
 afterAll(() => rmSync(home, { recursive: true, force: true }));
@@ -34,15 +34,14 @@ const ENDPOINTS_MS = 10_000;
 const REQUEST_TIMEOUT_MS = 7_000;
 const cutsMemberOff = ['leader-cut-off', 'follower-returns'];
 
-/** Whether the daemon lost its Lease in only some of the experiment's recorded runs on one kind of programs. */
 function exitsByChance(name, daemon) {
-  const { agreement } = recordedResults().find(({ experiment }) => experiment.name === name);
-  return agreement?.unsteady.includes(`${daemon.replace(/-\d+$/, '')} exited`) === true;
+  const recorded = measured.find(({ experiment }) => experiment.name === name);
+  return recorded !== undefined && isLeftToChance(recorded, `${daemon.replace(/-\d+$/, '')} exited`);
 }
 
 /**
  * The faults, how they were detected and the reactions, in the story's order, without what chance decides: which of
- * several equal daemons it was, whether an old leader had stepped down before the new one won, and such an exit.
+ * several equal daemons it was, whether an old leader had stepped down before the new one won, and some exits.
  */
 const outline = (name, { timeline }, side) =>
   timeline

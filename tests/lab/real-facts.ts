@@ -11,7 +11,7 @@ export const slowly = { timeout: 3_600_000 };
 export const measured = recordedResults().filter(({ official }) => official.length > 0);
 
 /** Real processes have no seed that could fix these. A step that waits for one of them still checks it. */
-function isLeftToChance({ experiment: { cluster }, agreement }, fact) {
+export function isLeftToChance({ experiment: { cluster }, agreement }, fact) {
   // The balancer decides which API server has the watch.
   if (cluster.apiservers > 1 && fact.startsWith('a watch ')) return true;
   // Whether a Lease survives depends on which member of the store gets its renewals.
