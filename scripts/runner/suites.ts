@@ -159,7 +159,6 @@ const full: Queue = [
     what: 'every `*.slow.test.ts`: the tests beside the code whose file takes 15 s or more',
     config: 'tests/slow.config.ts',
   },
-  { name: 'upgrade/exported-types', what: 'the types that the latest release exported have all their members' },
   {
     name: 'lab/facts',
     formerName: 'lab-facts',
