@@ -89,6 +89,15 @@ export { TlsAgent } from './host/tls-agent.ts';
 export { type ClientCertificate, clientCertificate } from './host/verify-client.ts';
 export { type CertificateSource, TlsClient, type TlsSettings, UNTRUSTED_SERVER } from './host/verify-server.ts';
 export {
+  type DeclaredWait,
+  declaredWaits,
+  declareWait,
+  promptLengths,
+  upstreamLengths,
+  type WaitLengths,
+  type WaitStanding,
+} from './logging/declared-wait.ts';
+export {
   connectionMessage,
   goErrorText,
   HEADERS_TIMEOUT,

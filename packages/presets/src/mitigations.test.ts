@@ -14,22 +14,25 @@ describe('changeFailures', () => {
   const one = { failures: 'upstream', mitigations: ['startup-gate'] };
 
   test.each([
-    ['a new cluster is mitigated', {}, {}, {}],
+    ['a new cluster fails as upstream', {}, {}, { failures: 'upstream' }],
+    ['a mitigation needs no other option', {}, { mitigation: ['startup-gate'] }, one],
     ['omitted options keep what is recorded', one, {}, one],
     ['a mitigation is added once', one, { mitigation: ['startup-gate'] }, one],
     ['a hyphen switches it off', one, { mitigation: ['startup-gate-'] }, { failures: 'upstream' }],
-    ['a mitigated cluster records no single mitigation', one, { failures: 'mitigated' }, {}],
+    ['a mitigated cluster records no single mitigation', one, { failures: 'mitigated' }, { failures: 'mitigated' }],
   ])('%s', (_what, recorded, changes, expected) => {
     expect(changeFailures(recorded, changes)).toEqual(expected);
   });
 
   test('refuses an unknown name, and one mitigation in a cluster that has them all', () => {
     expect(() => changeFailures(one, { mitigation: ['magic'] })).toThrow('There is no mitigation "magic"');
-    expect(() => changeFailures({}, { mitigation: ['startup-gate-'] })).toThrow('needs --failures upstream');
+    expect(() => changeFailures({ failures: 'mitigated' }, { mitigation: ['startup-gate-'] })).toThrow(
+      'needs --failures upstream',
+    );
   });
 });
 
-test('a daemon has the mitigations that its flags name, and all of them without flags', () => {
+test('a daemon has the mitigations that its flags name, and none without flags', () => {
   const namesOn = (kind, settings) => {
     const host = { mitigations: mitigationsOf(parseFlags(failureFlags, failureFlagsFor(kind, settings))) };
     return mitigationNames.filter((name) => isMitigated(host, name));
@@ -38,5 +41,6 @@ test('a daemon has the mitigations that its flags name, and all of them without 
   expect(namesOn('apiserver', settings)).toEqual(['startup-gate']);
   expect(namesOn('proxy', settings)).toEqual([]);
   expect(failureFlagsFor('apiserver', {})).toEqual([]);
-  expect(namesOn('apiserver', {})).toEqual(mitigationNames);
+  expect(namesOn('apiserver', {})).toEqual([]);
+  expect(namesOn('apiserver', { failures: 'mitigated' })).toEqual(mitigationNames);
 });

@@ -212,9 +212,9 @@ export const mitigations: readonly MitigationRow[] = [
 
 /** How a cluster fails. */
 export interface FailureSettings {
-  /** `mitigated` if absent. */
+  /** `upstream` if absent. */
   readonly failures?: FailureMode | undefined;
-  /** The mitigations that are on in spite of `upstream`. */
+  /** The mitigations that are on. A `mitigated` cluster has all, and lists none. */
   readonly mitigations?: readonly string[] | undefined;
 }
 
@@ -226,11 +226,13 @@ export interface FailureChanges {
 
 /**
  * Applies the options to the recorded settings.
- * @returns no members for a mitigated cluster
  * @throws Error for an unknown name, or for one mitigation in a cluster that has them all
  */
-export function changeFailures(recorded: FailureSettings, changes: FailureChanges): FailureSettings {
-  const { failures = recorded.failures, mitigation: named = [] } = changes;
+export function changeFailures(
+  recorded: FailureSettings,
+  changes: FailureChanges,
+): FailureSettings & { readonly failures: FailureMode } {
+  const { failures = recorded.failures ?? 'upstream', mitigation: named = [] } = changes;
   const chosen = new Set(recorded.mitigations);
   for (const change of named) {
     const name = change.replace(/-$/, '');
@@ -238,30 +240,30 @@ export function changeFailures(recorded: FailureSettings, changes: FailureChange
     if (!names.includes(name)) {
       throw new Error(`There is no mitigation "${name}"${didYouMean(name, names) ?? ': see "wherry lab mitigations"'}`);
     }
-    if (failures !== 'upstream')
+    if (failures === 'mitigated') {
       throw new Error(`--mitigation ${change} needs --failures upstream: a mitigated cluster has every mitigation`);
+    }
     if (name === change) chosen.add(name);
     else chosen.delete(name);
   }
-  if (failures !== 'upstream') return {};
-  return chosen.size === 0 ? { failures } : { failures, mitigations: [...chosen] };
+  return failures === 'mitigated' || chosen.size === 0 ? { failures } : { failures, mitigations: [...chosen] };
 }
 
-/** The flags of one kind of daemon. A daemon is mitigated by default, and so gets none in a mitigated cluster. */
+/** The flags of one kind of daemon. */
 export function failureFlagsFor(kind: string, settings: FailureSettings): readonly string[] {
-  if (settings.failures !== 'upstream') return [];
+  if (settings.failures === 'mitigated') return ['--failures=mitigated'];
   const own = mitigations.filter(({ name, daemons }) => daemons.includes(kind) && settings.mitigations?.includes(name));
-  return ['--failures=upstream', ...own.map(({ name }) => `--mitigation=${name}`)];
+  return own.map(({ name }) => `--mitigation=${name}`);
 }
 
 /** How a cluster fails, as `wherry status` and the console say it. */
 export function describeFailures({ failures, mitigations: names = [] }: FailureSettings): string {
-  if (failures !== 'upstream') return 'Failures: mitigated';
+  if (failures === 'mitigated') return 'Failures: mitigated';
   return names.length === 0 ? 'Failures: upstream' : `Failures: upstream, with ${names.join(', ')}`;
 }
 
 export function hasMitigation({ failures, mitigations: names = [] }: FailureSettings, name: Mitigation): boolean {
-  return failures !== 'upstream' || names.includes(name);
+  return failures === 'mitigated' || names.includes(name);
 }
 
 /** What `fault` and `console` say on a mitigated cluster. */
@@ -273,6 +275,6 @@ export function mitigatedNote(cluster: NamedCluster): string {
 export const MITIGATED_NOTE = mitigatedNote(DEFAULT_CLUSTER);
 
 /** The options that choose these settings, for a command that a user can repeat. */
-export function failureOptions({ failures = 'mitigated', mitigations: names = [] }: FailureSettings): string {
+export function failureOptions({ failures = 'upstream', mitigations: names = [] }: FailureSettings): string {
   return [`--failures ${failures}`, ...names.map((name) => `--mitigation ${name}`)].join(' ');
 }

@@ -48,7 +48,7 @@ export const failureModeOptions = (fallback: string): readonly [Option, Option] 
   ).choices(['upstream', 'mitigated']),
   new Option(
     '--mitigation <names>',
-    'with --failures upstream, switch on some of them, as in a,b; "name-" switches one off',
+    'switch on some mitigations, as in a,b; "name-" switches one off',
   ).argParser(collect),
 ];
 

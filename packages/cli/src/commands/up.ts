@@ -25,7 +25,7 @@ function parseAddress(text: string): string {
 
 export const upCommand: CommandDefinition = (parent, context) => {
   const [official, officialDir] = officialOptions();
-  const [failures, mitigation] = failureModeOptions('mitigated');
+  const [failures, mitigation] = failureModeOptions('upstream');
   const command = clusterCommand(parent, 'up', 'start a cluster on this computer, or resume it')
     .option(
       '--nodes <count>',

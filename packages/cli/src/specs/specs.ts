@@ -55,7 +55,7 @@ export function daemonSpecs(config: ClusterConfig, layout: ClusterLayout, host: 
 const isOwnProgram = (spec: DaemonSpec): boolean => spec.official === undefined && spec.kind !== 'containerd';
 
 function withFailureMode(spec: DaemonSpec, config: ClusterConfig): DaemonSpec {
-  if (config.failures !== 'upstream' || spec.kind === 'containerd') return spec;
+  if (spec.kind === 'containerd') return spec;
   const flags = isOwnProgram(spec) ? failureFlagsFor(spec.kind, config) : [];
   return { ...spec, flags: [...spec.flags, ...flags], isRestarted: true };
 }

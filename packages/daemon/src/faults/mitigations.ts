@@ -50,38 +50,38 @@ export const failureFlags = {
   failures: {
     kind: 'string',
     choices: failureModes,
-    default: 'mitigated',
+    default: 'upstream',
     help: 'upstream fails as Kubernetes does; mitigated switches every mitigation on',
   },
   mitigation: {
     kind: 'list',
     default: [],
-    help: 'mitigations to switch on with --failures=upstream; see "wherry lab mitigations"',
+    help: 'mitigations to switch on; see "wherry lab mitigations"',
   },
 } as const satisfies FlagSpec;
 
 /** The part of a `Host` that says how its daemon fails. */
 export interface Mitigated {
-  /** The mitigations that are on. Undefined: all of them. */
+  /** The mitigations that are on. Undefined: none. */
   readonly mitigations?: ReadonlySet<Mitigation> | undefined;
 }
 
+/** Only a `mitigations.ts` asks this, to choose the values and parts from which its daemon is assembled. */
 export function isMitigated({ mitigations }: Mitigated, name: Mitigation): boolean {
-  return mitigations === undefined || mitigations.has(name);
+  return mitigations?.has(name) ?? false;
 }
 
-/** `--failures upstream`, whatever its mitigations: it decides how a wrong file or contradictory data end. */
-export function failsAsUpstream({ mitigations }: Mitigated): boolean {
-  return mitigations !== undefined;
+export function failsAsUpstream(_host: Mitigated): boolean {
+  return true;
 }
 
 /** @throws Error for an unknown name */
-export function mitigationsOf(flags: FlagValues<typeof failureFlags>): Mitigated['mitigations'] {
+export function mitigationsOf(flags: FlagValues<typeof failureFlags>): ReadonlySet<Mitigation> {
   const chosen = new Set<Mitigation>();
   for (const given of flags.mitigation) {
     const name = mitigationNames.find((known) => known === given);
     if (name === undefined) throw new Error(`There is no mitigation "${given}": see "wherry lab mitigations"`);
     chosen.add(name);
   }
-  return flags.failures === 'upstream' ? chosen : undefined;
+  return flags.failures === 'mitigated' ? new Set(mitigationNames) : chosen;
 }

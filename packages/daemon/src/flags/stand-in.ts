@@ -20,7 +20,7 @@ export const standInFlags = {
   'stand-in': {
     kind: 'boolean',
     default: false,
-    help: "run in the place of upstream's program, with its name, its defaults and its failures",
+    help: "run in the place of upstream's program, with its name and its defaults",
   },
   version: { kind: 'boolean', default: false, help: 'print the version that it implements, and exit' },
 } as const satisfies FlagSpec;
@@ -53,7 +53,7 @@ export const asksForStandIn = (given: GivenFlags): boolean => given.texts.get('s
 export function withUpstreamDefaults<S extends FlagSpec>(spec: S, standIn: StandIn, given: GivenFlags): S {
   const changed: Record<string, Flag> = {};
   const logging = 'logging-format' in spec ? { 'logging-format': 'text', v: 0 } : {};
-  const defaults = { failures: 'upstream', ...logging, ...standInOptionsOf(spec), ...standIn.defaults?.(given) };
+  const defaults = { ...logging, ...standInOptionsOf(spec), ...standIn.defaults?.(given) };
   for (const [name, value] of Object.entries(defaults)) {
     const flag = spec[name];
     if (flag === undefined) throw new Error(`${standIn.program} has a default for the unknown flag --${name}`);

@@ -2,6 +2,7 @@
 //
 // Log a wait where it is started, with the flag or field that sets it. A timer that a healthy cluster renews all day is
 // logged only once it is overdue, or when it has led to a write.
+import type { DeclaredWait } from './declared-wait.ts';
 import type { Logger } from './logger.ts';
 
 /**
@@ -28,6 +29,8 @@ export type WaitKind = 'delay' | 'silence' | 'period' | 'retry' | 'timeout' | 'q
 export type Awaited = 'api' | 'store' | 'network' | 'runtime' | 'node' | 'peer' | readonly string[];
 
 export interface WaitName {
+  /** That of its declaration; see `declareWait`. */
+  readonly id?: string;
   readonly kind: WaitKind;
   /** Absent if it waits only for its own end. */
   readonly awaits?: Awaited | undefined;
@@ -69,7 +72,9 @@ export function logWait(logger: Logger, wait: Wait): void {
   if (wait.ms < LOGGED_MS_MIN || !Number.isFinite(wait.ms)) {
     return;
   }
-  logger.info({ wait: { ...wait, ms: Math.round(wait.ms), leftMs: Math.round(wait.leftMs ?? 0) } }, WAIT_MESSAGE);
+  // A wait may be spread from its declaration, most of which is the same in every record.
+  const { upstream: _upstream, standing: _standing, promptMs: _promptMs, ...own }: Wait & Partial<DeclaredWait> = wait;
+  logger.info({ wait: { ...own, ms: Math.round(wait.ms), leftMs: Math.round(wait.leftMs ?? 0) } }, WAIT_MESSAGE);
 }
 
 /** Logs a wait that begins now. */
