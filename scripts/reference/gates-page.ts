@@ -37,11 +37,10 @@ function table(head: readonly string[], rows: readonly (readonly string[])[]): s
 }
 
 function switchedRow(gate: Entry<'works'>): readonly string[] {
-  const ownDefault = isOnByDefault(gate.name) ? 'on' : 'off';
   const daemons = gate.switchedIn?.map((component) => daemonNames[component]) ?? [];
   return [
     names([gate]),
-    gate.isOn ? 'on; upstream has it off' : ownDefault,
+    isOnByDefault(gate.name) ? 'on' : 'off',
     daemons.length === components.length ? 'all five' : daemons.join(', '),
     gate.otherwise ?? '',
   ];

@@ -17,7 +17,6 @@ it.each([
   [{ Tint: absent }, {}, [], ['Removed gate: Tint']],
   [{ Tint: absent }, { Tint: on }, [], ['Absent gate that is now on: Tint (BETA)']],
   [{ Tint: { ...absent, notice: 'It is refused' } }, { Tint: on }, [], []],
-  [{ Tint: { state: 'works', isOn: true } }, { Tint: on }, [], ['Working gate that no longer needs isOn: Tint (BETA)']],
   [{ Tint: absent }, { Tint: off }, [field({ gates: ['Tint'] })], ['Field without an entry: Pod.tint (Tint)']],
   [{}, {}, [field({ isNew: true })], ['Field without an entry: Pod.tint']],
   [{}, {}, [field({ name: 'apps/tints', isNew: true })], ['Resource without an entry: apps/tints']],

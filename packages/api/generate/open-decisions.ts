@@ -32,8 +32,6 @@ function gateDecisions(table: Readonly<Record<string, Gate>>, upstream: Upstream
       lines.push(`New gate that is ${isOn ? 'on' : 'off'}: ${name} (${stage})`);
     } else if (gate.state === 'absent' && isOn && gate.notice === undefined) {
       lines.push(`Absent gate that is now on: ${name} (${stage})`);
-    } else if (gate.state === 'works' && isOn && gate.isOn) {
-      lines.push(`Working gate that no longer needs isOn: ${name} (${stage})`);
     }
   }
   const removed = Object.keys(table).filter((name) => !upstream.has(name));

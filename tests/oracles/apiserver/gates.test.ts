@@ -33,8 +33,7 @@ const common = [
   '--disable-admission-plugins=ServiceAccount',
   '--runtime-config=resource.k8s.io/v1beta1=true,coordination.k8s.io/v1beta1=true,certificates.k8s.io/v1beta1=true,certificates.k8s.io/v1alpha1=true',
 ];
-/** Wherry has this one on by default. */
-const off = [...common, '--feature-gates=ContainerStopSignals=false'];
+const off = common;
 const on = [...common, `--feature-gates=${allOn.map((gate) => `${gate}=true`).join(',')}`];
 
 test('the objects have each field of those gates, and no gate whose fields can be stored is left out', () => {

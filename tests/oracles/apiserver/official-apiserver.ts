@@ -99,9 +99,12 @@ const olderVersions = [
 const switchedOn = (gates: readonly string[]): string => gates.map((gate) => `${gate}=true`).join(',');
 
 /** With this value of `--feature-gates` Wherry stores all that it can validate. `gates.test.ts` has the defaults. */
-export const storingGates = switchedOn(
-  gateNames().filter((name) => gateTable[name].state === 'absent' && obeysGate('kube-apiserver', name)),
-);
+export const storingGates = switchedOn([
+  ...gateNames().filter((name) => gateTable[name].state === 'absent' && obeysGate('kube-apiserver', name)),
+  'ClusterTrustBundle',
+  'ContainerStopSignals',
+  'MutatingAdmissionPolicy',
+]);
 
 /** With these flags the official server has the resources and fields that Wherry has. */
 export const sameApis = [

@@ -18,7 +18,7 @@ const cluster = new Cluster({
   port,
   flags: [
     '--kube-apiserver-arg=enable-admission-plugins=OwnerReferencesPermissionEnforcement',
-    `--kube-apiserver-arg=runtime-config=${newerVersions.map((version) => `${version}=false`).join(',')}`,
+    `--kube-apiserver-arg=runtime-config=api/all=true,${newerVersions.map((version) => `${version}=false`).join(',')}`,
     `--kube-apiserver-arg=feature-gates=${storingGates}`,
     ...longTimers,
   ],

@@ -58,7 +58,9 @@ export class OpenApi {
       return undefined;
     }
     if (path === '') {
-      this.#builtInPaths ??= openApiV3Index().paths;
+      this.#builtInPaths ??= Object.fromEntries(
+        Object.entries(openApiV3Index().paths).filter(([each]) => this.#servesBuiltIn(each)),
+      );
       this.#customPaths ??= this.#indexOfCustom();
       const paths = { ...this.#builtInPaths, ...this.#customPaths, ...this.#remotePaths() };
       return documentResponse(request, document({ paths }), {});
@@ -84,7 +86,7 @@ export class OpenApi {
   async #v3(path: string): Promise<Document | undefined> {
     const known = this.#builtIn.get(path) ?? this.#custom.get(path);
     if (known !== undefined) return known;
-    const builtIn = openApiV3Document(path);
+    const builtIn = this.#servesBuiltIn(path) ? openApiV3Document(path) : undefined;
     if (builtIn !== undefined) {
       const { withDescriptions } = await this.#loaded(import('./field-descriptions.ts'));
       return getOrInsert(this.#builtIn, path, () => document(withDescriptions(builtIn)));
@@ -92,6 +94,10 @@ export class OpenApi {
     const kinds = this.#kinds.custom().filter((kind) => pathOf(kind) === path);
     if (kinds.length === 0) return undefined;
     return getOrInsert(this.#custom, path, () => document(customOpenApiV3Document(kinds)));
+  }
+
+  #servesBuiltIn(path: string): boolean {
+    return [...this.#kinds.all()].some((kind) => kind.custom === undefined && pathOf(kind) === path);
   }
 
   #indexOfCustom(): Paths {
@@ -103,8 +109,8 @@ export class OpenApi {
   }
 }
 
-function pathOf({ resource }: CustomKind): string {
-  return `apis/${groupVersion(resource)}`;
+function pathOf({ resource }: Pick<CustomKind, 'resource'>): string {
+  return `${resource.group === '' ? 'api' : 'apis'}/${groupVersion(resource)}`;
 }
 
 function documentResponse(request: ApiRequest, { bytes, etag }: Document, headers: Headers): ApiResponse {

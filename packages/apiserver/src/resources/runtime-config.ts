@@ -9,10 +9,10 @@ export interface RuntimeConfig {
 
 /**
  * Reads --runtime-config. A resource takes precedence over its version, and that over a stage such as `api/beta`.
- * @param isStableOnly as upstream, alpha and beta versions are served only if an entry asks for them
+ * Alpha and beta versions are served only if an entry asks for them.
  * @throws Error for a value that is not a boolean
  */
-export function readRuntimeConfig(entries: readonly string[], isStableOnly = false): RuntimeConfig {
+export function readRuntimeConfig(entries: readonly string[]): RuntimeConfig {
   const given = new Map(entries.map(readEntry));
   const known = new Set(['api/alpha', 'api/beta', ...resourceTable.flatMap(keysOf)]);
   const missing = [...given].filter(([key, isEnabled]) => isEnabled && !known.has(key));
@@ -20,7 +20,7 @@ export function readRuntimeConfig(entries: readonly string[], isStableOnly = fal
     isServed(resource) {
       const key = keysOf(resource).find((each) => given.has(each));
       if (key !== undefined) return given.get(key) === true;
-      return !isStableOnly || keysOf(resource).includes('api/ga');
+      return keysOf(resource).includes('api/ga');
     },
     warnings: missing.map(([key]) => `--runtime-config ${key} has no effect: this server has no such API`),
   };
@@ -65,10 +65,18 @@ export function checkRegistered(entries: readonly string[]): void {
   }
 }
 
+/** Kubernetes has these only since 1.36. So they are served only if an entry names them, and not with their version. */
+const laterResources: ReadonlySet<string> = new Set([
+  'admissionregistration.k8s.io/v1/mutatingadmissionpolicies',
+  'admissionregistration.k8s.io/v1/mutatingadmissionpolicybindings',
+]);
+
 /** The keys that apply to a resource, the most specific first. */
 function keysOf({ group, version, resource }: ServedResource): readonly string[] {
+  const own = `${group}/${version}/${resource}`;
+  if (laterResources.has(own)) return [own];
   const stage = /alpha|beta/.exec(version)?.[0] ?? 'ga';
-  return [`${group}/${version}/${resource}`, `${group}/${version}`, `api/${stage}`, 'api/all'];
+  return [own, `${group}/${version}`, `api/${stage}`, 'api/all'];
 }
 
 function readEntry(entry: string): readonly [key: string, isEnabled: boolean] {

@@ -291,7 +291,7 @@ const olderStorageVersions: Readonly<Record<string, string>> = {
   'storagemigration.k8s.io/storageversionmigrations': 'v1alpha1',
 };
 
-/** The resources of an absent feature stay served, since releases have served them. */
+/** For the resources of an absent feature `--runtime-config` is enough, and their writers get a warning. */
 function isSwitchedOff(id: string, gated: Gated): boolean {
   const gate = gateOfResource(id);
   return gate !== undefined && gateTable[gate].state === 'works' && !isGateOn(gated, gate);

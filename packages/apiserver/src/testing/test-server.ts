@@ -21,6 +21,7 @@ import { nodePlatform } from '../boot/node-platform.ts';
 import type { StorageMediaType } from '../cache/stored-object.ts';
 import type { KubeletOptions } from '../proxying/kubelets.ts';
 import type { ApiRequest, ApiResponse, StreamOutput } from '../request/exchange.ts';
+import { readRuntimeConfig } from '../resources/runtime-config.ts';
 import { ClientStorage } from '../storage/client-storage.ts';
 
 const issuer = 'https://kubernetes.default.svc.cluster.local';
@@ -91,9 +92,11 @@ export interface TestServerOptions {
   readonly logger?: Logger;
   readonly login?: Login;
   readonly faults?: FaultRegistry;
-  /** All by default. */
+  /** None by default. */
   readonly mitigations?: ReadonlySet<Mitigation>;
   readonly gates?: Gates | undefined;
+  /** As --runtime-config. */
+  readonly runtimeConfig?: readonly string[];
   /**
    * As --service-cluster-ip-range.
    * @default '10.96.0.0/12'
@@ -119,6 +122,7 @@ export async function startTestServer(options: TestServerOptions = {}): Promise<
     faults: options.faults,
     parts: failurePartsOf({ clock: stallFreeClock, mitigations: options.mitigations }),
     gates: options.gates,
+    isServed: readRuntimeConfig(options.runtimeConfig ?? []).isServed,
     tokens: {
       keys: pemTokenKeys({ path: 'sa.key', text: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString() }, [
         { path: 'sa.pub', text: publicKey.export({ type: 'spki', format: 'pem' }).toString() },

@@ -71,9 +71,8 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
   ClusterTrustBundle: {
     state: 'works',
     test: 'apiserver/src/handler/feature-gates.test.ts: ClusterTrustBundles are served',
-    isOn: true,
     switchedIn: [API_SERVER],
-    otherwise: 'ClusterTrustBundles are not served',
+    otherwise: 'ClusterTrustBundles are served in the versions that `--runtime-config` names',
     lacks: "No controller publishes the API server's CA as a bundle",
     resources: ['certificates.k8s.io/clustertrustbundles'],
   },
@@ -106,9 +105,8 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
   ContainerStopSignals: {
     state: 'works',
     test: 'kubelet/src/pods/pod-updates.test.ts: stop signal',
-    isOn: true,
     switchedIn: [API_SERVER, KUBELET],
-    otherwise: '`lifecycle.stopSignal` is dropped, and a kubelet ignores it',
+    otherwise: '`lifecycle.stopSignal` is stored, and a kubelet sends that signal',
     lacks: "A container's status has no `stopSignal`",
     fields: ['Lifecycle.stopSignal'],
     otherFields: ['ContainerStatus.stopSignal'],
@@ -424,9 +422,8 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
   MutatingAdmissionPolicy: {
     state: 'works',
     test: 'apiserver/src/handler/feature-gates.test.ts: a MutatingAdmissionPolicy',
-    isOn: true,
     switchedIn: [API_SERVER],
-    otherwise: 'Policies are stored, but not applied',
+    otherwise: 'Policies are applied. `--runtime-config` must name their version',
   },
   NFTablesProxyMode: {
     state: 'works',

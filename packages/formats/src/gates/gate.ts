@@ -25,8 +25,6 @@ export interface WorkingGate extends GatedApi {
   readonly state: 'works';
   /** The test that shows it: its file below `packages`, a colon, and a part of its title or of its row. */
   readonly test: string;
-  /** It is on by default, although upstream has it off. */
-  readonly isOn?: true;
   /** The daemons that obey either value. In the others the feature keeps its default. */
   readonly switchedIn?: readonly GatedComponent[];
   /** For the manual: what the other value does. */
@@ -40,8 +38,8 @@ export interface AbsentGate extends GatedApi {
   /** For the manual: what a user of the feature sees. Required if upstream has the gate on. */
   readonly notice?: string;
   /**
-   * The API server can validate and store the feature's fields, and does while the gate is on. It serves the feature's
-   * resources with either value.
+   * The API server can validate and store the feature's fields, and does while the gate is on. With either value it serves
+   * those of the feature's resources that `--runtime-config` asks for.
    */
   readonly isStored?: true;
 }

@@ -48,8 +48,7 @@ export function upstreamGate(name: GateName): UpstreamGate {
 }
 
 export function isOnByDefault(name: GateName): boolean {
-  const gate = gateTable[name];
-  return (gate.state === 'works' && gate.isOn === true) || upstreamGates[name].default;
+  return upstreamGates[name].default;
 }
 
 /** The value of a gate. A daemon asks this about the gates that it obeys. */

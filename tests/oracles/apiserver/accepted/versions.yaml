@@ -264,19 +264,6 @@
           official: 422
           wherry: 200
 
-- reason: MutatingAdmissionPolicy and its binding are served as v1 too, as in 1.36.
-  entries:
-    - suite: requests
-      cases:
-        - GET /apis/admissionregistration.k8s.io/v1
-      differences:
-        - at: body.resources[]
-          official: <absent>
-          wherry: {name: mutatingadmissionpolicies, singularName: mutatingadmissionpolicy, namespaced: false, kind: MutatingAdmissionPolicy, verbs: [create, delete, deletecollection, get, list, patch, update, watch], categories: [api-extensions], storageVersionHash: LYmCf+UMVdg=}
-        - at: body.resources[]
-          official: <absent>
-          wherry: {name: mutatingadmissionpolicybindings, singularName: mutatingadmissionpolicybinding, namespaced: false, kind: MutatingAdmissionPolicyBinding, verbs: [create, delete, deletecollection, get, list, patch, update, watch], categories: [api-extensions], storageVersionHash: 90V5FRZZ3Zg=}
-
 - reason: Since v1.35, impersonation without a user is a bad request.
   entries:
     - suite: requests
