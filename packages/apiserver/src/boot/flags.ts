@@ -63,6 +63,11 @@ export const flags = {
     min: 0,
     help: 'a watch without a timeout lasts between this many seconds and twice as many',
   },
+  'max-startup-wait': {
+    kind: 'duration',
+    optional: true,
+    help: 'limit of each wait with which a start takes as long as that of kube-apiserver; 0s for a server that nobody watches yet',
+  },
   'shutdown-delay-duration': {
     kind: 'duration',
     default: 0,
@@ -158,9 +163,8 @@ export const flags = {
   'runtime-config': {
     kind: 'list',
     default: [],
-    help: 'built-in APIs to serve or not: group/version[/resource]=true|false, or api/all, api/ga, api/beta, api/alpha',
+    help: 'built-in APIs to serve or not, by default the stable ones: group/version[/resource]=true|false, or api/all, api/ga, api/beta, api/alpha',
   },
-  'only-stable-apis': standInOption('serve alpha and beta versions only if --runtime-config asks for them'),
   'token-auth-file': {
     kind: 'string',
     optional: true,
@@ -308,7 +312,7 @@ export const flags = {
   'shutdown-watch-termination-grace-period': {
     kind: 'duration',
     optional: true,
-    help: 'time over which a stopping server ends its watches; with 0, the default of --failures=upstream, they hold it for up to a minute',
+    help: 'time over which a stopping server ends its watches; with 0, the default, they hold it for up to a minute',
   },
   'event-ttl': { kind: 'duration', default: 3_600_000, help: 'how long events are kept' },
   'enable-priority-and-fairness': {

@@ -37,8 +37,14 @@ export interface FailureParts {
   readonly isPrompt: boolean;
 }
 
-/** Picks upstream's part for each mitigation that is off; see docs/learn/lab/mitigations.md. */
-export function failurePartsOf(host: Mitigated & { readonly clock: Clock }): FailureParts {
+/**
+ * Picks upstream's part for each mitigation that is off; see docs/learn/lab/mitigations.md.
+ * @param startupWaitMsMax --max-startup-wait
+ */
+export function failurePartsOf(
+  host: Mitigated & { readonly clock: Clock },
+  startupWaitMsMax: number = Number.POSITIVE_INFINITY,
+): FailureParts {
   const outlastsQuorum = isMitigated(host, 'cache-without-quorum');
   const isPatient = isMitigated(host, 'patient-watchers');
   const hasHistory = isMitigated(host, 'history-at-start');
@@ -55,10 +61,10 @@ export function failurePartsOf(host: Mitigated & { readonly clock: Clock }): Fai
     estimateWrite: isMitigated(host, 'free-watchers') ? freeWatchers : seatsForWatchers,
     ownWrites: isMitigated(host, 'own-writes-skip-admission') ? skipAdmission : admitOwnWrites,
     followsLeases: isMitigated(host, 'quick-shutdown'),
-    startup: isMitigated(host, 'wait-for-store') ? waitForStore : exitOnFailure,
+    startup: isMitigated(host, 'wait-for-store') ? waitForStore : exitOnFailure(startupWaitMsMax),
     gate: hasGate ? new StartupGate(host.clock) : noGate,
     // A client whose watch gets 403 lists again, so the history would be of no use to it.
-    roleDelayMs: hasGate || hasHistory ? 0 : ROLE_DELAY_MS,
+    roleDelayMs: hasGate || hasHistory ? 0 : Math.min(ROLE_DELAY_MS, startupWaitMsMax),
     isPrompt: isMitigated(host, 'prompt-controllers'),
   };
 }

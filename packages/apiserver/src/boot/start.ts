@@ -81,7 +81,7 @@ export async function startApiserver(given: ApiserverFlags, host: Host, platform
   const { scope, logger } = host;
   checkFamilies(flags);
   checkNodePort(flags);
-  const parts = failurePartsOf(host);
+  const parts = failurePartsOf(host, flags['max-startup-wait']);
   const auditor = await startAudit(flags, host, platform);
   const login = await loginFromFlags(flags, host, platform);
   const admission = await admissionFromFlags(options, files);
@@ -144,8 +144,7 @@ export async function startApiserver(given: ApiserverFlags, host: Host, platform
   const load = async (): Promise<void> => {
     // A new cluster has no roles that a client could wait for.
     const isNew = server.watchCache.hasLoaded && server.registry.reader.cacheOf(resources.clusterroles).count === 0;
-    const skipsDelay = isNew && flags['upstream-rbac-bootstrap'];
-    await Promise.all([cacheLoad.run(), skipsDelay ? undefined : server.roleDelay.wait(scope.signal)]);
+    await Promise.all([cacheLoad.run(), isNew ? undefined : server.roleDelay.wait(scope.signal)]);
     hooks.loaded();
     parts.gate.loaded();
   };
@@ -331,7 +330,7 @@ function assembleFromFlags(
     watchSecondsMin: flags['min-request-timeout'],
     transportSecurity: flags['strict-transport-security-directives'].join('; '),
     eventTtlSeconds: Math.ceil(flags['event-ttl'] / 1000),
-    isServed: readRuntimeConfig(flags['runtime-config'], flags['only-stable-apis']).isServed,
+    isServed: readRuntimeConfig(flags['runtime-config']).isServed,
     gates: gatesOf(host),
     zPages: host.zPages,
     priorityAndFairness: flags['enable-priority-and-fairness'],

@@ -36,6 +36,15 @@ export async function connectStorage(flags: ApiserverFlags, host: Host, platform
   const { balancing, requestTimeoutMs } = failures;
   const paths = files.cert && files.key ? { cert: files.cert, key: files.key } : undefined;
   const connector = platform.storeConnector({ ...tls, paths }, files.ca);
-  const client = createStoreClient({ endpoints, connector, clock, random, logger, balancing, requestTimeoutMs });
+  const client = createStoreClient({
+    endpoints,
+    connector,
+    clock,
+    random,
+    logger,
+    balancing,
+    requestTimeoutMs,
+    firstBackoffMsMax: flags['max-startup-wait'],
+  });
   return new MeteredStorage(new ClientStorage(client, clock, flags['etcd-prefix'], failures), clock, metrics, logger);
 }

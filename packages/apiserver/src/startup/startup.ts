@@ -60,8 +60,11 @@ export interface Startup {
 
 type StartupHost = Pick<Host, 'clock' | 'logger' | 'scope'>;
 
-/** Upstream's way: the server gives up, and whatever supervises it starts it again. */
-export const exitOnFailure: Startup = {
+/**
+ * Upstream's way: the server gives up, and whatever supervises it starts it again.
+ * @param waitMsMax limits the waits of a start in which nothing fails
+ */
+export const exitOnFailure = (waitMsMax: number): Startup => ({
   async reachStore(storage, host) {
     // Any member will do, also one without a leader.
     const dialed = retry(() => storage.status(), STORE_RETRY_MS, undefined, host);
@@ -70,9 +73,10 @@ export const exitOnFailure: Startup = {
   },
 
   async prepare(load, host) {
-    logWaitFromNow(host.logger, { kind: 'queue', reason: 'the API server prepared to serve', ms: PREPARE_MS });
+    const ms = Math.min(PREPARE_MS, waitMsMax);
+    logWaitFromNow(host.logger, { kind: 'queue', reason: 'the API server prepared to serve', ms });
     // Once the server listens, all clients come back and compete with the load for the processor.
-    await Promise.all([waitAtMost(load.run(), HEAD_START_MS, host), host.clock.sleep(PREPARE_MS, host.scope.signal)]);
+    await Promise.all([waitAtMost(load.run(), HEAD_START_MS, host), host.clock.sleep(ms, host.scope.signal)]);
   },
 
   async afterListening(work, host) {
@@ -84,9 +88,16 @@ export const exitOnFailure: Startup = {
     );
     await within(work.load(), LOAD_MS_MAX, message, host);
     await runHook(work.first, startedMs, work, host);
-    await Promise.all(work.others.map((hook) => runHook(hook, startedMs, work, host)));
+    const pauseAndRun = async (hook: BootstrapHook): Promise<void> => {
+      if (hook.pausesFirst) {
+        const leftMs = startedMs + Math.min(hook.retryMs, waitMsMax) - host.clock.monotonicMs();
+        await host.clock.sleep(Math.max(0, leftMs), host.scope.signal);
+      }
+      await runHook(hook, startedMs, work, host);
+    };
+    await Promise.all(work.others.map(pauseAndRun));
   },
-};
+});
 
 /** The mitigation `wait-for-store`: the server listens at once, and is ready when everything has succeeded. */
 export const waitForStore: Startup = {
@@ -130,10 +141,6 @@ async function runHook(hook: BootstrapHook, startedMs: number, work: StartupWork
       throw error;
     }
   };
-  if (hook.pausesFirst) {
-    const leftMs = startedMs + hook.retryMs - host.clock.monotonicMs();
-    await host.clock.sleep(Math.max(0, leftMs), host.scope.signal);
-  }
   const succeeded = retry(attempt, hook.retryMs, `post-start hook ${name} has not succeeded yet`, host);
   await Promise.race([succeeded, failedOnce.promise]);
   work.finished(hook);

@@ -28,6 +28,8 @@ export interface EndpointsParts {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
+  /** If it is below gRPC's first back-off, the client dials at this interval until it has reached a member. */
+  readonly firstBackoffMsMax?: number | undefined;
 }
 
 /** Opens a connection in the protocol that the member chooses. */

@@ -5,7 +5,7 @@ import { methods } from '../transport/methods.ts';
 import { RoundRobin } from './round-robin.ts';
 
 /** A client of members that refuse every connection. */
-function start(endpoints) {
+function start(endpoints, firstBackoffMsMax) {
   const clock = new VirtualClock();
   const attemptsMs = [];
   const startedMs = clock.monotonicMs();
@@ -13,7 +13,14 @@ function start(endpoints) {
     attemptsMs.push(clock.monotonicMs() - startedMs);
     throw new Error('connection refused');
   };
-  const members = new RoundRobin({ endpoints, connector, clock, random: seededRandom(1), logger: silentLogger });
+  const members = new RoundRobin({
+    endpoints,
+    connector,
+    clock,
+    random: seededRandom(1),
+    logger: silentLogger,
+    firstBackoffMsMax,
+  });
   return { clock, attemptsMs, members };
 }
 
@@ -26,6 +33,13 @@ it('waits 1 s after a failed connection, then 1.6 times as long each time, up to
   for (const [index, waitMs] of waitsMs.entries()) {
     expect(Math.abs(waitMs / Math.min(120_000, 1_000 * 1.6 ** index) - 1)).toBeLessThanOrEqual(0.2);
   }
+});
+
+it('dials every 25 ms until it has reached a member, if its first back-off is limited to 0', async () => {
+  const { clock, attemptsMs, members } = start(['only'], 0);
+  await clock.advance(80);
+  members.close();
+  expect(attemptsMs).toEqual([0, 25, 50, 75]);
 });
 
 it.each([

@@ -3,7 +3,7 @@ import { isStoreError, isUnavailable, StoreError } from '../schema/errors.ts';
 import { requests } from '../schema/frames.ts';
 import type { StoreConnection } from '../transport/connection.ts';
 import type { Endpoints, EndpointsParts, RequestKind } from './endpoints.ts';
-import { Subchannel } from './subchannel.ts';
+import { BACKOFF_MS_MIN, type Balancer, Subchannel } from './subchannel.ts';
 
 const ATTEMPTS_MAX = 100;
 /** The pause after a quorum of members has failed a request. */
@@ -25,10 +25,17 @@ export class RoundRobin implements Endpoints {
   constructor(parts: EndpointsParts) {
     this.#parts = parts;
     this.#turn = parts.random.integer(parts.endpoints.length);
-    const isAnyReady = (): boolean => this.#subchannels.some(({ isReady }) => isReady);
-    this.#subchannels = parts.endpoints.map(
-      (endpoint) => new Subchannel(parts, endpoint, () => this.#wake(), isAnyReady),
-    );
+    const { firstBackoffMsMax = BACKOFF_MS_MIN } = parts;
+    let fixedPauseMs = firstBackoffMsMax < BACKOFF_MS_MIN ? Math.max(firstBackoffMsMax, RETRY_MS) : undefined;
+    const balancer: Balancer = {
+      onReady: () => {
+        fixedPauseMs = undefined;
+        this.#wake();
+      },
+      isAnyReady: () => this.#subchannels.some(({ isReady }) => isReady),
+      fixedPauseMs: () => fixedPauseMs,
+    };
+    this.#subchannels = parts.endpoints.map((endpoint) => new Subchannel(parts, endpoint, balancer));
     for (const subchannel of this.#subchannels) void subchannel.run(this.#stop.signal);
   }
 

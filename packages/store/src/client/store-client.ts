@@ -12,7 +12,7 @@ import type {
 import type { StoreConnection } from '../transport/connection.ts';
 import { type Method, methods } from '../transport/methods.ts';
 import type { StoreConnector } from './connector.ts';
-import type { Endpoints, RequestKind } from './endpoints.ts';
+import type { Endpoints, EndpointsParts, RequestKind } from './endpoints.ts';
 import { CALL_FAILED, callFailure } from './failure-log.ts';
 import { LeaderOnly } from './leader-only.ts';
 import { RemoteWatch } from './remote-watch.ts';
@@ -21,7 +21,7 @@ import type { CallOptions, StoreClient, StoreWatch, WatchOptions } from './types
 
 const REQUEST_TIMEOUT_MS = 10_000;
 
-export interface StoreClientOptions {
+export interface StoreClientOptions extends Pick<EndpointsParts, 'firstBackoffMsMax'> {
   /** The members' client URLs, as `https://host:port`. */
   readonly endpoints: readonly string[];
   /** Usually `networkConnector(…)`. */

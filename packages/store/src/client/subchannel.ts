@@ -8,27 +8,33 @@ import { dial, type EndpointsParts } from './endpoints.ts';
 import { CONNECT_FAILED, connectFailure } from './failure-log.ts';
 import { Liveness } from './liveness.ts';
 
-const BACKOFF_MS_MIN = 1_000;
+export const BACKOFF_MS_MIN = 1_000;
 const BACKOFF_MS_MAX = 120_000;
 const BACKOFF_FACTOR = 1.6;
 const BACKOFF_JITTER = 0.2;
 /** An attempt to connect may take this long, or as long as its backoff. */
 const CONNECT_MS_MIN = 20_000;
 
+/** What a subchannel tells its balancer, and asks it. */
+export interface Balancer {
+  onReady(): void;
+  isAnyReady(): boolean;
+  /** The pause after a failed connection, if it is to be that and not a back-off. */
+  fixedPauseMs(): number | undefined;
+}
+
 /** Keeps a connection to one member open. */
 export class Subchannel {
   readonly #parts: EndpointsParts;
   readonly #endpoint: string;
-  readonly #onReady: () => void;
-  readonly #isAnyReady: () => boolean;
+  readonly #balancer: Balancer;
   #ready: StoreConnection | undefined;
   #liveness: Liveness | undefined;
 
-  constructor(parts: EndpointsParts, endpoint: string, onReady: () => void, isAnyReady: () => boolean) {
+  constructor(parts: EndpointsParts, endpoint: string, balancer: Balancer) {
     this.#parts = parts;
     this.#endpoint = endpoint;
-    this.#onReady = onReady;
-    this.#isAnyReady = isAnyReady;
+    this.#balancer = balancer;
   }
 
   /** Whether the member has answered on a connection that is still open. */
@@ -50,17 +56,18 @@ export class Subchannel {
     let failures = 0;
     let paused = { ms: 0, untilMs: 0 };
     while (!signal.aborted) {
-      const backoffMs = this.#backoffMs(failures);
+      const fixedMs = this.#balancer.fixedPauseMs();
+      const backoffMs = fixedMs ?? this.#backoffMs(failures);
       const closed = Promise.withResolvers<void>();
       try {
         this.#ready = await this.#connect(Math.max(CONNECT_MS_MIN, backoffMs), signal, () => closed.resolve());
       } catch (error) {
         if (signal.aborted) return;
         logger.warn({ ...connectFailure(endpoint, error), backoffMs: Math.round(backoffMs) }, CONNECT_FAILED);
-        failures++;
+        if (fixedMs === undefined) failures++;
         await pause(clock, backoffMs, signal);
         // While another member is connected, the back-off holds up no request.
-        paused = { ms: this.#isAnyReady() ? 0 : backoffMs, untilMs: clock.monotonicMs() };
+        paused = { ms: this.#balancer.isAnyReady() ? 0 : backoffMs, untilMs: clock.monotonicMs() };
         continue;
       }
       if (failures > 0) {
@@ -72,7 +79,7 @@ export class Subchannel {
       failures = 0;
       if (signal.aborted) this.#ready.close(signal.reason);
       this.#liveness = new Liveness(this.#parts, this.#ready);
-      this.#onReady();
+      this.#balancer.onReady();
       await closed.promise;
       this.#liveness.stop();
     }

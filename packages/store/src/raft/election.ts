@@ -26,7 +26,10 @@ export interface Elections {
 /** etcd's elections. To shorten a cold start, it advances the timer once (etcdserver's adjustTicks). */
 export const timedElections: Elections = {
   started(state) {
-    if (isSoleVoter(state)) state.electionElapsed = state.config.electionTicks - 1;
+    if (!isSoleVoter(state)) return;
+    const { electionTicks, firstElectionTicksMax } = state.config;
+    state.electionElapsed = Math.max(electionTicks - 1, state.electionTimeout - firstElectionTicksMax);
+    if (state.electionElapsed >= state.electionTimeout) campaign(state, 'election');
   },
   configured() {},
   tick(state) {

@@ -16,6 +16,20 @@ function ledByOne(): TestCluster {
 }
 
 describe('one member', () => {
+  it.each([
+    [Number.POSITIVE_INFINITY, 6],
+    [2, 2],
+    [0, 0],
+  ])('with firstElectionTicksMax %d and a timeout of 15 ticks, it leads after %i', (firstElectionTicksMax, wanted) => {
+    const cluster = new TestCluster([1], [15], { earlyElection: false, firstElectionTicksMax });
+    let ticks = 0;
+    while (cluster.member(1).role !== 'leader') {
+      cluster.tick(1);
+      ticks++;
+    }
+    expect(ticks).toBe(wanted);
+  });
+
   it('leads and commits by itself, but nothing before it is durable', () => {
     const cluster = new TestCluster([1]);
     expect(cluster.transcript()).toEqual(['1 state term=1 vote=1 commit=0', '1 write 1/1', '1 apply 1/1']);

@@ -162,6 +162,11 @@ export interface RaftConfig {
    */
   readonly earlyElection: boolean;
   /**
+   * The most ticks that a sole voter waits after its start until it campaigns. With 0 it leads at once.
+   * @default Infinity
+   */
+  readonly firstElectionTicksMax: number;
+  /**
    * Entry bytes per AppendEntries. A single larger entry is sent alone.
    * @default 1 MiB
    */
@@ -199,6 +204,7 @@ export const raftDefaults = {
   preVote: true,
   checkQuorum: true,
   earlyElection: true,
+  firstElectionTicksMax: Number.POSITIVE_INFINITY,
   appendBytesMax: 1 << 20,
   inflightMessagesMax: 256,
   inflightBytesMax: 16 << 20,

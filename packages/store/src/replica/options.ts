@@ -19,6 +19,8 @@ export interface ReplicaOptions extends Pick<RaftConfig, 'preVote' | 'checkQuoru
   readonly heartbeatMs: number;
   /** @default 1000 */
   readonly electionMs: number;
+  /** The longest that a sole voter waits for its first election. By default it waits as in etcd. */
+  readonly firstElectionMsMax?: number | undefined;
   /**
    * Size limit of the state; beyond it writes that add data are refused.
    * @default 2 GiB
@@ -99,6 +101,7 @@ export function raftConfigOf(options: ReplicaOptions, { random, files }: Replica
     applyBytesMax: APPLY_BYTES_MAX,
     id: options.memberId,
     electionTicks: Math.max(2, Math.round(options.electionMs / options.heartbeatMs)),
+    firstElectionTicksMax: Math.floor((options.firstElectionMsMax ?? Number.POSITIVE_INFINITY) / options.heartbeatMs),
     preVote: options.preVote,
     checkQuorum: options.checkQuorum,
     earlyElection: options.earlyElection,

@@ -68,6 +68,11 @@ export const flags = {
     min: 10,
     help: 'time without a heartbeat before an election, in milliseconds',
   },
+  'max-startup-wait': {
+    kind: 'duration',
+    optional: true,
+    help: 'longest time until the only member elects itself, which takes etcd up to --election-timeout; 0s for a store that nobody watches yet',
+  },
   'pre-vote': { kind: 'boolean', default: replicaDefaults.preVote, help: 'run a PreVote before starting a new term' },
   'check-quorum': {
     kind: 'boolean',

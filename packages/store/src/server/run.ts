@@ -43,6 +43,7 @@ export async function runMember(given: StoreFlags, host: Host, platform: StorePl
       advertisePeerUrls: advertised ?? (own === undefined ? [] : [own.peerUrl]),
       heartbeatMs: values['heartbeat-interval'],
       electionMs: values['election-timeout'],
+      firstElectionMsMax: values['max-startup-wait'],
       preVote: values['pre-vote'],
       checkQuorum: values['check-quorum'],
       quotaBytes: quotaOf(values['quota-backend-bytes']),

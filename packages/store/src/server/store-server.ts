@@ -55,6 +55,7 @@ export interface StoreServerOptions
       ReplicaOptions,
       | 'heartbeatMs'
       | 'electionMs'
+      | 'firstElectionMsMax'
       | 'preVote'
       | 'checkQuorum'
       | 'quotaBytes'
@@ -173,6 +174,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       snapshotCount,
       keptEntries,
       progressMs: options.progressMs,
+      firstElectionMsMax: options.firstElectionMsMax,
     };
     const hashes = new MemberHashes(parts);
     const replica = Replica.resume(
