@@ -221,6 +221,11 @@ export const kubeletFlags = {
     default: false,
     help: 'mention "wherry image load" in the events of a pod whose image is missing',
   },
+  'engine-missing': {
+    kind: 'boolean',
+    default: false,
+    help: 'with --runtime hollow: the node was meant to be real, so no pod succeeds, and each gets an event that says why',
+  },
   ...pullFlags,
   'strict-flags': standInOption(
     'refuse labels that a node may not give itself, and use no --node-ip that the host lacks',

@@ -29,6 +29,7 @@ import { serveHealthz } from './config/serve-healthz.ts';
 import { hollowAdapters } from './hollow/adapters.ts';
 import { HollowRuntime } from './hollow/runtime/hollow-runtime.ts';
 import { simulateDevices } from './hollow/simulated-devices.ts';
+import { RuntimeWithoutEngine, withNotRunEvents } from './hollow/without-engine.ts';
 import { runCommand } from './host/commands.ts';
 import { requireCgroupV2, requireKernelTunables, requireNoSwap, setKernelTunables } from './host/host-checks.ts';
 import { machineInfo, measureHost } from './host/machine-info.ts';
@@ -125,8 +126,10 @@ async function createAdapters(
   const api = { ...kubeletClients(unlimited, flags, host), closeIdleConnections, retryClock };
   const common = { ...api, mitigations: host.mitigations, machine, clock, random, logger, metrics, scope };
   if (flags.runtime === 'hollow') {
-    const runtime = meteredRuntime(new HollowRuntime({ clock, random }), metrics, clock);
-    return { ...common, ...hollowAdapters(runtime, common), onNode: simulateDevices(common) };
+    const Simulated = flags['engine-missing'] ? RuntimeWithoutEngine : HollowRuntime;
+    const hollow = hollowAdapters(meteredRuntime(new Simulated({ clock, random }), metrics, clock), common);
+    const startServices = flags['engine-missing'] ? withNotRunEvents(hollow.startServices) : hollow.startServices;
+    return { ...common, ...hollow, startServices, onNode: simulateDevices(common) };
   }
   const runtime = await connectRuntime(flags, config, machine, host);
   return {

@@ -74,6 +74,9 @@ export function checkFlags(flags: Flags, disabledGates?: ReadonlySet<string>): r
       'tlsCertFile (--tls-cert-file) and tlsPrivateKeyFile (--tls-private-key-file) must be given together',
     );
   }
+  if (flags['engine-missing'] && flags.runtime !== 'hollow') {
+    problems.push('--engine-missing needs --runtime hollow');
+  }
   if (problems.length > 0) throw new FlagError(problems);
   return [...accessWarnings(flags), ...thresholdWarnings(flags)];
 }
