@@ -46,6 +46,6 @@ export {
   restartDelayMs,
   restartRows,
 } from './restarts.ts';
-export { defaultRevisionBump } from './revision-bump.ts';
+export { SAFE_BUMP_REVISIONS } from './revision-bump.ts';
 export { applets, samples } from './samples.ts';
 export { type Profile, scrapeFlags, timings } from './timings.ts';

@@ -45,7 +45,7 @@ function machineConsole(cluster: MachineCluster, client: ApiClient): ConsoleClus
   return {
     name: layout.name,
     upCommand: commandFor(layout, 'up'),
-    failures: () => describeFailures({ failures: 'upstream' }),
+    failures: () => describeFailures({}),
     cpus: hostCpus(),
     async daemons() {
       // A watch has no backlog to read, and an outage of it has a row of its own.

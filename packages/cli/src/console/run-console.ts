@@ -23,7 +23,7 @@ export interface ConsoleFlags {
 export async function runConsole(context: Context, flags: ConsoleFlags): Promise<void> {
   const layout = clusterLayout(context.home, flags.name);
   const { failures } = requireConfig(layout);
-  const note = failures === 'upstream' ? undefined : mitigatedNote(layout);
+  const note = failures === 'mitigated' ? mitigatedNote(layout) : undefined;
   await serveConsole(context, layout, flags, (client) => consoleCluster(context, layout, client), note);
 }
 

@@ -57,7 +57,7 @@ export async function addFault(
     `${record.id}: ${describeFault(record.request)}; ends in ${ends}, or with "wherry fault clear ${record.id} ${site.flag}"`,
   );
   const config = layout && readConfig(layout);
-  if (config !== undefined && config.failures !== 'upstream') context.terminal.err(mitigatedNote(config));
+  if (config?.failures === 'mitigated') context.terminal.err(mitigatedNote(config));
 }
 
 function listDefinitions(layout: ClusterLayout): Promise<{ readonly items: readonly CustomResourceDefinition[] }> {

@@ -55,7 +55,8 @@ export const defaultFlags: readonly string[] = [
 export function contentHash({ cluster, steps, expect, allowDataLoss }: Experiment): string {
   const bounded = expect.filter(({ atLeast, atMost }) => (atLeast ?? atMost) !== undefined);
   const measures = bounded.map((each) => omit(each, 'atLeast', 'atMost', 'upstream', 'source'));
-  const content = { cluster: withoutDefaultFlags(cluster), steps: steps.map(withoutNotes), measures, allowDataLoss };
+  const withMode = { ...cluster, failures: cluster.failures ?? 'upstream' };
+  const content = { cluster: withoutDefaultFlags(withMode), steps: steps.map(withoutNotes), measures, allowDataLoss };
   return sha256(JSON.stringify(withSortedKeys(content)))
     .toString('hex')
     .slice(0, 12);

@@ -44,7 +44,7 @@ export interface RunFlags extends OfficialFlags, FailureChanges {
 }
 
 export const MITIGATED_ADVICE =
-  'Mitigated, the cluster fails more gently than Kubernetes. To get upstream\'s failures, add --failures upstream, or "failures: upstream" under "cluster" in the file.';
+  'You have chosen every mitigation, so the cluster fails more gently than Kubernetes. --failures upstream gives its failures.';
 
 export const makesItsCluster = ({ cluster, kubeconfig }: RunFlags): boolean =>
   cluster === undefined && kubeconfig === undefined;
@@ -97,6 +97,20 @@ export async function flagChecker(
 /** With other mitigations than its own, a run can pass and yet not go as the experiment's summary says. */
 export const inMode = (experiment: Experiment, mode: FailureSettings): Experiment =>
   failureOptions(mode) === failureOptions(experiment.cluster) ? experiment : omit(experiment, 'summary');
+
+/** The options that give a file's cluster this mode, for the command that repeats a run. */
+export function modeOptions(written: FailureSettings, mode: FailureSettings): readonly string[] {
+  if (mode.failures === 'mitigated') {
+    return ['--failures mitigated'];
+  }
+  const { mitigations: chosen = [] } = mode;
+  const dropped = (written.mitigations ?? []).filter((name) => !chosen.includes(name));
+  return [
+    ...(written.failures === 'mitigated' ? ['--failures upstream'] : []),
+    ...chosen.map((name) => `--mitigation ${name}`),
+    ...dropped.map((name) => `--mitigation ${name}-`),
+  ];
+}
 
 /** Only then do the experiment's summary and the times of the official programs describe the run. */
 export const hasDefaults = (run: Pick<Experiment, 'parameters'>, defaults: Pick<Experiment, 'parameters'>): boolean =>

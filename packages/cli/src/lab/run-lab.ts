@@ -26,7 +26,7 @@ import {
   restartExitedDaemons,
   runExperiment,
 } from '@wherry/lab';
-import { type FailureSettings, failureOptions, hintFor, mitigatedNote, replacedValues } from '@wherry/presets';
+import { type FailureSettings, hintFor, mitigatedNote, replacedValues } from '@wherry/presets';
 import { loadSimulation } from '../bundles/simulation.ts';
 import { providerOf } from '../clusters/open.ts';
 import type { Entry } from '../clusters/provider.ts';
@@ -51,6 +51,7 @@ import {
   inMode,
   MITIGATED_ADVICE,
   makesItsCluster,
+  modeOptions,
   onRealProcesses,
   orFailure,
   type RunFlags,
@@ -87,7 +88,8 @@ export async function runLab(context: Context, given: string, flags: RunFlags): 
   const record = new ManifestRecord();
   recordManifests(record, experiment);
   const inputs = { file: file.text, manifests: record.manifests };
-  const run = { name, seed: chooseSeed(context, flags.seed), flags, values, isChanged, inputs };
+  const written = experimentOf(file, false, values, flags.profile).cluster;
+  const run = { name, seed: chooseSeed(context, flags.seed), flags, values, isChanged, inputs, written };
   if (flags.simulate) await runSimulated(context, experiment, run);
   else if (flags.kubeconfig === undefined) await runHere(context, experiment, run);
   else await runElsewhere(context, experiment, run, flags.kubeconfig);
@@ -116,11 +118,11 @@ function announce(
 /** For a run that makes its cluster, before it does. */
 function announceOwn(context: Context, experiment: Experiment, run: RunRequest): void {
   const { profile, simulate, official, bug: bugs = [] } = run.flags;
-  const { failures = 'mitigated', mitigations } = experiment.cluster;
+  const { failures = 'upstream', mitigations } = experiment.cluster;
   const components = chosenComponents(official);
   const programs = components.length === 0 ? 'Wherry' : `official ${listed(components)}`;
   const mode = describeMode(programs, { profile, failures, mitigations, bugs, ...(simulate && { simulated: true }) });
-  announce(context, experiment, run, mode, failures === 'upstream' ? undefined : MITIGATED_ADVICE);
+  announce(context, experiment, run, mode, failures === 'mitigated' ? MITIGATED_ADVICE : undefined);
   // On real processes, `up` warns.
   for (const warning of simulate ? replacedValues(experiment.cluster) : []) context.terminal.err(`Warning: ${warning}`);
 }
@@ -148,6 +150,8 @@ interface RunRequest {
   readonly values: GivenValues;
   /** Whether one of them differs from its default. */
   readonly isChanged: boolean;
+  /** The mode that the file names. */
+  readonly written: FailureSettings;
   readonly inputs: Required<Pick<RunResult, 'file' | 'manifests'>>;
 }
 
@@ -177,18 +181,16 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
   if (!own) checkCluster(layout, experiment);
   const cluster = labCluster(cleanupContext, layout);
   const before = keepCluster ? await cluster.members() : [];
-  const { profile, bugs = [], official, failures = 'mitigated', mitigations } = requireConfig(layout);
+  const { profile, bugs = [], official, failures = 'upstream', mitigations } = requireConfig(layout);
   const mode = { failures, ...(mitigations && { mitigations }) };
   if (!own && !flags.ownCluster) {
     const described = describeMode(`cluster ${layout.name}`, { profile, bugs, ...mode });
-    announce(context, experiment, run, described, failures === 'upstream' ? undefined : mitigatedNote(layout));
+    announce(context, experiment, run, described, failures === 'mitigated' ? mitigatedNote(layout) : undefined);
   }
-  if (experiment.cluster.failures === 'upstream' && failures !== 'upstream')
-    context.terminal.err("This experiment expects Kubernetes' failures, and this cluster is mitigated.");
   const swapped = components.length === 0 ? [] : [`--official ${components}`];
   const clusterFlags = [
     `--profile ${profile}`,
-    failureOptions(mode),
+    ...modeOptions(run.written, mode),
     ...swapped,
     ...bugs.map((bug) => `--bug ${bug}`),
   ].join(' ');
@@ -228,7 +230,7 @@ async function runSimulated(context: Context, experiment: Experiment, run: RunRe
   const where = [
     '--simulate',
     `--profile ${profile}`,
-    failureOptions(experiment.cluster),
+    ...modeOptions(run.written, experiment.cluster),
     ...bugs.map((bug) => `--bug ${bug}`),
   ].join(' ');
   announceOwn(context, experiment, run);

@@ -7,6 +7,7 @@ import { didYouMean, hasCode, isObject, messageOf } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { type GivenValues, type PageAssets, type RunResult, renderReport, type Study } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
+import { migrateRun, migrateStudy } from './migrate.ts';
 
 /** Cannot collide with a cluster's folder, because cluster names have no dot. */
 const runsFolder = (context: Context): string => join(context.home, '.lab');
@@ -132,10 +133,10 @@ export function findSaved(context: Context, name: string | undefined): Saved {
 }
 
 /** @throws Failure if the record is damaged */
-export const readRun = (saved: Saved): RunResult => readRecord(saved, 'steps') as RunResult;
+export const readRun = (saved: Saved): RunResult => migrateRun(readRecord(saved, 'steps') as RunResult);
 
 /** @throws Failure if the record is damaged */
-export const readStudy = (saved: Saved): Study => readRecord(saved, 'runs') as Study;
+export const readStudy = (saved: Saved): Study => migrateStudy(readRecord(saved, 'runs') as Study);
 
 /** @param list a member that every record of its kind has */
 function readRecord({ kind, folder }: Saved, list: string): unknown {

@@ -12,7 +12,7 @@ import {
   type Survivor,
 } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import { defaultRevisionBump } from '@wherry/presets';
+import { SAFE_BUMP_REVISIONS } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { killOrphans, stopDaemon } from '../daemons/stop.ts';
@@ -63,9 +63,7 @@ async function recoverCluster(context: Context, site: StoreSite, flags: RecoverF
       if (daemon.record.spec.kind === 'store') await stopDaemon(context, daemon);
     }
     await killOrphans(context, layout);
-    // etcd keeps the revision when it forces a new cluster. Here clients have seen the revisions that are lost.
-    const bump = defaultRevisionBump(newest.held.damage === undefined ? config : {});
-    await forceNewCluster(context, newest, flags.bumpRevision ?? bump, (draft, suffix) => {
+    await forceNewCluster(context, newest, flags.bumpRevision ?? SAFE_BUMP_REVISIONS, (draft, suffix) => {
       // Re-added members must start empty. Their old data is kept in case it is needed.
       const present = dataDirs.filter(({ dataDir }) => existsSync(dataDir)).map(({ dataDir }) => basename(dataDir));
       return switchData(layout, {
@@ -106,7 +104,7 @@ async function recoverDirectory(
   const endpoints = flags.endpoints?.split(',') ?? urls;
   const statuses = endpoints.length === 0 ? [] : await fetchStatuses(context, { endpoints, ca: cacert, cert, key });
   const newest = await confirmRecovery(site, flags, [own], statuses, false);
-  await forceNewCluster(context, newest, flags.bumpRevision ?? defaultRevisionBump({}), async (draft, suffix) => {
+  await forceNewCluster(context, newest, flags.bumpRevision ?? SAFE_BUMP_REVISIONS, async (draft, suffix) => {
     await renameDurably(dataDir, dataDir + suffix);
     await renameDurably(draft, dataDir);
   });

@@ -3,7 +3,7 @@ import { rm } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { Progress, type RestoreFlags, reportRestore } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import { defaultRevisionBump, type FailureSettings, hintFor } from '@wherry/presets';
+import { hintFor, SAFE_BUMP_REVISIONS } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { killOrphans } from '../daemons/stop.ts';
@@ -36,12 +36,12 @@ function restoreInto(
   file: string,
   flags: RestoreFlags,
   target: RestoreTarget,
-  settings: FailureSettings & Pick<ClusterConfig, 'official'>,
+  settings: Pick<ClusterConfig, 'official'>,
 ): Promise<Restored> {
   const request = {
     file: resolve(file),
     skipHashCheck: flags.skipHashCheck === true,
-    bumpRevisions: flags.bumpRevision ?? defaultRevisionBump(settings),
+    bumpRevisions: flags.bumpRevision ?? SAFE_BUMP_REVISIONS,
     ...target,
   };
   const etcd = settings.official?.etcd;

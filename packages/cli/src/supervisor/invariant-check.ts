@@ -19,7 +19,8 @@ const common = { command: 'startCluster({ invariants: true })', node: process.ve
 export function openRealRun(context: Context, layout: ClusterLayout): OpenRun {
   const config = readConfig(layout);
   if (config === undefined) throw new Failure('Cannot check the invariants of a cluster that runs inside a container');
-  const { profile, failures = 'mitigated' } = config;
+  const { profile, failures = 'upstream', mitigations } = config;
+  const mode = { failures, ...(mitigations && { mitigations }) };
   const { clock, signal } = context;
   const cluster = labCluster(context, layout);
   const options = {
@@ -28,13 +29,13 @@ export function openRealRun(context: Context, layout: ClusterLayout): OpenRun {
     clock,
     signal,
     profile,
-    failures,
+    ...mode,
     seed: 0,
     faults: noFaults,
     random: seededRandom(0),
   };
   return new OpenRun({
-    play: async (experiment, outside) => ({ ...(await runExperiment(experiment, { ...options, outside })), failures }),
+    play: async (experiment, outside) => ({ ...(await runExperiment(experiment, { ...options, outside })), ...mode }),
     nowMs: () => clock.now(),
     members: () => cluster.members(),
     faults: () => new Map(readFaults(layout).map((fault) => [fault.id, fault])),

@@ -175,7 +175,7 @@ function withStoreConnection(command: Command, parts: StoreCommandParts): Comman
 function withBump(command: Command): Command {
   return command.option(
     '--bump-revision <revisions>',
-    'raise the revision by this much, so that no client sees a revision twice (default: 1000000000; 0 in a cluster with --failures upstream)',
+    "raise the revision by this much, so that no client sees a revision twice (default: 1000000000; etcd's is 0)",
     parseRevisions,
   );
 }

@@ -12,6 +12,7 @@ import { isClientFault } from '../faults/client-faults.ts';
 import { targetedPod } from '../faults/request.ts';
 import { checkResource, isCustomGroup } from '../faults/resources.ts';
 import { allSteps, CHOSEN_NODES, type ClusterSize, type Experiment, type Step } from './experiment.ts';
+import { runVariables } from './parameters.ts';
 import type { ErrorAt, Path } from './read-file.ts';
 
 const addOns = ['dns', 'metrics-server', 'local-path', 'ingress', 'vertical-pod-autoscaler', 'balancer'];
@@ -81,7 +82,7 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
   const all: readonly Resource<ApiObject>[] = Object.values(resources);
   const definitions = definitionsIn(steps);
   const plurals = [...Object.keys(resources), ...definitions.flatMap(({ spec }) => spec?.names?.plural ?? [])];
-  const variables = ['folder', ...steps.flatMap((step) => ('saveAs' in step ? (step.saveAs ?? []) : []))];
+  const variables = [...runVariables, ...steps.flatMap((step) => ('saveAs' in step ? (step.saveAs ?? []) : []))];
 
   const requireLoad = (path: Path): void => {
     if (!steps.some(({ kind }) => kind === 'load'))

@@ -22,9 +22,9 @@ export interface ClusterSize {
 
 /** How a cluster fails; see docs/learn/lab/mitigations.md. */
 export interface ClusterFailures {
-  /** `mitigated` if absent. */
+  /** `upstream` if absent. */
   readonly failures?: FailureMode | undefined;
-  /** The mitigations that are on in spite of `upstream`. */
+  /** The mitigations that are on. A `mitigated` cluster has all, and lists none. */
   readonly mitigations?: readonly string[] | undefined;
 }
 

@@ -2,7 +2,7 @@
 // within one argument of a command, a regular expression matches it literally, and nothing in it is substituted again.
 import { facts, parseGroupVersion, type SchemaNode } from '@wherry/api';
 import { editDistance, isObject, suggest } from '@wherry/formats';
-import { PARAMETER_NAME, type ParameterValue, type ParameterValues, scalarOf } from './parameters.ts';
+import { PARAMETER_NAME, type ParameterValue, type ParameterValues, runVariables, scalarOf } from './parameters.ts';
 import { type ErrorAt, type Path, UntypedValue } from './read-file.ts';
 import { protectInObject, SubstitutionLimit } from './substitution.ts';
 
@@ -31,7 +31,7 @@ class Filler {
 
   constructor(values: ParameterValues, saved: readonly string[], errorAt: ErrorAt) {
     this.#values = new Map(Object.entries(values));
-    this.#saved = ['folder', ...saved];
+    this.#saved = [...runVariables, ...saved];
     this.#errorAt = errorAt;
     const taken = saved.find((name) => this.#values.has(name));
     if (taken !== undefined) {

@@ -14,8 +14,10 @@ export type GivenValues = Readonly<Record<string, string>>;
 export const PARAMETER_NAME = '[A-Za-z][\\w-]{0,39}';
 export const PARAMETERS_MAX = 50;
 
-/** `{{folder}}` is the cluster's folder, and the others are columns of a study's table. */
-const reservedNames = ['folder', 'seed', 'verdict'];
+/** What a run gives to the commands of its steps. */
+export const runVariables: readonly string[] = ['folder', 'revisionBump'];
+/** `seed` and `verdict` are columns of a study's table. */
+const reservedNames = [...runVariables, 'seed', 'verdict'];
 
 /**
  * The defaults in the key `parameters`, each replaced by the given value if there is one.

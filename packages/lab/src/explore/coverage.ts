@@ -55,7 +55,7 @@ export class Coverage {
   add({ head, result }: Trial): void {
     const { clusters, changes, faults, checks } = this.exercised;
     const {
-      failures = 'mitigated',
+      failures = 'upstream',
       stores = 1,
       apiservers = 1,
       schedulers = 1,

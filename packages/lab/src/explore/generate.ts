@@ -64,11 +64,7 @@ export const operations: Moves<Target> = {
     const { script } = target;
     script.add({ wait: '0s', name: BEFORE_BACKUP }, { run: 'store snapshot save {{folder}}/backup.db' });
     script.wait(1_000, 5_000);
-    script.add(
-      { run: 'down' },
-      { run: 'store snapshot restore {{folder}}/backup.db --bump-revision 1000000000' },
-      { run: 'up', name: RESTORED },
-    );
+    script.add({ run: 'down' }, { run: 'store snapshot restore {{folder}}/backup.db' }, { run: 'up', name: RESTORED });
   },
 };
 
@@ -87,14 +83,15 @@ const WORKLOADS_PER_TRIAL = 4;
 const STORE_TRIAL_EVERY = 3;
 /** One trial in this many, beginning with the second, has no fault until its end. Its time goes into what users do. */
 const USERS_TRIAL_EVERY = 6;
+/** One trial in this many has every mitigation, because those can have bugs too. */
+const MITIGATED_TRIAL_EVERY = 5;
 
 /** @param number counts the trials of a search from 1 */
 export function generate(random: Random, number: number): Plan {
   const script = new Script(random);
   if (number % USERS_TRIAL_EVERY === 2) return generateForUsers(script);
   const focus = number % STORE_TRIAL_EVERY === 0 ? 'store' : 'workloads';
-  // The modes take turns. By chance, all of a short search's trials about the store could have the same one.
-  const cluster = drawCluster(script, focus, number % 2 === 0);
+  const cluster = drawCluster(script, focus, number % MITIGATED_TRIAL_EVERY === 0);
   const chosen = focus === 'store' ? [] : shuffled(random, Object.values(workloads)).slice(0, WORKLOADS_PER_TRIAL);
   const rounds = new Rounds(script, cluster, chosen);
   for (const workload of chosen) script.addAlone({ apply: workload.objects(rounds) });

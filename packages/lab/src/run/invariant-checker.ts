@@ -33,8 +33,6 @@ import { Watchers } from './watchers.ts';
 export const NAMESPACE = 'wherry-lab';
 /** The pauses of each writer and reader, in all runs that are compared by their facts. */
 const COMMON_LOAD = { writeMs: 100, readMs: 200, timeoutMs: REQUEST_TIMEOUT_MS };
-/** On mitigated processes, for which the bounds in users' experiment files are set. It would overload upstream's programs. */
-const HEAVY_LOAD = { writeMs: 20, readMs: 40, timeoutMs: 15_000 };
 /** The common load would use up most of a small share of a core, and a third of the CPU of a search among workloads. */
 const LIGHT_LOAD = { writeMs: 500, readMs: 1_000, timeoutMs: REQUEST_TIMEOUT_MS };
 const DIRECT_READ_MS = 200;
@@ -43,13 +41,9 @@ const REWOUND = 'a restore took the revision back';
 const NO_STORE = 'the store is out of reach';
 
 interface Circumstances {
-  /** The store is restored from a backup during the run. */
-  readonly forgets: boolean;
-  /** As in Kubernetes, an API server starts without a history, and a restore may take the revision back. */
-  readonly failsAsUpstream: boolean;
+  /** Whether the watcher of pods may get 410. */
+  readonly podsMayExpire: boolean;
   readonly slowsDown: boolean;
-  /** The store's history may be so short that any watch can get 410. */
-  readonly compactsEarly: boolean;
   readonly hasLightLoad: boolean;
   /** Whether the invariant `in-time` is checked. */
   readonly hasDeadlines: boolean;
@@ -78,7 +72,6 @@ export class InvariantChecker {
   readonly #pace: Pace;
   readonly #load: typeof COMMON_LOAD;
   readonly #observations: Observations;
-  readonly #revisionMayGoBack: boolean;
   readonly #history: History;
   readonly #client: ApiClient;
   /** The client of the background load, whose answers are observed. */
@@ -94,25 +87,14 @@ export class InvariantChecker {
     cluster: ExperimentCluster,
     transport: Transport,
     clock: Clock,
-    {
-      forgets,
-      failsAsUpstream,
-      compactsEarly,
-      slowsDown,
-      hasLightLoad,
-      hasDeadlines,
-      observations,
-      pace,
-    }: Circumstances,
+    { podsMayExpire, slowsDown, hasLightLoad, hasDeadlines, observations, pace }: Circumstances,
   ) {
     this.#pace = pace;
-    const usual = failsAsUpstream || slowsDown ? COMMON_LOAD : HEAVY_LOAD;
-    this.#load = hasLightLoad ? LIGHT_LOAD : usual;
+    this.#load = hasLightLoad ? LIGHT_LOAD : COMMON_LOAD;
     // If the last write before an API server's restart is to a pod, every watch of pods resumes, and nobody lists them
     // again. Under a light load that would happen in many runs. A simulation slows these writes down by itself.
     this.#writesPodsRarely = hasLightLoad && !slowsDown;
     this.#observations = observations;
-    this.#revisionMayGoBack = forgets && failsAsUpstream;
     this.#cluster = cluster;
     this.#clock = clock;
     this.#client = new ApiClient(transport);
@@ -128,7 +110,6 @@ export class InvariantChecker {
       pace,
     });
     this.#podWriter = new PodWriter(this.#client, clock, NAMESPACE);
-    const podsMayExpire = forgets || failsAsUpstream || compactsEarly;
     this.watchers = new Watchers(this.#client, clock, NAMESPACE, podsMayExpire, (isExpired) => {
       observations.note(WATCH_ENDED);
       if (isExpired) observations.note(WATCH_EXPIRED);
@@ -187,7 +168,7 @@ export class InvariantChecker {
     const { writer, watchers } = this;
     const stepsBack = this.#readers.flatMap((reader) => reader.stepsBack);
     // Every watcher then misses changes, so only what the lab's watchers saw before the restore is judged.
-    const rewoundMs = this.#revisionMayGoBack && stepsBack.length > 0 ? forgotten?.fromMs : undefined;
+    const rewoundMs = forgotten?.revisionGoesBack === true && stepsBack.length > 0 ? forgotten.fromMs : undefined;
     const rewound = rewoundMs === undefined ? undefined : { problems: [], unchecked: REWOUND };
     const watched = rewound ?? (await watchers.check(this.models?.storedHistory ?? this.#cluster.storedHistory));
     const seenBy = <T extends ApiObject>(watcher: WatchHistory<T>) =>

@@ -1,11 +1,11 @@
 import { resources } from '@wherry/api';
 import { ApiClient, readBody, type Transport, unlessNotFound, withTimeout } from '@wherry/client';
-import type { FailureMode } from '@wherry/daemon';
 import { withoutUndefined } from '@wherry/formats';
 import type { RequestOutcome } from '../clients/tally.ts';
 import type { DaemonState, Member } from '../cluster/lab-cluster.ts';
 import { Gauges } from '../counts/gauges.ts';
 import { DEFAULT_DAEMON } from '../counts/metrics.ts';
+import type { ClusterFailures } from '../experiments/experiment.ts';
 import { allSteps, awaitsConvergence, type Experiment, hasLimits, type Step } from '../experiments/experiment.ts';
 import { AbsenceObserver } from '../facts/absences.ts';
 import { allObservations, type Exit, factsOf } from '../facts/facts.ts';
@@ -25,6 +25,7 @@ import { CurveSampler } from './curves.ts';
 import { evaluateRun, periodOf, runVerdict } from './evaluate.ts';
 import { ownExits } from './exits.ts';
 import { InvariantChecker, NAMESPACE } from './invariant-checker.ts';
+import { runRulesOf } from './mitigations.ts';
 import { ObjectChanges } from './object-changes.ts';
 import { commandOutages } from './outages.ts';
 import type { PlayedRun, PlayedStep } from './played-run.ts';
@@ -54,13 +55,13 @@ export interface OutsideScript {
   outages(): readonly Outage[];
 }
 
-export interface RunOptions extends Omit<StepOptions, OwnOptions | 'containers' | 'models'> {
+export interface RunOptions
+  extends Omit<StepOptions, OwnOptions | 'containers' | 'models' | 'revisionBump'>,
+    ClusterFailures {
   /** Without it the host's load is not measured, and the result has no `host`. */
   readonly cpus?: Cpus;
   /** Whether the cluster has any of upstream's programs. */
   readonly isOfficial?: boolean;
-  /** @default 'mitigated' */
-  readonly failures?: FailureMode | undefined;
   readonly outside?: OutsideScript;
   readonly seed: number;
   readonly command: string;
@@ -101,9 +102,9 @@ class Run {
     this.#options = options;
     const client = new ApiClient(transport);
     this.#client = client;
-    const { clock, cluster, isOfficial = false, failures, slowsDown = false } = options;
+    const { clock, cluster, isOfficial = false, slowsDown = false } = options;
     const forgets = experiment.allowDataLoss !== undefined;
-    const failsAsUpstream = isOfficial || failures === 'upstream';
+    const { revisionBump, keepsHistory } = runRulesOf(options);
     const pace = new Pace(clock, () => slowsDown && !this.#measuresWrites());
     // While something is amiss, a simulation has the full load too.
     const observations = new Observations(clock, () => pace.quicken());
@@ -115,9 +116,7 @@ class Run {
     const compactsEarly =
       experiment.cluster.kubeApiserverArg?.some((arg) => arg.startsWith('etcd-compaction-interval=')) === true;
     const circumstances = {
-      forgets,
-      failsAsUpstream,
-      compactsEarly,
+      podsMayExpire: forgets || compactsEarly || isOfficial || !keepsHistory,
       slowsDown,
       hasLightLoad,
       hasDeadlines,
@@ -136,6 +135,7 @@ class Run {
     });
     this.#runner = new StepRunner({
       ...options,
+      revisionBump,
       client,
       pace,
       containers: this.#checker.containers,

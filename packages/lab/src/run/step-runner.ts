@@ -68,6 +68,8 @@ export interface StepOptions
   /** For virtual time: the background load becomes rarer while a step lasts, and polls more so than in real time. */
   readonly slowsDown?: boolean;
   readonly pace?: Pace;
+  /** `{{revisionBump}}` in commands; 0 if absent. */
+  readonly revisionBump?: number;
   /** Takes the error codes that `clients` steps get. */
   readonly observations?: Observations;
   /** The experiment's name, if the cluster outlives the run. What `apply` steps create is marked with it. */
@@ -125,7 +127,10 @@ export class StepRunner {
     this.#options = options;
     this.loader = new Loader(options);
     this.#restarted = new RestartedDaemons(this.outages, options);
-    this.variables = new Map([['folder', options.cluster.folder]]);
+    this.variables = new Map([
+      ['folder', options.cluster.folder],
+      ['revisionBump', String(options.revisionBump ?? 0)],
+    ]);
   }
 
   /**

@@ -58,7 +58,7 @@ it('answers every GET while time is paused, and runs the same whether or not it 
 
 it('does not show the failure of its own API server as that of the cluster', async () => {
   const machines = { stores: 3, apiservers: 3, schedulers: 3, controllerManagers: 3 };
-  const { cluster, get, post } = await start({ topology: 'kubeadm', failures: 'upstream', ...machines });
+  const { cluster, get, post } = await start({ topology: 'kubeadm', ...machines });
   // The console uses one of the three.
   for (const number of [1, 2, 3]) {
     await cluster.advance(15_000);

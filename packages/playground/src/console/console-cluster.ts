@@ -135,6 +135,6 @@ async function podLog({ nodes }: SimulatedCluster, pod: Item, container: string,
 
 /** To a visitor, the "Failures: upstream" of `wherry status` would read like an alarm. */
 function failuresInWords({ failures, mitigations = [] }: FailureSettings): string {
-  if (failures !== 'upstream') return 'with all mitigations';
+  if (failures === 'mitigated') return 'with all mitigations';
   return mitigations.length === 0 ? '' : `with ${mitigations.join(', ')}`;
 }

@@ -31,7 +31,6 @@ function playableChallenge(name: string): Challenge {
  */
 export const challengeSettings = (name: string): Partial<ClusterSettings> => ({
   hollowNodes: 3,
-  failures: 'upstream',
   ...playableChallenge(name).cluster,
 });
 

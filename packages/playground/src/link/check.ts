@@ -22,7 +22,8 @@ const scenes: Readonly<Record<Scene['kind'], (scene: Fields) => boolean>> = {
 /** The cluster checks the names. */
 function isMode(mode: unknown): boolean {
   if (!isFields(mode)) return false;
-  const { failures = 'upstream', mitigation = [] } = mode;
+  const { failures = 'upstream', mitigation = [], defaultFailures = 'mitigated' } = mode;
+  if (defaultFailures !== 'mitigated') return false;
   return (failures === 'upstream' || failures === 'mitigated') && Array.isArray(mitigation) && mitigation.every(isName);
 }
 

@@ -35,6 +35,21 @@ test('a link can say how the cluster fails', async () => {
   expect(await fromLink(`#${await toFragment(recording)}`, '2')).toEqual(recording);
 });
 
+const ownFile = { kind: 'experiment', name: 'a', text: 'title: t' };
+
+test.each([
+  [{ kind: 'application' }, undefined, { failures: 'mitigated' }],
+  [{ kind: 'experiment', name: 'a' }, undefined, {}],
+  [{ kind: 'challenge', name: 'a' }, undefined, {}],
+  [ownFile, undefined, { failures: 'mitigated' }],
+  [{ kind: 'application' }, {}, {}],
+  [ownFile, {}, { defaultFailures: 'mitigated' }],
+  [ownFile, { failures: 'upstream' }, { failures: 'upstream' }],
+])('an earlier link to %j with the mode %j keeps its meaning', async (scene, stored, meant) => {
+  const recording = await fromLink(packed(JSON.stringify({ ...start, scene, mode: stored })), '2');
+  expect(recording.mode).toEqual(meant);
+});
+
 test('a run beyond the limits gives no link', async () => {
   const actions = [[0, command(randomBytes(30_000).toString('base64'))]];
   await expect(toFragment({ ...start, actions })).rejects.toThrow('at most 32,000 characters');

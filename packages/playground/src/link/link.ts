@@ -1,6 +1,7 @@
 // A recording in a URL's fragment: `version=…&run=<base64url of the deflated JSON>`.
 import type { Recording, Scene } from '../protocol/recording.ts';
 import { checkRecording } from './check.ts';
+import { migrateRecording } from './migrate.ts';
 
 /** Browsers take more, but mail programs and chats cut long links. */
 export const LINK_CHARACTERS_MAX = 32_000;
@@ -63,7 +64,7 @@ export async function fromLink(link: string, version: string): Promise<Recording
     const reason = cause instanceof RangeError ? cause.message : 'it is damaged. Was all of it copied?';
     throw new Error(`${REFUSAL}: ${reason}`, { cause });
   }
-  return checkRecording({ ...parsed, version: values.get('version') }, REFUSAL);
+  return migrateRecording(checkRecording({ ...parsed, version: values.get('version') }, REFUSAL));
 }
 
 function fromHandWritten(values: URLSearchParams, version: string): Recording | undefined {

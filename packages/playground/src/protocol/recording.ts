@@ -31,6 +31,8 @@ export type Action =
 interface Mode {
   readonly failures?: 'upstream' | 'mitigated';
   readonly mitigation?: readonly string[];
+  /** For a scene whose file names no mode; `upstream` if absent. Only `migrateRecording` sets it. */
+  readonly defaultFailures?: 'mitigated';
 }
 
 export interface Recording {
@@ -38,7 +40,7 @@ export interface Recording {
   readonly version: string;
   readonly seed: number;
   readonly scene: Scene;
-  /** As the options of `lab run`, it changes how the scene's cluster fails. A link of 0.2 has none. */
+  /** As the options of `lab run`, it changes how the scene's cluster fails. */
   readonly mode?: Mode | undefined;
   /** In order of time; after a step back, some are later than `untilUs`. Times are whole microseconds since the cluster's creation. */
   readonly actions: readonly (readonly [atUs: number, action: Action])[];

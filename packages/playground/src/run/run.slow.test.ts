@@ -51,19 +51,16 @@ test('a dropped event is lost; looking and the portions of time do not change th
   expect(again.run.recording).toEqual(run.recording);
 }, 180_000);
 
-test('a link of 0.2 to a built-in experiment runs it in the mode that it is written for', async () => {
-  const { run } = await start({ ...recording, scene: { kind: 'experiment', name: 'leader-kill' }, mode: undefined });
-  expect(run.cluster.settings.failures).toBe('upstream');
-});
-
-test('a link of 0.2 is mitigated, whatever its own file says', async () => {
-  const scene = {
-    kind: 'experiment',
-    name: 'a',
-    text: 'title: t\ncluster: { failures: upstream }\nsteps: [{ wait: 1s }]\n',
-  };
-  const failuresOf = async (mode) => (await start({ ...recording, scene, mode })).run.cluster.settings.failures;
-  expect([await failuresOf({}), await failuresOf(undefined)]).toEqual(['upstream', undefined]);
+test.each([
+  ['', {}, 'upstream'],
+  ['', { defaultFailures: 'mitigated' }, 'mitigated'],
+  ['cluster: { failures: upstream }', { defaultFailures: 'mitigated' }, 'upstream'],
+  ['cluster: { failures: upstream }', { failures: 'mitigated' }, 'mitigated'],
+])('a file with "%s" and the mode %j runs and is recorded as %s', async (cluster, mode, failures) => {
+  const scene = { kind: 'experiment', name: 'a', text: `title: t\n${cluster}\nsteps: [{ wait: 1s }]\n` };
+  const { run } = await start({ ...recording, scene, mode });
+  expect(run.cluster.settings.failures).toBe(failures);
+  expect(run.recording.mode).toEqual({ failures });
 });
 
 const podsOf = async (run) =>

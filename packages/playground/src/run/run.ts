@@ -1,6 +1,6 @@
 import { ApiClient } from '@wherry/client';
 import { type ConsoleApi, consoleApi, Monitor } from '@wherry/console';
-import { messageOf } from '@wherry/formats';
+import { messageOf, withoutUndefined } from '@wherry/formats';
 import { changeFailures, type FailureSettings } from '@wherry/presets';
 import { InFlight, type NextTurn, SimulatedCluster } from '@wherry/simulation';
 import { simulatedConsole } from '../console/console-cluster.ts';
@@ -37,7 +37,7 @@ export class Run {
   readonly shell: Shell;
   readonly draft: Draft;
   readonly scene: PreparedScene;
-  /** How the cluster fails at the start. A command can change that later. */
+  /** How the cluster fails at the start, as an experiment file says it. A command can change that later. */
   readonly failures: FailureSettings;
   nowUs = 0;
   readonly #start: Recording;
@@ -61,12 +61,14 @@ export class Run {
   }
 
   private constructor(recording: Recording, scene: PreparedScene, host: RunHost) {
-    this.#start = recording;
     this.#actions = [...recording.actions];
     this.#host = host;
     this.scene = scene;
-    this.failures = changeFailures(scene.settings, modeOf(recording));
-    const { failures, mitigations } = this.failures;
+    const { defaultFailures, ...changes } = recording.mode ?? {};
+    const { failures, mitigations } = changeFailures({ failures: defaultFailures, ...scene.settings }, changes);
+    this.failures = withoutUndefined({ failures: failures === 'upstream' ? undefined : failures, mitigations });
+    // A link names its mode, so that it does not depend on the default.
+    this.#start = { ...recording, mode: { ...changes, failures } };
     this.cluster = new SimulatedCluster({
       ...scene.settings,
       failures,
@@ -190,11 +192,4 @@ export class Run {
     await timeline.run(timeline.reached(atUs / 1000));
     this.nowUs = atUs;
   }
-}
-
-/** A link of 0.2 has no mode. It has only the name of a built-in experiment or challenge, whose steps need their own mode. */
-function modeOf({ mode, scene }: Recording): NonNullable<Recording['mode']> {
-  if (mode !== undefined) return mode;
-  const isBuiltIn = scene.kind !== 'application' && !('text' in scene);
-  return isBuiltIn ? {} : { failures: 'mitigated' };
 }

@@ -35,7 +35,7 @@ export async function prepareScene(scene: Scene): Promise<PreparedScene> {
   switch (scene.kind) {
     case 'application':
       return {
-        settings: { stores: 3, nodes: 3, failures: 'upstream', args: { store: SHORT_RAFT_LOG } },
+        settings: { stores: 3, nodes: 3, args: { store: SHORT_RAFT_LOG } },
         set: startApplication,
       };
     case 'experiment':

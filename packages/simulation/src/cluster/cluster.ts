@@ -219,13 +219,11 @@ export class SimulatedCluster {
     return specs.map((spec) => {
       const own = bugs.filter(({ name, daemon }) => daemon === spec.kind && settings.bugs.includes(name));
       const args = [...spec.args, ...failureFlagsFor(spec.kind, settings), ...own.map(({ name }) => `--bug=${name}`)];
-      const isRestarted = settings.failures === 'upstream';
       const machine = machineOf(settings, spec.name);
       return {
         ...spec,
         ...(machine && { machine }),
         args: replaceFlags(args, settings.args[spec.kind] ?? []),
-        isRestarted,
       };
     });
   }

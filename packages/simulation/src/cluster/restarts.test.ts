@@ -38,9 +38,11 @@ describe('a daemon that exits by itself', () => {
     expect(await leadsAfter(120_000)).toBe(true);
   });
 
-  it('stays dead in a mitigated cluster', async () => {
+  it('is restarted after its back-off in a mitigated cluster too', async () => {
     const { cluster, scheduler } = await crashedScheduler('mitigated');
-    await cluster.advance(30_000);
+    await cluster.advance(5_000);
     expect(scheduler.state).toBe('gone');
+    await cluster.advance(10_000);
+    expect(scheduler.state).toBe('running');
   });
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SimulatedCluster } from './cluster.ts';
 
 const size = { stores: 3, apiservers: 3, schedulers: 3, controllerManagers: 3 };
-const options = { ...size, topology: 'kubeadm', failures: 'upstream', seed: 1, nextTurn: setImmediate };
+const options = { ...size, topology: 'kubeadm', seed: 1, nextTurn: setImmediate };
 
 test("in kubeadm's topology an API server fails with its own member, and a machine as a whole", async () => {
   const cluster = new SimulatedCluster(options);

@@ -48,7 +48,7 @@ export function statusCommand(parent: Command, { terminal, clock }: Context, { c
         daemons.push({ ...member, healthy: problem === undefined });
       }
       const healthy = daemons.every((daemon) => daemon.healthy);
-      const { failures = 'mitigated', mitigations } = cluster.settings;
+      const { failures = 'upstream', mitigations } = cluster.settings;
       const faults = cluster.faults.statuses();
       if (output === 'json')
         return terminal.out(JSON.stringify({ healthy, daemons, failures, mitigations, faults }, undefined, 2));

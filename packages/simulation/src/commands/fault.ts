@@ -54,7 +54,7 @@ export function faultCommand(parent: Command, { terminal, clock }: Context, acce
     await checkResourceInCluster(request, () => listDefinitions(access), terminal.err);
     const { id } = await faults.begin(request);
     terminal.out(`${id}: ${describeFault(request)}; ends in ${formatDuration(request.forMs)} of virtual time`);
-    if (cluster.settings.failures !== 'upstream') terminal.err(MITIGATED_NOTE);
+    if (cluster.settings.failures === 'mitigated') terminal.err(MITIGATED_NOTE);
   });
   group
     .command('kinds')

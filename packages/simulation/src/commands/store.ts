@@ -3,7 +3,7 @@
 import { counted, messageOf } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import * as kubectl from '@wherry/kubectl/portable';
-import { defaultRevisionBump } from '@wherry/presets';
+import { SAFE_BUMP_REVISIONS } from '@wherry/presets';
 import { type Command, Option } from 'commander';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
 import type { SimulatedProcess } from '../process/process.ts';
@@ -81,7 +81,7 @@ async function recover(cluster: SimulatedCluster, site: kubectl.StoreSite, flags
     kind: 'recover',
     dataDir: name,
     draft: name,
-    bumpRevisions: flags.bumpRevision ?? defaultRevisionBump(held.damage === undefined ? cluster.settings : {}),
+    bumpRevisions: flags.bumpRevision ?? SAFE_BUMP_REVISIONS,
     acceptsDataLoss: held.damage !== undefined,
   };
   const { revision, keys } = await site.operate<Written>(request);
@@ -106,7 +106,7 @@ async function restore(
     kind: 'snapshotRestore',
     file,
     skipHashCheck: flags.skipHashCheck === true,
-    bumpRevisions: flags.bumpRevision ?? defaultRevisionBump(cluster.settings),
+    bumpRevisions: flags.bumpRevision ?? SAFE_BUMP_REVISIONS,
     initialCluster: store.initialCluster,
     initialClusterToken: CLUSTER_TOKEN,
     members: store.slots.map(({ name }) => ({ name, dataDir: name })),

@@ -4,7 +4,7 @@ import { play } from '../testing/play.ts';
 const zones = `
 title: Some nodes of a zone die
 parameters: { dead: 2 }
-cluster: { hollowNodes: 6, zones: 2, nodeCpu: 2, failures: upstream }
+cluster: { hollowNodes: 6, zones: 2, nodeCpu: 2 }
 steps:
   - apply:
       - apiVersion: apps/v1

@@ -3,7 +3,7 @@ import { play } from '../testing/play.ts';
 
 const rollout = `
 title: The fewest ready pods of a rollout
-cluster: { hollowNodes: 3, failures: upstream }
+cluster: { hollowNodes: 3 }
 steps:
   - name: created
     apply:

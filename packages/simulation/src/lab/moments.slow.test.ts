@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { simulate } from './simulate.ts';
 
 async function play(cluster, steps) {
-  const text = JSON.stringify({ title: 'test', cluster: { failures: 'upstream', ...cluster }, steps });
+  const text = JSON.stringify({ title: 'test', cluster, steps });
   const run = await simulate(readExperiment('test', text, true), {
     seed: 1,
     profile: 'upstream',

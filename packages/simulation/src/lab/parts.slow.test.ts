@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { simulate } from './simulate.ts';
 
 async function play({ cluster, steps }, seed = 1) {
-  const file = { title: 'test', cluster: { failures: 'upstream', ...cluster }, steps };
+  const file = { title: 'test', cluster, steps };
   const text = JSON.stringify({ ...file, expect: [{ name: 'time', from: 'from', to: 'to' }] });
   const run = await simulate(readExperiment('test', text, true), {
     seed,

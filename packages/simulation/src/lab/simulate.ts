@@ -35,16 +35,17 @@ export async function playOn(
   options: PlayOptions,
 ): Promise<RunResult> {
   const { clock, trace } = cluster.world;
+  const { failures = 'upstream', mitigations } = cluster.settings;
   const result = await playExperiment(experiment, {
     ...options,
     cluster: experimentCluster(cluster, options.signal, options.files),
     faults: cluster.faults,
     clock,
-    failures: cluster.settings.failures,
+    failures,
+    mitigations,
     slowsDown: true,
     random: seededRandom(options.seed),
   });
-  const { failures = 'mitigated', mitigations } = cluster.settings;
   const costs = hasLimits(experiment.steps) && { costs: describeCosts() };
   return { ...result, failures, ...(mitigations && { mitigations }), ...costs, simulated: true, trace: trace.hash };
 }

@@ -1,7 +1,6 @@
 import type { ReflectedCache } from '@wherry/client';
 import {
   FaultRegistry,
-  failsAsUpstream,
   failureFlags,
   faultyClock,
   type Health,
@@ -48,8 +47,6 @@ export interface DaemonSpec {
   readonly addresses: readonly string[];
   /** Its command line. */
   readonly args: readonly string[];
-  /** Whether it is started again when it exits by itself. */
-  readonly isRestarted?: boolean;
   /** The counterpart of the daemon's `main.ts`. A rejection is a crash. */
   run(args: readonly string[], host: SimulatedHost): Promise<void>;
 }
@@ -151,7 +148,7 @@ export class SimulatedProcess {
       host.mitigations = mitigationsOf(parseFlags(failureFlags, args.filter(isFailureFlag)));
       if (budget.isLimited) {
         await budget.spend(budget.costs.startMs);
-      } else if (failsAsUpstream(host) && this.spec.kind !== 'apiserver') {
+      } else if (this.spec.kind !== 'apiserver') {
         // The API server waits for this itself, with its port open.
         logWaitFromNow(host.logger, { kind: 'queue', reason: 'a daemon started', ms: budget.costs.startMs });
         await host.life.sleep(budget.costs.startMs);
@@ -192,8 +189,7 @@ export class SimulatedProcess {
   /** Ends the process, and starts it again after a back-off if the code tells of a failure. */
   #exit(code: number, reason: string): void {
     this.kill();
-    const isRestarted = reason === OOM_KILLED || (code !== 0 && this.spec.isRestarted === true);
-    if (!isRestarted) return;
+    if (code === 0) return;
     const { clock } = this.#world;
     const delayMs = restartDelayMs(this.#lastExit, clock.now() - this.#startedMs);
     this.#lastExit = { code, reason, atMs: clock.now(), delayMs };

@@ -71,8 +71,8 @@ it('finds members at new addresses, and refuses one that has lost its data', asy
   ]);
 });
 
-it('serves no client in upstream mode until a starting member has reached a quorum', async () => {
-  const { cluster, members, client, put } = startStore(3, { failures: 'upstream' });
+it('serves no client until a starting member has reached a quorum', async () => {
+  const { cluster, members, client, put } = startStore(3);
   await put('a');
   for (const member of members) member.kill();
   members[0].start();

@@ -17,12 +17,13 @@ export interface BasisRequest {
   readonly plan: StudyPlan;
   /** With the study's first values, and the failures of the cluster that it runs on. */
   readonly experiment: Experiment;
-  /** Whether the file itself says `failures: upstream`. */
-  readonly isUpstreamInFile: boolean;
+  /** Whether the file itself says `failures: mitigated`. */
+  readonly isMitigatedInFile: boolean;
 }
 
-export function basisFor({ name, flags, plan, experiment, isUpstreamInFile }: BasisRequest): Basis {
+export function basisFor({ name, flags, plan, experiment, isMitigatedInFile }: BasisRequest): Basis {
   const command = (...words: readonly string[]) => ['wherry', 'lab', 'run', name, ...words].map(shellWord).join(' ');
+  const asUpstream = isMitigatedInFile ? ['--failures', 'upstream'] : [];
   const components = chosenComponents(flags.official);
   if (chosenComponents('all').every((each) => components.includes(each))) {
     return { kind: 'official' };
@@ -30,9 +31,9 @@ export function basisFor({ name, flags, plan, experiment, isUpstreamInFile }: Ba
   if (hasMitigations(experiment.cluster)) {
     const sets = plan.settings.flatMap((each) => ['--set', `${each.name}=${listOf(each.name, each.values)}`]);
     const find = flags.find === undefined ? [] : ['--find', flags.find];
-    const words = [...(flags.simulate ? ['--simulate'] : []), '--failures', 'upstream', ...sets, ...find];
+    const words = [...(flags.simulate ? ['--simulate'] : []), ...asUpstream, ...sets, ...find];
     // A mitigation that the file names would stay on.
-    const isCured = flags.mitigation !== undefined || experiment.cluster.failures !== 'upstream';
+    const isCured = flags.mitigation !== undefined || experiment.cluster.failures === 'mitigated';
     return { kind: 'mitigated', ...(isCured && { command: command(...words, '--seeds', String(plan.seeds.length)) }) };
   }
 
@@ -43,7 +44,7 @@ export function basisFor({ name, flags, plan, experiment, isUpstreamInFile }: Ba
   }
   const words = [
     ...['--official', official],
-    ...(isUpstreamInFile ? [] : ['--failures', 'upstream']),
+    ...asUpstream,
     ...(flags.profile === 'upstream' ? [] : ['--profile', flags.profile]),
     ...endsOf(plan),
   ];
@@ -51,7 +52,7 @@ export function basisFor({ name, flags, plan, experiment, isUpstreamInFile }: Ba
 }
 
 const hasMitigations = ({ failures, mitigations = [] }: FailureSettings): boolean =>
-  failures !== 'upstream' || mitigations.length > 0;
+  failures === 'mitigated' || mitigations.length > 0;
 
 /** The `--set` for the first and the last value of each list or range. */
 function endsOf({ settings, combinations }: StudyPlan): readonly string[] {

@@ -83,8 +83,8 @@ export async function checkStudy(context: Context, given: string, flags: RunFlag
   );
   const { find } = flags;
   const sought = find === undefined ? undefined : orFailure(() => parseSought(find, { ...first, expect }));
-  const isMitigated = makesItsCluster(flags) && !differsIn.has('mode') && first.cluster.failures !== 'upstream';
-  const isUpstreamInFile = experimentOf(file, false, plan.combinations[0]).cluster.failures === 'upstream';
+  const isMitigated = makesItsCluster(flags) && !differsIn.has('mode') && first.cluster.failures === 'mitigated';
+  const isMitigatedInFile = experimentOf(file, false, plan.combinations[0]).cluster.failures === 'mitigated';
   const hasOneMode = makesItsCluster(flags) && !differsIn.has('mode') && flags.bug === undefined;
   const study: Study = {
     experiment: first.name,
@@ -99,7 +99,7 @@ export async function checkStudy(context: Context, given: string, flags: RunFlag
     seeds: plan.seeds,
     measurements: measurementsOf({ ...first, expect }),
     ...(sought && { sought }),
-    ...(hasOneMode && { basis: basisFor({ name, flags, plan, experiment: first, isUpstreamInFile }) }),
+    ...(hasOneMode && { basis: basisFor({ name, flags, plan, experiment: first, isMitigatedInFile }) }),
     runs: [],
     isComplete: false,
   };
@@ -184,12 +184,12 @@ async function modeOf(context: Context, flags: RunFlags, experiment: Experiment 
   }
   if (flags.cluster !== undefined) {
     const config = requireConfig(clusterLayout(context.home, flags.cluster));
-    return describeMode(`cluster ${flags.cluster}`, { failures: 'mitigated', ...config });
+    return describeMode(`cluster ${flags.cluster}`, { failures: 'upstream', ...config });
   }
   const { findOfficialPrograms } = await import('../../official/find-programs.ts');
   const official = await findOfficialPrograms(context, flags, undefined, { say: context.terminal.err, yes: flags.yes });
   const programs = official === undefined ? 'Wherry' : `official ${describePrograms(officialVersions(official))}`;
-  const { failures = 'mitigated', mitigations } = experiment?.cluster ?? {};
+  const { failures = 'upstream', mitigations } = experiment?.cluster ?? {};
   const mode = describeMode(programs, {
     profile: flags.profile,
     bugs: changeBugs([], flags.bug),

@@ -1,0 +1,24 @@
+// What the cluster's mitigations change for the lab's steps and checks.
+import { isMitigated, mitigationsOf } from '@wherry/daemon';
+import type { ClusterFailures } from '../experiments/experiment.ts';
+
+/** As `wherry store snapshot restore` does by default. */
+const MITIGATED_BUMP_REVISIONS = 1_000_000_000;
+
+/** Each removes one cause of 410 for a watcher that reads its events: a restart, a lost quorum, a short history. */
+const historyMitigations = ['history-at-start', 'cache-without-quorum', 'patient-watchers'] as const;
+
+export interface RunRules {
+  /** The value of `{{revisionBump}}`. etcd's tools have 0 as their default. */
+  readonly revisionBump: number;
+  /** Whether the API servers have the history for every watch that the lab resumes. */
+  readonly keepsHistory: boolean;
+}
+
+export function runRulesOf({ failures = 'upstream', mitigations = [] }: ClusterFailures): RunRules {
+  const cluster = { mitigations: mitigationsOf({ failures, mitigation: mitigations }) };
+  return {
+    revisionBump: isMitigated(cluster, 'bump-revision') ? MITIGATED_BUMP_REVISIONS : 0,
+    keepsHistory: historyMitigations.every((name) => isMitigated(cluster, name)),
+  };
+}
