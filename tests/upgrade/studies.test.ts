@@ -10,14 +10,20 @@ const remove = () => rmSync(home, { recursive: true, force: true });
 const lab = (...args) =>
   succeed('sh', [join(repository, 'wherry'), 'lab', ...args], { environment: { WHERRY_HOME: home } });
 
-describe('the runs and studies that e2bffffb saved', () => {
+/** @returns the listing of its runs and studies */
+async function unpack(release) {
+  remove();
+  mkdirSync(home, { mode: 0o700 });
+  const archive = join(import.meta.dirname, `release/${release}-lab.tar.gz`);
+  await succeed('tar', ['-xzf', archive, '--no-same-owner', '-C', home]);
+  return JSON.parse(await lab('runs', '-o', 'json'));
+}
+
+describe.each(['e2bffffb', 'cc358777'])('the runs and studies that %s saved', (release) => {
   let saved = [];
   beforeAll(async () => {
-    remove();
-    mkdirSync(home, { mode: 0o700 });
-    const archive = join(import.meta.dirname, 'release/e2bffffb-lab.tar.gz');
-    await succeed('tar', ['-xzf', archive, '--no-same-owner', '-C', home]);
-    saved = JSON.parse(await lab('runs', '-o', 'json'));
+    const all = await unpack(release);
+    saved = all.filter(({ experiment }) => experiment === 'away');
   });
   afterAll(remove);
 
@@ -47,5 +53,31 @@ describe('the runs and studies that e2bffffb saved', () => {
     writeFileSync(path, file);
     const { run } = JSON.parse(await lab('run', path, '--simulate', '--seed', '1', '-o', 'json'));
     expect(await lab('compare', saved[0].name, run)).toContain('scheduler exited');
+  });
+});
+
+describe('what cc358777 saved of a file that names no mode', () => {
+  let run = { name: '' };
+  let study = { name: '' };
+  beforeAll(async () => {
+    const all = await unpack('cc358777');
+    [run, study] = all.filter(({ experiment }) => experiment === 'no-mode');
+    const { file } = JSON.parse(readFileSync(join(home, '.lab', study.name, 'study.json'), 'utf8'));
+    writeFileSync(join(home, 'no-mode.yaml'), file);
+  });
+  afterAll(remove);
+
+  it('is listed as mitigated, with a command that says so', () => {
+    for (const { mode, command } of [run, study]) {
+      expect(mode).toContain('failures mitigated');
+      expect(command).toContain('--failures mitigated');
+    }
+  });
+
+  it("differs from today's run of the same file, in which the scheduler exits", async () => {
+    const today = JSON.parse(await lab('run', join(home, 'no-mode.yaml'), '--simulate', '--seed', '1', '-o', 'json'));
+    const { runs, facts } = JSON.parse(await lab('compare', run.name, today.run, '-o', 'json'));
+    expect(runs.map(({ failures }) => failures)).toEqual(['mitigated', 'upstream']);
+    expect(facts.find(({ fact }) => fact === 'scheduler exited').values).toEqual([false, true]);
   });
 });

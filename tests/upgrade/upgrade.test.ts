@@ -249,7 +249,7 @@ describe('the store of 2e5bc7a8', () => {
   });
 });
 
-it.each(['a9a5644c', '6a494236', '2e5bc7a8', '44011726', 'e2bffffb'])(
+it.each(['a9a5644c', '6a494236', '2e5bc7a8', '44011726', 'e2bffffb', 'cc358777'])(
   'a playground link of %s is played with its commands and files',
   async (release) => {
     const fragment = readFileSync(join(import.meta.dirname, 'release', `${release}.link`), 'utf8').trim();
@@ -258,3 +258,8 @@ it.each(['a9a5644c', '6a494236', '2e5bc7a8', '44011726', 'e2bffffb'])(
     expect(terminal).toContain('$ kubectl get configmap greeting -o yaml\napiVersion: v1\ndata:\n  text: grüß dich\n');
   },
 );
+
+it('a playground link of cc358777 to a file that names no mode is still mitigated', async () => {
+  const fragment = readFileSync(join(import.meta.dirname, 'release/cc358777.link'), 'utf8').trim();
+  expect(await wherry('playground', '--replay', `#${fragment}`)).toContain('Failures: mitigated');
+});

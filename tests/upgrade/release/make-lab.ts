@@ -1,4 +1,5 @@
-// Makes <name>-lab.tar.gz with the code of a release: a saved run, two studies and a search.
+// Makes <name>-lab.tar.gz with the code of a release: a saved run, two studies and a search of a file that names
+// its mode, and then a run and a study of one that names none.
 //   node scripts/node24.mjs tests/upgrade/release/make-lab.ts <checkout of the release> <name>
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -19,17 +20,20 @@ expect:
   - { name: exit, from: killed, to: exited }
 `;
 const runs = [
-  ['--seed', '1'],
-  ['--set', 'outage=2s,20s', '--seeds', '2'],
-  ['--set', 'outage=2s,20s', '--seeds', '3'],
-  ['--set', 'outage=2s..20s', '--find', 'scheduler exited', '--seeds', '2'],
+  ['away.yaml', '--seed', '1'],
+  ['away.yaml', '--set', 'outage=2s,20s', '--seeds', '2'],
+  ['away.yaml', '--set', 'outage=2s,20s', '--seeds', '3'],
+  ['away.yaml', '--set', 'outage=2s..20s', '--find', 'scheduler exited', '--seeds', '2'],
+  ['no-mode.yaml', '--seed', '1'],
+  ['no-mode.yaml', '--set', 'outage=2s,20s', '--seeds', '2'],
 ];
 
 mkdirSync(home, { mode: 0o700 });
 try {
   writeFileSync(join(home, 'away.yaml'), experiment);
-  for (const flags of runs) {
-    const command = [join(resolve(path), 'wherry'), 'lab', 'run', 'away.yaml', '--simulate', ...flags];
+  writeFileSync(join(home, 'no-mode.yaml'), experiment.replace(/^cluster:.*\n/m, ''));
+  for (const words of runs) {
+    const command = [join(resolve(path), 'wherry'), 'lab', 'run', ...words, '--simulate'];
     await succeed('sh', command, { environment: { WHERRY_HOME: home }, cwd: home, timeoutMs: 600_000 });
   }
   await succeed('tar', ['-czf', join(import.meta.dirname, `${fixture}-lab.tar.gz`), '-C', home, '.lab']);
