@@ -67,7 +67,7 @@ async function measureAll(runs: number, parallel: number): Promise<void> {
 
 async function measure(experiment: Experiment, folder: string): Promise<void> {
   try {
-    const flags = ['--official', officialFlag(experiment), '--official-dir', folder, '--failures', 'upstream'];
+    const flags = ['--official', officialFlag(experiment), '--official-dir', folder];
     const summary = await playAlone(experiment, flags, values.keep);
     const record = recordOf(experiment, summary);
     writeRuns(file, [...currentRuns(file), record]);

@@ -109,7 +109,7 @@ function summary(all: readonly Results[]): string {
 
 <!-- Written by \`npm run results\`. Do not edit. -->
 
-**With \`--failures upstream\`, Wherry shows ${shown} of the ${steady} symptoms that the official programs showed in every run.** A symptom is an
+**Wherry shows ${shown} of the ${steady} symptoms that the official programs showed in every run.** A symptom is an
 observed [fact](experiment-files.md#facts), such as "a write hung" or "scheduler exited", counted once for each experiment.
 Of Wherry's own steady symptoms, the official programs lack ${extra || 'none'}.
 

@@ -1,4 +1,4 @@
-// `npm run results -- [options] [experiment…]`: runs experiments on Wherry with upstream's failures, and rewrites the page of results.
+// `npm run results -- [options] [experiment…]`: runs experiments on Wherry, and rewrites the page of results.
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import type { Experiment } from '@wherry/lab';
@@ -63,8 +63,8 @@ function lacksRuns({ upstream, agreement }: Results): boolean {
 async function record(experiment: Experiment): Promise<void> {
   const play = async (seed: number): Promise<Summary> => {
     const summary = canBeSimulated(experiment)
-      ? await playSimulated(experiment, 'upstream', seed)
-      : await playAlone(experiment, ['--failures=upstream', `--seed=${seed}`]);
+      ? await playSimulated(experiment, seed)
+      : await playAlone(experiment, [`--seed=${seed}`]);
     console.log(`${experiment.name}, seed ${seed}: ${summary.verdict}`);
     return summary;
   };

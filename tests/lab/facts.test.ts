@@ -12,7 +12,7 @@ const measured = recordedResults().filter(
 
 test.for(measured)('$experiment.name passes, with the facts of the official programs', async ({ experiment }) => {
   const runs = await playToCompare(experiment, async (seed) => {
-    const result = await playSimulated(experiment, 'upstream', seed);
+    const result = await playSimulated(experiment, seed);
     expect(problemsOf(result), `seed ${seed}`).toEqual([]);
     return result;
   });

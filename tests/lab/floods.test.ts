@@ -10,6 +10,6 @@ test.for(measured.filter(({ experiment }) => isOverload(experiment) && !canBeSim
   '$experiment.name passes',
   slowly,
   async ({ experiment }, { expect }) => {
-    expect(problemsOf(await playAlone(experiment, ['--failures=upstream', '--seed=1']))).toEqual([]);
+    expect(problemsOf(await playAlone(experiment, ['--seed=1']))).toEqual([]);
   },
 );

@@ -27,7 +27,7 @@ export function testFacts(chosen): void {
       const { experiment } = recorded;
       const counts = (fact) => !isLeftToChance(recorded, fact);
       const play = async (seed) => {
-        const result = await playAlone(experiment, ['--failures=upstream', `--seed=${seed}`]);
+        const result = await playAlone(experiment, [`--seed=${seed}`]);
         expect(problemsOf(result), `seed ${seed}`).toEqual([]);
         return result;
       };

@@ -1,6 +1,5 @@
 title: The pods run, but their Service refuses connections
 difficulty: easy
-cluster: { failures: upstream }
 complaint: |
   Since yesterday's release nobody can open the shop: port 80 of the Service "web" in the namespace "shop" refuses every
   connection. I don't get it, all three pods are Running and listen on 8080. We need all three to serve again.

@@ -1,6 +1,5 @@
 title: New pods stay Pending, and no event says why
 difficulty: easy
-cluster: { failures: upstream }
 complaint: |
   I scaled the Deployment "blog" in the namespace "blog" from one pod to three. The old pod is fine, but the new ones just
   sit there, Pending. The nodes are almost empty. I need all three, and I don't want to call you for every new pod.

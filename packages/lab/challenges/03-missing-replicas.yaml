@@ -1,6 +1,5 @@
 title: A Deployment has two of its four pods
 difficulty: easy
-cluster: { failures: upstream }
 complaint: |
   The Deployment "search" in the namespace "search" should have four pods and has two. The others are not Pending or
   crashing, they do not exist. Only "search" matters to us. Whatever the platform team has set up in the namespace must

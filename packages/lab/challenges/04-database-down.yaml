@@ -1,6 +1,5 @@
 title: A database does not start in its new cluster
 difficulty: easy
-cluster: { failures: upstream }
 complaint: |
   We copied our manifests from the old cluster, where they work, to the namespace "orders". Here the pod of the Deployment
   "database" never starts. It must keep its data in the claim "data", because our backup job looks there.

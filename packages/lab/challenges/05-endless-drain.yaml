@@ -1,6 +1,5 @@
 title: A node cannot be drained
 difficulty: medium
-cluster: { failures: upstream }
 complaint: |
   hollow-node-1 gets a new kernel tonight, but "drain hollow-node-1" never ends. Please get it drained. The other nodes
   follow next week, and their drains must just work. The team of the namespace "payments" insists that two of its pods

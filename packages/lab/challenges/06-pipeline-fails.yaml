@@ -1,6 +1,5 @@
 title: The release pipeline cannot deploy
 difficulty: medium
-cluster: { failures: upstream }
 complaint: |
   Our pipeline runs as the ServiceAccount "deployer" of the namespace "ci". Its last step fails, although it works when I
   run it myself:

@@ -1,6 +1,5 @@
 title: A deleted namespace does not go away
 difficulty: medium
-cluster: { failures: upstream }
 complaint: |
   We make a namespace for each pull request and delete it afterwards. "preview-42" has been Terminating for ages, although
   it looks empty. We delete dozens a day, so forcing this one is no help. All we changed lately is that we uninstalled a

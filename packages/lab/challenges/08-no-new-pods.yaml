@@ -1,6 +1,5 @@
 title: No team can start a pod
 difficulty: medium
-cluster: { failures: upstream }
 complaint: |
   I deployed "chat" in the namespace "chat" with three replicas, and there is not a single pod. Other teams say that their
   rollouts hang too, while everything that already runs is fine. The security team's ban on pods in the host's network

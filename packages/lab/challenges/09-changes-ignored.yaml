@@ -1,6 +1,5 @@
 title: Every daemon is healthy, and changes have no effect
 difficulty: hard
-cluster: { failures: upstream }
 complaint: |
   I scaled the Deployment "video" in the namespace "video" from two pods to five. The command said "scaled", and then
   nothing happened: no pod, no event, no error. "wherry status" says that everything is healthy, and a colleague has

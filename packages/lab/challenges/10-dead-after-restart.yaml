@@ -1,6 +1,5 @@
 title: The API fails after a routine restart
 difficulty: hard
-cluster: { failures: upstream }
 complaint: |
   This cluster ran for a year without any trouble. This morning we restarted the API server, with the same flags and the
   same files as ever, and now kubectl cannot connect. Please don't rebuild it: the ConfigMap "rates"

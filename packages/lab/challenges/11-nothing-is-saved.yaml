@@ -1,6 +1,5 @@
 title: Everything can be read, and nothing can be changed
 difficulty: hard
-cluster: { failures: upstream }
 complaint: |
   Since last night nobody can create or change anything in the cluster, not even a label. Reading works, and the machine
   has plenty of free disk. The only thing that ran last night is the export job of the namespace "reports", with debugging

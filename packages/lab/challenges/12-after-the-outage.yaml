@@ -1,6 +1,6 @@
 title: The cluster does not come back after a power cut
 difficulty: hard
-cluster: { stores: 3, failures: upstream }
+cluster: { stores: 3 }
 complaint: |
   A power cut hit a part of our server room, and since then every kubectl command hangs. We have no backup, and the
   ConfigMap "stock" in the namespace "warehouse" must survive. This cluster was built to tolerate the loss of any one

@@ -15,7 +15,6 @@ parameters:
 assumesDefaults: true
 cluster:
   stores: '{{stores}}'
-  failures: upstream
   etcdArg: ['election-timeout={{electionTimeout}}']
 steps:
   - wait: [1s, 2s]

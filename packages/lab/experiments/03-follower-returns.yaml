@@ -15,7 +15,6 @@ parameters:
 assumesDefaults: true
 cluster:
   stores: 3
-  failures: upstream
   etcdArg: ['pre-vote={{preVote}}']
 steps:
   - wait: [1s, 2s]

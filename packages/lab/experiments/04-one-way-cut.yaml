@@ -8,7 +8,7 @@ description: |
   no-check-quorum shows a leader whose heartbeats go on. A follower that is cut off keeps starting elections; pre-vote
   stops it from raising its term and deposing a healthy leader when it returns. No acknowledged write is lost either
   way: both safeguards protect availability.
-cluster: { stores: 3, failures: upstream }
+cluster: { stores: 3 }
 steps:
   - wait: [1s, 2s]
   - fault: partition

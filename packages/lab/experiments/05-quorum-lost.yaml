@@ -14,7 +14,7 @@ parameters:
   stores: 3 # or 5, or 7
   killed: store-followers # all but the leader; store-follower is one of them
 assumesDefaults: true
-cluster: { stores: '{{stores}}', nodes: 1, failures: upstream }
+cluster: { stores: '{{stores}}', nodes: 1 }
 steps:
   - run: create deployment lab-alive --image wherry/echo:1 --replicas 1
   - until: { pods: app=lab-alive, ready: 1 }

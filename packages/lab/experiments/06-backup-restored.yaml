@@ -7,7 +7,6 @@ description: |
   in the revisions: a client that has seen revision 900 waits forever if the store restarts at 500. So this restore
   passes --bump-revision: the store jumps to a revision far above any it has used, and marks everything before it as
   compacted. Clients then list again. The experiment revision-goes-back shows a restore without it.
-cluster: { failures: upstream }
 steps:
   - run: create namespace lab-precious
   - run: create configmap lab-before -n lab-precious

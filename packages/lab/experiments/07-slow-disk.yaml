@@ -8,7 +8,7 @@ description: |
 
   Anything that must write before a deadline suffers. When no write gets through within the renew deadline of its Lease,
   a healthy scheduler exits. Give the store a fast disk of its own.
-cluster: { stores: 3, failures: upstream }
+cluster: { stores: 3 }
 steps:
   - until: { leader: scheduler }
   - wait: [1s, 2s]

@@ -7,7 +7,6 @@ description: |
   up, a write fails, and the member exits rather than acknowledge what it cannot store. No alarm is raised: NOSPACE guards
   the quota, not the disk (see the experiment store-quota). Once there is space again, the member starts with every
   acknowledged write.
-cluster: { failures: upstream }
 steps:
   - apply:
       - { apiVersion: v1, kind: ConfigMap, metadata: { name: lab-room-$n }, data: { text: $padding } }

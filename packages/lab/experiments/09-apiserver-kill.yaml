@@ -9,7 +9,7 @@ description: |
 parameters:
   fault: kill # or pause, or in a simulation power-loss: the server then does not even close its connections
 assumesDefaults: true
-cluster: { stores: 1, apiservers: 2, failures: upstream }
+cluster: { stores: 1, apiservers: 2 }
 steps:
   - until: { endpoints: default/kubernetes, count: 2 }
   - wait: [1s, 2s]

@@ -9,7 +9,7 @@ description: |
   lists again. So a restart is followed by lists from nearly every informer of the cluster at once.
 
   With --mitigation history-at-start a starting server loads recent events, and nobody lists.
-cluster: { apiservers: 2, failures: upstream }
+cluster: { apiservers: 2 }
 steps:
   - until: { endpoints: default/kubernetes, count: 2 }
   - run: get --raw /apis/apps/v1/statefulsets

@@ -7,7 +7,6 @@ description: |
   is compacted. The API servers do that every five minutes, up to the revision of five minutes before; here they do it
   every ten seconds. A later request for the next page gets 410 Expired and a new continue token, which resumes at the same
   key but at the current revision. A client that needs a consistent list must start over; otherwise it misses changes.
-cluster: { failures: upstream }
 steps:
   - run: up --kube-apiserver-arg etcd-compaction-interval=10s
   - apply:

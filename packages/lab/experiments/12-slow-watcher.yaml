@@ -7,7 +7,6 @@ description: |
   100 ms to make room, or the server closes its watch. The client gets no error, and resumes from its last event.
 
   With --mitigation patient-watchers it may stay behind for as long as the history has its events.
-cluster: { failures: upstream }
 steps:
   - apply:
       - apiVersion: rbac.authorization.k8s.io/v1

@@ -6,7 +6,7 @@ description: |
   API servers answer watches from the watch cache, which may be stale. A controller that has just started has no
   other information, and might start a second copy of a pod that still runs. For a StatefulSet this cannot happen: each
   pod has a fixed name, and the API server rejects a name that already exists.
-cluster: { nodes: 1, failures: upstream }
+cluster: { nodes: 1 }
 steps:
   - apply:
       - apiVersion: apps/v1

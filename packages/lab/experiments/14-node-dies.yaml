@@ -14,7 +14,6 @@ parameters:
 assumesDefaults: true
 cluster:
   nodes: 2
-  failures: upstream
   kubeControllerManagerArg: ['node-monitor-grace-period={{grace}}']
   kubeApiserverArg: ['default-unreachable-toleration-seconds={{toleration}}']
 steps:

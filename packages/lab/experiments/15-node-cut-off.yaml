@@ -15,7 +15,6 @@ parameters:
 assumesDefaults: true
 cluster:
   nodes: 2
-  failures: upstream
   kubeControllerManagerArg: ['node-monitor-grace-period={{grace}}']
 steps:
   - apply:

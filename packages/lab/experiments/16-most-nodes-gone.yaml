@@ -7,7 +7,7 @@ description: |
   the control plane, and moving every pod to the remaining nodes would overload them. In a small cluster evictions stop
   once more than 55 % of a zone, and more than two nodes, are not ready. The two nodes that were marked unreachable before
   that point may still lose their pods.
-cluster: { nodes: 4, failures: upstream }
+cluster: { nodes: 4 }
 steps:
   - apply:
       - apiVersion: apps/v1

@@ -13,7 +13,6 @@ assumesDefaults: true
 cluster:
   stores: 1
   controllerManagers: 2
-  failures: upstream
   kubeControllerManagerArg: ['leader-elect-lease-duration={{lease}}', 'leader-elect-renew-deadline={{renewDeadline}}']
 steps:
   - until: { leader: controller-manager }

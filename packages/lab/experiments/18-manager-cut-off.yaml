@@ -6,7 +6,7 @@ description: |
   The leader is healthy but cannot renew its Lease. It must stop before the Lease expires, so it exits at its renew
   deadline, with "leaderelection lost". The standby takes over only after that, so there are never two leaders. The
   process that exited is restarted ten seconds later, as a kubelet would restart its static pod, and stands by.
-cluster: { controllerManagers: 2, failures: upstream }
+cluster: { controllerManagers: 2 }
 steps:
   - until: { leader: controller-manager }
   - wait: [1s, 2s]

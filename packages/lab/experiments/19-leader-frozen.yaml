@@ -16,7 +16,6 @@ assumesDefaults: true
 cluster:
   stores: 1
   schedulers: 2
-  failures: upstream
   kubeSchedulerArg: ['leader-elect-lease-duration={{lease}}', 'leader-elect-renew-deadline={{renewDeadline}}']
 steps:
   - until: { leader: scheduler }

@@ -6,7 +6,7 @@ description: |
   A Lease states its duration, and a standby measures it on its own clock from when it last saw a renewal. Clock skew
   therefore does not matter, but clock rate does: at ten times the speed, a 15-second Lease seems to expire after 1.5
   seconds, and the standby takes over from a healthy leader. That one leads on until its renew deadline, and exits.
-cluster: { schedulers: 2, failures: upstream }
+cluster: { schedulers: 2 }
 steps:
   - until: { leader: scheduler }
   - fault: clock

@@ -7,7 +7,6 @@ description: |
   to priority levels, each with its own seats, so nodes and leader elections never queue behind ordinary users. Within a
   level the busiest flow waits longest; when its queue is full, the response is 429 with Retry-After. With
   --enable-priority-and-fairness=false all requests share one limit.
-cluster: { failures: upstream }
 steps:
   - apply:
       - apiVersion: rbac.authorization.k8s.io/v1

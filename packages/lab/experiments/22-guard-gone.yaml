@@ -6,7 +6,6 @@ description: |
   A validating webhook with failurePolicy Fail must approve every request that it matches. While it is down, those
   resources cannot be written. If it matches pods, it may never recover, because creating its own pod needs its
   approval. Webhooks are never called for webhook configurations, so deleting the configuration always works.
-cluster: { failures: upstream }
 steps:
   - wait: [1s, 2s]
   - apply:

@@ -6,7 +6,6 @@ description: |
   A namespace is removed only after all objects in it, of every kind, are deleted. If an aggregated API server is down,
   the namespace controller cannot tell whether that server has objects there. The namespace stays Terminating with the
   reason DiscoveryFailed. The fix is to restore the server or delete its APIService, not to remove the finalizer.
-cluster: { failures: upstream }
 steps:
   - apply:
       - apiVersion: apiregistration.k8s.io/v1

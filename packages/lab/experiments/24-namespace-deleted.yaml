@@ -8,7 +8,6 @@ description: |
 parameters:
   services: 50
 assumesDefaults: true
-cluster: { failures: upstream }
 steps:
   - apply:
       - { apiVersion: v1, kind: Namespace, metadata: { name: lab-doomed } }

@@ -6,7 +6,7 @@ description: |
   Objects list their owners in ownerReferences. When an owner is deleted, the garbage collector deletes its dependents,
   unless the propagation policy is Orphan. With Foreground the owner stays until its dependents are gone; with
   Background it is removed at once. An object whose owner does not exist is collected immediately.
-cluster: { nodes: 1, failures: upstream }
+cluster: { nodes: 1 }
 steps:
   - run: create deployment lab-owner --image wherry/echo:1 --replicas 2
   - until: { pods: app=lab-owner, ready: 2 }

@@ -10,7 +10,7 @@ description: |
   A typo in a Service's selector leaves it without endpoints although all pods are healthy. A wrong ownerReference makes
   the garbage collector delete a healthy pod. (A wrong label in a template creates pods without limit: see the
   experiment endless-pods.)
-cluster: { nodes: 1, failures: upstream }
+cluster: { nodes: 1 }
 steps:
   - run: create deployment lab-label --image wherry/echo:1 --replicas 2
   - until: { pods: app=lab-label, ready: 2 }

@@ -9,7 +9,7 @@ description: |
 
   A failed liveness probe or an exceeded memory limit also kills the container, with the same back-off. A failed
   readiness probe kills nothing: the pod only stops receiving traffic.
-cluster: { nodes: 1, failures: upstream }
+cluster: { nodes: 1 }
 steps:
   - apply:
       - apiVersion: v1

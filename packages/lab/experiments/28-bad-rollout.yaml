@@ -8,7 +8,7 @@ description: |
   default, 20 s here) the Deployment reports ProgressDeadlineExceeded.
 
   If a node dies meanwhile, its old pods are recreated from the old template, which works.
-cluster: { nodes: 2, failures: upstream }
+cluster: { nodes: 2 }
 steps:
   - apply:
       - apiVersion: apps/v1

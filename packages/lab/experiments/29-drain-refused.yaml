@@ -6,7 +6,7 @@ description: |
   A drain evicts each pod of a node, and the API server refuses an eviction while a PodDisruptionBudget allows no
   disruption. Here the budget requires all pods, so the drain times out. Once the budget allows one disruption, the
   drain succeeds.
-cluster: { nodes: 2, failures: upstream }
+cluster: { nodes: 2 }
 steps:
   - run: create deployment lab-budget --image wherry/echo:1 --replicas 2
   - until: { pods: app=lab-budget, ready: 2 }

@@ -6,7 +6,7 @@ description: |
   When a pod fits on no node, the scheduler looks for a node where it would fit without some lower-priority pods, and
   deletes those. They terminate gracefully, are recreated, and preempt pods below them in turn, so one new pod can
   displace pods on other nodes. The pod with the lowest priority stays Pending.
-cluster: { nodes: 2, failures: upstream }
+cluster: { nodes: 2 }
 steps:
   - apply:
       - { apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: { name: lab-high }, value: 1000 }

@@ -6,7 +6,7 @@ description: |
   A request to a Service depends on two things: DNS resolves the name to a cluster IP, and rules in the node's kernel
   translate that to a pod's IP. Without DNS, new connections by name fail while IP addresses work. Without the proxy,
   the rules stay as they are, so everything works until a pod is replaced and they point to an address that is gone.
-cluster: { nodes: 1, failures: upstream }
+cluster: { nodes: 1 }
 steps:
   - run: create deployment lab-named --image wherry/echo:1 --replicas 1
   - run: expose deployment lab-named --port 80 --target-port 8080

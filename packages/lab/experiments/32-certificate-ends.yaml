@@ -10,7 +10,7 @@ description: |
 
   A certificate cannot be revoked, so locking out its owner means replacing the CA. That takes three phases, so that
   daemons always trust each other: trust both CAs, reissue all certificates from the new one, drop the old one.
-cluster: { nodes: 1, failures: upstream }
+cluster: { nodes: 1 }
 steps:
   - apply:
       - apiVersion: v1

@@ -9,7 +9,7 @@ description: |
 
   In etcd the two cannot reach each other until an operator has run "member update" for each, so all depends on the third
   until then. Wherry's members publish their new addresses themselves.
-cluster: { stores: 3, failures: upstream }
+cluster: { stores: 3 }
 steps:
   - wait: [1s, 2s]
   - fault: change-address

@@ -6,7 +6,7 @@ description: |
   One of three members is lost with its disk. The other two have a quorum but cannot tolerate another failure. The new
   member joins as a learner: it receives the data without a vote, so it does not count towards the quorum while it is
   behind. It is promoted once it has caught up.
-cluster: { stores: 3, failures: upstream }
+cluster: { stores: 3 }
 steps:
   - run: store move-leader store-1
     note: the member that is lost is a follower

@@ -9,7 +9,7 @@ description: |
 
   The pods stay in their Services all the while. When the engine responds again, the kubelet finds all containers
   unchanged and restarts none. An engine that crashes is reported much sooner: see the experiment engine-dies.
-cluster: { nodes: 1, failures: upstream }
+cluster: { nodes: 1 }
 steps:
   - run: create deployment lab-engine --image wherry/echo:1 --replicas 2
   - until: { pods: app=lab-engine, ready: 2 }

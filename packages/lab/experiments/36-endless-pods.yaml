@@ -7,7 +7,6 @@ description: |
   corrupt the label after validation. The controller then creates a pod, does not count it as its own, and creates more,
   doubling each batch. Every component works as designed while the cluster fills up. A ResourceQuota stops it, and so
   does deleting the ReplicaSet.
-cluster: { failures: upstream }
 steps:
   - apply:
       - apiVersion: apps/v1

@@ -7,7 +7,6 @@ description: |
   429 above that, regardless of the client. One busy client can then use up the capacity that the scheduler needs to
   renew its Lease. The limits are low here, and equal in both runs, so that a small machine can reach them.
   Administrators (system:masters) are exempt either way.
-cluster: { failures: upstream }
 steps:
   - apply:
       - apiVersion: rbac.authorization.k8s.io/v1

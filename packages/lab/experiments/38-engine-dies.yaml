@@ -10,7 +10,7 @@ description: |
 
   This experiment kills the Docker engine of the whole machine, so it runs only with an engine that wherry started. With
   any other, such as one managed by systemd, it is refused: run engine-hangs instead.
-cluster: { nodes: 1, failures: upstream }
+cluster: { nodes: 1 }
 steps:
   - run: create deployment lab-engine --image wherry/echo:1 --replicas 2
   - until: { pods: app=lab-engine, ready: 2 }

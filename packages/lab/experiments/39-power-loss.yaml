@@ -8,7 +8,6 @@ description: |
 
   With --bug ack-before-fsync the clients do not wait, and the same failure loses acknowledged writes. Only the
   simulation can take a machine's power; the experiment store-crash runs on real processes.
-cluster: { failures: upstream }
 steps:
   - wait: [1s, 2s]
   - fault: slow-disk

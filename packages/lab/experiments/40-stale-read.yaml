@@ -8,7 +8,7 @@ description: |
   With kubeadm's local etcd, every partition of a control plane machine is like this.
 
   With --bug read-without-read-index that API server keeps answering, with values that have been overwritten.
-cluster: { stores: 3, apiservers: 2, failures: upstream }
+cluster: { stores: 3, apiservers: 2 }
 steps:
   - fault: kill
     target: apiserver-2

@@ -11,7 +11,7 @@ description: |
 
   The order of these events cannot be left to random election timeouts. So the clocks are slowed down, and the mitigation
   early-election starts each election when a member dies or returns.
-cluster: { stores: 3, failures: upstream, mitigations: [early-election] }
+cluster: { stores: 3, mitigations: [early-election] }
 steps:
   - wait: [1s, 2s]
   - fault: clock

@@ -8,7 +8,6 @@ description: |
 
   With --bug ignore-own-writes it counts too few, creates more, and then deletes the surplus. Kubernetes allows that
   only after a lost answer or a change of leader.
-cluster: { failures: upstream }
 steps:
   - fault: stale-cache
     target: apiserver

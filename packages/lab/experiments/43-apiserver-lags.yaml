@@ -9,7 +9,7 @@ description: |
 
   With --bug list-from-stale-cache it answers lists at once, and the resourceVersion goes back. With
   --bug replay-watch-events a watcher gets changes a second time.
-cluster: { apiservers: 2, failures: upstream }
+cluster: { apiservers: 2 }
 steps:
   - fault: kill
     target: apiserver-2

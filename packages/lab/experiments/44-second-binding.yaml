@@ -8,7 +8,6 @@ description: |
   with 409 Conflict. Here the second Binding is sent by hand.
 
   With --bug rebind-pods it is accepted, and two kubelets would start the pod.
-cluster: { failures: upstream }
 steps:
   - apply:
       - apiVersion: v1

@@ -9,7 +9,7 @@ description: |
 
   With --bug force-delete-pods, as with kubectl delete --force, nothing waits for the kubelet. The StatefulSet's pod
   then runs twice, and a pod that no longer exists in the API answers requests.
-cluster: { nodes: 2, failures: upstream }
+cluster: { nodes: 2 }
 steps:
   - run: cordon node-2
     note: so that both pods start on node-1

@@ -8,7 +8,7 @@ description: |
 parameters:
   replicas: 2
 assumesDefaults: true
-cluster: { nodes: 2, failures: upstream }
+cluster: { nodes: 2 }
 steps:
   - run: create deployment lab-web --image wherry/echo:1 --replicas {{replicas}}
   - run: run lab-single --image wherry/echo:1

@@ -11,7 +11,6 @@ parameters:
 assumesDefaults: true
 cluster:
   nodes: 2
-  failures: upstream
   kubeletArg: ['max-container-restart-period={{backOffMax}}']
 steps:
   - run: create deployment lab-app --image wherry/client:1

@@ -10,7 +10,7 @@ parameters:
   deadline: 30 # progressDeadlineSeconds, from 10
   timeout: 90s # of "rollout status"; must be longer than the deadline
 assumesDefaults: true
-cluster: { nodes: 2, failures: upstream }
+cluster: { nodes: 2 }
 steps:
   - apply:
       - apiVersion: apps/v1

@@ -8,7 +8,7 @@ description: |
 parameters:
   pods: 10
 assumesDefaults: true
-cluster: { failures: upstream, hollowNodes: 1 }
+cluster: { hollowNodes: 1 }
 steps:
   - until: { node: hollow-node-1, ready: true }
   - apply:

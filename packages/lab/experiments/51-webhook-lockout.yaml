@@ -17,7 +17,7 @@ incident:
     There is no auto-repair, and the replay loses the webhook's pod by deleting it, where the incident lost whole nodes.
     Today's API server becomes healthy without that ConfigMap, but not without its default roles. So a role that is
     deleted before a restart stands for one that an upgrade brings.
-cluster: { nodes: 1, failures: upstream }
+cluster: { nodes: 1 }
 steps:
   - apply:
       - { apiVersion: v1, kind: Namespace, metadata: { name: lab-policy } }

@@ -21,7 +21,7 @@ incident:
     have priority levels of their own. A DNS server keeps its records without the API, so a restart of it stands for the
     expiry of the caches. Wherry's DNS server has a certificate where CoreDNS has a ServiceAccount of kube-system, so a
     FlowSchema classifies it as upstream's default one would.
-cluster: { nodes: 1, failures: upstream }
+cluster: { nodes: 1 }
 steps:
   - apply:
       - { apiVersion: v1, kind: ConfigMap, metadata: { name: lab-data-$n, labels: { lab: storm } }, data: { text: $padding } }

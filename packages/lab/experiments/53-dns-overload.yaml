@@ -17,7 +17,7 @@ incident:
     Wherry's DNS server is not a pod, so a small forwarder in a pod stands for CoreDNS. It holds 512 KiB for each query
     for a second, so that some hundred queries a second reach the limit. The retries are 60 requests a second from one
     pod. The name is inside the cluster, and there are three search domains.
-cluster: { nodes: 1, failures: upstream }
+cluster: { nodes: 1 }
 steps:
   - apply:
       - apiVersion: apps/v1

@@ -18,7 +18,7 @@ incident:
     The year is a minute, only the serving certificate expires, and the nodes are hollow. Only the clients' symptoms are
     the report's. Today's kube-apiserver reloads a renewed file by itself, so in the replay the file expires too. The
     restart in the repair is not needed for that.
-cluster: { hollowNodes: 3, failures: upstream }
+cluster: { hollowNodes: 3 }
 steps:
   - run: pki renew apiserver --validity 60s
   - fault: kill

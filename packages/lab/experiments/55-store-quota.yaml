@@ -17,7 +17,7 @@ incident:
   differences: >-
     The quota is 16 MiB, and there is one store member. ConfigMaps of 500 KiB fill it in seconds; they are the replay's
     choice, as are the refused workspace and the repair, which frees space instead of raising the quota. The nodes are hollow.
-cluster: { hollowNodes: 3, failures: upstream }
+cluster: { hollowNodes: 3 }
 steps:
   - run: up --etcd-arg quota-backend-bytes=16777216
   - run: create deployment lab-workspace --image wherry/echo:1 --replicas 3

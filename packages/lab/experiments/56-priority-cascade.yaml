@@ -18,7 +18,7 @@ incident:
     Four hollow nodes hold one ingester each, and one new pod starts the cascade. There is no data and no traffic: an
     ingester takes 15 s to become ready, and the outage is the time in which none is. The repair is the replay's own.
     The course of the cascade is taken from others' summaries of the report.
-cluster: { hollowNodes: 4, failures: upstream }
+cluster: { hollowNodes: 4 }
 steps:
   - apply:
       - apiVersion: apps/v1

@@ -18,7 +18,7 @@ incident:
     There is no Calico and no BGP. A DaemonSet that selects the label, and through which every request passes, stands
     for the route reflectors. The upgrade is the removal of the label. The repair changes the selector; for a restore
     see the experiment backup-restored.
-cluster: { nodes: 1, failures: upstream }
+cluster: { nodes: 1 }
 steps:
   - run: label node node-1 node-role.kubernetes.io/master= node-role.kubernetes.io/control-plane=
   - run: create deployment lab-site --image wherry/echo:1

@@ -16,7 +16,7 @@ incident:
   differences: >-
     The pod runs on a hollow node, and an annotation sets how long it takes to start. The budget is 5 s, the replay of
     the log grows from 1 s to 10 s, and the repair allows 30 s.
-cluster: { hollowNodes: 1, failures: upstream }
+cluster: { hollowNodes: 1 }
 steps:
   - apply:
       - apiVersion: apps/v1

@@ -8,7 +8,7 @@ description: |
   that waits for its answers is stuck. The scheduler and the controller-manager may lose their Leases meanwhile.
 
   Only gRPC's keepalive ends it: a ping after 30 s of silence, and 10 s for the answer. A killed follower does less harm.
-cluster: { stores: 3, failures: upstream }
+cluster: { stores: 3 }
 steps:
   - wait: [1s, 2s]
   - fault: pause

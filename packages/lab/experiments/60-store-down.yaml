@@ -8,7 +8,6 @@ description: |
 
   The scheduler and the controller-manager cannot wait that long for their Leases, and exit. When the store is back, the
   API server finds it only at its next attempt to connect, and those are further and further apart.
-cluster: { failures: upstream }
 steps:
   - wait: [1s, 2s]
   - fault: kill

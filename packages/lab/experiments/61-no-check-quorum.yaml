@@ -8,7 +8,7 @@ description: |
 
   The answers are held back above TCP, as by a proxy that hangs. A one-way partition would also lose TCP's
   acknowledgements, and so stop the heartbeats.
-cluster: { stores: 3, failures: upstream }
+cluster: { stores: 3 }
 steps:
   - run: up --etcd-arg check-quorum=false
   - until: { writes: acknowledged }

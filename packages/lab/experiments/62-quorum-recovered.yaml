@@ -6,7 +6,7 @@ description: |
   The survivor has no quorum, and none will come back. Only an operator can decide that no newer data exists:
   "wherry store recover" turns the survivor into a new cluster, as etcd's --force-new-cluster does, and the others join
   it as new members. The survivor may lack the last writes, so the revision is bumped, and clients list again.
-cluster: { stores: 3, failures: upstream }
+cluster: { stores: 3 }
 steps:
   - run: store member list
     matches: store-2 .*?(https://\S+)

@@ -3,12 +3,12 @@ summary: >-
   A restore took the store's revision back. The running API server waited for later revisions, so its cache and all
   controllers missed every change, without any error.
 description: |
-  A plain restore continues at the backup's revision. An API server that keeps running has seen later ones, and its watch
+  etcd's restore continues at the backup's revision. An API server that keeps running has seen later ones, and its watch
   waits for the revision after those. So its cache keeps objects that no longer exist, and misses every new one, without
   any error. Controllers read from that cache, and do nothing.
 
   Restarting the whole control plane repairs it. Better, restore with --bump-revision, as in the experiment backup-restored.
-cluster: { failures: upstream }
+  Wherry's own command does that by default, so this restore passes etcd's default, 0. --mitigation bump-revision raises it.
 steps:
   - run: create configmap lab-before
     name: before
@@ -32,7 +32,7 @@ steps:
   - run: daemon kill store
     phase: fault
     note: The store is stopped and restored from the backup, while the API server keeps running.
-  - run: store snapshot restore {{folder}}/backup.db
+  - run: store snapshot restore {{folder}}/backup.db --bump-revision {{revisionBump}}
   - run: daemon start store
     name: restored
   - until: { run: create deployment lab-web --image wherry/echo:1, matches: created|already exists }

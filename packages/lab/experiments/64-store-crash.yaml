@@ -8,7 +8,6 @@ description: |
 
   With --bug ack-before-fsync the clients do not wait, and the same crash loses acknowledged writes. A crash spares
   what the kernel has not written yet; the experiment power-loss, which needs the simulation, takes that too.
-cluster: { failures: upstream }
 steps:
   - wait: [1s, 2s]
   - fault: slow-disk

@@ -9,7 +9,6 @@ description: |
   API server also restarts the scheduler and the controller-manager.
 
   --shutdown-watch-termination-grace-period makes the server end its watches, and so does --mitigation quick-shutdown.
-cluster: { failures: upstream }
 steps:
   - wait: [1s, 2s]
     name: before

@@ -8,7 +8,6 @@ description: |
   the API server, although nothing is wrong with it, and the API returns later than the store does.
 
   With --mitigation wait-for-store it answers, names the store on /readyz, and is ready as soon as the store is.
-cluster: { failures: upstream }
 steps:
   - wait: [1s, 2s]
   - fault: kill

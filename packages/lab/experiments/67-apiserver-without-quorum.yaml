@@ -9,7 +9,7 @@ description: |
   checks the allocations of Services has a minute.
 
   With --mitigation startup-gate a request waits 5 s for the server to be ready.
-cluster: { stores: 3, failures: upstream }
+cluster: { stores: 3 }
 steps:
   - wait: [1s, 2s]
   - fault: kill

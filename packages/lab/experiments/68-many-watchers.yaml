@@ -8,7 +8,6 @@ description: |
   pods with a label that none has, and the creation of pods has three seats. Each then holds its seat for 250 ms.
 
   With --mitigation free-watchers a write holds its seat only until its response.
-cluster: { failures: upstream }
 steps:
   - apply:
       - apiVersion: rbac.authorization.k8s.io/v1

@@ -9,7 +9,6 @@ description: |
   configuration. A load balancer does not send them there, since the server is not ready.
 
   With --mitigation own-writes-skip-admission the server starts.
-cluster: { failures: upstream }
 steps:
   - apply:
       - apiVersion: admissionregistration.k8s.io/v1

@@ -6,7 +6,6 @@ description: |
   An upgrade or a changed flag stops a daemon with SIGTERM. The scheduler then releases its Lease, and its successor
   leads at once. The controller-manager does not: its Lease has to expire, so an orderly restart stops all controllers
   for as long as a crash does.
-cluster: { failures: upstream }
 steps:
   - until: { leader: scheduler }
   - run: up --kube-scheduler-arg kube-api-burst=101

@@ -6,7 +6,6 @@ description: |
   Each controller sends at most 20 requests a second, after a burst of 30. That limit, and not the API server, decides
   how fast a ReplicaSet gets its pods, and how fast the garbage collector removes them. The controller-manager logs
   the waits as client-side throttling. Other controllers have limits of their own, and do not wait.
-cluster: { failures: upstream }
 steps:
   - apply:
       - apiVersion: apps/v1

@@ -9,7 +9,7 @@ description: |
   One of those caches has the nodes' Leases. The grace period has run on during the outage, so the controller-manager
   now marks a healthy node NotReady. Leader election is off here: with it, the manager would exit and begin with new
   grace periods, but it would back off as well.
-cluster: { hollowNodes: 1, failures: upstream }
+cluster: { hollowNodes: 1 }
 steps:
   - run: up --kube-controller-manager-arg leader-elect=false
   - apply:

@@ -6,7 +6,7 @@ description: |
   A client sends all its requests over one HTTP/2 connection, and the balancer has given that to one API server. When
   this server freezes, renewals of the Lease time out, but the connection stays open and the next attempt uses it again.
   The scheduler and the controller-manager exit long before the balancer or a ping notices anything.
-cluster: { apiservers: 2, failures: upstream }
+cluster: { apiservers: 2 }
 steps:
   - until: { endpoints: default/kubernetes, count: 2 }
   - fault: kill

@@ -6,7 +6,7 @@ description: |
   The kubelet starts the timer of each probe when it has mounted the pod's volumes. At that first tick no container runs
   yet, so a startup or liveness probe first runs a whole period later. A startup probe with a long period therefore
   slows down every start, however quick the program is. Give it a short period and a high failureThreshold instead.
-cluster: { nodes: 1, failures: upstream }
+cluster: { nodes: 1 }
 steps:
   - wait: 10s # an official kubelet that is younger than the period starts the timer at a random time
   - apply:

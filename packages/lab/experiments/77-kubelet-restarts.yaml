@@ -8,7 +8,7 @@ description: |
   restart, which may be weeks after the change. Pods that still fit keep their containers.
 
   A kubelet also registers its Node only at its start. If the Node is deleted, the machine stays out of the cluster.
-cluster: { nodes: 1, failures: upstream }
+cluster: { nodes: 1 }
 steps:
   - run: label node node-1 lab-disk=ssd
   - apply:

@@ -8,7 +8,7 @@ description: |
   "including waiting". A pod whose image is on the node starts at once.
 
   The node is hollow, and an annotation sets how long the large image takes.
-cluster: { hollowNodes: 1, failures: upstream }
+cluster: { hollowNodes: 1 }
 steps:
   - run: run lab-first --image example/known:1 --labels lab=pull
   - until: { pods: lab=pull, ready: 1 }

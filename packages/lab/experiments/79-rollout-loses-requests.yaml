@@ -9,7 +9,7 @@ description: |
 
   A preStop hook that only sleeps keeps the pod serving until the rules have changed. The rollout that adds the hook
   still loses requests, since it ends the pods without it. The next one loses none.
-cluster: { nodes: 1, failures: upstream }
+cluster: { nodes: 1 }
 steps:
   - run: create deployment lab-backend --image wherry/echo:1
   - run: expose deployment lab-backend --port 8080

@@ -8,7 +8,7 @@ description: |
   every ten seconds, finds the difference. A status whose write has failed waits for the same sync.
 
   So a node that comes back gets its traffic up to ten seconds after it is Ready.
-cluster: { nodes: 1, failures: upstream }
+cluster: { nodes: 1 }
 steps:
   - run: run lab-web --image wherry/echo:1 --labels app=lab-web
   - run: expose pod lab-web --port 8080

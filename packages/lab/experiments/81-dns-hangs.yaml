@@ -8,7 +8,7 @@ description: |
   the server that hangs is listed as ready. CoreDNS's readiness probe has to fail three times, ten seconds apart.
 
   Wherry's DNS servers are not pods. They probe each other, and take as long as the kubelet would.
-cluster: { nodes: 1, dns: 2, failures: upstream }
+cluster: { nodes: 1, dns: 2 }
 steps:
   - run: create deployment lab-backend --image wherry/echo:1
   - run: expose deployment lab-backend --port 8080

@@ -13,7 +13,6 @@ parameters:
   clients: 200
   cpu: 20 # the API server's share of a core, in percent
 assumesDefaults: true
-cluster: { failures: upstream }
 steps:
   - apply:
       - apiVersion: rbac.authorization.k8s.io/v1

@@ -16,7 +16,6 @@ parameters:
   timeout: 6s # after which a client gives up its list
   retry: 1s # after which it tries again
 assumesDefaults: true
-cluster: { failures: upstream }
 steps:
   - run: up --kube-apiserver-arg enable-priority-and-fairness=false
   - apply:

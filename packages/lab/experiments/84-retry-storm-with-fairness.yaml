@@ -15,7 +15,6 @@ parameters:
   retry: 1s # after which it tries again
   seats: 3 # --max-requests-inflight; the server has two more for writes
 assumesDefaults: true
-cluster: { failures: upstream }
 steps:
   - run: up --kube-apiserver-arg max-requests-inflight={{seats}} --kube-apiserver-arg max-mutating-requests-inflight=2
   - apply:

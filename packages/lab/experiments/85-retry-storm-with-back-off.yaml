@@ -6,7 +6,6 @@ description: |
   This is retry-storm with the back-off of client-go in the place of a fixed pause. After each failure an informer waits
   twice as long, up to 30 s, and adds a random part of up to as much again. The lists become rarer and drift apart, until
   they are few enough at a time to be done within their timeout. The price is that the last client waits for minutes.
-cluster: { failures: upstream }
 steps:
   - run: up --kube-apiserver-arg enable-priority-and-fairness=false
   - apply:

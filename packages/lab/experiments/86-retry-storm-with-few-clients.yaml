@@ -6,7 +6,6 @@ description: |
   This is retry-storm with five informers in the place of 150. They are as badly written, but their lists together take
   less than the timeout. That is why a staging cluster does not show the storm, and why nothing warns of it in a growing
   cluster: the load of clients that watch is the same on both sides of the threshold.
-cluster: { failures: upstream }
 steps:
   - run: up --kube-apiserver-arg enable-priority-and-fairness=false
   - apply:

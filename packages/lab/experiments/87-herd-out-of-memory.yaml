@@ -16,7 +16,6 @@ incident:
   differences: >-
     There, the kubelets of 3,000 nodes killed one API server after another. Here 400 informers kill the only one. Priority
     and Fairness is switched off, since it was not yet in use then. The repair is the replay's choice.
-cluster: { failures: upstream }
 steps:
   - run: up --kube-apiserver-arg enable-priority-and-fairness=false
   - apply:

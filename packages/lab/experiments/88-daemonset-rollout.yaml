@@ -16,7 +16,6 @@ incident:
   differences: >-
     That the limit is memory and the load is lists is the replay's guess, and the repair is its choice. 400 informers stand
     for the DaemonSet's pods, and three clients that send heartbeats for the nodes. Priority and Fairness is switched off.
-cluster: { failures: upstream }
 steps:
   - run: up --kube-apiserver-arg enable-priority-and-fairness=false
   - apply:

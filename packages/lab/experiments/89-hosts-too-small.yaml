@@ -16,7 +16,7 @@ incident:
   differences: >-
     The report does not say which components failed, or which resource they lacked. Here it is the memory of one API
     server of two. The dependency of Render's web traffic on the control plane's DNS is left out.
-cluster: { apiservers: 2, failures: upstream }
+cluster: { apiservers: 2 }
 steps:
   - fault: kill
     target: apiserver-2

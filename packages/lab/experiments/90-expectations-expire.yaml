@@ -14,7 +14,6 @@ incident:
   differences: >-
     The report does not say what delays the events. Here a fault stalls the controller-manager's watch of pods. Kubernetes
     sets no timer for the five minutes, so an annotation makes the controller look at the ReplicaSet again.
-cluster: { failures: upstream }
 steps:
   - fault: stall-watch
     target: user/system:kube-controller-manager

@@ -16,7 +16,6 @@ incident:
   differences: >-
     The source does not say why the cache is stale. Here a fault stalls the watch. Three clients that only send
     heartbeats stand for the kubelets. They keep upstream's interval, so the replay does not work with --profile fast.
-cluster: { failures: upstream }
 steps:
   - clients: 3
     pattern: heartbeat

@@ -16,7 +16,6 @@ incident:
   differences: >-
     The reported bug is repaired, so the replay shows what today's controller does after both kinds of timeout. Faults
     make the timeouts, where the report had a slow API server.
-cluster: { failures: upstream }
 steps:
   - fault: refuse-requests
     target: &controller serviceaccount/kube-system/replicaset-controller

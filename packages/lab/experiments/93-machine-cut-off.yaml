@@ -20,7 +20,6 @@ cluster:
   apiservers: 3
   schedulers: 3
   controllerManagers: 3
-  failures: upstream
   kubeControllerManagerArg: ['leader-elect-lease-duration={{lease}}', 'leader-elect-renew-deadline={{renewDeadline}}']
 steps:
   - until: { leader: controller-manager }

@@ -12,7 +12,6 @@ parameters:
   outage: 15s
   renewDeadline: 10s # less than a minute
 cluster:
-  failures: upstream
   kubeSchedulerArg: ['leader-elect-renew-deadline={{renewDeadline}}', leader-elect-lease-duration=60s]
 steps:
   - wait: [1s, 3s]

@@ -10,7 +10,6 @@ description: |
   wherry lab run api-outage --simulate --set outage=2s,5s,20s,1m,5m --seeds 5
 parameters:
   outage: 20s
-cluster: { failures: upstream }
 steps:
   - wait: [1s, 3s]
   - fault: kill

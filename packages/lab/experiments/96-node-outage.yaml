@@ -13,7 +13,6 @@ parameters:
   grace: { upstream: 50s, fast: 4s }
 cluster:
   nodes: 2
-  failures: upstream
   kubeControllerManagerArg: ['node-monitor-grace-period={{grace}}']
 steps:
   - wait: [1s, 11s]

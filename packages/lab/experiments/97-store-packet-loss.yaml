@@ -10,7 +10,7 @@ description: |
   wherry lab run store-packet-loss --simulate --set loss=1,5,10,15,20,30 --seeds 5
 parameters:
   loss: 10 # in percent, in each direction
-cluster: { stores: 3, failures: upstream }
+cluster: { stores: 3 }
 steps:
   - wait: [1s, 2s]
   - fault: packet-loss

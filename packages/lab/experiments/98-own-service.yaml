@@ -27,7 +27,6 @@ cluster:
   zones: '{{zones}}'
   nodeCpu: '{{cpu}}'
   nodeMemory: '{{memory}}'
-  failures: upstream
   kubeApiserverArg: ['default-unreachable-toleration-seconds={{toleration}}']
 steps:
   - run: cordon node-1

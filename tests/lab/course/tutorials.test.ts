@@ -2,7 +2,7 @@
 import { runLine, SimulatedCluster } from '@wherry/simulation/lab';
 import { beforeAll, expect, test } from 'vitest';
 
-const cluster = new SimulatedCluster({ seed: 1, nextTurn: setImmediate, nodes: 2, failures: 'upstream' });
+const cluster = new SimulatedCluster({ seed: 1, nextTurn: setImmediate, nodes: 2 });
 const files = {};
 
 async function type(line, { typed = [], edit } = {}) {

@@ -58,7 +58,7 @@ export class Stage implements AsyncDisposable {
     const program = this.#official && join(this.#official, 'kube-apiserver');
     const starting = program
       ? ControlPlane.startOfficial(program, this.#store, [...flags, '--logging-format=json'])
-      : ControlPlane.startOn(this.#store, [...flags, '--failures=upstream']);
+      : ControlPlane.startOn(this.#store, flags);
     this.#use(await starting);
     this.logs.set('apiserver', () => this.plane.serverLog);
     this.#scraped.set('apiserver', this.api);
@@ -68,7 +68,7 @@ export class Stage implements AsyncDisposable {
     const [port] = await freePorts(1);
     const program =
       this.#official === undefined
-        ? [process.execPath, await daemonFile(daemon), '--failures=upstream']
+        ? [process.execPath, await daemonFile(daemon)]
         : [join(this.#official, `kube-${daemon}`), ...officialFlags];
     const child = spawnChild([
       ...program,

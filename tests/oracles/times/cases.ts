@@ -38,8 +38,8 @@ export function readCase(name: string): TimesCase {
 export function caseOf(file: string, text: string): TimesCase {
   const name = basename(file, '.yaml');
   const { learn, cluster } = readExperiment(name, text, true);
-  if (cluster.failures !== 'upstream') {
-    throw new Error(`The experiment ${name} needs "failures: upstream"`);
+  if (cluster.failures === 'mitigated' || cluster.mitigations !== undefined) {
+    throw new Error(`The experiment ${name} must have no mitigation`);
   }
   const start = `wherry lab run ${name}.yaml `;
   const command = learn.split('\n').at(-1) ?? '';

@@ -17,7 +17,7 @@ export async function simulateVariant(timesCase: TimesCase, variant: Variant): P
   const seeds = timesCase.seeds === 1 ? 1 : SEEDS_WITH_CHANCE;
   const results: RunResult[] = [];
   for (let seed = 1; seed <= seeds; seed++) {
-    results.push(await playSimulated(variant.experiment, 'upstream', seed));
+    results.push(await playSimulated(variant.experiment, seed));
   }
   const official = runsOf(variant, readRuns(timesCase)).map(({ timesMs }) => timesMs);
   return { comparisons: compareTimes(official, results.map(timesOf)), results };

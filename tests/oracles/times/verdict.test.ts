@@ -20,7 +20,7 @@ it.each([
 });
 
 const file = (description, steps = "[{ wait: '{{pause}}' }]") =>
-  `{ title: t, description: "${description}", parameters: { pause: 1s }, cluster: { failures: upstream }, steps: ${steps} }`;
+  `{ title: t, description: "${description}", parameters: { pause: 1s }, steps: ${steps} }`;
 const command = 'wherry lab run a.yaml --official all,kubelet --set pause=1s,9s --seeds 3';
 
 it('reads the runs from the last line of the description', () => {

@@ -5,7 +5,6 @@ description: |
   wherry lab run apiserver-timeouts.yaml --official all --set timeout=5s,25s
 parameters: { timeout: 5s }
 cluster:
-  failures: upstream
   kubeApiserverArg: ['request-timeout={{timeout}}']
 steps:
   - wait: 2s

@@ -5,7 +5,6 @@ description: |
   wherry lab run client-rate-limit.yaml --official all --set qps=20,6
 parameters: { qps: 20 }
 cluster:
-  failures: upstream
   kubeControllerManagerArg: ['kube-api-qps={{qps}}']
 steps:
   - until: { object: serviceaccounts/default/default, exists: true }

@@ -5,7 +5,6 @@ description: |
 
   wherry lab run controller-back-off.yaml --official all --set missing=6s,23s
 parameters: { missing: 6s }
-cluster: { failures: upstream }
 steps:
   - until: { object: serviceaccounts/default/default, exists: true }
   - apply:

@@ -4,7 +4,6 @@ description: |
 
   wherry lab run custom-resources.yaml --official all --set held=1s,6s
 parameters: { held: 1s }
-cluster: { failures: upstream }
 steps:
   - name: defined
     apply:

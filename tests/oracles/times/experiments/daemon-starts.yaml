@@ -5,7 +5,6 @@ description: |
   wherry lab run daemon-starts.yaml --official all --set away=1s,4s
 parameters: { away: 1s }
 cluster:
-  failures: upstream
   hollowNodes: 1
   kubeSchedulerArg: [leader-elect=false]
   kubeControllerManagerArg: [leader-elect=false]

@@ -6,7 +6,6 @@ description: |
   wherry lab run disruption-waits.yaml --official all --set ready=1s,7s
 parameters: { ready: 1s }
 cluster:
-  failures: upstream
   hollowNodes: 2
 steps:
   - until: { object: serviceaccounts/default/default, exists: true }

@@ -5,7 +5,6 @@ description: |
   wherry lab run event-ttl.yaml --official all --set ttl=8s,60s
 parameters: { ttl: 8s }
 cluster:
-  failures: upstream
   kubeApiserverArg: ['event-ttl={{ttl}}']
 steps:
   - wait: 8s

@@ -6,7 +6,6 @@ description: |
   wherry lab run frozen-server-ping.yaml --official all --set before=2s,17s
 parameters: { before: 2s }
 cluster:
-  failures: upstream
   kubeControllerManagerArg: [leader-elect=false]
 steps:
   - until: { object: serviceaccounts/default/default, exists: true }

@@ -5,7 +5,6 @@ description: |
   wherry lab run garbage-collector-rate.yaml --official all --set dependents=40,200
 parameters:
   dependents: 40
-cluster: { failures: upstream }
 steps:
   - apply: [{ apiVersion: v1, kind: ConfigMap, metadata: { name: background } }]
   - { run: "get configmap background -o jsonpath={.metadata.uid}", matches: '\S+', saveAs: background }

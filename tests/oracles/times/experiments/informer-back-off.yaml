@@ -6,7 +6,6 @@ description: |
   wherry lab run informer-back-off.yaml --official all --set outage=1s,12s --seeds 2
 parameters: { outage: 1s }
 cluster:
-  failures: upstream
   kubeControllerManagerArg: [leader-elect=false]
 steps:
   - until: { object: serviceaccounts/default/default, exists: true }

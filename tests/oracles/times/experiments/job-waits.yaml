@@ -6,7 +6,6 @@ description: |
   wherry lab run job-waits.yaml --official all --set pods=5,15
 parameters: { pods: 5 }
 cluster:
-  failures: upstream
   hollowNodes: 1
 steps:
   - until: { object: serviceaccounts/default/default, exists: true }

@@ -5,7 +5,7 @@ description: |
 
   wherry lab run kubelet-pods-in-series.yaml --official all,kubelet --set seconds=0,2
 parameters: { seconds: 0 }
-cluster: { nodes: 1, failures: upstream }
+cluster: { nodes: 1 }
 steps:
   - wait: 5s
   - apply:

@@ -6,7 +6,7 @@ description: |
 
   wherry lab run kubelet-probes.yaml --official all,kubelet --set period=10,4
 parameters: { period: 10 }
-cluster: { nodes: 1, failures: upstream }
+cluster: { nodes: 1 }
 steps:
   # A kubelet that is younger than a probe's period starts its timer at a random time.
   - wait: 12s

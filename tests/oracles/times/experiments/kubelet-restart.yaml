@@ -5,7 +5,7 @@ description: |
 
   wherry lab run kubelet-restart.yaml --official all,kubelet --set down=3s,25s
 parameters: { down: 3s }
-cluster: { nodes: 1, failures: upstream, kubeControllerManagerArg: [node-monitor-grace-period=15s] }
+cluster: { nodes: 1, kubeControllerManagerArg: [node-monitor-grace-period=15s] }
 steps:
   - wait: 5s
   - apply:

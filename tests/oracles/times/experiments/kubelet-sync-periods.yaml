@@ -5,7 +5,7 @@ description: |
 
   wherry lab run kubelet-sync-periods.yaml --official all,kubelet --set frequency=1m,20s --seeds 3
 parameters: { frequency: 1m }
-cluster: { nodes: 1, failures: upstream, kubeletArg: ['sync-frequency={{frequency}}'] }
+cluster: { nodes: 1, kubeletArg: ['sync-frequency={{frequency}}'] }
 steps:
   - wait: 5s
   - parallel:

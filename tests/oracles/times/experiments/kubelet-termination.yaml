@@ -5,7 +5,7 @@ description: |
 
   wherry lab run kubelet-termination.yaml --official all,kubelet --set seconds=30,6
 parameters: { seconds: 30 }
-cluster: { nodes: 1, failures: upstream }
+cluster: { nodes: 1 }
 steps:
   - wait: 5s
   - parallel:

@@ -4,7 +4,6 @@ description: |
 
   wherry lab run lease-server-away.yaml --official all --set fault=kill,pause --seeds 2
 parameters: { fault: kill }
-cluster: { failures: upstream }
 steps:
   - until: { leader: scheduler }
   - until: { leader: controller-manager }

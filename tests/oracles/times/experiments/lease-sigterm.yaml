@@ -6,7 +6,6 @@ description: |
   wherry lab run lease-sigterm.yaml --official all --set lease=15s,40s --seeds 2
 parameters: { lease: 15s }
 cluster:
-  failures: upstream
   kubeSchedulerArg: ['leader-elect-lease-duration={{lease}}']
   kubeControllerManagerArg: ['leader-elect-lease-duration={{lease}}']
 steps:

@@ -6,7 +6,6 @@ description: |
   wherry lab run lease-store-away.yaml --official all --set deadline=10s,30s --seeds 2
 parameters: { deadline: 10s }
 cluster:
-  failures: upstream
   kubeSchedulerArg: ['leader-elect-renew-deadline={{deadline}}', leader-elect-lease-duration=60s]
   kubeControllerManagerArg: ['leader-elect-renew-deadline={{deadline}}', leader-elect-lease-duration=60s]
 steps:

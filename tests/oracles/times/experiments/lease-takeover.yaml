@@ -5,7 +5,6 @@ description: |
   wherry lab run lease-takeover.yaml --official all --set lease=15s,40s --seeds 2
 parameters: { lease: 15s }
 cluster:
-  failures: upstream
   schedulers: 2
   controllerManagers: 2
   kubeSchedulerArg: ['leader-elect-lease-duration={{lease}}']

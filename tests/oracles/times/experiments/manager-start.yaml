@@ -7,7 +7,6 @@ parameters:
   qps: 20
 cluster:
   controllerManagers: 2
-  failures: upstream
   kubeControllerManagerArg:
     - kube-api-qps={{qps}}
     - leader-elect-lease-duration=6s

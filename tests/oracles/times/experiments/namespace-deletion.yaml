@@ -6,7 +6,7 @@ description: |
   wherry lab run namespace-deletion.yaml --official all --set grace=30,4
 parameters:
   grace: 30
-cluster: { hollowNodes: 1, failures: upstream, kubeControllerManagerArg: [node-startup-grace-period=10m] }
+cluster: { hollowNodes: 1, kubeControllerManagerArg: [node-startup-grace-period=10m] }
 steps:
   - apply: [{ apiVersion: v1, kind: Namespace, metadata: { name: doomed-$n } }]
     times: 4

@@ -6,7 +6,6 @@ description: |
   wherry lab run new-kinds.yaml --official all --set after=1s,15s
 parameters:
   after: 1s
-cluster: { failures: upstream }
 steps:
   - wait: 3s
   - apply:

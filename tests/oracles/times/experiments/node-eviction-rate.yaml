@@ -8,7 +8,6 @@ parameters:
   rate: 0.1
 cluster:
   hollowNodes: 1
-  failures: upstream
   kubeControllerManagerArg:
     - node-eviction-rate={{rate}}
     - secondary-node-eviction-rate=0.3

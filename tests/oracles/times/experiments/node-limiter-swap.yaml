@@ -7,7 +7,6 @@ description: |
 parameters:
   rate: 0.1
 cluster:
-  failures: upstream
   kubeControllerManagerArg: ['node-eviction-rate={{rate}}', node-startup-grace-period=6s]
 steps:
   - times: 2

@@ -7,7 +7,6 @@ parameters:
   period: 5s
 cluster:
   hollowNodes: 2
-  failures: upstream
   kubeControllerManagerArg: ['node-monitor-period={{period}}', node-monitor-grace-period=20s, node-startup-grace-period=8s]
 steps:
   - wait: 20s

@@ -6,7 +6,6 @@ description: |
   wherry lab run pod-gc.yaml --official all --set after=1s,12s
 parameters:
   after: 1s
-cluster: { failures: upstream }
 steps:
   - until: { object: serviceaccounts/default/default, exists: true }
   - times: 2

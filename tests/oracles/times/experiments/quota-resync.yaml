@@ -5,7 +5,7 @@ description: |
   wherry lab run quota-resync.yaml --official all --set period=12s,24s
 parameters:
   period: 12s
-cluster: { failures: upstream, kubeControllerManagerArg: ['resource-quota-sync-period={{period}}'] }
+cluster: { kubeControllerManagerArg: ['resource-quota-sync-period={{period}}'] }
 steps:
   - apply:
       - { apiVersion: v1, kind: Secret, metadata: { name: a } }

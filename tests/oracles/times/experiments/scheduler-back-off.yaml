@@ -4,7 +4,6 @@ description: |
 
   wherry lab run scheduler-back-off.yaml --official all --set empty=6s,21s
 parameters: { empty: 6s }
-cluster: { failures: upstream }
 steps:
   - wait: 2s
   - name: created

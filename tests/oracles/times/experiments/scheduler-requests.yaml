@@ -5,7 +5,6 @@ description: |
   wherry lab run scheduler-requests.yaml --official all --set qps=20,4
 parameters: { qps: 20 }
 cluster:
-  failures: upstream
   hollowNodes: 1
   kubeSchedulerArg: [leader-elect=false, 'kube-api-qps={{qps}}', kube-api-burst=20]
 steps:

@@ -6,7 +6,6 @@ description: |
   wherry lab run store-election.yaml --official all --set timeout=1000,5000 --seeds 2
 parameters: { timeout: 1000 }
 cluster:
-  failures: upstream
   stores: 3
   etcdArg: ['election-timeout={{timeout}}']
 steps:

@@ -5,7 +5,7 @@ description: |
 
   wherry lab run store-keepalive.yaml --official all --set stores=3,5
 parameters: { stores: 3 }
-cluster: { failures: upstream, stores: '{{stores}}' }
+cluster: { stores: '{{stores}}' }
 steps:
   - wait: 5s
   - { fault: pause, target: store-follower, name: frozen }

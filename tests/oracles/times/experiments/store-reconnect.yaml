@@ -4,7 +4,6 @@ description: |
 
   wherry lab run store-reconnect.yaml --official all --set outage=3s,20s --seeds 2
 parameters: { outage: 3s }
-cluster: { failures: upstream }
 steps:
   - wait: [1s, 2s]
   - { fault: kill, target: store, name: killed }

@@ -5,7 +5,7 @@ description: |
   wherry lab run taint-eviction.yaml --official all --set pods=5,80
 parameters:
   pods: 5
-cluster: { hollowNodes: 1, failures: upstream }
+cluster: { hollowNodes: 1 }
 steps:
   - until: { object: serviceaccounts/default/default, exists: true }
   - times: '{{pods}}'

@@ -6,7 +6,6 @@ description: |
   wherry lab run tcp-scheduler-cut.yaml --official all --set outage=9s,17s --seeds 2
 parameters: { outage: 9s }
 cluster:
-  failures: upstream
   hollowNodes: 1
   kubeSchedulerArg: [leader-elect-lease-duration=90s, leader-elect-renew-deadline=80s]
 steps:

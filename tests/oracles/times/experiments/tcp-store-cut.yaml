@@ -4,7 +4,7 @@ description: |
 
   wherry lab run tcp-store-cut.yaml --official all --set outage=9s,33s --seeds 2
 parameters: { outage: 9s }
-cluster: { failures: upstream, stores: 3 }
+cluster: { stores: 3 }
 steps:
   - wait: [2s, 4s]
   - parallel:

@@ -5,7 +5,6 @@ description: |
 
   wherry lab run tcp-user-timeout.yaml --official all --set outage=8s,23s --seeds 2
 parameters: { outage: 8s }
-cluster: { failures: upstream }
 steps:
   - wait: [2s, 4s]
   - { fault: partition, target: [apiserver, store], name: cut }

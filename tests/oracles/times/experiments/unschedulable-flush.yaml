@@ -6,7 +6,6 @@ description: |
   wherry lab run unschedulable-flush.yaml --official all --set most=5s,35s
 parameters: { most: 5s }
 cluster:
-  failures: upstream
   hollowNodes: 1
   kubeSchedulerArg: ['pod-max-in-unschedulable-pods-duration={{most}}']
 steps:

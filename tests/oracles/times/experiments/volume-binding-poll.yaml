@@ -4,7 +4,7 @@ description: |
 
   wherry lab run volume-binding-poll.yaml --official all --set pods=3,12
 parameters: { pods: 3 }
-cluster: { failures: upstream, hollowNodes: 1 }
+cluster: { hollowNodes: 1 }
 steps:
   - apply:
       - { apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: { name: static }, provisioner: kubernetes.io/no-provisioner, volumeBindingMode: WaitForFirstConsumer }

@@ -5,7 +5,7 @@ description: |
   wherry lab run volume-binding.yaml --official all --set period=15s,5s
 parameters:
   period: 15s
-cluster: { failures: upstream, kubeControllerManagerArg: ['pvclaimbinder-sync-period={{period}}'] }
+cluster: { kubeControllerManagerArg: ['pvclaimbinder-sync-period={{period}}'] }
 steps:
   - times: 2
     apply:

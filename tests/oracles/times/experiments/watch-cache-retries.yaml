@@ -5,7 +5,6 @@ description: |
   wherry lab run watch-cache-retries.yaml --official all --set timeout=1000,3000
 parameters: { timeout: 1000 }
 cluster:
-  failures: upstream
   stores: 3
   etcdArg: ['election-timeout={{timeout}}']
 steps:

@@ -6,7 +6,6 @@ description: |
   wherry lab run workload-deadlines.yaml --official all --set seconds=3,15
 parameters: { seconds: 3 }
 cluster:
-  failures: upstream
   hollowNodes: 3
 steps:
   - until: { object: serviceaccounts/default/default, exists: true }

@@ -6,7 +6,6 @@ description: |
   wherry lab run workload-periods.yaml --official all --set period=15s,4s
 parameters: { period: 15s }
 cluster:
-  failures: upstream
   hollowNodes: 1
   kubeControllerManagerArg:
     - horizontal-pod-autoscaler-sync-period={{period}}

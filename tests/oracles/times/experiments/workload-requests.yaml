@@ -6,7 +6,6 @@ description: |
   wherry lab run workload-requests.yaml --official all --set qps=20,8
 parameters: { qps: 20 }
 cluster:
-  failures: upstream
   hollowNodes: 4
   kubeControllerManagerArg: ['kube-api-qps={{qps}}']
 steps:

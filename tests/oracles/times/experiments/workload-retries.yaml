@@ -7,7 +7,6 @@ description: |
   wherry lab run workload-retries.yaml --official all --set missing=12s,45s
 parameters: { missing: 12s }
 cluster:
-  failures: upstream
   hollowNodes: 1
 steps:
   - until: { object: serviceaccounts/default/default, exists: true }
