@@ -1,5 +1,14 @@
 // Upstream: tryThrottleWithInfo in k8s.io/client-go/rest/request.go.
-import { type Clock, type Logger, logWait, type Metrics, QuickHistogram, TokenBucket } from '@wherry/daemon';
+import {
+  type Clock,
+  declareWait,
+  type Logger,
+  logWait,
+  type Metrics,
+  QuickHistogram,
+  TokenBucket,
+  type WaitName,
+} from '@wherry/daemon';
 import { formatDuration, messageOf } from '@wherry/formats';
 import { DURATION_BUCKETS, isWatch } from '../transport/counted-transport.ts';
 import { timeLeftMs } from '../transport/timeout.ts';
@@ -12,6 +21,19 @@ export interface RequestLimit {
   /** Requests that an idle client may send at once. */
   readonly burst: number;
 }
+
+const RATE_LIMIT = declareWait({
+  id: 'client-rate-limit',
+  kind: 'queue',
+  reason: "requests waited for the client's rate limit",
+  setting: '--kube-api-qps',
+  upstream: {
+    source: 'staging/src/k8s.io/client-go/rest/request.go, tryThrottleWithInfo',
+    length:
+      '20 requests a second after 30 for a controller, 50 after 100 for the scheduler and a kubelet (--kube-api-qps, --kube-api-burst)',
+  },
+  standing: { kind: 'checked', experiment: 'client-rate-limit' },
+});
 
 /** A request that waited longer than this is logged, but only one in each interval. */
 const LOGGED_WAIT_MS_MIN = 1_000;
@@ -43,11 +65,17 @@ export class ClientThrottle {
    * at once if its wait would exceed the deadline of `withTimeout`.
    * @param limit undefined for none
    * @param controller whose client it is, if not the whole daemon's
+   * @param name the declaration under which a wait for a token is logged
    */
-  limited(client: ApiClient, limit: RequestLimit | undefined, controller?: string): ApiClient {
+  limited(
+    client: ApiClient,
+    limit: RequestLimit | undefined,
+    controller?: string,
+    name: WaitName = RATE_LIMIT,
+  ): ApiClient {
     if (limit === undefined) return client;
     const bucket = new TokenBucket({ burst: limit.burst, refillMs: 1000 / limit.qps });
-    const log = queueLog(this.#logger, controller);
+    const log = queueLog(this.#logger, controller, name);
     return client.intercepted(async (request, send) => {
       const wait = () => this.#wait(bucket, request, log);
       if (!isWatch(request)) await wait();
@@ -80,7 +108,7 @@ type QueueLog = (nowMs: number, waitMs: number) => void;
 const QUEUE_STEP_MS = 400;
 
 /** Logs the time in which a client's requests wait one after the other as one wait. */
-function queueLog(logger: Logger, controller: string | undefined): QueueLog {
+function queueLog(logger: Logger, controller: string | undefined, name: WaitName): QueueLog {
   let sinceMs = 0;
   let untilMs = Number.NEGATIVE_INFINITY;
   let loggedUntilMs = 0;
@@ -94,11 +122,6 @@ function queueLog(logger: Logger, controller: string | undefined): QueueLog {
       return;
     }
     loggedUntilMs = untilMs;
-    const name = {
-      kind: 'queue',
-      reason: "requests waited for the client's rate limit",
-      setting: '--kube-api-qps',
-    } as const;
     logWait(logger, { ...name, ms: untilMs - sinceMs, leftMs: waitMs, controller });
   };
 }

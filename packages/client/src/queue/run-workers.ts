@@ -1,8 +1,19 @@
 import { StatusError } from '@wherry/api';
-import { type Clock, type Logger, logWaitFromNow, type Scope, type WaitName } from '@wherry/daemon';
+import { type Clock, declareWait, type Logger, logWaitFromNow, type Scope, type WaitName } from '@wherry/daemon';
 import { awaitedAfter } from './awaited.ts';
 import type { QueueMetrics } from './queue-metrics.ts';
 import type { WorkQueue } from './work-queue.ts';
+
+const BACK_OFF = declareWait({
+  id: 'work-queue-back-off',
+  kind: 'retry',
+  reason: 'a controller backed off after a failure',
+  upstream: {
+    source: 'staging/src/k8s.io/client-go/util/workqueue/default_rate_limiters.go, DefaultTypedControllerRateLimiter',
+    length: '5 ms, doubling up to 1,000 s; for all keys together 10 a second after 100',
+  },
+  standing: { kind: 'checked', experiment: 'controller-back-off' },
+});
 
 /** The result of a successful reconciliation, like controller-runtime's `reconcile.Result`. */
 export interface Outcome {
@@ -23,6 +34,8 @@ export interface WorkersOptions {
   readonly metrics?: { readonly queues: QueueMetrics; readonly clock: Clock; readonly queueName?: string };
   /** Logs a failure that will be retried, in the place of the general message. */
   readonly logFailure?: (key: string, error: unknown) => void;
+  /** The declaration under which a back-off is logged. By default it is that of client-go's default rate limiter. */
+  readonly backOff?: WaitName | undefined;
   /** After this many retries a key waits for the next change. By default it is retried until it succeeds. */
   readonly retriesMax?: number | undefined;
   /** Logs the failure after which a key is not retried any more. */
@@ -85,9 +98,8 @@ async function processKey(options: WorkersOptions, key: string, signal: AbortSig
       return false;
     }
     const waitMs = queue.addRateLimited(key);
-    const reason = 'a controller backed off after a failure';
     const awaits = awaitedAfter(error, key.split('/')[0]);
-    logWaitFromNow(logger, { kind: 'retry', awaits, reason, ms: waitMs, controller: name, key });
+    logWaitFromNow(logger, { ...(options.backOff ?? BACK_OFF), awaits, ms: waitMs, controller: name, key });
     // Conflict and NotFound are routine with optimistic concurrency and lagging caches.
     const isRoutine = error instanceof StatusError && (error.code === 409 || error.code === 404);
     const fields = { controller: name, key, err: error, waitMs };
