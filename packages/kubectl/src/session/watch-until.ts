@@ -1,14 +1,27 @@
 // Upstream: UntilWithSync in k8s.io/client-go/tools/watch/until.go.
 import { type ApiObject, isExpired, isForbidden, isNotFound, type Resource, StatusError } from '@wherry/api';
 import { unlessNotFound } from '@wherry/client';
-import { pause } from '@wherry/daemon';
+import { declareWait, pause } from '@wherry/daemon';
 import { withoutUndefined } from '@wherry/formats';
 import { describeError, Exit } from '../errors/failure.ts';
 import { type Deadline, timeoutError } from './poll.ts';
 import type { Session } from './session.ts';
 
 /** Between a watch that ended or failed and the next. */
-const RETRY_MS = 500;
+
+const WATCH_RETRY = declareWait({
+  id: 'kubectl-watches',
+  ms: 500,
+  upstream: {
+    source: 'staging/src/k8s.io/client-go/tools/watch/until.go, UntilWithSync',
+    length: "none while the watch works; after a failure, an informer's back-off",
+  },
+  standing: {
+    kind: 'differs',
+    why: "Wherry's wait, delete and rollout status watch again half a second after a failure. kubectl backs off from 0.8 s to 30 s, so it can end later after an outage.",
+  },
+});
+
 /** kubectl's, when a signal ends a watch or a log. */
 export const INTERRUPTED_EXIT_CODE = 1;
 
@@ -65,7 +78,7 @@ async function* statesOf(session: Session, watched: WatchedObject, signal: Abort
       if (!isExpired(error) && warning !== lastWarning) session.terminal.err(warning);
       lastWarning = warning;
     }
-  } while (await pause(session.clock, RETRY_MS, signal));
+  } while (await pause(session.clock, WATCH_RETRY.ms, signal));
 }
 
 /** Reads the object once if it cannot be watched: the user may only get it, or its resource is not served any more. */

@@ -65,6 +65,7 @@ function repeatedRequests({ step, result }: PlayedStep, events: readonly Timelin
 const REPEATED = { kind: 'retry', reason: 'the command waited to repeat a request that was refused' } as const;
 
 const heldBy = (budget: string): WaitName & Pick<RecordedWait, 'object'> => ({
+  id: 'drain-retry',
   kind: 'retry',
   awaits: [budget],
   reason: 'the drain waited to repeat an eviction that a budget had refused',

@@ -1,4 +1,5 @@
 // Upstream: k8s.io/kubectl/pkg/drain/drain.go.
+
 import {
   type ApiObject,
   controllerOf,
@@ -10,6 +11,7 @@ import {
   resources,
 } from '@wherry/api';
 import { unlessNotFound } from '@wherry/client';
+import { declareWait } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { dryRunSuffix } from '../../command-line/dry-run.ts';
@@ -24,8 +26,25 @@ import { cordon, nodeNames } from './cordon.ts';
 import { isTerminatingTooLong, podDeleteStatus } from './filters.ts';
 
 /** Interval between retries of an eviction that a PodDisruptionBudget blocks. */
-const RETRY_MS = 5000;
-const POLL_MS = 500;
+const EVICTION_RETRY = declareWait({
+  id: 'drain-retry',
+  ms: 5_000,
+  upstream: { source: 'staging/src/k8s.io/kubectl/pkg/cmd/drain/drain.go, EvictErrorRetryDelay', length: '5 s' },
+  standing: {
+    kind: 'unchecked',
+    why: "Experiments run Wherry's commands, also on the official programs, so none of them measures kubectl.",
+  },
+});
+
+const DELETION_POLL = declareWait({
+  id: 'drain-poll',
+  ms: 500,
+  upstream: { source: 'staging/src/k8s.io/kubectl/pkg/drain/drain.go, waitForDelete', length: 'every second' },
+  standing: {
+    kind: 'differs',
+    why: "Wherry's drain looks for its pods every half second, so it can end half a second before kubectl's.",
+  },
+});
 
 /** Several errors in one message, as Go's `Aggregate` prints them. */
 const aggregate = (texts: readonly string[]): string => (texts.length === 1 ? texts.join() : `[${texts.join(', ')}]`);
@@ -157,7 +176,7 @@ async function evictWithRetries(session: Session, pod: Pod, flags: DrainFlags, u
         throw new CommandError(`${failure}: ${messageOf(cause)}`, { cause });
       session.terminal.err(`${failure} (will retry after 5s): ${messageOf(cause)}`);
     }
-    await session.clock.sleep(RETRY_MS, session.signal);
+    await session.clock.sleep(EVICTION_RETRY.ms, session.signal);
     if (session.clock.monotonicMs() >= untilMs)
       throw new CommandError(`${failure}: global timeout reached: ${flags.timeout}`);
     const current = await unlessNotFound(session.client.get(resources.pods, name, { namespace }));
@@ -177,7 +196,7 @@ async function waitUntilRemoved(session: Session, pod: Pod, flags: DrainFlags, u
     if (isTerminatingTooLong(current, { skipWaitSeconds, nowMs: clock.now() }))
       return terminal.out(`pod "${name}" has DeletionTimestamp older than ${skipWaitSeconds} seconds, skipping`);
     if (clock.monotonicMs() >= untilMs) throw new CommandError('context deadline exceeded');
-    await clock.sleep(POLL_MS, signal);
+    await clock.sleep(DELETION_POLL.ms, signal);
   }
 }
 

@@ -1,6 +1,8 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/scale/scale.go.
+
 import type { Scale } from '@wherry/api';
 import { objectPath } from '@wherry/client';
+import { declareWait } from '@wherry/daemon';
 import type { Context } from '../../command-line/context.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { parseInteger } from '../../command-line/integers.ts';
@@ -13,7 +15,18 @@ import { deadlineAfter, pollUntilDeadline } from '../../session/poll.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { ScaleFlags } from './command.ts';
 
-const POLL_MS = 250;
+const REPLICAS_POLL = declareWait({
+  id: 'kubectl-scale-poll',
+  ms: 250,
+  upstream: {
+    source: 'staging/src/k8s.io/kubectl/pkg/cmd/scale/scale.go, RunScale',
+    length: 'every second, with --timeout',
+  },
+  standing: {
+    kind: 'differs',
+    why: "Wherry's scale looks for the replicas four times a second, so it can end up to a second before kubectl's.",
+  },
+});
 
 export function scale(context: Context, args: readonly string[], flags: ScaleFlags): Promise<void> {
   const replicas = parseInteger('--replicas', flags.replicas);
@@ -53,8 +66,12 @@ async function scaleOne(session: Session, target: Target, replicas: number, flag
 /** Also ends when another client has changed the replicas. */
 function waitUntilScaled(session: Session, target: Target, replicas: number, untilMs: number): Promise<void> {
   const { resource, namespace, name } = target;
-  return pollUntilDeadline(session, { everyMs: POLL_MS, untilMs, awaited: `"${name}" to be synced` }, async () => {
-    const { spec, status } = await getJson<Scale>(session.client, objectPath(resource, name, namespace, 'scale'));
-    return (spec?.replicas ?? 0) !== replicas || (status?.replicas ?? 0) === replicas;
-  });
+  return pollUntilDeadline(
+    session,
+    { everyMs: REPLICAS_POLL.ms, untilMs, awaited: `"${name}" to be synced` },
+    async () => {
+      const { spec, status } = await getJson<Scale>(session.client, objectPath(resource, name, namespace, 'scale'));
+      return (spec?.replicas ?? 0) !== replicas || (status?.replicas ?? 0) === replicas;
+    },
+  );
 }

@@ -2,6 +2,7 @@
 
 import { type ApiObject, groupVersion } from '@wherry/api';
 import { unlessNotFound } from '@wherry/client';
+import { declareWait } from '@wherry/daemon';
 import type { Context } from '../../command-line/context.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
@@ -14,7 +15,16 @@ import { watchUntil } from '../../session/watch-until.ts';
 import type { WaitFlags } from './command.ts';
 import { isMet, parseCondition, type WaitCondition } from './condition.ts';
 
-const CREATION_POLL_MS = 500;
+const CREATION_POLL = declareWait({
+  id: 'kubectl-creation-poll',
+  ms: 500,
+  upstream: {
+    source: 'staging/src/k8s.io/kubectl/pkg/cmd/wait/wait.go, RunWait',
+    length: 'every 500 ms, for --for=create',
+  },
+  standing: { kind: 'short' },
+});
+
 const WEEK_MS = 7 * 24 * 60 * 60 * 1000;
 
 export function wait(context: Context, args: readonly string[], flags: WaitFlags): Promise<void> {
@@ -25,7 +35,7 @@ export function wait(context: Context, args: readonly string[], flags: WaitFlags
   const isCreation = conditions.some(({ kind }) => kind === 'create');
   return withSession(context, flags, async (session) => {
     let targets: readonly Target[] = [];
-    await pollUntilDeadline(session, { everyMs: CREATION_POLL_MS, untilMs }, async () => {
+    await pollUntilDeadline(session, { everyMs: CREATION_POLL.ms, untilMs }, async () => {
       targets = await resolveTargets(session, args, flags);
       return targets.length > 0 || !isCreation;
     });
