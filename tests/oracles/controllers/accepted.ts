@@ -79,18 +79,6 @@ const accepted: readonly Accepted[] = [
     ],
   },
   {
-    words: 'A namespace that waits for its pods',
-    scenarios: ['namespace-deletion'],
-    lines: [
-      'Namespace namespace-deletion .status.conditions.NamespaceContentRemaining.message: official "All content successfully removed" | wherry "Some resources are remaining: pods. has 1 resource instances"',
-      'Namespace namespace-deletion .status.conditions.NamespaceContentRemaining.reason: official "ContentRemoved" | wherry "SomeResourcesRemain"',
-      'Namespace namespace-deletion .status.conditions.NamespaceContentRemaining.status: official "False" | wherry "True"',
-      'Namespace namespace-deletion .status.conditions.NamespaceFinalizersRemaining.message: official "All content-preserving finalizers finished" | wherry "Some content in the namespace has finalizers remaining: example.com/hold in 1 resource instances"',
-      'Namespace namespace-deletion .status.conditions.NamespaceFinalizersRemaining.reason: official "ContentHasNoFinalizers" | wherry "SomeFinalizersRemain"',
-      'Namespace namespace-deletion .status.conditions.NamespaceFinalizersRemaining.status: official "False" | wherry "True"',
-    ],
-  },
-  {
     words: 'revision that is not a number stays',
     scenarios: ['changes-deployment-revision'],
     lines: [

@@ -21,10 +21,10 @@ const gates = [
   'NominatedNodeNameForExpectation',
   'ClearingNominatedNodeNameAfterBinding',
 ];
+const limitFlags = ['--kube-api-qps=1000', '--kube-api-burst=1000'];
 export const officialFlags = [
   `--feature-gates=${gates.map((gate) => `${gate}=true`).join(',')}`,
-  '--kube-api-qps=1000',
-  '--kube-api-burst=1000',
+  ...limitFlags,
   '--logging-format=json',
 ];
 
@@ -80,14 +80,14 @@ export class Side {
       '--node-monitor-period=1s',
       '--horizontal-pod-autoscaler-sync-period=3s',
       '--horizontal-pod-autoscaler-downscale-stabilization=5s',
+      '--pvclaimbinder-sync-period=3s',
       '--controllers=*,bootstrapsigner,tokencleaner',
       ...moreFlags,
     ];
-    if (official !== undefined) managerFlags.push('--pvclaimbinder-sync-period=3s');
     for (const [daemon, flags] of Object.entries({ 'controller-manager': managerFlags, scheduler: [] })) {
       const program =
         official === undefined
-          ? [process.execPath, await daemonFile(daemon)]
+          ? [process.execPath, await daemonFile(daemon), ...limitFlags]
           : [join(official, `kube-${daemon}`), ...officialFlags];
       const [port] = await freePorts(1);
       const logFile = `${logs}-${daemon}.log`;
