@@ -11,7 +11,7 @@ const ns = { namespace: 'ns' };
 const LIMIT = { qps: 20, burst: 30 };
 
 function start(controller: string, settings: Partial<WorldSettings> = {}): void {
-  world = new World({ controllers: [controller], mitigations: [], ...settings });
+  world = new World({ controllers: [controller], ...settings });
   world.kubeletsRun = false;
 }
 
@@ -131,12 +131,15 @@ describe('the garbage collector', () => {
     await world.client.create(resources.customresourcedefinitions, { metadata: { name: 'widgets' } } as never);
   }
 
-  it('finds a new kind at its next discovery', async () => {
-    start('garbage-collector-controller');
-    await defineWidgets(10_000);
+  it.each([
+    [[], 19],
+    [['prompt-controllers'], 4],
+  ] as const)('with %j finds a new kind at its next discovery, after %i s', async (mitigations, seconds) => {
+    start('garbage-collector-controller', { mitigations });
+    await defineWidgets(11_000);
     await world.client.create(widgets, { metadata: { name: 'a', ...ns } });
     await world.client.delete(widgets, 'a', { ...ns, propagationPolicy: 'Foreground' });
-    expect(await secondsUntil(none(widgets))).toBeCloseTo(20, 0);
+    expect(await secondsUntil(none(widgets))).toBeCloseTo(seconds, 0);
   });
 
   it('polls an owner whose kind it can resolve, and does not watch yet', async () => {
@@ -169,6 +172,15 @@ describe('a namespace', () => {
     await world.run(goneAfterSeconds * 1_000);
     await world.client.delete(resources.pods, 'p0', { ...ns, gracePeriodSeconds: 0 });
     expect(goneAfterSeconds + (await secondsUntil(none(resources.namespaces)))).toBeCloseTo(seconds, 0);
+  });
+
+  it('is tried again every second with prompt-controllers', async () => {
+    start('namespace-controller', { mitigations: ['prompt-controllers'] });
+    await createPods(1, { nodeName: 'a', terminationGracePeriodSeconds: 30 });
+    await deleteNamespace();
+    await world.run(11_100);
+    await world.client.delete(resources.pods, 'p0', { ...ns, gracePeriodSeconds: 0 });
+    expect(await secondsUntil(none(resources.namespaces))).toBeCloseTo(1, 0);
   });
 
   it('is tried again 5 s after a resync', async () => {

@@ -207,12 +207,13 @@ describe('namespaces', () => {
     expect(pods().map(({ metadata }) => metadata?.deletionTimestamp)).toEqual([undefined]);
     await world.run(1_000);
     const [namespace] = world.api.list(resources.namespaces);
+    // Upstream counts the remaining content only once the pods are gone.
     expect(namespace?.status?.conditions?.find(({ type }) => type === 'NamespaceContentRemaining')?.message).toBe(
-      'Some resources are remaining: pods. has 1 resource instances',
+      'All content successfully removed',
     );
     expect(world.api.list(resources.configmaps).length).toBe(1);
     world.kubeletsRun = true;
-    await world.run(1_000);
+    await world.run(5_000);
     expect(world.api.list(resources.namespaces)).toEqual([]);
     expect([...world.api.list(resources.configmaps), ...world.api.list(resources.serviceaccounts)]).toEqual([]);
   });

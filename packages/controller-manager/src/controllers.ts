@@ -1,6 +1,7 @@
 // Upstream: NewControllerDescriptors in cmd/kube-controller-manager/app/controller_descriptor.go.
 import { splitKey } from '@wherry/api';
 import { type Gated, isGateOn } from '@wherry/formats';
+import * as waits from './controller-waits.ts';
 import { startAdmissionPolicyStatus } from './controllers/admission-policy-status/controller.ts';
 import { startAttachDetach } from './controllers/attach-detach/controller.ts';
 import { startBootstrapSigner, startTokenCleaner } from './controllers/bootstrap-tokens/controller.ts';
@@ -78,7 +79,9 @@ export const descriptors = [
   defineController('node-lifecycle-controller', startNodeLifecycle, {
     aliases: ['nodelifecycle'],
     account: 'node-controller',
+    limitWait: waits.NODE_REQUESTS,
     workers: 8,
+    retries: { backOff: waits.NODE_RETRIES },
     words: { queue: 'node_lifecycle_controller', message: 'Error updating node' },
   }),
   defineController('ttl-controller', startNodeTtl, {
@@ -89,8 +92,10 @@ export const descriptors = [
   }),
   defineController('taint-eviction-controller', startTaintEviction, {
     account: 'node-controller',
+    limitWait: waits.EVICTION_REQUESTS,
     // Upstream has a goroutine for each eviction, so under a request limit all of a node's advance together.
     workers: 250,
+    retries: { backOff: waits.EVICTION_RETRIES },
     words: { queue: 'noexec_taint_pod', message: 'TaintEvictionController: timed worker failed' },
   }),
   defineController('service-cidr-controller', startServiceCidrs, {
@@ -109,7 +114,7 @@ export const descriptors = [
     aliases: ['endpointslice'],
     account: 'endpointslice-controller',
     workers: { flag: 'concurrent-service-endpoint-syncs', default: 5, subject: 'Services for EndpointSlices' },
-    retries: { baseMs: 1_000, maxMs: 1_000_000, retriesMax: 15 },
+    retries: { baseMs: 1_000, maxMs: 1_000_000, retriesMax: 15, backOff: waits.SLICE_RETRIES },
     words: {
       queue: 'endpoint_slice',
       message: 'Error syncing endpoint slices for service, retrying',
@@ -135,7 +140,7 @@ export const descriptors = [
       default: 5,
       subject: 'Services for mirrored EndpointSlices',
     },
-    retries: { baseMs: 1_000, maxMs: 100_000, retriesMax: 15 },
+    retries: { baseMs: 1_000, maxMs: 100_000, retriesMax: 15, backOff: waits.SLICE_RETRIES },
     words: {
       queue: 'endpoint_slice_mirroring',
       message: 'Error mirroring EndpointSlices for Endpoints, retrying',
@@ -145,40 +150,45 @@ export const descriptors = [
   defineController('service-lb-controller', startServiceLb, {
     aliases: ['service'],
     account: 'service-controller',
-    retries: { baseMs: 1_000, maxMs: 60_000, retryRate: undefined },
+    retries: { baseMs: 1_000, maxMs: 60_000, retryRate: undefined, backOff: waits.CLOUD_RETRIES },
   }),
   defineController('node-route-controller', startNodeRoutes, {
     aliases: ['route'],
     account: 'route-controller',
-    retries: { baseMs: 1_000, maxMs: 60_000 },
+    retries: { baseMs: 1_000, maxMs: 60_000, backOff: waits.CLOUD_RETRIES },
   }),
   defineController('cloud-node-controller', startCloudNodes, {
     aliases: ['cloud-node'],
     account: 'node-controller',
-    retries: { baseMs: 100, maxMs: 30_000 },
+    retries: { baseMs: 100, maxMs: 30_000, backOff: waits.CLOUD_RETRIES },
   }),
   defineController('cloud-node-lifecycle-controller', startCloudNodeLifecycle, {
     aliases: ['cloud-node-lifecycle'],
     account: 'node-controller',
-    retries: { baseMs: 100, maxMs: 30_000 },
+    retries: { baseMs: 100, maxMs: 30_000, backOff: waits.CLOUD_RETRIES },
   }),
   defineController('replicaset-controller', startReplicaSets, {
     aliases: ['replicaset'],
     account: 'replicaset-controller',
+    limitWait: waits.REPLICA_REQUESTS,
     workers: { flag: 'concurrent-replicaset-syncs', default: 5, subject: 'ReplicaSets' },
+    retries: { backOff: waits.WORKLOAD_RETRIES },
     words: { queue: 'replicaset', prefix: ofReplicas },
   }),
   defineController('replicationcontroller-controller', startReplicationControllers, {
     aliases: ['replicationcontroller'],
     account: 'replication-controller',
+    limitWait: waits.REPLICA_REQUESTS,
     workers: { flag: 'concurrent-rc-syncs', default: 5, subject: 'ReplicationControllers' },
+    retries: { backOff: waits.WORKLOAD_RETRIES },
     words: { queue: 'replicationmanager', prefix: ofReplicas },
   }),
   defineController('deployment-controller', startDeployments, {
     aliases: ['deployment'],
     account: 'deployment-controller',
+    limitWait: waits.ROLLOUT_REQUESTS,
     workers: { flag: 'concurrent-deployment-syncs', default: 5, subject: 'Deployments' },
-    retries: { retriesMax: 15 },
+    retries: { retriesMax: 15, backOff: waits.WORKLOAD_RETRIES },
     words: {
       queue: 'deployment',
       message: 'Error syncing deployment',
@@ -188,31 +198,38 @@ export const descriptors = [
   defineController('statefulset-controller', startStatefulSets, {
     aliases: ['statefulset'],
     account: 'statefulset-controller',
+    limitWait: waits.ROLLOUT_REQUESTS,
     workers: { flag: 'concurrent-statefulset-syncs', default: 5, subject: 'StatefulSets' },
+    retries: { backOff: waits.WORKLOAD_RETRIES },
     words: { queue: 'statefulset', message: 'Error syncing StatefulSet, requeuing' },
   }),
   defineController('daemonset-controller', startDaemonSets, {
     aliases: ['daemonset'],
     account: 'daemon-set-controller',
+    limitWait: waits.ROLLOUT_REQUESTS,
     workers: { flag: 'concurrent-daemonset-syncs', default: 2, subject: 'DaemonSets' },
+    retries: { backOff: waits.WORKLOAD_RETRIES },
     words: { queue: 'daemonset', prefix: failedWith },
   }),
   defineController('job-controller', startJobs, {
     aliases: ['job'],
     account: 'job-controller',
+    limitWait: waits.JOB_REQUESTS,
     workers: { flag: 'concurrent-job-syncs', default: 5, subject: 'Jobs' },
-    retries: { baseMs: 1_000, maxMs: 60_000, retryRate: undefined },
+    retries: { baseMs: 1_000, maxMs: 60_000, retryRate: undefined, backOff: waits.JOB_RETRIES },
     words: { queue: 'job', prefix: () => 'syncing job: ' },
   }),
   defineController('cronjob-controller', startCronJobs, {
     aliases: ['cronjob'],
     account: 'cronjob-controller',
     workers: { flag: 'concurrent-cron-job-syncs', default: 5, subject: 'CronJobs' },
+    retries: { backOff: waits.WORKLOAD_RETRIES },
     words: { queue: 'cronjob', prefix: (key) => `error syncing CronJobController ${key}, requeuing: ` },
   }),
   defineController('ttl-after-finished-controller', startTtlAfterFinished, {
     aliases: ['ttl-after-finished'],
     account: 'ttl-after-finished-controller',
+    limitWait: waits.JOB_REMOVAL_REQUESTS,
     workers: { flag: 'concurrent-ttl-after-finished-syncs', default: 5, subject: 'finished Jobs' },
     words: { queue: 'ttl_jobs_to_delete', prefix: (key) => `error cleaning up Job ${key}, will retry: ` },
   }),
@@ -220,6 +237,7 @@ export const descriptors = [
     aliases: ['disruption'],
     account: 'disruption-controller',
     clientCount: 2,
+    retries: { backOff: waits.WORKLOAD_RETRIES },
     words: { queue: 'disruption', message: 'Error syncing PodDisruptionBudget, requeuing' },
   }),
   defineController('horizontal-pod-autoscaler-controller', startHorizontalPodAutoscalers, {
@@ -258,14 +276,14 @@ export const descriptors = [
     aliases: ['csrapproving'],
     account: 'certificate-controller',
     workers: 5,
-    retries: { baseMs: 200 },
+    retries: { baseMs: 200, backOff: waits.CERTIFICATE_RETRIES },
     words: { queue: 'certificate', prefix: syncFailedWith },
   }),
   defineController('certificatesigningrequest-signing-controller', startCertificateSigning, {
     aliases: ['csrsigning'],
     account: 'certificate-controller',
     workers: 5,
-    retries: { baseMs: 200 },
+    retries: { baseMs: 200, backOff: waits.CERTIFICATE_RETRIES },
     words: { queue: 'certificate', prefix: syncFailedWith },
   }),
   defineController('certificatesigningrequest-cleaner-controller', startCertificateCleaning, {
@@ -289,6 +307,7 @@ export const descriptors = [
     aliases: ['attachdetach'],
     account: 'attachdetach-controller',
     workers: 2,
+    retries: { backOff: waits.ATTACHMENT_RETRIES },
   }),
   defineController('persistentvolume-expander-controller', startPvExpander, {
     aliases: ['persistentvolume-expander'],
@@ -327,20 +346,23 @@ export const descriptors = [
   defineController('namespace-controller', startNamespaces, {
     aliases: ['namespace'],
     account: 'namespace-controller',
+    limitWait: waits.NAMESPACE_REQUESTS,
     needsTokenToStart: true,
     // Emptying a namespace takes a request for every kind.
     limitFactors: { qps: 20, burst: 100 },
     workers: { flag: 'concurrent-namespace-syncs', default: 10, subject: 'terminating namespaces' },
-    retries: { maxMs: 60_000 },
+    retries: { maxMs: 60_000, backOff: waits.NAMESPACE_RETRIES },
     words: { queue: 'namespace', message: 'Deletion of namespace failed' },
   }),
   defineController('garbage-collector-controller', startGarbageCollector, {
     aliases: ['garbagecollector'],
     account: 'generic-garbage-collector',
+    limitWait: waits.COLLECTOR_REQUESTS,
     clientCount: 3,
     // It reads each object before deleting it.
     limitFactors: { qps: 2, burst: 1 },
     workers: { flag: 'concurrent-gc-syncs', default: 20, subject: 'objects in the garbage collector' },
+    retries: { backOff: waits.COLLECTOR_RETRIES },
     words: { queue: 'garbage_collector_attempt_to_delete', prefix: (item) => `error syncing item ${item}: ` },
   }),
   defineController('pod-garbage-collector-controller', startPodGc, {

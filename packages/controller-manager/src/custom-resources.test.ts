@@ -15,10 +15,11 @@ let world: World;
 
 const names = (resource: Resource) => world.api.list(resource).map(({ metadata }) => metadata?.name);
 
+/** Changes the served resources, and waits for the next discovery. */
 async function serve(...custom: Resource[]) {
   world.api.custom = custom;
   await world.client.create(resources.customresourcedefinitions, { metadata: { generateName: 'change-' } } as never);
-  await world.run(2_000);
+  await world.run(31_000, 1_000);
 }
 
 function create(resource: Resource, name: string, owner?: ApiObject) {

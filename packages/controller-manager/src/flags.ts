@@ -218,8 +218,8 @@ export const flags = {
   },
   'pvclaimbinder-sync-period': {
     kind: 'duration',
-    optional: true,
-    help: 'interval between checks of the claims that wait for a volume (default 15s; prompt-controllers then binds at once)',
+    default: 15_000,
+    help: 'interval between checks of the claims that wait for a volume',
   },
   'disable-force-detach-on-timeout': {
     kind: 'boolean',

@@ -18,6 +18,8 @@ const create = (resource, name, object = {}) =>
 const patch = (resource, name, body, options = {}) =>
   settled(world.client.patch(resource, name, body, { ...within(resource), ...options }));
 const remove = (resource, name) => settled(world.client.delete(resource, name, within(resource)));
+/** The binder looks at the counterpart of a changed claim or volume only at its next resync. */
+const resync = () => world.run(15_000, 1_000);
 const firstName = (resource) => all(resource)[0].metadata.name;
 
 const { pods, nodes, jobs, cronjobs, endpoints, endpointslices, controllerrevisions, volumeattachments } = resources;
@@ -37,6 +39,7 @@ describe('a bound claim', () => {
     await bind();
     await create(claims, 'b', claim('b'));
     await patch(volumes, 'v', { spec: { claimRef: null } });
+    await resync();
     expect(all(volumes)[0].spec.claimRef.name).toBe('a');
     expect(phases()).toEqual(['Bound', 'Bound', 'Pending']);
   });
@@ -54,6 +57,7 @@ describe('a bound claim', () => {
   it('is lost when its volume is given to another claim', async () => {
     await bind();
     await patch(volumes, 'v', { spec: { claimRef: { name: 'b', uid: null } } });
+    await resync();
     expect(phases()).toEqual(['Available', 'Lost']);
   });
 
@@ -61,6 +65,7 @@ describe('a bound claim', () => {
     await bind();
     world.writesLeft = 20;
     await patch(volumes, 'v', { spec: { claimRef: { name: 'b' } } });
+    await resync();
     expect(all(volumes)[0].spec.claimRef.name).toBe('a');
     expect(phases()).toEqual(['Bound', 'Bound']);
   });
@@ -70,6 +75,7 @@ describe('a bound claim', () => {
     await remove(volumes, 'v');
     expect(phases()).toEqual(['Lost']);
     await create(volumes, 'v', volume('v'));
+    await resync();
     expect(phases()).toEqual(['Bound', 'Bound']);
   });
 });
@@ -95,6 +101,9 @@ describe('a volume that is reserved for a claim', () => {
   it('is free again when that claim is bound to another', async () => {
     await reserve();
     await create(volumes, 'large', volume('large', { capacity: { storage: '2Gi' } }));
+    // The first resync binds the claim, and the second frees the volume.
+    await resync();
+    await resync();
     expect(all(volumes).map(({ spec }) => spec.claimRef?.name)).toEqual([undefined, 'a']);
   });
 });

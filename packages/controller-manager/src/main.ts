@@ -6,7 +6,6 @@ import { runHostCommand } from './runtime/host-commands.ts';
 import { nodeCryptography } from './runtime/node-cryptography.ts';
 import { listMachines } from './runtime/node-machines.ts';
 import { fixedFlags, standIn } from './stand-in.ts';
-import { startAsUpstream } from './start-checks.ts';
 
 runDaemon({
   name: NAME,
@@ -21,7 +20,6 @@ runDaemon({
       ...nodePlatform(host, { master: values.master, environment: process.env }),
       runHostCommand,
       listMachines,
-      startAsUpstream,
       authorityOf: (kubeconfig) => (kubeconfig === '' ? undefined : readConnection(kubeconfig).ca),
       cryptography: nodeCryptography,
     }),

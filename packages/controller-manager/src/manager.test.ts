@@ -56,8 +56,9 @@ describe('Deployment and ReplicaSet', () => {
     expect(reasons).toContain('ScalingReplicaSet Scaled up replica set RS from 0 to 3');
   });
 
-  it('collects the updates of many pods for one status, but replaces a deleted pod at once', async () => {
-    start();
+  it('with no-request-limit collects the updates of many pods, but replaces a deleted pod at once', async () => {
+    const controllers = ['deployment-controller', 'replicaset-controller'];
+    world = new World({ controllers, mitigations: ['no-request-limit'] });
     world.kubeletsRun = false;
     const web = deployment('v1');
     await world.client.create(resources.deployments, { ...web, spec: { ...web.spec, replicas: 100 } });

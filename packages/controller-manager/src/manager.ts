@@ -1,6 +1,7 @@
 import { InformerFactory, QueueMetrics } from '@wherry/client';
-import type { Clock, Logger, Metrics, Mitigated, Random, Scope } from '@wherry/daemon';
+import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import type { ControllerName } from './controllers.ts';
+import type { ControllerRules } from './mitigations.ts';
 import { Caches } from './runtime/caches.ts';
 import { type ControllerContext, recorders } from './runtime/context.ts';
 import { Controller } from './runtime/controller.ts';
@@ -11,11 +12,8 @@ import type { Options } from './runtime/options.ts';
 import { ServedResources } from './runtime/served-resources.ts';
 
 export interface ManagerOptions
-  extends Mitigated,
-    Pick<
-      ControllerContext,
-      'parts' | 'cryptography' | 'listMachines' | 'retryRate' | 'limitsRetries' | 'discountsOutages'
-    > {
+  extends ControllerRules,
+    Pick<ControllerContext, 'parts' | 'cryptography' | 'listMachines'> {
   readonly clients: ControllerClients;
   readonly clock: Clock;
   readonly random: Random;
@@ -35,7 +33,6 @@ export function startControllers(manager: ManagerOptions): void {
   const base = {
     ...shared,
     managerClient: clients.manager,
-    isRequestLimited: clients.isLimited,
     caches: new Caches(factory),
     queues: new QueueMetrics(shared.metrics),
   };
@@ -47,7 +44,6 @@ export function startControllers(manager: ManagerOptions): void {
     const controller = new Controller(own, { ...descriptor, workers, startDelayMs: startDelayMs(manager) });
     descriptor.start({ ...own, controller, served, recorder: recorders(own) });
   }
-  shared.scope.run('create accounts', (signal) => clients.createAccounts(base.caches, signal));
 }
 
 /** Upstream's RunControllers: each controller waits by itself, for the interval and up to as long again. */

@@ -1,11 +1,10 @@
 import { getCondition, resources } from '@wherry/api';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { World } from './testing/world.ts';
+import { World, type WorldSettings } from './testing/world.ts';
+
+const controllers = ['node-ipam-controller', 'node-lifecycle-controller', 'taint-eviction-controller'];
 
 let world: World;
-beforeEach(() => {
-  world = new World('node-ipam-controller', 'node-lifecycle-controller', 'taint-eviction-controller');
-});
 afterEach(() => world.close());
 
 const node = (name: string) => world.api.list(resources.nodes).find(({ metadata }) => metadata?.name === name);
@@ -15,7 +14,8 @@ const pod = () => world.api.list(resources.pods)[0];
 const isEvicted = () => world.api.list(resources.pods).some(({ metadata }) => metadata?.deletionTimestamp);
 
 /** The nodes, with a running pod on each. An evicted pod stays Terminating. */
-async function start(names: readonly string[], tolerationSeconds: number) {
+async function start(names: readonly string[], tolerationSeconds: number, settings: Partial<WorldSettings> = {}) {
+  world = new World({ controllers, ...settings });
   const tolerations = [{ operator: 'Exists', effect: 'NoExecute', tolerationSeconds }];
   for (const name of names) {
     await world.addNode(name);
@@ -46,7 +46,8 @@ it('nodes get a pod CIDR, become unreachable, have their pods evicted and recove
     '10.244.1.0/24',
     '10.244.2.0/24',
   ]);
-  await pass(45, 'b', 'c');
+  // The grace period begins at the check that sees the node, which is up to 5 s after its creation.
+  await pass(50, 'b', 'c');
   expect(readyOf('a')?.status).toBe('True');
   await pass(6, 'b', 'c');
   expect(readyOf('a')).toMatchObject({ status: 'Unknown', reason: 'NodeStatusUnknown' });
@@ -64,7 +65,7 @@ it('nodes get a pod CIDR, become unreachable, have their pods evicted and recove
     reason: 'DeletionByTaintManager',
     observedGeneration: 1,
   });
-  await pass(1, 'a');
+  await pass(6, 'a', 'b', 'c');
   expect(node('a')?.spec?.taints).toEqual([]);
 });
 
@@ -76,7 +77,7 @@ it.each([[['a']], [['a', 'b', 'c']]])('no pod is evicted when all of %j miss the
 
 it('an eviction is cancelled when the last node becomes unreachable too', async () => {
   await start(['a', 'b'], 10);
-  await pass(4, 'b');
+  await pass(9, 'b');
   await pass(47);
   expect(effectsOn('a')).toEqual(['NoSchedule', 'NoExecute']);
   await pass(60);
@@ -112,7 +113,7 @@ it('a failed eviction is retried without waiting for the toleration again', asyn
   expect(isEvicted()).toBe(true);
 });
 
-describe('time in which heartbeats cannot reach the controller', () => {
+describe('with discount-outage, time in which heartbeats cannot reach the controller', () => {
   const namespace = 'kube-node-lease';
   const spec = () => ({ renewTime: new Date(world.clock.now()).toISOString() });
   const markedNodes = () => world.api.writes.filter((write) => write.startsWith('PATCH nodes/status'));
@@ -125,7 +126,7 @@ describe('time in which heartbeats cannot reach the controller', () => {
   }
 
   beforeEach(async () => {
-    await start(['a', 'b'], 300);
+    await start(['a', 'b'], 300, { mitigations: ['discount-outage'] });
     for (const name of ['a', 'b']) {
       await world.client.create(resources.leases, { metadata: { name, namespace }, spec: spec() });
     }
@@ -176,7 +177,8 @@ describe('time in which heartbeats cannot reach the controller', () => {
     await renewLeases(120, 'a', 'b');
     expect(markedNodes()).toEqual([]);
     world.send = send;
-    await renewLeases(70, 'b');
+    // The informer's back-off takes up to a minute.
+    await renewLeases(120, 'b');
     expect(markedNodes()).toEqual(['PATCH nodes/status a']);
   });
 

@@ -7,17 +7,17 @@ import {
   type Platform,
   serveSecurePort,
 } from '@wherry/client';
-import { bugParts, failsAsUpstream, Health, type Host, withOptionsOfHost } from '@wherry/daemon';
+import { bugParts, Health, type Host } from '@wherry/daemon';
 import { explaining, parseCertificates } from '@wherry/formats';
 import { bugs } from './bugs.ts';
 import { chosenControllers } from './controllers.ts';
-import { type Files, type Flags, flags, parseOptions } from './flags.ts';
+import { type Files, type Flags, parseOptions } from './flags.ts';
 import { startControllers } from './manager.ts';
 import { failureChoices } from './mitigations.ts';
 import type { ControllerContext } from './runtime/context.ts';
 import { ControllerClients, USER_AGENT } from './runtime/controller-clients.ts';
 import { readSigningFiles } from './signing-files.ts';
-import type { startAsUpstream } from './start-checks.ts';
+import { startChecked } from './start-checks.ts';
 
 export const NAME = USER_AGENT;
 /** More concurrent requests cost the API server memory without completing sooner. */
@@ -26,19 +26,16 @@ const CONNECTIONS_MAX = 32;
 interface ManagerPlatform
   extends Platform,
     Pick<ControllerContext, 'runHostCommand' | 'cryptography' | 'listMachines'> {
-  /** Absent in a simulation, whose files and ranges cannot be wrong, so that the seeds of earlier releases replay. */
-  readonly startAsUpstream?: typeof startAsUpstream;
   /** The CA of a kubeconfig's cluster. */
   readonly authorityOf?: (kubeconfig: string) => string | undefined;
 }
 
 /** The whole controller-manager, for `main.ts` and for the simulation. */
-export async function runControllerManager(given: Flags, host: Host, platform: ManagerPlatform): Promise<void> {
-  const values = withOptionsOfHost(flags, given, host);
+export async function runControllerManager(values: Flags, host: Host, platform: ManagerPlatform): Promise<void> {
   const { metrics } = host;
   const { runHostCommand, cryptography, listMachines } = platform;
   const parts = bugParts(bugs, values.bug, host.faults);
-  const { limit, releasesLease, ...choices } = failureChoices(values, host);
+  const { limit, releasesLease, rules } = failureChoices(values, host);
   const connection = { userAgent: NAME, connectionsMax: CONNECTIONS_MAX, metrics };
   const connections = leaderConnections(host, platform, values.kubeconfig);
   const client = connections.connect(connection);
@@ -58,17 +55,15 @@ export async function runControllerManager(given: Flags, host: Host, platform: M
   const controllers = chosenControllers(values.controllers, host);
   if (!values['enable-garbage-collector']) controllers.delete('garbage-collector-controller');
   const start = async (): Promise<void> => {
-    if (clients.isLimited) {
-      await clients.prepareAccounts(controllers.values(), host.scope.signal).catch((error: unknown) => {
-        host.scope.signal.throwIfAborted();
-        host.logger.warn({ err: error }, 'cannot prepare the accounts, starting without them');
-      });
-    }
+    await clients.prepareAccounts(controllers.values(), host.scope.signal).catch((error: unknown) => {
+      host.scope.signal.throwIfAborted();
+      host.logger.warn({ err: error }, 'cannot prepare the accounts, starting without them');
+    });
     // As upstream's, these checks tell only which controllers run.
     for (const name of controllers.keys()) health.addReady(name, () => undefined);
     startControllers({
       ...host,
-      ...choices,
+      ...rules,
       parts,
       clients,
       options,
@@ -78,16 +73,9 @@ export async function runControllerManager(given: Flags, host: Host, platform: M
       listMachines,
     });
   };
-  const checked = failsAsUpstream(host) ? platform.startAsUpstream : undefined;
-  // Upstream's manager finds a damaged key or root CA only once it leads.
-  if (checked === undefined && platform.certificates) checkFiles();
   const lead = (): void => {
     leading.set({ name: NAME }, 1);
-    if (checked !== undefined) {
-      host.scope.run('start', () => checked({ clients, options, controllers, checkFiles }, host, start));
-    } else {
-      host.scope.run('start', start);
-    }
+    host.scope.run('start', () => startChecked({ clients, options, controllers, checkFiles }, host, start));
   };
   if (!values['leader-elect']) {
     lead();

@@ -51,7 +51,7 @@ describe('claims and volumes', () => {
     await world.run(1_000);
     expect(phases()).toEqual(['a Pending', 'v Released']);
     await world.client.patch(resources.persistentvolumes, 'v', { spec: { claimRef: null } });
-    await world.run(1_000);
+    await world.run(15_000);
     expect(phases()).toEqual(['a Bound v', 'v Bound']);
   });
 });

@@ -87,7 +87,7 @@ it('an old certificate request is deleted', async () => {
   const status = { conditions: [{ type: 'Denied', status: 'True', lastUpdateTime: inMs(-2 * HOUR_MS) }] };
   const request = { metadata: { name: 'old' }, spec: { request: '', signerName: 'a' }, status };
   await world.client.create(resources.certificatesigningrequests, request);
-  await world.run(100);
+  await world.run(HOUR_MS + 60_000, 60_000);
   const message = 'Cleaning CSR as it is more than deniedExpiration duration old and denied.';
   expect(logged(message)).toMatchObject([{ csr: 'old' }]);
 });

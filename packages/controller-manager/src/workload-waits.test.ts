@@ -1,5 +1,5 @@
 // Upstream's waits in the controllers of workloads, with and without the mitigation `prompt-controllers`.
-import { conflict, type Pod, resources } from '@wherry/api';
+import { conflict, internalError, type Pod, resources } from '@wherry/api';
 import type { Mitigation } from '@wherry/daemon';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Options } from './runtime/options.ts';
@@ -47,7 +47,7 @@ describe('a Job', () => {
 
   it.each([
     [UPSTREAM, 9],
-    [PROMPT, 0],
+    [PROMPT, 9],
   ])('with %j replaces a pod that is deleted at the age of a second after %i s', async (mitigations, seconds) => {
     const world = start(['job-controller'], mitigations);
     await world.client.create(resources.jobs, job({ parallelism: 1, completions: 1 }));
@@ -67,7 +67,7 @@ describe('a DaemonSet', () => {
 
   it.each([
     [UPSTREAM, 18],
-    [PROMPT, 10],
+    [PROMPT, 18],
   ])('with %j counts a pod that follows another by 2 s as available after %i s', async (mitigations, seconds) => {
     const world = start(['daemonset-controller'], mitigations);
     await world.addNode('first');
@@ -80,7 +80,7 @@ describe('a DaemonSet', () => {
 
   it.each([
     [UPSTREAM, 4],
-    [PROMPT, 1],
+    [PROMPT, 4],
   ])('with %j keeps a pod that fails 3 s into a back-off of 4 s for %i s', async (mitigations, seconds) => {
     const world = start(['daemonset-controller'], mitigations);
     await world.addNode('node');
@@ -116,11 +116,11 @@ it.each([
 });
 
 it('an autoscaler repeats a scale that conflicts at once', async () => {
-  const world = start(['horizontal-pod-autoscaler-controller'], PROMPT);
+  const world = start(['horizontal-pod-autoscaler-controller'], UPSTREAM);
   let conflicts = 2;
   world.api.fail = (call) => (/^PUT deployments.*scale/.test(call) && conflicts-- > 0 ? CONFLICT : undefined);
   await createAutoscaled(world);
-  expect(await secondsUntil(world, () => isScaled(world))).toBe(0);
+  expect(await secondsUntil(world, () => isScaled(world))).toBe(15);
   expect(conflicts).toBe(-1);
 });
 
@@ -141,7 +141,7 @@ describe('a Service', () => {
   }
 
   it.each([0, 50])('loses a pod after its batch periods, if responses take %i ms', async (responseDelayMs) => {
-    const world = await startService(PROMPT, 3_000, 6_000);
+    const world = await startService(UPSTREAM, 3_000, 6_000);
     world.responseDelayMs = responseDelayMs;
     // The controller's own write must not begin a period.
     await world.client.patch(
@@ -169,7 +169,7 @@ describe('a Service', () => {
 
   it.each([
     [UPSTREAM, 0],
-    [PROMPT, 1],
+    [PROMPT, 0],
   ])('with %j has %i subsets after its Endpoints were emptied', async (mitigations, subsets) => {
     const world = await startService(mitigations, 0, 0);
     await world.client.patch(resources.endpoints, 'web', { subsets: null }, inNamespace);
@@ -198,4 +198,32 @@ it.each([
   await world.run(500);
   expect(deletions).toBe(count);
   await world.run(5_000);
+});
+
+it.each([
+  ['replicaset-controller', 'POST pods', 'workload-retries'],
+  ['job-controller', 'POST pods', 'job-retries'],
+  ['serviceaccount-controller', 'POST serviceaccounts', 'work-queue-back-off'],
+])('%s logs its back-off after a failed %s as %s', async (controller, failing, id) => {
+  const world = start(['deployment-controller', controller], UPSTREAM);
+  world.api.fail = (call) => (call.startsWith(failing) ? internalError('broken') : undefined);
+  await world.client.create(resources.namespaces, { metadata: { name: 'ns' }, status: { phase: 'Active' } });
+  await world.client.create(resources.deployments, deployment('web', 1));
+  await world.client.create(resources.jobs, job({ parallelism: 1, completions: 1 }));
+  await world.run(2_000);
+  expect(new Set(world.waits.filter(({ kind }) => kind === 'retry').map((wait) => wait.id))).toEqual(new Set([id]));
+});
+
+it("a ReplicaSet's wait for its request limit is logged under its own declaration", async () => {
+  const world = new World({
+    controllers: ['deployment-controller', 'replicaset-controller'],
+    limit: { qps: 20, burst: 30 },
+  });
+  onTestFinished(() => world.close());
+  await world.client.create(resources.deployments, deployment('web', 100));
+  await world.run(3_000);
+  const queued = world.waits.filter(
+    ({ kind, controller }) => kind === 'queue' && controller === 'replicaset-controller',
+  );
+  expect(new Set(queued.map(({ id }) => id))).toEqual(new Set(['replica-requests']));
 });

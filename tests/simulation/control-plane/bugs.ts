@@ -114,7 +114,7 @@ export const bugs: readonly Bug[] = [
   {
     name: "an outage of the API counts against the nodes' grace period",
     ...reverted({
-      'await this.#discountOutage(signal);': '',
+      'await this.#extendGracePeriods(signal);': '',
       'monotonicMs: monitoredMs,': 'monotonicMs,',
     }),
     profile: { faults: { apiOutage: 1, touch: 3 }, leaderLeaseSeconds: 45 },

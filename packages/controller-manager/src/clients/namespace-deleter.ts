@@ -2,7 +2,6 @@
 
 import {
   ignoreErrors,
-  isBeingDeleted,
   isNotFound,
   type Namespace,
   type Pod,
@@ -11,7 +10,6 @@ import {
   type Stored,
   statusErrorOf,
 } from '@wherry/api';
-import { failsAsUpstream, isMitigated, type Mitigated } from '@wherry/daemon';
 import { messageOf, parseApiTime } from '@wherry/formats';
 import { forEachConcurrently } from '../runtime/batches.ts';
 import { discover, isEvents } from '../runtime/discovery.ts';
@@ -21,7 +19,6 @@ import { type DeletionResult, graceEstimate, groupResource } from '../status/nam
 /** One attempt to empty a namespace, and its `DeletionResult` so far. */
 interface Pass extends DeletionResult {
   readonly sync: Sync;
-  readonly isPrompt: boolean;
   readonly deletedMs: number;
   readonly deletionFailures: string[];
   readonly remaining: Map<string, number>;
@@ -30,12 +27,10 @@ interface Pass extends DeletionResult {
 }
 
 /** Deletes pods first: the Secrets, NetworkPolicies and ServiceAccounts that they use must outlive them. */
-export async function deleteContent(sync: Sync, namespace: Namespace, host: Mitigated): Promise<DeletionResult> {
-  const discovered = await discover(sync.context.client, sync.signal, failsAsUpstream(host));
-  const isPrompt = isMitigated(host, 'prompt-controllers');
+export async function deleteContent(sync: Sync, namespace: Namespace): Promise<DeletionResult> {
+  const discovered = await discover(sync.context.client, sync.signal);
   const pass: Pass = {
     sync,
-    isPrompt,
     deletedMs: parseApiTime(namespace.metadata?.deletionTimestamp) ?? 0,
     discoveryFailures: discovered.failed,
     deletionFailures: [],
@@ -44,7 +39,7 @@ export async function deleteContent(sync: Sync, namespace: Namespace, host: Miti
     graceSeconds: 0,
   };
   await deleteResource(pass, resources.pods, true);
-  if (pass.remaining.size + pass.deletionFailures.length > 0) return { ...pass, hidesRemaining: !isPrompt };
+  if (pass.remaining.size + pass.deletionFailures.length > 0) return { ...pass, hidesRemaining: true };
   const others = discovered.resources.filter(
     (resource) =>
       resource.namespaced &&
@@ -52,24 +47,19 @@ export async function deleteContent(sync: Sync, namespace: Namespace, host: Miti
       !(resource.group === '' && resource.resource === 'pods') &&
       !(isEvents(resource) && resource.group !== ''),
   );
-  await forEachConcurrently(
-    others,
-    (resource) => deleteResource(pass, resource, resource.verbs.includes('deletecollection')),
-    isPrompt ? undefined : 1,
-  );
+  for (const resource of others) {
+    await deleteResource(pass, resource, resource.verbs.includes('deletecollection'));
+  }
   return pass;
 }
 
 async function deleteResource(pass: Pass, resource: Resource, asCollection: boolean): Promise<void> {
-  const { sync, isPrompt } = pass;
+  const { sync } = pass;
   const isPods = resource === resources.pods;
   try {
     // Upstream deletes a collection without knowing whether it has any objects.
-    const before = isPrompt || isPods || !asCollection ? await listAll(sync, resource) : undefined;
-    if (isPrompt && before?.length === 0) return;
-    if (!isPrompt || !before?.every(isBeingDeleted)) {
-      await deleteObjects(sync, resource, asCollection ? undefined : before);
-    }
+    const before = isPods || !asCollection ? await listAll(sync, resource) : undefined;
+    await deleteObjects(sync, resource, asCollection ? undefined : before);
     const after = await listAll(sync, resource);
     if (after.length === 0) return;
     pass.remaining.set(groupResource(resource), after.length);
@@ -80,7 +70,7 @@ async function deleteResource(pass: Pass, resource: Resource, asCollection: bool
     if (isPods) {
       pass.graceSeconds = graceEstimate(before as readonly Pod[], sync.context.clock.now() - pass.deletedMs);
     }
-    if (!isPrompt && pass.graceSeconds === 0 && finalizers.length === 0) {
+    if (pass.graceSeconds === 0 && finalizers.length === 0) {
       const gvr = `${resource.group}/${resource.version}, Resource=${resource.resource}`;
       pass.deletionFailures.push(`unexpected items still remain in namespace: ${sync.key} for gvr: ${gvr}`);
     }

@@ -1,17 +1,7 @@
 // The mitigation `discount-outage`. Upstream's grace periods run on while no heartbeat can reach the controller, so an
 // outage of the API server, or a watch that is slow to come back after it, makes healthy nodes NotReady.
-import { type Lease, resources, type Stored } from '@wherry/api';
-import type { Logger } from '@wherry/daemon';
-import type { ControllerContext } from '../runtime/context.ts';
-
-/** What the discount needs to know of the monitor. */
-export interface Monitored {
-  /** When the monitor last ran. */
-  readonly monitoredMs: number;
-  /** When each node that is not yet marked as unreachable was last heard. */
-  readonly probedMs: ReadonlyMap<string, number>;
-  cachedLease(name: string): Stored<Lease> | undefined;
-}
+import { resources } from '@wherry/api';
+import type { ControllerContext, Monitored } from '../runtime/context.ts';
 
 /**
  * The time since the last monitor pass in which no heartbeat could reach this process. Once a node has used half of its
@@ -19,13 +9,12 @@ export interface Monitored {
  * the whole monitor period if the read fails or shows that the cache is stale.
  */
 export async function outageMs(
-  { managerClient, clock, options }: ControllerContext,
-  logger: Logger,
+  { managerClient, clock, options, controller: { logger } }: ControllerContext,
   monitored: Monitored,
   signal: AbortSignal,
 ): Promise<number> {
   const startedMs = clock.monotonicMs();
-  const node = lateNode(monitored.probedMs, startedMs - options.nodeMonitorGracePeriodMs / 2);
+  const node = lateNode(monitored.probedMs(), startedMs - options.nodeMonitorGracePeriodMs / 2);
   if (node === undefined) return 0;
   try {
     // Neither this controller's role nor the manager's allows a GET of the Lease, but the manager may list.
@@ -43,7 +32,7 @@ export async function outageMs(
 }
 
 /** Of the nodes that have been silent since `lateMs`, the one that was heard last: it is the most likely to be alive. */
-function lateNode(heard: Monitored['probedMs'], lateMs: number): string | undefined {
+function lateNode(heard: ReadonlyMap<string, number>, lateMs: number): string | undefined {
   let last: { readonly name: string; readonly probedMs: number } | undefined;
   for (const [name, probedMs] of heard) {
     if (probedMs <= lateMs && (last === undefined || probedMs > last.probedMs)) last = { name, probedMs };

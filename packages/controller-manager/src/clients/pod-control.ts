@@ -12,7 +12,6 @@ import {
   resources,
   type Stored,
 } from '@wherry/api';
-import { isMitigated } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { adoptionPatch, type Claim, releasePatch } from '../pods/ownership.ts';
 import { type BatchResult, forEachConcurrently, slowStart } from '../runtime/batches.ts';
@@ -34,17 +33,6 @@ const DEFAULT_MESSAGES: PodEventMessages = {
   notDeleted: (_pod, _owner, error) => `Error deleting: ${error}`,
 };
 
-/** Upstream's BurstReplicas, which is the most pods that any of its controllers changes in one sync. */
-const BURST_PODS_MAX = 500;
-
-/**
- * Upstream asks its request limit for the tokens of a whole batch at once, so the requests for the controller's other
- * objects wait behind all of it. Without a limit, the default protects the API server.
- */
-function podRequestsMax({ context }: Sync): number | undefined {
-  return isMitigated(context, 'no-request-limit') ? undefined : BURST_PODS_MAX;
-}
-
 /** Creates, deletes, adopts and releases pods, and records upstream's events. */
 export class PodControl {
   readonly #messages: PodEventMessages;
@@ -55,12 +43,16 @@ export class PodControl {
 
   /** Creates the pods in growing batches, and stops after a batch with a failure. */
   createAll(workload: Workload, pods: readonly Pod[]): Promise<BatchResult> {
-    return slowStart(pods.length, (index) => this.create(workload, pods[index] as Pod), podRequestsMax(workload.sync));
+    return slowStart(
+      pods.length,
+      (index) => this.create(workload, pods[index] as Pod),
+      workload.sync.context.podRequestsMax,
+    );
   }
 
   /** Calls `act` for all pods side by side. Waits for all calls, then throws the first failure. */
   forEach<T>(sync: Sync, pods: readonly T[], act: (pod: T) => Promise<unknown>): Promise<void> {
-    return forEachConcurrently(pods, act, podRequestsMax(sync));
+    return forEachConcurrently(pods, act, sync.context.podRequestsMax);
   }
 
   async create(workload: Workload, pod: Pod): Promise<void> {

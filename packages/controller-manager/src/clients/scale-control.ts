@@ -1,10 +1,21 @@
 // Upstream: pkg/controller/podautoscaler/horizontal.go, reconcileAutoscaler.
+
 import { isConflict, type Resource, type Scale, type Stored } from '@wherry/api';
+import { declareWait } from '@wherry/daemon';
 import type { SyncContext } from '../runtime/sync-context.ts';
 
 /** client-go's DefaultRetry. */
 const ATTEMPTS_MAX = 5;
-const RETRY_MS = 10;
+
+const CONFLICT_RETRY = declareWait({
+  id: 'autoscaler-scale-conflict',
+  ms: 10,
+  upstream: {
+    source: 'pkg/controller/podautoscaler/horizontal.go, reconcileAutoscaler',
+    length: 'five tries, 10 ms apart',
+  },
+  standing: { kind: 'short' },
+});
 
 /** An autoscaler's target, with its current scale subresource. */
 export interface Target {
@@ -30,7 +41,7 @@ export async function updateScale(
         throw error;
       }
     }
-    await clock.sleep(RETRY_MS, signal);
+    await clock.sleep(CONFLICT_RETRY.ms, signal);
     scale = await client.get(target.resource, name, { ...options, namespace });
   }
 }

@@ -13,9 +13,12 @@ it('every file of a controller but its shell is pure', () => {
   expect(plans.length).toBeGreaterThan(20);
   const impure = plans.filter((path) => {
     const code = readFileSync(join(folder, path), 'utf8').replace(/\/\*[\s\S]*?\*\/|\/\/[^\n]*/g, '');
-    const imports = code.match(
-      /import (?!type )[^;]*?from '(?:node:[^']*|@wherry\/(?:client|daemon)|[^']*\/(?:runtime|clients)\/[^']*)'/g,
-    );
+    // A declaration of a wait is only data.
+    const imports = code
+      .replace("import { declareWait } from '@wherry/daemon';", '')
+      .match(
+        /import (?!type )[^;]*?from '(?:node:[^']*|@wherry\/(?:client|daemon)|[^']*\/(?:runtime|clients)\/[^']*)'/g,
+      );
     return (
       imports !== null || /\b(?:async|await|Date\.now|Math\.random)\b|new Date\(\)/.test(code.replace(/'[^'\n]*'/g, ''))
     );

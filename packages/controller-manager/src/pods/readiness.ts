@@ -1,5 +1,4 @@
 import { getCondition, isPodReady, isPodTerminal, type Pod } from '@wherry/api';
-import type { WaitName } from '@wherry/daemon';
 import { parseApiTime } from '@wherry/formats';
 
 /** When the pod's Ready condition last changed, in wall milliseconds; undefined when it never had one. */
@@ -18,12 +17,6 @@ export function nextAvailabilityMs(pods: readonly Pod[], minReadySeconds: number
     if (left > 0 && (next === undefined || left < next)) next = left;
   }
   return next;
-}
-
-/** Names the wait of `nextAvailabilityMs`. */
-export function availabilityWait(minReadySeconds = 0): WaitName & { readonly ms: number } {
-  const reason = 'a ready pod did not count as available yet';
-  return { kind: 'delay', reason, setting: 'minReadySeconds', ms: minReadySeconds * 1000 };
 }
 
 /** Being deleted, but its containers may still run. */

@@ -1,13 +1,15 @@
 // Upstream: k8s.io/controller-manager/pkg/clientbuilder/client_builder_dynamic.go.
+
 import { ignoreErrors, isAlreadyExists, isNotFound, type Resource, resources, type TokenRequest } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Clock, Logger, Scope } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
+import { TOKEN_RENEWAL } from './waits.ts';
 
 export const ACCOUNTS_NAMESPACE = 'kube-system';
 const EXPIRATION_SECONDS = 3_600;
 /** A token is renewed after this part of its lifetime. */
-const RENEWAL_SHARE = 0.8;
+const RENEWAL_SHARE = TOKEN_RENEWAL.ms / (EXPIRATION_SECONDS * 1000);
 
 export interface AccountTokenOptions {
   /** Acts as the manager, whose role lets it create ServiceAccounts and their tokens. */
@@ -16,8 +18,6 @@ export interface AccountTokenOptions {
   readonly logger: Logger;
   /** Ends a request for a token, which several of the controller's requests may wait for. */
   readonly scope: Scope;
-  /** Whether the account is read before each request for a token, as upstream does. */
-  readonly readsAccount?: boolean;
 }
 
 /** The token of a controller's ServiceAccount. It is requested when it is first needed. */
@@ -82,13 +82,9 @@ export class AccountToken {
       kind: 'TokenRequest',
       spec: { audiences: [], expirationSeconds: EXPIRATION_SECONDS },
     };
-    const { client, scope, readsAccount } = this.#options;
-    if (readsAccount) {
-      await client.get(resources.serviceaccounts, this.#account, {
-        namespace: ACCOUNTS_NAMESPACE,
-        signal: scope.signal,
-      });
-    }
+    const { client, scope } = this.#options;
+    // Upstream reads the account first, so a token costs two requests of the manager's limit.
+    await client.get(resources.serviceaccounts, this.#account, { namespace: ACCOUNTS_NAMESPACE, signal: scope.signal });
     const options = { namespace: ACCOUNTS_NAMESPACE, name: this.#account, subresource: 'token', signal: scope.signal };
     return client.create(resources.serviceaccounts as Resource<TokenRequest>, request, options);
   }

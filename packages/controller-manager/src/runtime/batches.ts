@@ -1,8 +1,7 @@
 import { isNamespaceTerminating } from '@wherry/api';
-import { isMitigated, type Mitigated } from '@wherry/daemon';
 
 /** Most concurrent requests of one reconcile; each holds a connection. */
-const PARALLEL_MAX = 32;
+export const PARALLEL_MAX = 32;
 
 export interface BatchResult {
   readonly attempted: number;
@@ -23,11 +22,6 @@ const BATCH_MS_MAX = 500;
  */
 export function batchMs(objects: number): number {
   return objects < BATCHED_OBJECTS_MIN ? 0 : Math.min(BATCH_MS_MAX, objects * BATCH_MS_PER_OBJECT);
-}
-
-/** `batchMs` for a workload. Under upstream's request limit there is none, so that its rollouts keep upstream's pace. */
-export function workloadBatchMs(host: Mitigated, objects: number): number {
-  return isMitigated(host, 'no-request-limit') ? batchMs(objects) : 0;
 }
 
 /**

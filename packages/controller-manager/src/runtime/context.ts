@@ -1,4 +1,4 @@
-import { type ApiObject, groupVersion, type Resource } from '@wherry/api';
+import { type ApiObject, groupVersion, type Lease, type Resource, type Stored } from '@wherry/api';
 import { EventRecorder, type Regarding } from '@wherry/client';
 import type { PlannedEvent } from '../status/events.ts';
 import type { Controller, RuntimeContext } from './controller.ts';
@@ -9,15 +9,19 @@ export interface ControllerContext extends RuntimeContext {
   /** The work queue and the workers that the controller's descriptor asks for. */
   readonly controller: Controller;
   readonly served: ServedResources;
-  /** Whether the mitigation `discount-outage` is on. */
-  readonly discountsOutages: boolean;
-  /**
-   * The client has a request limit, so the number and the order of its requests decide how long work takes. Controllers
-   * then send the reads that upstream's send, where a cache or a precondition would do.
-   */
-  readonly isRequestLimited: boolean;
+  /** The time since the last check of the nodes that does not count against their grace periods. */
+  outageMs(context: ControllerContext, monitored: Monitored, signal: AbortSignal): Promise<number>;
   /** The event recorder for one of upstream's component names, for example `deployment-controller`. */
   recorder(component: string): EventRecorder;
+}
+
+/** What the monitor of the nodes knows before a check. */
+export interface Monitored {
+  /** When the monitor last ran. */
+  readonly monitoredMs: number;
+  /** When each node that is not yet marked as unreachable was last heard. */
+  probedMs(): ReadonlyMap<string, number>;
+  cachedLease(name: string): Stored<Lease> | undefined;
 }
 
 /** Starts one controller; it runs until the context's scope closes. */

@@ -1,10 +1,11 @@
 // Upstream: k8s.io/controller-manager/pkg/clientbuilder.
+
 import { ignoreErrors, isNotFound, resources } from '@wherry/api';
 import type { ApiClient, ClientThrottle, RequestLimit } from '@wherry/client';
 import { getOrInsert } from '@wherry/formats';
 import { ACCOUNTS_NAMESPACE, AccountToken, type AccountTokenOptions } from './account-token.ts';
-import type { Caches } from './caches.ts';
 import { AS_MANAGER, type ControllerDescriptor } from './descriptor.ts';
+import { ACCOUNT_REQUESTS } from './waits.ts';
 
 export const USER_AGENT = 'kube-controller-manager';
 
@@ -28,11 +29,7 @@ export class ControllerClients {
 
   constructor(options: ControllerClientsOptions) {
     this.#options = options;
-    this.manager = options.throttle.limited(options.client, options.limit);
-  }
-
-  get isLimited(): boolean {
-    return this.#options.limit !== undefined;
+    this.manager = options.throttle.limited(options.client, options.limit, undefined, ACCOUNT_REQUESTS);
   }
 
   /**
@@ -48,11 +45,11 @@ export class ControllerClients {
     return throttle.limited(this.#asManager('controller-discovery'), limit && DISCOVERY_LIMIT);
   }
 
-  of({ name, account, limitFactors = { qps: 1, burst: 1 } }: ControllerDescriptor): ApiClient {
+  of({ name, account, limitFactors = { qps: 1, burst: 1 }, limitWait }: ControllerDescriptor): ApiClient {
     const { throttle, limit } = this.#options;
     const client = account === AS_MANAGER ? this.#asManager(name) : this.#asAccount(account);
     const ownLimit = limit && { qps: limit.qps * limitFactors.qps, burst: limit.burst * limitFactors.burst };
-    return throttle.limited(client, ownLimit, name);
+    return throttle.limited(client, ownLimit, name, limitWait);
   }
 
   /**
@@ -77,25 +74,8 @@ export class ControllerClients {
     }
   }
 
-  /**
-   * Creates the missing accounts of the clients made so far. A webhook or a full store may refuse that later, just when a
-   * controller is needed. Without a request limit, the controllers do not wait for this.
-   */
-  async createAccounts(caches: Caches, signal: AbortSignal): Promise<void> {
-    if (this.#tokens.size === 0) return;
-    const existing = caches.of(resources.serviceaccounts);
-    await existing.synced(signal);
-    for (const [account, token] of this.#tokens) {
-      if (existing.get(`${ACCOUNTS_NAMESPACE}/${account}`) !== undefined) continue;
-      await token.createAccount().catch((error: unknown) => {
-        signal.throwIfAborted();
-        this.#options.logger.warn({ account, err: error }, 'cannot create an account, leaving it to its first request');
-      });
-    }
-  }
-
   #tokenOf(account: string): AccountToken {
-    const options = { ...this.#options, client: this.manager, readsAccount: this.isLimited };
+    const options = { ...this.#options, client: this.manager };
     return getOrInsert(this.#tokens, account, () => new AccountToken(account, options));
   }
 

@@ -33,6 +33,7 @@ import { RequeueWaits } from './requeue-waits.ts';
 import { type Action, Sync } from './sync.ts';
 import type { SyncContext } from './sync-context.ts';
 import { logFailedSync, type Words } from './upstream-words.ts';
+import { FIRST_LISTS, SLOW_REQUESTS, START_INTERVAL } from './waits.ts';
 
 /**
  * Moves the cluster towards the desired state of one key, usually an object's `namespace/name`. It reads the caches,
@@ -63,18 +64,22 @@ export type Reconciler = (key: string, sync: Sync) => Promise<Outcome | undefine
 
 export interface RuntimeContext extends SyncContext {
   readonly parts?: ControllerParts | undefined;
-  /** For each work queue, unless its controller says otherwise. */
-  readonly retryRate: BackoffLimits['retryRate'];
-  /** Whether `retriesMax` holds. */
-  readonly limitsRetries?: boolean;
+  /** The retries of a work queue, from those that its controller asks for. */
+  retriesOf(own: Retries | undefined): Retries;
+}
+
+export interface Retries extends BackoffLimits {
+  /** After so many, upstream's controller drops a key, and its object stays as it is until it changes. */
+  readonly retriesMax?: number | undefined;
+  /** The declaration under which a back-off is logged, if it is not that of every work queue. */
+  readonly backOff?: WaitName;
 }
 
 export interface ControllerSettings {
   readonly name: string;
   /** @default 1 */
   readonly workers?: number | undefined;
-  /** After `retriesMax` upstream's controller drops a key, and its object stays as it is until it changes. */
-  readonly retries?: BackoffLimits & { readonly retriesMax?: number };
+  readonly retries?: Retries;
   readonly words?: Words;
   /** The controller's share of `--controller-start-interval`. */
   readonly startDelayMs?: number;
@@ -96,17 +101,6 @@ const LOGGED_INPUTS_MAX = 100;
 const LOGGED_CAUSES_MAX = 8;
 /** A reconcile that takes longer is logged as a wait. */
 const SLOW_MS = 500;
-const SLOW_REQUESTS = {
-  kind: 'timeout',
-  awaits: 'api',
-  reason: 'a controller waited for the answers to its requests',
-} as const;
-const FIRST_LISTS = { kind: 'timeout', awaits: 'api', reason: 'the controller waited for its first lists' } as const;
-const START_INTERVAL = {
-  kind: 'queue',
-  reason: 'the controller waited for its turn to start',
-  setting: '--controller-start-interval',
-} as const;
 /** A timer may fire this much before its tick. */
 const EARLY_MS = 5;
 
@@ -122,6 +116,7 @@ export class Controller {
   readonly #queuedCauses = new Map<string, string[]>();
   /** Those causes, moved here while the key is being reconciled, and when that began. */
   readonly #active = new Map<string, { readonly causes: readonly string[]; readonly startedMs: number }>();
+  readonly #retries: Retries;
   readonly #waits: RequeueWaits;
   readonly #mayStartMs: number;
   #startedMs: number | undefined;
@@ -133,7 +128,8 @@ export class Controller {
     this.logger = context.logger.child({ controller: settings.name });
     this.#waits = new RequeueWaits(context.clock);
     this.#mayStartMs = context.clock.monotonicMs() + (settings.startDelayMs ?? 0);
-    this.queue = new WorkQueue(context.clock, { retryRate: context.retryRate, ...settings.retries });
+    this.#retries = context.retriesOf(settings.retries);
+    this.queue = new WorkQueue(context.clock, this.#retries);
     this.ownWrites = new (context.parts?.OwnWrites ?? OwnWrites)(context.clock, this.logger, (key) =>
       this.queue.add(key),
     );
@@ -221,7 +217,7 @@ export class Controller {
   /** Starts the workers once `informers` have synced: a plan made from a partial cache would undo what it cannot see. */
   run(informers: readonly Informer<ApiObject>[], reconcile: Reconciler): void {
     const { scope, queues, clock, logger } = this.#context;
-    const { name, workers = 1, retries, words } = this.settings;
+    const { name, workers = 1, words } = this.settings;
     scope.run(`start ${name}`, async (signal) => {
       await this.started(informers, signal);
       if (informers.length > 0) this.logger.info({}, 'Caches are synced');
@@ -234,7 +230,8 @@ export class Controller {
         logger,
         metrics: { queues, clock, queueName: words?.queue ?? name },
         logFailure: (key, error) => this.logFailure(key, error),
-        retriesMax: this.#context.limitsRetries ? retries?.retriesMax : undefined,
+        retriesMax: this.#retries.retriesMax,
+        backOff: this.#retries.backOff,
         logDropped: (key, err) =>
           logger.warn({ controller: name, key, err }, words?.dropped ?? 'retried several times'),
         reconcile: async (key, workerSignal) => {

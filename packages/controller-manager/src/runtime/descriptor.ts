@@ -1,5 +1,6 @@
 // Upstream: ControllerDescriptor in cmd/kube-controller-manager/app/controller_descriptor.go.
 import type { RequestLimit } from '@wherry/client';
+import type { WaitName } from '@wherry/daemon';
 import { assert, type GateName } from '@wherry/formats';
 import type { StartController } from './context.ts';
 import type { ControllerSettings } from './controller.ts';
@@ -32,6 +33,8 @@ export interface ControllerDescriptor<Name extends string = string, Flag extends
   readonly needsTokenToStart?: boolean;
   /** These multiply `--kube-api-qps` and `--kube-api-burst` for the controller's client. */
   readonly limitFactors?: RequestLimit;
+  /** The declaration under which a wait for that limit is logged, if it is not that of every client. */
+  readonly limitWait?: WaitName;
   /** A fixed number of workers, one by default, or the flag that sets it. `subject` names the keys in its help. */
   readonly workers?: number | { readonly flag: Flag; readonly default: number; readonly subject: string };
 }

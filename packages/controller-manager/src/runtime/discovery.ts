@@ -33,11 +33,8 @@ interface AggregatedList {
 
 const ACCEPT = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
 
-/**
- * The resources that the API server serves now, including custom ones.
- * @param isStrict as upstream, every unavailable API is a failure
- */
-export async function discover(client: ApiClient, signal: AbortSignal, isStrict = false): Promise<Discovered> {
+/** The resources that the API server serves now, including custom ones. */
+export async function discover(client: ApiClient, signal: AbortSignal): Promise<Discovered> {
   const lists = await Promise.all(
     ['/api', '/apis'].map((path) => getJson<AggregatedList>(client, path, signal, ACCEPT)),
   );
@@ -48,11 +45,10 @@ export async function discover(client: ApiClient, signal: AbortSignal, isStrict 
     const seen = new Set<string>();
     // Versions are listed in order of preference; the first that serves a resource is used.
     for (const { version, freshness, resources: served } of versions ?? []) {
-      // An unavailable aggregated API is listed as Stale with its last known resources. That is harmless if none
-      // supports delete.
-      const isHarmless = served?.length !== 0 && served?.every(({ verbs = [] }) => !verbs.includes('delete')) === true;
-      if (freshness === 'Stale' && (isStrict || !isHarmless))
+      // An unavailable aggregated API is listed as Stale, with its last known resources.
+      if (freshness === 'Stale') {
         failed.push(group === '' ? version : `${group}/${version}`);
+      }
       for (const { resource, scope, verbs = [], responseKind, subresources } of served ?? []) {
         if (seen.has(resource)) continue;
         seen.add(resource);

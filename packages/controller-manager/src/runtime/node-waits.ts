@@ -1,7 +1,16 @@
 // The log's record of the timers of a node whose heartbeats have stopped.
+
 import type { Lease, Stored } from '@wherry/api';
 import { type Clock, Countdowns, type Logger, logWait, type Wait } from '@wherry/daemon';
 import type { ControllerContext } from './context.ts';
+import {
+  EVICTION_RATE,
+  LIMITER_SWAP,
+  NODE_GRACE_PERIOD,
+  NODE_MONITOR_PERIOD,
+  NODE_STARTUP_GRACE_PERIOD,
+  SECONDARY_EVICTION_RATE,
+} from './waits.ts';
 
 /** A kubelet renews its Lease after a quarter of its duration. */
 const OVERDUE_SHARE = 0.375;
@@ -46,8 +55,7 @@ export class NodeWaits {
     }
     const ms = this.#options.nodeStartupGracePeriodMs;
     const leftMs = probedMs + ms - this.#clock.monotonicMs();
-    const reason = 'the new node had not reported yet';
-    logWait(this.#logger, { ...grace, reason, setting: '--node-startup-grace-period', ms, leftMs });
+    logWait(this.#logger, { ...grace, ...NODE_STARTUP_GRACE_PERIOD, ms, leftMs });
   }
 
   /**
@@ -59,8 +67,15 @@ export class NodeWaits {
     logWait(this.#logger, { ...this.#period(name, monitoredMs), causes });
   }
 
-  /** @param isAllowed whether the zone's rate lets the node have its NoExecute taint now */
-  evicting(name: string, isAllowed: boolean, isZoneUnhealthy: boolean): void {
+  /**
+   * @param isAllowed whether the zone's rate lets the node have its NoExecute taint now
+   * @param zone `isSwapped` if its limiter has given no token since a change of the rate left it empty
+   */
+  evicting(
+    name: string,
+    isAllowed: boolean,
+    zone: { readonly isUnhealthy: boolean; readonly isSwapped: boolean },
+  ): void {
     const nowMs = this.#clock.monotonicMs();
     const sinceMs = this.#queuedMs.get(name) ?? nowMs;
     if (!isAllowed) {
@@ -68,10 +83,9 @@ export class NodeWaits {
       return;
     }
     this.#queuedMs.delete(name);
-    const reason = 'the node waited for its turn to be tainted';
-    const setting = isZoneUnhealthy ? '--secondary-node-eviction-rate' : '--node-eviction-rate';
-    const wait = { kind: 'delay', reason, setting, ms: nowMs - sinceMs } as const;
-    logWait(this.#logger, { ...wait, controller: this.#name, key: name });
+    const rate = zone.isUnhealthy ? SECONDARY_EVICTION_RATE : EVICTION_RATE;
+    const wait = zone.isSwapped ? { ...LIMITER_SWAP, setting: rate.setting } : rate;
+    logWait(this.#logger, { ...wait, ms: nowMs - sinceMs, controller: this.#name, key: name });
   }
 
   notEvicting(name: string): void {
@@ -85,9 +99,7 @@ export class NodeWaits {
 
   #period(name: string, monitoredMs: number): Wait {
     return {
-      kind: 'period',
-      reason: 'until the next check of the nodes',
-      setting: '--node-monitor-period',
+      ...NODE_MONITOR_PERIOD,
       ms: this.#options.nodeMonitorPeriodMs,
       leftMs: monitoredMs - this.#clock.monotonicMs(),
       controller: this.#name,
@@ -98,10 +110,7 @@ export class NodeWaits {
   #grace(name: string, probedMs: number): Wait & { readonly leftMs: number } {
     const ms = this.#options.nodeMonitorGracePeriodMs;
     return {
-      kind: 'silence',
-      awaits: 'node',
-      reason: "the node's Lease was not renewed",
-      setting: '--node-monitor-grace-period',
+      ...NODE_GRACE_PERIOD,
       ms,
       leftMs: probedMs + ms - this.#clock.monotonicMs(),
       controller: this.#name,

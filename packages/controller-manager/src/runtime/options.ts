@@ -29,8 +29,7 @@ export interface Options {
    */
   readonly namespaceDeletionDelayMs: number;
   readonly namespaceSyncPeriodMs: number;
-  /** Undefined unless the flag is given. */
-  readonly claimBinderSyncPeriodMs: number | undefined;
+  readonly claimBinderSyncPeriodMs: number;
   /** Whether a volume is detached from an unready node that has not unmounted it for six minutes. */
   readonly forcesDetachOnTimeout: boolean;
   readonly controllerStartIntervalMs: number;

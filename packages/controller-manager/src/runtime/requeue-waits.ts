@@ -32,7 +32,7 @@ export class RequeueWaits {
     const nowMs = this.#clock.monotonicMs();
     const dueMs = nowMs + requeueAfterMs;
     const known = this.#requeues.get(key);
-    const isSame = known?.name.reason === name.reason && Math.abs(known.dueMs - dueMs) < SAME_DEADLINE_MS;
+    const isSame = known !== undefined && known.name.id === name.id && Math.abs(known.dueMs - dueMs) < SAME_DEADLINE_MS;
     if (isSame && known.dueMs > nowMs - EARLY_MS && name.kind === 'delay') {
       this.#requeues.set(key, { ...known, dueMs: Math.min(known.dueMs, dueMs) });
       return;

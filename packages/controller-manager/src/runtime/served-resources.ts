@@ -1,21 +1,12 @@
-import { type Resource, resources, resourceTable, type Stored } from '@wherry/api';
+import { type Resource, resourceTable, type Stored } from '@wherry/api';
 import { type Change, type Informer, InformerCache, type InformerFactory } from '@wherry/client';
-import { isMitigated, logWait, routineClock } from '@wherry/daemon';
+import { logWait, routineClock } from '@wherry/daemon';
 import { incompleteDiscovery } from '../status/incomplete-discovery.ts';
 import { metadataOnly } from './caches.ts';
 import { Controller, type RuntimeContext } from './controller.ts';
 import { type DiscoveredResource, discover, isCollectable } from './discovery.ts';
+import { DISCOVERY_RETRIES, NEXT_DISCOVERY } from './waits.ts';
 
-/** The discovery period, as upstream. */
-const RESYNC_MS = 30_000;
-const NEXT_DISCOVERY = {
-  kind: 'period',
-  awaits: ['customresourcedefinitions', 'apiservices'],
-  reason: 'until the manager next looked for new kinds',
-  ms: RESYNC_MS,
-} as const;
-/** With `prompt-controllers`, the delay of a discovery after a CustomResourceDefinition or APIService changes. */
-const BATCH_MS = 1_000;
 const KEY = 'discovery';
 
 type Handler = (resource: DiscoveredResource, change: Change<Stored>) => void;
@@ -46,17 +37,15 @@ export class ServedResources {
   #resources: readonly DiscoveredResource[] = [];
   /** Upstream's REST mapper: it is emptied in each period, and filled again when it is next needed. */
   #mapped: readonly DiscoveredResource[] | undefined;
-  readonly #isPrompt: boolean;
 
   constructor(context: RuntimeContext, factory: InformerFactory) {
-    this.#isPrompt = isMitigated(context, 'prompt-controllers');
     this.#context = context;
     this.#factory = factory;
     this.#controller = new Controller(
       { ...context, clock: routineClock(context.clock) },
       {
         name: KEY,
-        retries: { baseMs: 250, maxMs: 5_000 },
+        retries: { baseMs: 250, maxMs: 5_000, backOff: DISCOVERY_RETRIES },
         words: { message: 'failed to discover preferred resources' },
       },
     );
@@ -64,7 +53,7 @@ export class ServedResources {
 
   /** The resources for resolving a kind. They may include some that are not watched yet. */
   async mapped(signal: AbortSignal): Promise<readonly DiscoveredResource[]> {
-    this.#mapped ??= (await discover(this.#context.client, signal, true)).resources;
+    this.#mapped ??= (await discover(this.#context.client, signal)).resources;
     return this.#mapped;
   }
 
@@ -78,21 +67,22 @@ export class ServedResources {
     this.#context.scope.signal.addEventListener('abort', () => this.#discovered.resolve(), { once: true });
     this.#controller.queue.add(KEY);
     this.#controller.run([], async (_, { signal }) => {
-      const { resources: found, failed } = await discover(this.#context.client, signal, true);
+      const { resources: found, failed } = await discover(this.#context.client, signal);
       if (failed.length > 0) {
         // The first line is from upstream's garbage collector, and the second from its quota controller.
         this.#controller.logger.warn({ groups: failed }, 'failed to discover some groups');
         this.#controller.logger.warn({ err: incompleteDiscovery(failed) }, 'Unhandled Error');
       }
       const isChanged = found.map(keyOf).join() !== this.#resources.map(keyOf).join();
-      if (isChanged && !this.#isPrompt && this.#resources.length > 0) {
-        logWait(this.#context.logger, NEXT_DISCOVERY);
+      const periodMs = this.#context.lengthOf(NEXT_DISCOVERY);
+      if (isChanged && this.#resources.length > 0) {
+        logWait(this.#context.logger, { ...NEXT_DISCOVERY, ms: periodMs });
       }
       // Upstream fills the mapper at once if it has watches to change.
-      this.#mapped = isChanged || this.#isPrompt ? found : undefined;
+      this.#mapped = isChanged ? found : undefined;
       this.#syncWatches(found);
       this.#discovered.resolve();
-      return { requeueAfterMs: RESYNC_MS };
+      return { requeueAfterMs: periodMs };
     });
   }
 
@@ -143,7 +133,6 @@ export class ServedResources {
     };
     this.#watched.set(key, watched);
     watched.cache.onChange((change) => {
-      if (this.#isPrompt && API_DEFINITIONS.has(key)) this.#controller.queue.addAfter(KEY, BATCH_MS);
       for (const handler of this.#handlers) handler(watched.resource, change);
     });
     return watched;
@@ -152,9 +141,6 @@ export class ServedResources {
 
 const keyOf = ({ group, resource }: Pick<Resource, 'group' | 'resource'>): string => `${group}/${resource}`;
 const BUILT_IN: ReadonlySet<string> = new Set(resourceTable.map(keyOf));
-const API_DEFINITIONS: ReadonlySet<string> = new Set(
-  [resources.customresourcedefinitions, resources.apiservices].map(keyOf),
-);
 
 function isSame(left: Resource | undefined, right: Resource): boolean {
   return left?.version === right.version && left.kind === right.kind && left.namespaced === right.namespaced;

@@ -1,5 +1,5 @@
 import type { ApiClient, QueueMetrics } from '@wherry/client';
-import type { Clock, Logger, Metrics, Mitigated, Random, Scope } from '@wherry/daemon';
+import type { Clock, Logger, Metrics, Random, Scope, WaitLengths } from '@wherry/daemon';
 import type { Caches } from './caches.ts';
 import type { Cryptography } from './cryptography.ts';
 import type { RunHostCommand } from './host-commands.ts';
@@ -7,7 +7,7 @@ import type { ListMachines } from './machines.ts';
 import type { Options } from './options.ts';
 
 /** What a reconcile can use. */
-export interface SyncContext extends Mitigated {
+export interface SyncContext {
   /** The controller's own, which may have no more rights than upstream's role for that controller. */
   readonly client: ApiClient;
   /** Acts as the manager, for what upstream's controllers do not do. */
@@ -21,6 +21,11 @@ export interface SyncContext extends Mitigated {
   /** Closes when this process stops leading. */
   readonly scope: Scope;
   readonly options: Options;
+  readonly lengthOf: WaitLengths;
+  /** The most requests for pods that one reconcile has under way. */
+  readonly podRequestsMax: number;
+  /** How long a workload collects updates if its reconcile reads this many objects. */
+  workloadBatchMs(objects: number): number;
   readonly cryptography: Cryptography;
   readonly runHostCommand: RunHostCommand;
   readonly listMachines: ListMachines;

@@ -17,6 +17,7 @@ import { rfc3339 } from '@wherry/formats';
 import { chosenControllers } from '../controllers.ts';
 import { flags, parseOptions } from '../flags.ts';
 import { startControllers } from '../manager.ts';
+import { controllerRules } from '../mitigations.ts';
 import { ControllerClients } from '../runtime/controller-clients.ts';
 import type { Machine } from '../runtime/machines.ts';
 import { nodeCryptography } from '../runtime/node-cryptography.ts';
@@ -45,9 +46,10 @@ export const testOptions: Options = parseOptions(testFlags, {
 /** How a world differs from a default cluster. */
 export interface WorldSettings {
   readonly controllers: readonly string[];
-  /** The mitigations that are on; all by default. */
+  /** The mitigations that are on; none by default. */
   readonly mitigations?: readonly Mitigation[];
   readonly options?: Partial<Options>;
+  /** As `--kube-api-qps` and `--kube-api-burst` set it; no limit by default. */
   readonly limit?: RequestLimit;
 }
 
@@ -127,10 +129,8 @@ export class World {
     const throttle = new ClientThrottle({ clock: this.clock, logger });
     const { controllers, mitigations, options, limit } = this.#settings;
     startControllers({
-      mitigations: mitigations && new Set(mitigations),
+      ...controllerRules({ mitigations: new Set(mitigations) }),
       clients: new ControllerClients({ client, clock: this.clock, logger, scope, throttle, limit }),
-      retryRate: undefined,
-      discountsOutages: true,
       clock: this.clock,
       random: this.#random,
       logger,

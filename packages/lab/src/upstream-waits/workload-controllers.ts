@@ -1,129 +1,21 @@
-// The waits of the controllers of workloads and endpoints, and of kubectl. Paths are below pkg/controller, or name a module.
+// The waits of upstream's controllers of workloads and endpoints, and of kubectl, that Wherry does not have.
 import type { UpstreamWait } from './upstream-wait.ts';
 
 export const workloadControllerWaits: readonly UpstreamWait[] = [
   {
-    name: 'job-batch-period',
-    source: 'job/job_controller.go, SyncJobBatchPeriod',
-    length: '1 s',
-    reasons: ['the Job collected the changes of its pods'],
-    check: { kind: 'checked', experiment: 'job-waits' },
-  },
-  {
-    name: 'job-pod-back-off',
-    source: 'job/backoff_utils.go, getRemainingTime',
-    length: '10 s, doubling to 10 min, from the whole second in which the pod ended',
-    reasons: ['the Job backed off after a failed pod'],
-    check: { kind: 'checked', experiment: 'job-waits' },
-  },
-  {
-    name: 'job-index-back-off',
-    source: 'job/backoff_utils.go, getRemainingTimePerIndex',
-    length: '10 s, doubling to 10 min, for each index',
-    reasons: ['the Job backed off after a failed pod'],
-    check: { kind: 'checked', experiment: 'job-waits' },
-  },
-  {
-    name: 'job-retries',
-    source: 'job/job_controller.go, DefaultJobApiBackOff',
-    length: '1 s, doubling to 1 min',
-    reasons: ['a controller backed off after a failure'],
-    check: { kind: 'checked', experiment: 'workload-retries' },
-  },
-  {
-    name: 'job-orphan-retries',
-    source: 'job/job_controller.go, orphanQueue',
-    length: '1 s, doubling to 1 min',
-    reasons: ['a controller backed off after a failure'],
-    check: { kind: 'unchecked', why: 'The API server would have to refuse the removal of a finalizer.' },
-  },
-  {
-    name: 'job-deadline',
-    source: 'job/job_controller.go, pastActiveDeadline',
-    length: 'activeDeadlineSeconds, from the whole second of the start',
-    reasons: ['the Job was active until its deadline'],
-    check: { kind: 'checked', experiment: 'workload-deadlines' },
-  },
-  {
-    name: 'job-requests',
-    source: 'job/job_controller.go, manageJob and flushUncountedAndRemoveFinalizers',
-    length: 'two requests for each pod (--kube-api-qps)',
-    reasons: ["requests waited for the client's rate limit"],
-    check: { kind: 'checked', experiment: 'workload-requests' },
-  },
-  {
-    name: 'job-time-to-live',
-    source: 'ttlafterfinished/ttlafterfinished_controller.go, processTTL',
-    length: 'ttlSecondsAfterFinished, from the whole second of the end',
-    reasons: ['the finished Job was kept'],
-    check: { kind: 'checked', experiment: 'workload-deadlines' },
-  },
-  {
-    name: 'job-removal-requests',
-    source: 'ttlafterfinished/ttlafterfinished_controller.go, processJob',
-    length: 'two requests for each Job (--kube-api-qps)',
-    reasons: ["requests waited for the client's rate limit"],
-    check: { kind: 'unchecked', why: 'No experiment lets so many Jobs expire at once.' },
-  },
-  {
-    name: 'cron-job-schedule',
-    source: 'cronjob/utils.go, nextScheduleTimeDuration',
-    length: 'until the next time of the schedule, and 100 ms',
-    reasons: ["until the CronJob's next time"],
-    check: { kind: 'checked', experiment: 'workload-deadlines' },
-  },
-  {
     name: 'cron-job-starting-deadline',
-    source: 'cronjob/utils.go, mostRecentScheduleTime',
+    source: 'pkg/controller/cronjob/utils.go, mostRecentScheduleTime',
     length: 'a run that is later than startingDeadlineSeconds waits for the next time',
-    reasons: ["until the CronJob's next time"],
+    reasons: [],
     check: {
       kind: 'differs',
       why: "With a schedule of @every and a deadline that is shorter than its period, Wherry runs the Job, and upstream never does. Other schedules follow upstream's source.",
     },
   },
   {
-    name: 'progress-deadline',
-    source: 'deployment/progress.go, requeueStuckDeployment',
-    length: 'progressDeadlineSeconds, 10 min, and a second',
-    reasons: ['the rollout made no progress'],
-    check: { kind: 'checked', experiment: 'workload-deadlines' },
-  },
-  {
-    name: 'workload-retries',
-    source:
-      'deployment, replicaset, replication, statefulset, daemon, cronjob and disruption, DefaultTypedControllerRateLimiter',
-    length: '5 ms, doubling to 1,000 s; a Deployment is given up after 15 retries',
-    reasons: ['a controller backed off after a failure'],
-    check: { kind: 'checked', experiment: 'workload-retries' },
-  },
-  {
-    name: 'replica-availability',
-    source: 'replicaset/replica_set.go, syncReplicaSet',
-    length: 'minReadySeconds, from the whole second in which the pod became ready',
-    reasons: ['a ready pod did not count as available yet'],
-    check: { kind: 'checked', experiment: 'workload-deadlines' },
-  },
-  {
-    name: 'replica-requests',
-    source: 'replicaset/replica_set.go, manageReplicas',
-    length: 'one request for each pod, in batches of 1, 2, 4 and so on, and 500 in a sync (--kube-api-qps)',
-    reasons: ["requests waited for the client's rate limit"],
-    check: { kind: 'checked', experiment: 'workload-requests' },
-  },
-  {
-    name: 'rollout-requests',
-    source: 'deployment/rolling.go, statefulset/stateful_set_control.go and daemon/update.go',
-    length: 'four to six requests for each pod of a rollout that replaces one at a time (--kube-api-qps)',
-    reasons: ["requests waited for the client's rate limit"],
-    check: {
-      kind: 'differs',
-      why: "Upstream's controllers write more statuses, and repeat those that conflict. So where pods are ready at once and the request limit sets the pace, a rollout takes up to 60 % longer on the official programs. Rollouts of many pods at a time agree.",
-    },
-  },
-  {
     name: 'stale-status-writes',
-    source: 'replicaset/replica_set_utils.go, updateReplicaSetStatus, and its like in the other controllers',
+    source:
+      'pkg/controller/replicaset/replica_set_utils.go, updateReplicaSetStatus, and its like in the other controllers',
     length: 'one or two more requests for each status that is written from a stale cache',
     reasons: [],
     check: {
@@ -132,28 +24,8 @@ export const workloadControllerWaits: readonly UpstreamWait[] = [
     },
   },
   {
-    name: 'expectations-timeout',
-    source: 'controller_utils.go, ExpectationsTimeout',
-    length: '5 min',
-    reasons: ['a controller waited to see its own writes'],
-    check: {
-      kind: 'differs',
-      why: 'Wherry plans again after five minutes by itself, and writes no status meanwhile. Upstream goes on writing the status, and plans again at the first event after five minutes.',
-    },
-  },
-  {
-    name: 'stateful-set-availability',
-    source: 'statefulset/stateful_set.go, syncStatefulSet',
-    length: 'minReadySeconds, from the whole second in which the pod became ready',
-    reasons: ['a ready pod did not count as available yet'],
-    check: {
-      kind: 'differs',
-      why: 'Wherry follows Kubernetes 1.35, which checks when a pod becomes available. Kubernetes 1.34 checks only once in each minReadySeconds, so a step of its rollout can take up to twice as long.',
-    },
-  },
-  {
     name: 'stateful-set-conflicts',
-    source: 'statefulset/stateful_set_status_updater.go and stateful_pod_control.go, RetryOnConflict',
+    source: 'pkg/controller/statefulset/stateful_set_status_updater.go and stateful_pod_control.go, RetryOnConflict',
     length: '10 ms to 250 ms',
     reasons: [],
     check: {
@@ -162,129 +34,15 @@ export const workloadControllerWaits: readonly UpstreamWait[] = [
     },
   },
   {
-    name: 'daemon-set-availability',
-    source: 'daemon/daemon_controller.go, updateDaemonSetStatus and updatePod',
-    length: 'the whole of minReadySeconds from a sync; a second more for the new pod of a surge',
-    reasons: ['a ready pod did not count as available yet'],
-    check: { kind: 'checked', experiment: 'workload-deadlines' },
-  },
-  {
-    name: 'daemon-set-back-off',
-    source: 'daemon/daemon_controller.go, failedPodsBackoff',
-    length: '1 s, doubling to 15 min, for each node',
-    reasons: ['the DaemonSet backed off after a failed pod'],
-    check: { kind: 'checked', experiment: 'workload-retries' },
-  },
-  {
-    name: 'budget-deletion-timeout',
-    source: 'disruption/disruption.go, DeletionTimeout',
-    length: '2 min',
-    reasons: ['the budget waited for the deletion of an evicted pod'],
-    check: { kind: 'checked', experiment: 'disruption-waits' },
-  },
-  {
-    name: 'stale-disruption-target',
-    source: 'disruption/disruption.go, stalePodDisruptionTimeout',
-    length: '2 min',
-    reasons: ['the pod stayed the target of a disruption that did not happen'],
-    check: { kind: 'checked', experiment: 'disruption-waits' },
-  },
-  {
-    name: 'budget-after-scaling',
-    source: 'disruption/disruption.go, updatePod',
-    length: "until one of the budget's pods changes",
-    reasons: [],
-    check: {
-      kind: 'differs',
-      why: 'Wherry also counts a budget again when a workload is scaled, and every 30 s while the scale of an owner is unknown. That matters only if no pod changes.',
-    },
-  },
-  {
-    name: 'autoscaler-sync-period',
-    source: 'podautoscaler/horizontal.go, enqueueHPA',
-    length: '15 s, also before the first sync (--horizontal-pod-autoscaler-sync-period)',
-    reasons: ["until the autoscaler's next check"],
-    check: { kind: 'checked', experiment: 'workload-periods' },
-  },
-  {
-    name: 'autoscaler-stabilization',
-    source: 'podautoscaler/horizontal.go, stabilizeRecommendation',
-    length:
-      '5 min before a scale-down (--horizontal-pod-autoscaler-downscale-stabilization, stabilizationWindowSeconds)',
-    reasons: ['an earlier recommendation of the autoscaler was within its stabilization window'],
-    check: { kind: 'checked', experiment: 'workload-periods' },
-  },
-  {
-    name: 'autoscaler-policies',
-    source: 'podautoscaler/horizontal.go, getReplicasChangePerPeriod',
-    length: '15 s (periodSeconds)',
-    reasons: ["the autoscaler's policy allowed no further change in its period"],
-    check: { kind: 'checked', experiment: 'workload-periods' },
-  },
-  {
-    name: 'autoscaler-cpu-initialization',
-    source: 'podautoscaler/replica_calculator.go, groupPods',
-    length:
-      'until a pod has been ready for a whole sample, within its first 5 min (--horizontal-pod-autoscaler-cpu-initialization-period)',
-    reasons: ['the autoscaler did not count the CPU of a pod that was starting'],
-    check: {
-      kind: 'unchecked',
-      why: "Its length depends on the phases of the metrics-server's scrapes and of the autoscaler's syncs.",
-    },
-  },
-  {
-    name: 'autoscaler-readiness-delay',
-    source: 'podautoscaler/replica_calculator.go, groupPods',
-    length:
-      'a pod that became unready within 30 s of its start counts only when it is ready (--horizontal-pod-autoscaler-initial-readiness-delay)',
-    reasons: ['the autoscaler did not count the CPU of a pod that was starting'],
-    check: { kind: 'unchecked', why: 'It applies only after the five minutes of the CPU initialization period.' },
-  },
-  {
-    name: 'autoscaler-scale-conflict',
-    source: 'podautoscaler/horizontal.go, reconcileAutoscaler',
-    length: 'five tries, 10 ms apart',
-    reasons: [],
-    check: { kind: 'short' },
-  },
-  {
-    name: 'endpoints-batch-period',
-    source: 'endpoint/endpoints_controller.go, syncPod',
-    length: '0 s (--endpoint-updates-batch-period)',
-    reasons: ["the changes of the Service's pods were collected"],
-    check: { kind: 'checked', experiment: 'workload-periods' },
-  },
-  {
     name: 'edited-endpoints',
-    source: 'endpoint/endpoints_controller.go, NewEndpointController',
+    source: 'pkg/controller/endpoint/endpoints_controller.go, NewEndpointController',
     length: 'until the Service or one of its pods changes',
     reasons: [],
     check: { kind: 'unchecked', why: 'Nothing ends this wait within an experiment but another change.' },
   },
   {
-    name: 'endpoint-slice-batch-period',
-    source: 'endpointslice/endpointslice_controller.go, syncPod',
-    length: '0 s (--endpointslice-updates-batch-period)',
-    reasons: ["the changes of the Service's pods were collected"],
-    check: { kind: 'checked', experiment: 'workload-periods' },
-  },
-  {
-    name: 'endpoint-slice-restore',
-    source: 'endpointslice/endpointslice_controller.go, endpointSliceChangeMinSyncDelay',
-    length: '1 s, or the batch period if that is longer',
-    reasons: ['the controller waited before it restored an EndpointSlice'],
-    check: { kind: 'checked', experiment: 'workload-retries' },
-  },
-  {
-    name: 'endpoint-slice-retries',
-    source: 'endpointslice and endpointslicemirroring, defaultSyncBackOff',
-    length: '1 s, doubling to 1,000 s, and to 100 s for mirrored slices; 15 retries',
-    reasons: ['a controller backed off after a failure'],
-    check: { kind: 'unchecked', why: 'The API server would have to refuse the writes of slices for a while.' },
-  },
-  {
     name: 'endpoint-slice-stale-cache',
-    source: 'endpointslice/endpointslice_controller.go, StaleSlices',
+    source: 'pkg/controller/endpointslice/endpointslice_controller.go, StaleSlices',
     length: '1 s, doubling, if a sync begins before the cache shows the previous one',
     reasons: [],
     check: {
@@ -293,67 +51,13 @@ export const workloadControllerWaits: readonly UpstreamWait[] = [
     },
   },
   {
-    name: 'mirrored-slice-restore',
-    source: 'endpointslicemirroring/endpointslicemirroring_controller.go, queueEndpointsForEndpointSlice',
-    length: '0 s (--mirroring-endpointslice-updates-batch-period)',
-    reasons: ['the controller waited before it restored a mirrored EndpointSlice'],
-    check: { kind: 'checked', experiment: 'workload-periods' },
-  },
-  {
-    name: 'drain-retry',
-    source: 'kubectl/pkg/cmd/drain/drain.go, EvictErrorRetryDelay',
-    length: '5 s',
-    reasons: ['the drain waited to repeat an eviction that a budget had refused'],
-    check: {
-      kind: 'unchecked',
-      why: "Experiments run Wherry's commands, also on the official programs, so none of them measures kubectl.",
-    },
-  },
-  {
-    name: 'drain-poll',
-    source: 'kubectl/pkg/drain/drain.go, waitForDelete',
-    length: 'every second',
-    reasons: [],
-    check: {
-      kind: 'differs',
-      why: "Wherry's drain looks for its pods every half second, so it can end half a second before kubectl's.",
-    },
-  },
-  {
     name: 'kubectl-request-limit',
-    source: 'client-go/rest/config.go, DefaultQPS',
+    source: 'staging/src/k8s.io/client-go/rest/config.go, DefaultQPS',
     length: '5 requests a second, after a burst of 10',
     reasons: [],
     check: {
       kind: 'differs',
       why: "Wherry's commands do not limit their requests. kubectl sends five a second, so it takes longer to drain a node that has more than a few pods.",
-    },
-  },
-  {
-    name: 'kubectl-scale-poll',
-    source: 'kubectl/pkg/cmd/scale/scale.go, RunScale',
-    length: 'every second, with --timeout',
-    reasons: [],
-    check: {
-      kind: 'differs',
-      why: "Wherry's scale looks for the replicas four times a second, so it can end up to a second before kubectl's.",
-    },
-  },
-  {
-    name: 'kubectl-creation-poll',
-    source: 'kubectl/pkg/cmd/wait/wait.go, RunWait',
-    length: 'every 500 ms, for --for=create',
-    reasons: [],
-    check: { kind: 'short' },
-  },
-  {
-    name: 'kubectl-watches',
-    source: 'kubectl/pkg/cmd/wait and rollout/rollout_status.go, UntilWithSync',
-    length: "none while the watch works; after a failure, an informer's back-off",
-    reasons: [],
-    check: {
-      kind: 'differs',
-      why: "Wherry's wait, delete and rollout status watch again half a second after a failure. kubectl backs off from 0.8 s to 30 s, so it can end later after an outage.",
     },
   },
 ];

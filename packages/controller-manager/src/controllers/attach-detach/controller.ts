@@ -21,11 +21,11 @@ import { claimsOf } from '../../pods/claims.ts';
 import { BY_CLAIM, BY_NODE, type Caches, claimRefKeys } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import type { Sync } from '../../runtime/sync.ts';
-import { type AttachPlan, isInUse, isOutOfService, planAttachments, UNMOUNT_MS_MAX } from './plan.ts';
+import { type AttachPlan, isInUse, isOutOfService, planAttachments } from './plan.ts';
 import { type ActualInput, type NodeVolumes, recordedVolumes } from './volumes.ts';
+import { UNMOUNT_WAIT } from './waits.ts';
 
 const MANAGED_ANNOTATION = 'volumes.kubernetes.io/controller-managed-attach-detach';
-const UNMOUNT_WAIT = { kind: 'delay', reason: 'the node might have unmounted the volume', ms: UNMOUNT_MS_MAX } as const;
 const forcedDetachMessages = {
   'out-of-service': 'attacherDetacher.DetachVolume started: node has out-of-service taint, force detaching',
   timeout:

@@ -21,6 +21,7 @@ import {
   neededVolumes,
   recordedVolumes,
 } from './volumes.ts';
+import { ATTACHER_TIMEOUT, UNMOUNT_WAIT } from './waits.ts';
 
 export interface AttachInput extends ActualInput, DesiredInput {
   /** Nothing is attached to a deleted node. */
@@ -62,10 +63,6 @@ interface VolumePlan extends NodeVolume {
   readonly events?: readonly AttachEvent[];
 }
 
-/** Upstream's ReconcilerMaxWaitForUnmountDuration: a volume that is unneeded this long is force-detached from an unready node. */
-export const UNMOUNT_MS_MAX = 360_000;
-/** Upstream's csiTimeout. */
-const ATTACHER_MS_MAX = 120_000;
 const RECHECK_MS = 5_000;
 /** Set by an administrator to confirm that the node is shut down. */
 const OUT_OF_SERVICE_TAINT = 'node.kubernetes.io/out-of-service';
@@ -99,7 +96,7 @@ export function planAttachments(input: AttachInput): AttachPlan {
 }
 
 function recheckMs(plans: readonly VolumePlan[], nowMs: number): number {
-  const untilForcedMs = plans.map(({ unneededSinceMs = nowMs }) => unneededSinceMs + UNMOUNT_MS_MAX + 1 - nowMs);
+  const untilForcedMs = plans.map(({ unneededSinceMs = nowMs }) => unneededSinceMs + UNMOUNT_WAIT.ms + 1 - nowMs);
   return Math.min(RECHECK_MS, ...untilForcedMs.filter((ms) => ms > 0));
 }
 
@@ -175,7 +172,7 @@ export function isOutOfService(node: Node): boolean {
 
 function mayForceDetach(node: Node, waitedMs: number): boolean {
   if (isOutOfService(node)) return true;
-  return !isConditionTrue(node.status?.conditions, 'Ready') && waitedMs > UNMOUNT_MS_MAX;
+  return !isConditionTrue(node.status?.conditions, 'Ready') && waitedMs > UNMOUNT_WAIT.ms;
 }
 
 function hasDetachFailed({ metadata, status }: Stored<VolumeAttachment>, nowMs: number): boolean {
@@ -183,7 +180,7 @@ function hasDetachFailed({ metadata, status }: Stored<VolumeAttachment>, nowMs: 
 }
 
 function hasTimedOut(since: string | undefined, nowMs: number): boolean {
-  return nowMs - (parseApiTime(since ?? '') ?? nowMs) > ATTACHER_MS_MAX;
+  return nowMs - (parseApiTime(since ?? '') ?? nowMs) > ATTACHER_TIMEOUT.ms;
 }
 
 function failure(pod: Pod, message: string): AttachEvent {

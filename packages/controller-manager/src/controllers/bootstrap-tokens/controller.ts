@@ -1,9 +1,11 @@
 // Upstream: pkg/controller/bootstrap/tokencleaner.go and bootstrapsigner.go.
+
 import { ignoreErrors, isConflict, isNotFound, resources } from '@wherry/api';
 import { pick } from '@wherry/formats';
 import { detachedSignature } from '@wherry/pki';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { expiresInMs, planSignatures, TOKEN_TYPE } from './plan.ts';
+import { TOKEN_EXPIRY } from './waits.ts';
 
 const NAMESPACE = 'kube-system';
 const CLUSTER_INFO = 'kube-public/cluster-info';
@@ -19,7 +21,7 @@ export function startTokenCleaner(context: ControllerContext): void {
     const secret = secrets.get(key);
     const leftMs = secret === undefined ? undefined : expiresInMs(secret, decode, clock.now());
     if (secret === undefined || leftMs === undefined) return undefined;
-    if (leftMs > 0) return { requeueAfterMs: leftMs };
+    if (leftMs > 0) return { requeueAfterMs: leftMs, waitsFor: TOKEN_EXPIRY };
     const preconditions = pick(secret.metadata, 'uid', 'resourceVersion');
     await sync.delete(resources.secrets, secret, { preconditions }).catch(ignoreErrors(isNotFound, isConflict));
     sync.logPlan([secret], 'the token has expired');

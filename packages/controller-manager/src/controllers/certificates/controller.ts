@@ -12,7 +12,6 @@ import {
   type SubjectAccessReview,
 } from '@wherry/api';
 import type { Informer, Outcome } from '@wherry/client';
-import { isMitigated } from '@wherry/daemon';
 import { type CertificateRequest, messageOf, parseRequest, pick, rfc3339 } from '@wherry/formats';
 import { CertificateAuthority } from '../../clients/certificate-authority.ts';
 import { BY_SERVICE } from '../../runtime/caches.ts';
@@ -35,9 +34,7 @@ import {
   validationError,
 } from './plan.ts';
 import { knownAddresses } from './serving-addresses.ts';
-
-const CLEANING_PERIOD_MS = 3_600_000;
-const NEXT_CLEANING = { kind: 'period', reason: 'until the next check of old certificate requests' } as const;
+import { NEXT_CLEANING } from './waits.ts';
 
 export function startCertificateApproving(context: ControllerContext): void {
   const { caches, options, controller } = context;
@@ -157,8 +154,8 @@ export function startCertificateSigning(context: ControllerContext): void {
 export function startCertificateCleaning(context: ControllerContext): void {
   const { caches, clock, controller } = context;
   const requests = caches.of(resources.certificatesigningrequests);
-  const isPrompt = isMitigated(context, 'prompt-controllers');
-  const untilCheckMs = () => (isPrompt ? undefined : controller.untilTickMs(CLEANING_PERIOD_MS));
+  const cleaning = { ...NEXT_CLEANING, ms: context.lengthOf(NEXT_CLEANING) };
+  const untilCheckMs = () => controller.untilTickMs(cleaning.ms);
   controller.watch(
     requests,
     ({ key }) => [key],
@@ -168,7 +165,7 @@ export function startCertificateCleaning(context: ControllerContext): void {
     const request = requests.get(name);
     if (request === undefined) return undefined;
     const { leftMs, why } = retentionOf(request, clock.now());
-    if (leftMs > 0) return { requeueAfterMs: untilCheckMs() ?? leftMs, waitsFor: isPrompt ? undefined : NEXT_CLEANING };
+    if (leftMs > 0) return { requeueAfterMs: untilCheckMs(), waitsFor: cleaning };
     controller.logger.info({ csr: name }, `Cleaning CSR as ${why}.`);
     await sync.delete(resources.certificatesigningrequests, request).catch(ignoreErrors(isNotFound));
     sync.logPlan([request], `the request is ${stateOf(request)} and past its retention time`);

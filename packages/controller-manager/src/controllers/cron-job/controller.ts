@@ -21,6 +21,7 @@ import { BY_ACTIVE_JOB, BY_CONTROLLER } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { controllerKey } from '../../runtime/owner-keys.ts';
 import { type CronJobPlan, delayAfterChangeMs, planCronJob, TOO_MANY_MISSED, withActive } from './plan.ts';
+import { NEXT_TIME } from './waits.ts';
 
 /** @param skewMs from when the run was due to its Job's creationTimestamp */
 type OnCreated = (skewMs: number) => void;
@@ -63,8 +64,7 @@ async function reconcile(workload: Workload<CronJob>, onCreated: OnCreated): Pro
     sync.controller.logger.info({ cronjob: sync.key }, 'too many missed times');
   }
   await act(workload, plan, onCreated).finally(() => sync.logPlan([cronJob, ...jobs], plan.why));
-  const waitsFor = { kind: 'delay', reason: "until the CronJob's next time", setting: 'schedule' } as const;
-  return { requeueAfterMs: plan.requeueAfterMs, waitsFor };
+  return { requeueAfterMs: plan.requeueAfterMs, waitsFor: NEXT_TIME };
 }
 
 const isRefusal = (error: unknown): boolean => statusErrorOf(error) !== undefined;

@@ -9,18 +9,12 @@ const WAIT_MS_MAX = 15 * 60_000;
  */
 export class Backoffs {
   readonly #byKey = new Map<string, { readonly untilMs: number; readonly waitMs: number }>();
-  readonly #isPrompt: boolean;
-
-  /** @param isPrompt whether the mitigation `prompt-controllers` is on */
-  constructor(isPrompt: boolean) {
-    this.#isPrompt = isPrompt;
-  }
 
   /** How long a failed pod is kept. Upstream keeps one that it finds within the back-off for the whole of its length. */
   leftMs(set: DaemonSet, node: string, nowMs: number): number {
     const backoff = this.#byKey.get(keyOf(set, node));
     if (backoff === undefined || nowMs >= backoff.untilMs) return 0;
-    return this.#isPrompt ? backoff.untilMs - nowMs : backoff.waitMs;
+    return backoff.waitMs;
   }
 
   /** Starts or doubles the back-off. It resets after twice its maximum without a failure. */

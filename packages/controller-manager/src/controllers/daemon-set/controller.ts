@@ -9,12 +9,11 @@ import {
   resources,
   type Stored,
 } from '@wherry/api';
-import { isMitigated } from '@wherry/daemon';
 import { PodControl } from '../../clients/pod-control.ts';
 import { claimPodsAndRevisions, ensureRevision, pruneRevisions } from '../../clients/revision-control.ts';
 import { type Workload, workloadReconciler } from '../../clients/workload.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
-import { throwIfFailed, workloadBatchMs } from '../../runtime/batches.ts';
+import { throwIfFailed } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import type { Controller } from '../../runtime/controller.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
@@ -29,8 +28,8 @@ export function startDaemonSets(context: ControllerContext): void {
   const nodes = caches.of(resources.nodes);
   const revisions = caches.of(resources.controllerrevisions);
   const recorder = context.recorder('daemonset-controller');
-  const backoffs = new Backoffs(isMitigated(context, 'prompt-controllers'));
-  const batchMs = () => workloadBatchMs(context, nodes.size);
+  const backoffs = new Backoffs();
+  const batchMs = () => context.workloadBatchMs(nodes.size);
   // Each reconcile reads all nodes. Pods that must be replaced, and changes of the spec, do not wait.
   controller.watch(
     sets,
@@ -72,7 +71,6 @@ async function reconcile(
     ...owned,
     nodes: caches.of(resources.nodes).list(),
     backoffLeftMs: (node) => backoffs.leftMs(set, node, clock.monotonicMs()),
-    isPrompt: isMitigated(sync.context, 'prompt-controllers'),
     nowMs: clock.now(),
   });
   await act(workload, plan, backoffs).finally(() => sync.logPlan([set, ...owned.pods], plan.why));

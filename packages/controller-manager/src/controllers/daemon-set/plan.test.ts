@@ -34,7 +34,7 @@ const plan = (
   pods: readonly Stored<Pod>[] = [],
   revisions: readonly Stored<ControllerRevision>[] = [],
   backoffLeftMs = (_node: string) => 0,
-): DaemonSetPlan => planDaemonSet({ set, owner, nodes, pods, revisions, backoffLeftMs, isPrompt: true, nowMs: 0 });
+): DaemonSetPlan => planDaemonSet({ set, owner, nodes, pods, revisions, backoffLeftMs, nowMs: 0 });
 const v1 = asStored(plan(setOf(), []).revision.of);
 const v2 = asStored({ ...plan(setOf('v2'), []).revision.of, revision: 2 });
 
@@ -213,7 +213,6 @@ it('cuts a long name to fit the hash of a revision', () => {
     pods: [],
     revisions: [],
     backoffLeftMs: () => 0,
-    isPrompt: true,
     nowMs: 0,
   };
   const { revision, create } = planDaemonSet({ ...input, owner: { ...owner, name: 'a'.repeat(253) } });

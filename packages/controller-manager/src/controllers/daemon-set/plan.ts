@@ -15,7 +15,7 @@ import {
 import type { WaitName } from '@wherry/daemon';
 import { byBytes, counted, parseApiTime } from '@wherry/formats';
 import type { Owner } from '../../pods/ownership.ts';
-import { availabilityWait, nextAvailabilityMs } from '../../pods/readiness.ts';
+import { nextAvailabilityMs } from '../../pods/readiness.ts';
 import {
   type CurrentRevision,
   findCurrentRevision,
@@ -26,6 +26,7 @@ import type { PlannedEvent } from '../../status/events.ts';
 import { omitZeros, sameStatus } from '../../status/zeros.ts';
 import { daemonPod, isPodUpdated, REVISION_LABEL } from './new-pods.ts';
 import { type Placement, placementOn, targetNode } from './placement.ts';
+import { AVAILABILITY, FAILED_POD_BACK_OFF } from './waits.ts';
 
 const OPTIONAL_COUNTS = ['updatedNumberScheduled', 'numberAvailable', 'numberUnavailable'] as const;
 
@@ -41,8 +42,6 @@ export interface DaemonSetInput {
   readonly revisions: readonly Stored<ControllerRevision>[];
   /** How long a failed pod on this node must still be kept. */
   readonly backoffLeftMs: (node: string) => number;
-  /** Whether the mitigation `prompt-controllers` is on. */
-  readonly isPrompt: boolean;
   readonly nowMs: number;
 }
 
@@ -119,11 +118,10 @@ function revisionsToDelete(
 
 /** The first of the next check of available pods, and the ends of the failed pods' back-offs. */
 function requeue(view: View, status: DaemonSetStatus): DaemonSetPlan['requeue'] {
-  const reason = 'the DaemonSet backed off after a failed pod';
   const backoffs = view.nodePods
     .filter(({ pods }) => pods.some((pod) => pod.status?.phase === 'Failed'))
-    .map(({ node }) => ({ kind: 'delay', reason, ms: view.backoffLeftMs(node) }) as const);
-  const availability = { ...availabilityWait(), ms: availabilityCheckMs(view, status) };
+    .map(({ node }) => ({ ...FAILED_POD_BACK_OFF, ms: view.backoffLeftMs(node) }));
+  const availability = { ...AVAILABILITY, ms: availabilityCheckMs(view, status) };
   return [availability, ...backoffs].filter(({ ms }) => ms > 0).sort((left, right) => left.ms - right.ms)[0];
 }
 
@@ -133,8 +131,9 @@ function requeue(view: View, status: DaemonSetStatus): DaemonSetPlan['requeue'] 
  * @returns 0 if no pod waits
  */
 function availabilityCheckMs(view: View, { numberReady, numberAvailable }: DaemonSetStatus): number {
-  const nextMs = nextAvailabilityMs(view.pods, view.minReadySeconds, view.nowMs) ?? 0;
-  if (nextMs === 0 || view.isPrompt) return nextMs;
+  if (nextAvailabilityMs(view.pods, view.minReadySeconds, view.nowMs) === undefined) {
+    return 0;
+  }
   return (view.minReadySeconds + (numberReady === numberAvailable ? 1 : 0)) * 1000;
 }
 

@@ -28,6 +28,7 @@ import { type DeploymentPlan, planDeployment } from './plan.ts';
 import { sameTemplate } from './replica-sets.ts';
 import { planRollback } from './rollback.ts';
 import { hasDeadline, withCondition } from './status.ts';
+import { PROGRESS_DEADLINE } from './waits.ts';
 
 export function startDeployments(context: ControllerContext): void {
   const { caches, controller } = context;
@@ -81,12 +82,7 @@ async function reconcile(workload: Workload<Deployment>, patched: PatchedReplica
   }
   workload.events(plan.events);
   await act(workload, plan, patched).finally(() => sync.logPlan([deployment, ...claimed.owned], plan.why));
-  const waitsFor = {
-    kind: 'delay',
-    reason: 'the rollout made no progress',
-    setting: 'progressDeadlineSeconds',
-  } as const;
-  return { requeueAfterMs: plan.requeueAfterMs, waitsFor };
+  return { requeueAfterMs: plan.requeueAfterMs, waitsFor: PROGRESS_DEADLINE };
 }
 
 async function adoptAndRelease(workload: Workload, { adopt, release }: Claim<Stored<ReplicaSet>>): Promise<void> {

@@ -20,15 +20,7 @@ import type { Sync } from '../../runtime/sync.ts';
 import { sameStatus } from '../../status/zeros.ts';
 import { selectorText } from '../horizontal-pod-autoscaler/metric-proposals.ts';
 import { failSafe, needsScales, planDisruption, protectedPods, staleTargetInMs, withoutTarget } from './plan.ts';
-
-/** Polling interval after a scale lookup fails: custom owner kinds are not watched. */
-const UNKNOWN_SCALE_RETRY_MS = 30_000;
-
-const NOT_DELETED = { kind: 'delay', reason: 'the budget waited for the deletion of an evicted pod' } as const;
-const STALE_TARGET = {
-  kind: 'delay',
-  reason: 'the pod stayed the target of a disruption that did not happen',
-} as const;
+import { DELETION_TIMEOUT, STALE_TARGET, UNKNOWN_SCALE_RETRY } from './waits.ts';
 
 /** Maintains the status of PodDisruptionBudgets, which the API server uses to allow or deny evictions. */
 export function startDisruption(context: ControllerContext): void {
@@ -117,7 +109,7 @@ async function reconcile(
       recorder.event(referenceTo(resources.pods, pod), 'Warning', 'NotDeleted', message);
     }
     if (plan.status !== undefined) await write(plan.status);
-    return { requeueAfterMs: plan.requeueAfterMs, waitsFor: NOT_DELETED };
+    return { requeueAfterMs: plan.requeueAfterMs, waitsFor: DELETION_TIMEOUT };
   } catch (error) {
     if (!(error instanceof UnknownScale)) throw error;
     const message = `Failed to calculate the number of expected pods: ${error.message}`;
@@ -125,6 +117,6 @@ async function reconcile(
     sync.context.logger.warn({ key: sync.key, err: error.message }, 'Failed to sync PDB');
     const status = failSafe(budget, error.message, now);
     if (!sameStatus(status, budget.status)) await write(status);
-    return { requeueAfterMs: UNKNOWN_SCALE_RETRY_MS };
+    return { requeueAfterMs: UNKNOWN_SCALE_RETRY.ms };
   }
 }

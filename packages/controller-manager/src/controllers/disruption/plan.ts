@@ -13,9 +13,7 @@ import {
 } from '@wherry/api';
 import { parseApiTime } from '@wherry/formats';
 import { canonicalJson } from '../../pods/template-hash.ts';
-
-/** A granted eviction counts as a disruption for this long if the pod is not deleted (upstream's DeletionTimeout). */
-const EVICTION_MS_MAX = 2 * 60_000;
+import { DELETION_TIMEOUT, STALE_TARGET } from './waits.ts';
 
 export interface DisruptionInput {
   readonly budget: PodDisruptionBudget;
@@ -105,7 +103,7 @@ function pendingEvictions({ budget, pods, nowMs }: DisruptionInput): {
   const left: Record<string, string> = {};
   let requeueAfterMs: number | undefined;
   for (const [name, grantedAt] of Object.entries(budget.status?.disruptedPods ?? {})) {
-    const leftMs = (parseApiTime(grantedAt) ?? 0) + EVICTION_MS_MAX - nowMs;
+    const leftMs = (parseApiTime(grantedAt) ?? 0) + DELETION_TIMEOUT.ms - nowMs;
     if (!waiting.has(name) || leftMs <= 0) continue;
     left[name] = grantedAt;
     requeueAfterMs = Math.min(requeueAfterMs ?? leftMs, leftMs);
@@ -176,7 +174,7 @@ function withAllowed(
 export function staleTargetInMs(pod: Stored<Pod>, nowMs: number): number | undefined {
   const target = pod.status?.conditions?.find(({ type }) => type === 'DisruptionTarget');
   if (target?.status !== 'True' || target.reason === 'TerminationByKubelet' || !isPodActive(pod)) return undefined;
-  return Math.max(0, (parseApiTime(target.lastTransitionTime) ?? 0) + EVICTION_MS_MAX - nowMs);
+  return Math.max(0, (parseApiTime(target.lastTransitionTime) ?? 0) + STALE_TARGET.ms - nowMs);
 }
 
 /** The pod's conditions with DisruptionTarget withdrawn. */

@@ -1,10 +1,12 @@
 // Upstream: pkg/controller/endpointslicemirroring/endpointslicemirroring_controller.go.
+
 import { type EndpointSlice, ignoreErrors, isNamespaceTerminating, resources } from '@wherry/api';
 import { SliceControl } from '../../clients/slice-control.ts';
 import { BY_SERVICE } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { serviceKeyOf } from '../endpoint-slice/controller.ts';
 import { ENDPOINTS_PER_SUBSET_MAX, isMirrored, MIRROR_MANAGED_BY, planMirror, skippedAddresses } from './plan.ts';
+import { RESTORE_DELAY } from './waits.ts';
 
 /** Mirrors manually managed Endpoints into EndpointSlices. Keys are those of the Endpoints and their Service. */
 export function startEndpointSliceMirroring(context: ControllerContext): void {
@@ -17,9 +19,7 @@ export function startEndpointSliceMirroring(context: ControllerContext): void {
   controller.watchPrimary(endpoints);
   controller.watchPrimary(services);
   const sliceControl = new SliceControl(context, keyOf, {
-    kind: 'delay',
-    reason: 'the controller waited before it restored a mirrored EndpointSlice',
-    setting: '--mirroring-endpointslice-updates-batch-period',
+    ...RESTORE_DELAY,
     ms: context.options.batchPeriodsMs.mirroredSlices,
   });
   const needed = [endpoints, services, slices];

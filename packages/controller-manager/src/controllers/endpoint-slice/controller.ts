@@ -10,19 +10,16 @@ import {
   type Service,
   type Stored,
 } from '@wherry/api';
-import { isMitigated } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { SliceControl } from '../../clients/slice-control.ts';
 import { BY_LABEL, BY_NAMESPACE, BY_NODE, BY_SERVICE, type Caches, labelKey } from '../../runtime/caches.ts';
 import { type ControllerContext, recordEvents, referenceTo } from '../../runtime/context.ts';
+import type { Delay } from '../../runtime/controller.ts';
 import { lacksNode } from './desired.ts';
 import { MANAGED_BY, MANAGED_BY_LABEL, planSlices, RESERVED_LABELS, SERVICE_NAME_LABEL } from './plan.ts';
 import { affectsEndpoints, isSelecting, selects } from './selection.ts';
+import { POD_BATCH, RESTORE_DELAY } from './waits.ts';
 import { isTopologyAware, ZONE_LABEL, zoneCapacity, zoneShares } from './zone-hints.ts';
-
-/** Upstream's endpointSliceChangeMinSyncDelay. */
-const RESTORE_MS_MIN = 1_000;
-const BATCH_FLAG = '--endpointslice-updates-batch-period';
 
 export function startEndpointSlices(context: ControllerContext): void {
   const { caches, controller } = context;
@@ -32,12 +29,10 @@ export function startEndpointSlices(context: ControllerContext): void {
   const recorder = context.recorder('endpoint-slice-controller');
   controller.watchPrimary(services);
   const batchMs = context.options.batchPeriodsMs.slices;
-  watchSelectedPods(context, BATCH_FLAG, batchMs);
+  watchSelectedPods(context, { ...POD_BATCH, ms: batchMs });
   const sliceControl = new SliceControl(context, (slice) => serviceKeyOf(slice, MANAGED_BY), {
-    kind: 'delay',
-    reason: 'the controller waited before it restored an EndpointSlice',
-    setting: BATCH_FLAG,
-    ms: Math.max(batchMs, isMitigated(context, 'prompt-controllers') ? 0 : RESTORE_MS_MIN),
+    ...RESTORE_DELAY,
+    ms: Math.max(batchMs, context.lengthOf(RESTORE_DELAY)),
   });
   controller.watch(nodes, ({ kind, object, previous }) => {
     const zone = (node: Stored<Node> | undefined) => node?.metadata.labels?.[ZONE_LABEL];
@@ -104,15 +99,9 @@ function logSkipped(
 
 /**
  * Queues the Services that select a pod before or after a change that can affect endpoints.
- * @param setting the flag that sets `batchMs`, for which such changes are collected
+ * @param batch how long such changes are collected
  */
-export function watchSelectedPods({ controller, caches }: ControllerContext, setting: string, batchMs: number): void {
-  const batch = {
-    kind: 'period',
-    reason: "the changes of the Service's pods were collected",
-    setting,
-    ms: batchMs,
-  } as const;
+export function watchSelectedPods({ controller, caches }: ControllerContext, batch: Delay): void {
   controller.watch(
     caches.pods,
     ({ object, previous, kind }) => {

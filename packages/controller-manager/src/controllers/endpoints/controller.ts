@@ -1,13 +1,13 @@
 // Upstream: pkg/controller/endpoint/endpoints_controller.go, syncService.
 
 import { type Endpoints, ignoreErrors, isNamespaceTerminating, isNotFound, resources, type Stored } from '@wherry/api';
-import { isMitigated } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { selectedPods, watchSelectedPods } from '../endpoint-slice/controller.ts';
 import { isSelecting } from '../endpoint-slice/selection.ts';
 import { planEndpoints } from './plan.ts';
+import { POD_BATCH } from './waits.ts';
 
 /** Maintains the Endpoints object of each Service, the predecessor of EndpointSlices. */
 export function startEndpoints(context: ControllerContext): void {
@@ -17,11 +17,8 @@ export function startEndpoints(context: ControllerContext): void {
   const recorder = context.recorder('endpoint-controller');
   controller.watchPrimary(services);
   // Upstream leaves Endpoints that another client has edited until their Service or one of its pods changes.
-  const undoesEdits = isMitigated(context, 'prompt-controllers');
-  controller.watch(endpoints, ({ key, kind }) =>
-    services.get(key) !== undefined && (undoesEdits || kind === 'deleted') ? [key] : [],
-  );
-  watchSelectedPods(context, '--endpoint-updates-batch-period', context.options.batchPeriodsMs.endpoints);
+  controller.watch(endpoints, ({ key, kind }) => (services.get(key) !== undefined && kind === 'deleted' ? [key] : []));
+  watchSelectedPods(context, { ...POD_BATCH, ms: context.options.batchPeriodsMs.endpoints });
   controller.run([services, caches.pods, endpoints], async (key, sync) => {
     const service = services.get(key);
     const existing = endpoints.get(key);

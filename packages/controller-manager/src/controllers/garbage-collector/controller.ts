@@ -13,7 +13,7 @@ import {
   statusErrorOf,
 } from '@wherry/api';
 import type { EventRecorder, Outcome } from '@wherry/client';
-import { isMitigated, pause } from '@wherry/daemon';
+import { pause } from '@wherry/daemon';
 import { assert } from '@wherry/formats';
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
@@ -29,13 +29,10 @@ import {
   ORPHAN_FINALIZER,
   OwnerGraph,
   ownerIdentity,
-  pointsAt,
   waitsForDependents,
 } from './graph.ts';
 import { type OwnerState, planCollection } from './plan.ts';
-
-/** How long to wait for all caches to sync before starting with those that have, as upstream. */
-const FIRST_SYNC_MS_MAX = 30_000;
+import { FIRST_SYNC } from './waits.ts';
 
 export function startGarbageCollector(context: ControllerContext): void {
   new GarbageCollector(context).start();
@@ -71,10 +68,7 @@ class GarbageCollector {
     });
     scope.run('garbage collector', async (signal) => {
       const lists = (await served.caches()).map((cache) => cache.synced(signal));
-      const isLate = await Promise.race([
-        Promise.all(lists).then(() => false),
-        pause(clock, FIRST_SYNC_MS_MAX, signal),
-      ]);
+      const isLate = await Promise.race([Promise.all(lists).then(() => false), pause(clock, FIRST_SYNC.ms, signal)]);
       if (isLate) {
         const message = 'Garbage collector: not all resource monitors could be synced, proceeding anyways';
         this.#deleteController.logger.info({}, message);
@@ -113,7 +107,8 @@ class GarbageCollector {
       await this.#verify(node, signal);
       return undefined;
     }
-    if (this.#context.isRequestLimited && (waitsForDependents(node) || !node.beingDeleted)) {
+    // Upstream reads the object and each of its owners again, and these requests set its pace under a request limit.
+    if (waitsForDependents(node) || !node.beingDeleted) {
       if ((await this.#read(node, signal))?.metadata.uid !== uid) {
         this.#enqueue(this.#graph.remove(uid));
         return undefined;
@@ -164,7 +159,7 @@ class GarbageCollector {
   async #retryIfUnwatched({ apiVersion, kind, name }: ObjectIdentity, signal: AbortSignal): Promise<void> {
     const { served } = this.#context;
     const resource = resourceOfKind(await served.mapped(signal), apiVersion, kind);
-    if (resource !== undefined && !served.isWatched(resource) && !isMitigated(this.#context, 'prompt-controllers')) {
+    if (resource !== undefined && !served.isWatched(resource)) {
       throw notFound({ group: apiVersion, resource: kind }, name);
     }
   }
@@ -174,9 +169,6 @@ class GarbageCollector {
     if (this.#absent.has(identity)) return 'absent';
     const owner = this.#graph.get(reference.uid);
     if (owner?.observed === true) {
-      if (pointsAt(reference, dependent, owner.identity) && !this.#context.isRequestLimited) {
-        return waitsForDependents(owner) ? 'waiting' : 'solid';
-      }
       const { namespace } = owner.identity;
       if (namespace !== '' && namespace !== identity.namespace) this.#warnWrongReference(reference, dependent);
     }

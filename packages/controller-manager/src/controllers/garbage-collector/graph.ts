@@ -200,7 +200,7 @@ function agreesWith(reference: OwnerReference, dependent: GraphNode, { observed,
 }
 
 /** Whether the object with a reference's uid matches the reference. API versions of one group are equivalent. */
-export function pointsAt(reference: OwnerReference, dependent: GraphNode, actual: ObjectIdentity): boolean {
+function pointsAt(reference: OwnerReference, dependent: GraphNode, actual: ObjectIdentity): boolean {
   const groupOf = (apiVersion: string) =>
     apiVersion.includes('/') ? apiVersion.slice(0, apiVersion.indexOf('/')) : '';
   return (

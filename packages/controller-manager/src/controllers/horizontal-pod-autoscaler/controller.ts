@@ -14,7 +14,7 @@ import {
   type Stored,
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
-import { isMitigated, logWait } from '@wherry/daemon';
+import { logWait } from '@wherry/daemon';
 import { messageOf, ownValue, rfc3339 } from '@wherry/formats';
 import { MetricsApi } from '../../clients/metrics-api.ts';
 import { type Target, updateScale } from '../../clients/scale-control.ts';
@@ -36,14 +36,9 @@ import {
   withCondition,
 } from './plan.ts';
 import { MetricFailure, type PodMetric, type Reading } from './readings.ts';
+import { NEXT_SYNC, SYNC_AFTER_CHANGE } from './waits.ts';
 
 class UnknownKind extends Error {}
-
-const NEXT_SYNC = {
-  kind: 'period',
-  reason: "until the autoscaler's next check",
-  setting: '--horizontal-pod-autoscaler-sync-period',
-} as const;
 
 export function startHorizontalPodAutoscalers(context: ControllerContext): void {
   new HorizontalPodAutoscalerReconciler(context).start();
@@ -71,10 +66,9 @@ class HorizontalPodAutoscalerReconciler {
   }
 
   start(): void {
-    const { caches, options } = this.#context;
+    const { caches, options, lengthOf } = this.#context;
     // Upstream queues an autoscaler a period after each change, so a new one waits, and a changed one keeps its turn.
-    const isPrompt = isMitigated(this.#context, 'prompt-controllers');
-    const delay = { ...NEXT_SYNC, ms: isPrompt ? 0 : options.autoscaling.syncPeriodMs };
+    const delay = { ...SYNC_AFTER_CHANGE, ms: lengthOf(SYNC_AFTER_CHANGE, options.autoscaling.syncPeriodMs) };
     this.#controller.watch(
       this.#autoscalers,
       ({ key, kind, object, previous }) => {

@@ -1,14 +1,16 @@
 // Names what has kept an autoscaler from scaling at its previous sync, for the lab's explanation of a time.
+
 import { getCondition } from '@wherry/api';
 import type { Wait } from '@wherry/daemon';
 import { parseApiTime } from '@wherry/formats';
 import type { History } from './history.ts';
 import type { PlanInput } from './plan.ts';
+import { CPU_INITIALIZATION, POLICY_PERIOD, STABILIZATION } from './waits.ts';
 
 const SECOND_MS = 1_000;
 
 /** A wait that began at `fromMs`. */
-type Hold = Pick<Wait, 'reason' | 'setting' | 'ms'> & { readonly fromMs: number };
+type Hold = Wait & { readonly fromMs: number };
 
 /**
  * The last wait to end between the previous sync and this one, which scales to `replicas`.
@@ -27,7 +29,7 @@ export function endedHold(input: PlanInput, replicas: number): Wait | undefined 
     ...(isUp ? startingPods(input) : []),
   ];
   return holds
-    .map(({ fromMs, ...hold }) => ({ ...hold, kind: 'delay', leftMs: fromMs + hold.ms - nowMs }) as const)
+    .map(({ fromMs, ...hold }) => ({ ...hold, leftMs: fromMs + hold.ms - nowMs }))
     .filter(({ leftMs }) => leftMs > previousMs - nowMs && leftMs <= 0)
     .sort((left, right) => right.leftMs - left.leftMs)[0];
 }
@@ -45,10 +47,9 @@ function windows(
     seconds === undefined
       ? { setting: '--horizontal-pod-autoscaler-downscale-stabilization', ms: settings.downscaleStabilizationMs }
       : { setting: 'stabilizationWindowSeconds', ms: seconds * SECOND_MS };
-  const reason = 'an earlier recommendation of the autoscaler was within its stabilization window';
   return history.recommendations
     .filter((earlier) => (isUp ? earlier.replicas < replicas : earlier.replicas > replicas))
-    .map(({ atMs }) => ({ ...window, reason, fromMs: atMs }));
+    .map(({ atMs }) => ({ ...STABILIZATION, ...window, fromMs: atMs }));
 }
 
 /** The period of each policy after each change in this direction, if a policy has limited the previous sync. */
@@ -60,9 +61,8 @@ function policies({ autoscaler }: PlanInput, history: History, isUp: boolean): r
   const { scaleUp, scaleDown } = autoscaler.spec?.behavior ?? {};
   const rules = isUp ? scaleUp : scaleDown;
   const changes = isUp ? history.ups : history.downs;
-  const reason = "the autoscaler's policy allowed no further change in its period";
   return (rules?.policies ?? []).flatMap(({ periodSeconds }) =>
-    changes.map(({ atMs }) => ({ reason, setting: 'periodSeconds', ms: periodSeconds * SECOND_MS, fromMs: atMs })),
+    changes.map(({ atMs }) => ({ ...POLICY_PERIOD, ms: periodSeconds * SECOND_MS, fromMs: atMs })),
   );
 }
 
@@ -73,8 +73,6 @@ function startingPods({ autoscaler, readings, pods, settings }: PlanInput): read
   if (cpu?.kind !== 'pods' || 'reason' in pods) {
     return [];
   }
-  const reason = 'the autoscaler did not count the CPU of a pod that was starting';
-  const setting = '--horizontal-pod-autoscaler-cpu-initialization-period';
   return pods.flatMap(({ metadata, status }) => {
     const ready = getCondition(status?.conditions, 'Ready');
     const fromMs = parseApiTime(status?.startTime);
@@ -84,6 +82,6 @@ function startingPods({ autoscaler, readings, pods, settings }: PlanInput): read
       return [];
     }
     const countsFromMs = Math.min(readyMs + sample.windowMs, Math.max(readyMs, fromMs + settings.cpuInitializationMs));
-    return [{ reason, setting, fromMs, ms: countsFromMs - fromMs }];
+    return [{ ...CPU_INITIALIZATION, fromMs, ms: countsFromMs - fromMs }];
   });
 }

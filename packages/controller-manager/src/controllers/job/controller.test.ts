@@ -21,14 +21,17 @@ it('ignores a Job with a different managedBy, and its pods', async () => {
   expect(world.api.list(resources.jobs)[0]?.status).toEqual(status);
 });
 
-it('waits a second after a failed creation, although it has written the status', async () => {
-  world = new World('job-controller');
-  let attempts = 0;
-  world.api.fail = (call) => (call.startsWith('POST pods') && ++attempts === 1 ? internalError('broken') : undefined);
-  const spec = { parallelism: 1, completions: 1, template: { spec: { restartPolicy: 'Never', containers: [] } } };
-  await world.client.create(resources.jobs, { metadata: { name: 'j', namespace: 'ns' }, spec });
-  await world.run(900, 100);
-  expect(attempts).toBe(1);
-  await world.run(500, 100);
-  expect(attempts).toBe(2);
-});
+it.each([[[]], [['prompt-controllers']]] as const)(
+  'with %j waits a second after a failed creation',
+  async (mitigations) => {
+    world = new World({ controllers: ['job-controller'], mitigations });
+    let attempts = 0;
+    world.api.fail = (call) => (call.startsWith('POST pods') && ++attempts === 1 ? internalError('broken') : undefined);
+    const spec = { parallelism: 1, completions: 1, template: { spec: { restartPolicy: 'Never', containers: [] } } };
+    await world.client.create(resources.jobs, { metadata: { name: 'j', namespace: 'ns' }, spec });
+    await world.run(900, 100);
+    expect(attempts).toBe(1);
+    await world.run(500, 100);
+    expect(attempts).toBe(2);
+  },
+);

@@ -12,7 +12,6 @@ import {
   type Stored,
 } from '@wherry/api';
 import type { Outcome } from '@wherry/client';
-import { isMitigated } from '@wherry/daemon';
 import { getOrInsert, rfc3339 } from '@wherry/formats';
 import { PodControl } from '../../clients/pod-control.ts';
 import { hasSpec, Workload } from '../../clients/workload.ts';
@@ -30,9 +29,8 @@ import { TRACKING_FINALIZER } from './new-pods.ts';
 import { type JobPlan, planJob } from './plan.ts';
 import { matchedAction } from './policies.ts';
 import { isTracked } from './tracking.ts';
+import { SYNC_BATCH } from './waits.ts';
 
-/** Upstream's SyncJobBatchPeriod: how long a Job waits after a change of its pods or its status. */
-const BATCH = { kind: 'period', reason: 'the Job collected the changes of its pods', ms: 1_000 } as const;
 /** The value of spec.managedBy for this controller. */
 const MANAGED_BY = 'kubernetes.io/job-controller';
 
@@ -41,8 +39,8 @@ interface JobMemory {
   readonly uid: string;
   failures: readonly Failure[];
   /**
-   * The latest reconcile could not create a pod. The pod may exist nevertheless, so even with `prompt-controllers` the
-   * Job's own status must not cause another attempt before the cache could show it.
+   * The latest reconcile could not create a pod. The pod may exist nevertheless, so the Job's own status causes another
+   * attempt only after the whole batch period, in which the cache can show it.
    */
   hasFailedToCreate: boolean;
 }
@@ -54,7 +52,7 @@ export function startJobs(context: ControllerContext): void {
   const jobs = caches.of(resources.jobs);
   const recorder = context.recorder('job-controller');
   const metrics = jobMetrics(context);
-  const isPrompt = isMitigated(context, 'prompt-controllers');
+  const batch = { ...SYNC_BATCH, ms: context.lengthOf(SYNC_BATCH) };
   const memories = new Map<string, JobMemory>();
   const isLive = (job: Stored<Job> | undefined) => job !== undefined && !isFinished(job);
   controller.watch(
@@ -62,8 +60,10 @@ export function startJobs(context: ControllerContext): void {
     ({ key }) => [key],
     (key, { kind, object, previous }) => {
       const isSpecKnown = kind === 'updated' && object.metadata.generation === previous?.metadata.generation;
-      const waits = !isPrompt || memories.get(key)?.hasFailedToCreate === true;
-      return isSpecKnown && isLive(object) && waits ? BATCH : 0;
+      if (!isSpecKnown || !isLive(object)) {
+        return 0;
+      }
+      return memories.get(key)?.hasFailedToCreate === true ? SYNC_BATCH : batch;
     },
   );
   controller.watch(
@@ -75,7 +75,7 @@ export function startJobs(context: ControllerContext): void {
       const isTrackedOrphan = controllerOf(metadata) === undefined && isTracked(change.object);
       return isTrackedOrphan ? [metadata.namespace ?? '', ...keys] : keys;
     },
-    (key) => (!isPrompt && isLive(jobs.get(key)) ? BATCH : 0),
+    (key) => (isLive(jobs.get(key)) ? batch : 0),
   );
   context.scope.onClose(
     caches.pods.onChange(({ kind, object, previous }) => {
@@ -125,8 +125,7 @@ async function reconcile(
   }
   const endSync = metrics.startSync();
   const nowMs = clock.now();
-  const failures = knownFailures(sync, memory, claimed.owned);
-  const plan = planJob({ job, owner, pods: claimed.owned, failures, nowMs, now: rfc3339(nowMs) });
+  const plan = planJob({ job, owner, pods: claimed.owned, failures: memory.failures, nowMs, now: rfc3339(nowMs) });
   memory.failures = plan.failures;
   let result = 'error';
   try {
@@ -137,13 +136,6 @@ async function reconcile(
     endSync({ action: plan.action, completion_mode: completionModeOf(job), result });
   }
   return { requeueAfterMs: plan.requeueAfterMs, waitsFor: plan.waitsFor };
-}
-
-/** With `prompt-controllers`, a pod that was deleted causes no back-off once it is counted. */
-function knownFailures({ context }: Sync, { failures }: JobMemory, pods: readonly Stored<Pod>[]): readonly Failure[] {
-  if (!isMitigated(context, 'prompt-controllers')) return failures;
-  const remains = (pod: Stored<Pod>) => pod.metadata.deletionTimestamp === undefined || isTracked(pod);
-  return failures.filter(({ uid }) => pods.some((pod) => pod.metadata.uid === uid && remains(pod)));
 }
 
 async function act(workload: Workload<Job>, plan: JobPlan, metrics: JobMetrics, memory: JobMemory): Promise<void> {

@@ -27,6 +27,7 @@ import { manage } from './manage.ts';
 import { matchFailurePolicy } from './policies.ts';
 import { afterRelease, isSuccess, isTracked, type Tracking, track } from './tracking.ts';
 import type { JobInput, JobView } from './view.ts';
+import { ACTIVE_DEADLINE, INDEX_BACK_OFF, POD_BACK_OFF } from './waits.ts';
 
 const OPTIONAL_COUNTS = ['active', 'succeeded', 'failed'] as const;
 
@@ -279,15 +280,12 @@ function requeue(
 ): Pick<JobPlan, 'requeueAfterMs' | 'waitsFor'> {
   if (deadlineMs !== undefined && deadlineMs <= (backoffMs ?? deadlineMs)) {
     const ms = Number(spec?.activeDeadlineSeconds) * 1000;
-    const reason = 'the Job was active until its deadline';
-    return { requeueAfterMs: deadlineMs, waitsFor: { kind: 'delay', reason, setting: 'activeDeadlineSeconds', ms } };
+    return { requeueAfterMs: deadlineMs, waitsFor: { ...ACTIVE_DEADLINE, ms } };
   }
   if (backoffMs === undefined) return { requeueAfterMs: undefined };
-  const whole = spec?.backoffLimitPerIndex === undefined && { ms: wholeBackoffMs(failures) };
-  return {
-    requeueAfterMs: backoffMs,
-    waitsFor: { kind: 'delay', reason: 'the Job backed off after a failed pod', ...whole },
-  };
+  const isPerIndex = spec?.backoffLimitPerIndex !== undefined;
+  const waitsFor = isPerIndex ? INDEX_BACK_OFF : { ...POD_BACK_OFF, ms: wholeBackoffMs(failures) };
+  return { requeueAfterMs: backoffMs, waitsFor };
 }
 
 function actionOf({ create, remove }: ReturnType<typeof manage>): JobPlan['action'] {

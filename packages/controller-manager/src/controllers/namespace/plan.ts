@@ -8,6 +8,7 @@ export const KUBERNETES_FINALIZER = 'kubernetes';
 
 export interface NamespaceStep {
   readonly kind: 'finalize' | 'wait';
+  /** Until the next attempt. After a failure the queue's back-off takes its place. */
   readonly afterMs: number;
   readonly conditions: readonly NamespaceCondition[] | undefined;
   readonly why: string;
@@ -32,7 +33,7 @@ export function planNamespace(namespace: Namespace, result: DeletionResult, now:
   const estimate = result.graceSeconds > 0 ? result.graceSeconds : ESTIMATE_SECONDS;
   return {
     kind: 'wait',
-    afterMs: failed ? 1_000 : Math.floor(estimate / 2 + 1) * 1_000,
+    afterMs: Math.floor(estimate / 2 + 1) * 1_000,
     conditions,
     why: failed ? 'some content could not be deleted' : `${left} ${left === 1 ? 'object is' : 'objects are'} left`,
   };

@@ -15,9 +15,8 @@ import {
   zoneKeyOf,
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
-import { isMitigated, pause, routineClock } from '@wherry/daemon';
+import { pause, routineClock } from '@wherry/daemon';
 import { jsonEqual, rfc3339 } from '@wherry/formats';
-import { outageMs } from '../../clients/outage-discount.ts';
 import { PodControl } from '../../clients/pod-control.ts';
 import { type ZoneMetrics, zoneMetrics } from '../../metrics/zones.ts';
 import { forEachConcurrently } from '../../runtime/batches.ts';
@@ -27,7 +26,7 @@ import type { Controller } from '../../runtime/controller.ts';
 import { NodeWaits } from '../../runtime/node-waits.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { type Health, observe } from './health.ts';
-import { type Limiter, newLimiter, swapLimiter, takeToken, untilTokenMs, withRate } from './limiter.ts';
+import { type Limiter, newLimiter, swapLimiter, takeToken, untilTokenMs } from './limiter.ts';
 import { betaLabels, isBeingEvicted, type NodePlan, planNode, verbOfWrite, withEviction } from './plan.ts';
 import { assessZones, type Zones, zoneStateNames } from './zones.ts';
 
@@ -58,8 +57,6 @@ class NodeLifecycle {
   /** The reconciles that the monitor has queued, while they run. */
   readonly #checks = new Set<Promise<unknown>>();
   readonly #limiters = new Map<string, Limiter>();
-  readonly #isPrompt: boolean;
-  readonly #changeRate: typeof swapLimiter;
   /** Versions of nodes that are Ready and need no write. Only missed heartbeats can change their plan. */
   readonly #settled = new WeakSet<Stored<Node>>();
   #zones: Zones = { counts: new Map(), states: new Map(), rates: new Map(), allDown: false };
@@ -73,8 +70,6 @@ class NodeLifecycle {
 
   constructor(context: ControllerContext) {
     this.#context = context;
-    this.#isPrompt = isMitigated(context, 'prompt-controllers');
-    this.#changeRate = this.#isPrompt ? withRate : swapLimiter;
     this.#monitoredMs = context.clock.monotonicMs();
     this.#nodes = context.caches.of(resources.nodes);
     this.#leases = context.caches.of(resources.leases);
@@ -107,7 +102,7 @@ class NodeLifecycle {
     scope.run('node monitor', async (signal) => {
       await this.#controller.started(needed, signal);
       do {
-        if (this.#context.discountsOutages) await this.#discountOutage(signal);
+        await this.#extendGracePeriods(signal);
         this.#monitor();
         await this.#checksEnded(signal);
       } while (await pause(this.#context.clock, this.#context.options.nodeMonitorPeriodMs, signal));
@@ -116,7 +111,7 @@ class NodeLifecycle {
 
   /** Upstream's monitor makes its writes itself, so its period begins when they have ended. */
   async #checksEnded(signal: AbortSignal): Promise<void> {
-    while ((await pause(this.#context.clock, CHECK_MS, signal)) && !this.#isPrompt && this.#checks.size > 0) {
+    while ((await pause(this.#context.clock, CHECK_MS, signal)) && this.#checks.size > 0) {
       await Promise.allSettled(this.#checks);
     }
   }
@@ -126,23 +121,30 @@ class NodeLifecycle {
     this.#recorder.event(referenceTo(resources.nodes, node), 'Normal', reason, text);
   }
 
-  /** Extends all grace periods by the time in which no heartbeat could reach this process. */
-  async #discountOutage(signal: AbortSignal): Promise<void> {
+  /** Extends all grace periods by the time that does not count against them. Upstream has no such time. */
+  async #extendGracePeriods(signal: AbortSignal): Promise<void> {
     const { clock } = this.#context;
-    const probedMs = new Map<string, number>();
-    for (const node of this.#nodes.list()) {
-      const health = this.#observe(node, clock.monotonicMs());
-      const isMarked = getCondition(node.status?.conditions, 'Ready')?.status === 'Unknown';
-      if (!isMarked) probedMs.set(node.metadata.name, health.probedMs);
-    }
-    const cachedLease = (name: string) => this.#cachedLease(name);
-    const monitored = { monitoredMs: this.#monitoredMs, probedMs, cachedLease };
-    const unseenMs = await outageMs(this.#context, this.#controller.logger, monitored, signal);
+    const monitored = {
+      monitoredMs: this.#monitoredMs,
+      probedMs: () => this.#probedMs(),
+      cachedLease: (name: string) => this.#cachedLease(name),
+    };
+    const unseenMs = await this.#context.outageMs(this.#context, monitored, signal);
     if (unseenMs === 0) return;
     const nowMs = clock.monotonicMs();
     for (const [name, health] of this.#health) {
       this.#health.set(name, { ...health, probedMs: Math.min(nowMs, health.probedMs + unseenMs) });
     }
+  }
+
+  #probedMs(): ReadonlyMap<string, number> {
+    const probedMs = new Map<string, number>();
+    for (const node of this.#nodes.list()) {
+      const health = this.#observe(node, this.#context.clock.monotonicMs());
+      const isMarked = getCondition(node.status?.conditions, 'Ready')?.status === 'Unknown';
+      if (!isMarked) probedMs.set(node.metadata.name, health.probedMs);
+    }
+    return probedMs;
   }
 
   #cachedLease(name: string): Stored<Lease> | undefined {
@@ -212,14 +214,14 @@ class NodeLifecycle {
     for (const [zone, rate] of this.#zones.rates) {
       this.#limiters.set(
         zone,
-        this.#changeRate(this.#limiterOf(zone, monotonicMs), this.#zones.allDown ? 0 : rate, monotonicMs),
+        swapLimiter(this.#limiterOf(zone, monotonicMs), this.#zones.allDown ? 0 : rate, monotonicMs),
       );
     }
   }
 
   #limiterOf(zone: string, monotonicMs: number): Limiter {
     const rate = this.#context.options.nodeEvictionRate;
-    return this.#limiters.get(zone) ?? this.#changeRate(newLimiter(rate, monotonicMs), rate, monotonicMs);
+    return this.#limiters.get(zone) ?? swapLimiter(newLimiter(rate, monotonicMs), rate, monotonicMs);
   }
 
   /** @param isKept whether a new heartbeat counts from now. Upstream's count from the monitor's next check. */
@@ -241,7 +243,7 @@ class NodeLifecycle {
     if (node === undefined) return undefined;
     const { clock, options } = this.#context;
     const monotonicMs = clock.monotonicMs();
-    const health = this.#observe(node, monotonicMs, this.#isPrompt);
+    const health = this.#observe(node, monotonicMs, false);
     const monitoredMs = this.#monitoredMs;
     const plan = planNode({
       node,
@@ -251,7 +253,7 @@ class NodeLifecycle {
       gracePeriodMs: options.nodeMonitorGracePeriodMs,
       startupGracePeriodMs: options.nodeStartupGracePeriodMs,
       allDown: this.#zones.allDown,
-      isBetweenChecks: !isByMonitor && !this.#isPrompt,
+      isBetweenChecks: !isByMonitor,
     });
     if (plan.eviction === undefined) this.#waits.notEvicting(name);
     const isReady = plan.conditions.length === 0 && isConditionTrue(node.status?.conditions, 'Ready');
@@ -302,7 +304,8 @@ class NodeLifecycle {
     const monotonicMs = this.#context.clock.monotonicMs();
     const limiter = this.#limiterOf(zone, monotonicMs);
     const emptied = takeToken(limiter, monotonicMs);
-    this.#waits.evicting(node.metadata.name, emptied !== undefined, this.#zones.states.get(zone) === 'partial');
+    const isUnhealthy = this.#zones.states.get(zone) === 'partial';
+    this.#waits.evicting(node.metadata.name, emptied !== undefined, { isUnhealthy, isSwapped: limiter.isSwapped });
     if (emptied !== undefined) {
       this.#limiters.set(zone, emptied);
       return withEviction(taints, eviction);
@@ -344,6 +347,6 @@ class NodeLifecycle {
       await this.#pods.patch(sync, pod, 'mark-not-ready', { metadata: { uid: pod.metadata.uid }, status }, 'status');
     };
     // Upstream marks one pod after the other, so their events get half of the requests.
-    await forEachConcurrently(ready, mark, this.#context.isRequestLimited ? 1 : undefined);
+    await forEachConcurrently(ready, mark, 1);
   }
 }

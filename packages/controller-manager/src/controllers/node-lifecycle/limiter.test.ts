@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { newLimiter, swapLimiter, takeToken, untilTokenMs, withRate } from './limiter.ts';
+import { newLimiter, swapLimiter, takeToken, untilTokenMs } from './limiter.ts';
 
 describe("a zone's limiter", () => {
   it('admits one node at once, and the next after ten seconds', () => {
@@ -18,10 +18,10 @@ describe("a zone's limiter", () => {
     expect(untilTokenMs(takeToken(newLimiter(rate, 0), 0), 0)).toBe(afterMs);
   });
 
-  it("is empty after a stop with upstream's swap, and full with the mitigation", () => {
-    const resumed = (change) => change(change(newLimiter(0.1, 0), 0, 0), 0.1, 60_000);
-    expect(untilTokenMs(resumed(swapLimiter), 60_000)).toBe(10_000);
-    expect(takeToken(resumed(withRate), 60_000)).toBeDefined();
+  it("is empty after a stop with upstream's swap", () => {
+    const resumed = swapLimiter(swapLimiter(newLimiter(0.1, 0), 0, 0), 0.1, 60_000);
+    expect(untilTokenMs(resumed, 60_000)).toBe(10_000);
+    expect([resumed.isSwapped, takeToken(resumed, 70_000).isSwapped]).toEqual([true, false]);
   });
 
   it("stays stopped if upstream's swap gives it the rate 1", () => {

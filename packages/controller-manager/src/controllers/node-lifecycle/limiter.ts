@@ -12,17 +12,14 @@ export interface Limiter {
   readonly ratePerSecond: number;
   /** It gives no token, even if it holds one. */
   readonly isStopped: boolean;
+  /** A change of the rate has left it empty, and it has given no token since. */
+  readonly isSwapped: boolean;
   readonly tokens: number;
   readonly atMs: number;
 }
 
 export function newLimiter(ratePerSecond: number, nowMs: number): Limiter {
-  return { ratePerSecond, isStopped: false, tokens: 1, atMs: nowMs };
-}
-
-/** Changes the rate, and keeps what the limiter holds. */
-export function withRate(limiter: Limiter, ratePerSecond: number, nowMs: number): Limiter {
-  return { ratePerSecond, isStopped: ratePerSecond <= 0, tokens: tokensAt(limiter, nowMs), atMs: nowMs };
+  return { ratePerSecond, isStopped: false, isSwapped: false, tokens: 1, atMs: nowMs };
 }
 
 /**
@@ -34,12 +31,12 @@ export function swapLimiter(limiter: Limiter, ratePerSecond: number, nowMs: numb
     return limiter;
   }
   const tokens = hasToken(limiter, nowMs) ? 1 : 0;
-  return { ratePerSecond, isStopped: ratePerSecond <= 0, tokens, atMs: nowMs };
+  return { ratePerSecond, isStopped: ratePerSecond <= 0, isSwapped: tokens === 0, tokens, atMs: nowMs };
 }
 
 /** @returns the limiter without its token; undefined if it has none to give */
 export function takeToken(limiter: Limiter, nowMs: number): Limiter | undefined {
-  return hasToken(limiter, nowMs) ? { ...limiter, tokens: 0, atMs: nowMs } : undefined;
+  return hasToken(limiter, nowMs) ? { ...limiter, isSwapped: false, tokens: 0, atMs: nowMs } : undefined;
 }
 
 /** The time until the first try that finds a token; undefined if none will. */

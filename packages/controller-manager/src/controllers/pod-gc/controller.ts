@@ -17,14 +17,12 @@ import { rfc3339 } from '@wherry/formats';
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { type PodGcAction, planPodGc } from './plan.ts';
+import { NEXT_CHECK, QUARANTINE } from './waits.ts';
 
 /** Pods of further namespaces are counted without that label. */
 const COUNTED_NAMESPACES_MAX = 1_000;
-const PERIOD_MS = 20_000;
 /** A check takes time, so the quarantine is over at the second check after its start. */
 const CHECK_MS = 1;
-/** A node must be missing for this long before its pods are deleted: it may only be re-registering. */
-const QUARANTINE_MS = 40_000;
 
 const deletedMessages: Partial<Record<PodGcAction['reason'], string>> = {
   orphaned: 'Forced deletion of orphaned Pod succeeded',
@@ -55,7 +53,7 @@ export function startPodGc(context: ControllerContext): void {
         if (signal.aborted) return;
         context.controller.logFailure('nodes', error);
       }
-    } while (await pause(clock, PERIOD_MS + CHECK_MS, signal));
+    } while (await pause(clock, NEXT_CHECK.ms + CHECK_MS, signal));
   });
 }
 
@@ -69,9 +67,8 @@ function logWaits(
   const subject = { controller: controller.name, key: objectKey(pod) };
   const missingMs = clock.monotonicMs() - (missing.get(nodeName) ?? clock.monotonicMs());
   const causes = [pod, nodes.get(nodeName)].flatMap((object) => object?.metadata.resourceVersion ?? []);
-  const reason = 'until the next check of the pod garbage collector';
-  logWait(logger, { ...subject, kind: 'period', reason, ms: PERIOD_MS, leftMs: -missingMs, causes });
-  logWait(logger, { ...subject, kind: 'delay', reason: "the pod's node might have registered again", ms: missingMs });
+  logWait(logger, { ...subject, ...NEXT_CHECK, leftMs: -missingMs, causes });
+  logWait(logger, { ...subject, ...QUARANTINE, ms: missingMs });
 }
 
 /** @returns a function that removes a pod and counts that. After a failure, the next period tries again. */
@@ -115,7 +112,7 @@ async function findGoneNodes(
   for (const name of named) if (nodes.get(name) === undefined && !missing.has(name)) missing.set(name, nowMs);
   const gone = new Set<string>();
   for (const [name, sinceMs] of missing) {
-    if (nowMs - sinceMs < QUARANTINE_MS) continue;
+    if (nowMs - sinceMs < QUARANTINE.ms) continue;
     const live = await client.get(resources.nodes, name, { signal }).catch(ignoreErrors(isNotFound));
     if (live === undefined) gone.add(name);
     else missing.delete(name);

@@ -15,7 +15,6 @@ import {
   type Stored,
 } from '@wherry/api';
 import type { Change, EventRecorder, Informer, Outcome } from '@wherry/client';
-import { isMitigated, type WaitName } from '@wherry/daemon';
 import { countVolumesAtScrape } from '../../metrics/volumes.ts';
 import { BY_CLAIM, BY_VOLUME, claimRefKeys } from '../../runtime/caches.ts';
 import { type ControllerContext, recordEvents, referenceTo } from '../../runtime/context.ts';
@@ -32,14 +31,8 @@ import {
 } from './claim-plan.ts';
 import { newestDefaultClass } from './default-class.ts';
 import { claimedVolume, planVolume, unclaimedVolume, type VolumePhase } from './volume-plan.ts';
+import { RELATED_CHANGE, RESYNC } from './waits.ts';
 
-const SYNC_PERIOD_MS = 15_000;
-/** Pending claims are then tried again, and their events repeated. */
-const RESYNC: WaitName = {
-  kind: 'period',
-  reason: 'until the next check of the claim',
-  setting: '--pvclaimbinder-sync-period',
-};
 const VOLUME = 'volume ';
 const { persistentvolumes, persistentvolumeclaims } = resources;
 
@@ -104,7 +97,7 @@ class PvBinder {
         // Another writer changed the object; retry once the cache has caught up.
         if (isConflict(error)) return { requeueAfterMs: 100 };
         if (isNotFound(error)) return undefined;
-        if (sync.signal.aborted || this.#indirectDelayMs() === 0) throw error;
+        if (sync.signal.aborted) throw error;
         // Upstream's queues have no retries.
         this.#controller.logFailure(key, error);
         return this.#atResync();
@@ -113,12 +106,11 @@ class PvBinder {
   }
 
   #indirectDelayMs(): number {
-    const isGiven = this.#context.options.claimBinderSyncPeriodMs !== undefined;
-    return isMitigated(this.#context, 'prompt-controllers') && !isGiven ? 0 : (this.#atResync().requeueAfterMs ?? 0);
+    return this.#context.lengthOf(RELATED_CHANGE, this.#atResync().requeueAfterMs ?? 0);
   }
 
   #atResync(): Outcome {
-    const ms = this.#context.options.claimBinderSyncPeriodMs ?? SYNC_PERIOD_MS;
+    const ms = this.#context.options.claimBinderSyncPeriodMs;
     return { requeueAfterMs: this.#controller.untilTickMs(ms), waitsFor: { ...RESYNC, ms } };
   }
 

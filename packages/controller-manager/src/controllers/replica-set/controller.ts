@@ -33,13 +33,12 @@ import type { Change, Outcome } from '@wherry/client';
 import { messageOf, rfc3339 } from '@wherry/formats';
 import { PodControl } from '../../clients/pod-control.ts';
 import { type Workload, type WorkloadObject, workloadReconciler } from '../../clients/workload.ts';
-import { availabilityWait } from '../../pods/readiness.ts';
 import { podFromTemplate } from '../../pods/template.ts';
-import { workloadBatchMs } from '../../runtime/batches.ts';
 import { BY_CONTROLLER } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
 import { planReplicas, type ReplicaFailure, type ReplicaPlan, type ReplicaTarget, replicaStatus } from './plan.ts';
+import { AVAILABILITY } from './waits.ts';
 
 /** What a ReplicaSet and a ReplicationController have in common. */
 interface Replicated extends WorkloadObject {
@@ -81,7 +80,7 @@ export function startReplicaController<T extends Replicated>(context: Controller
   const sets = context.caches.of(resource);
   const { pods } = context.caches;
   const reconciler = workloadReconciler(resource, context.recorder(kind.component), (set) => reconcile(set, kind));
-  const batchMsOf = (key: string) => workloadBatchMs(context, sets.get(key)?.status?.replicas ?? 0);
+  const batchMsOf = (key: string) => context.workloadBatchMs(sets.get(key)?.status?.replicas ?? 0);
   controller.watch(
     sets,
     ({ key }) => [key],
@@ -126,7 +125,8 @@ async function reconcile<T extends Replicated>(workload: Workload<T>, kind: Repl
   } finally {
     sync.logPlan([set, ...plan.adopt, ...plan.release, ...plan.delete], plan.why);
   }
-  return { requeueAfterMs: plan.requeueAfterMs, waitsFor: availabilityWait(set.spec.minReadySeconds) };
+  const waitsFor = { ...AVAILABILITY, ms: (set.spec.minReadySeconds ?? 0) * 1000 };
+  return { requeueAfterMs: plan.requeueAfterMs, waitsFor };
 }
 
 /** The step of a plan that failed. It is thrown only after the status is written. */

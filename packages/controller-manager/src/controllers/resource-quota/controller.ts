@@ -12,12 +12,13 @@ import {
   type Stored,
 } from '@wherry/api';
 import type { Change, Informer, Outcome } from '@wherry/client';
-import { type Clock, isMitigated, type WaitName } from '@wherry/daemon';
+import type { Clock } from '@wherry/daemon';
 import { jsonEqual } from '@wherry/formats';
 import { BY_NAMESPACE } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { changesScope, countedResources, needsRecount, planQuota } from './plan.ts';
+import { CONFLICT_RETRY, RESYNC } from './waits.ts';
 
 /**
  * Recomputes the usage of ResourceQuotas. Admission adds to status.used before an object is created. This controller
@@ -62,13 +63,11 @@ async function reconcile(sync: Sync, context: ControllerContext): Promise<Outcom
   const objectsOf = (resource: Resource): readonly ApiObject[] | undefined =>
     unsynced.has(resource) ? undefined : objectsIn(namespace, resource, cacheOf(resource));
   const status = planQuota(quota, objectsOf, clock.now(), namespaced);
-  // The counted resource may be defined later. Upstream notices that only at its next resync.
-  const isUnknown = names.some((name) => name.startsWith('count/') && !isServed(name, counted));
-  const isRetried = unsynced.size > 0 || (isUnknown && isMitigated(context, 'prompt-controllers'));
+  // A counted resource that is defined later is noticed only at the next resync, as upstream.
   const next = (): Outcome => {
     const ms = options.resourceQuotaSyncPeriodMs;
     const resync = { requeueAfterMs: controller.untilTickMs(ms), waitsFor: { ...RESYNC, ms } };
-    return isRetried ? { requeueAfterMs: UNKNOWN_RETRY_MS } : resync;
+    return unsynced.size > 0 ? { requeueAfterMs: UNSYNCED_RETRY_MS } : resync;
   };
   if (status === undefined) return next();
   try {
@@ -77,7 +76,7 @@ async function reconcile(sync: Sync, context: ControllerContext): Promise<Outcom
   } catch (error) {
     if (isNotFound(error)) return undefined;
     // Admission charged the quota meanwhile; recount after its objects have been created.
-    if (isConflict(error)) return { requeueAfterMs: CONFLICT_RETRY_MS };
+    if (isConflict(error)) return { requeueAfterMs: CONFLICT_RETRY.ms };
     throw error;
   }
   return next();
@@ -119,21 +118,11 @@ function objectsIn(namespace: string, resource: Resource, informer: Informer<Api
     : informer.list().filter(({ metadata }) => metadata?.namespace === namespace);
 }
 
-const RESYNC: WaitName = {
-  kind: 'period',
-  reason: 'until the next count of all quotas',
-  setting: '--resource-quota-sync-period',
-};
-const CONFLICT_RETRY_MS = 500;
 const SYNC_WAIT_MS_MAX = 1_000;
-/** Retry delay for a quota that names a resource that is not served or has not synced. */
-const UNKNOWN_RETRY_MS = 3_000;
+/** Retry delay for a quota that names a resource whose cache has not synced. */
+const UNSYNCED_RETRY_MS = 3_000;
 /** Caches that have an index by namespace. */
 const indexed: ReadonlySet<string> = new Set(['/pods', '/services', '/resourcequotas', '/persistentvolumeclaims']);
-
-function isServed(name: string, counted: readonly Resource[]): boolean {
-  return counted.some((resource) => quotaEvaluatorOf(resource).concerns(name));
-}
 
 function isCounted({ spec, status }: Stored<ResourceQuota>): boolean {
   return sameAmounts(spec?.hard, status?.hard) && Object.keys(spec?.hard ?? {}).every((name) => status?.used?.[name]);

@@ -1,10 +1,10 @@
 // Upstream: pkg/controller/servicecidrs/servicecidrs_controller.go.
+
 import { isBeingDeleted, objectKey, resources } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { blockingAddress, planServiceCidr, SERVICE_CIDR_FINALIZER } from './plan.ts';
-
-const DELETION_GRACE = { kind: 'delay', reason: 'API servers might still have allocated from the range' } as const;
+import { DELETION_GRACE } from './waits.ts';
 
 export function startServiceCidrs(context: ControllerContext): void {
   const { caches, clock, controller } = context;

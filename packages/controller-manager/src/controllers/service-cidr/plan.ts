@@ -1,13 +1,11 @@
 import type { Condition, IPAddress, ServiceCIDR, Stored } from '@wherry/api';
 import { isInCidr } from '@wherry/formats';
+import { DELETION_GRACE } from './waits.ts';
 
 /** Keeps a ServiceCIDR while IPAddresses depend on it. */
 export const SERVICE_CIDR_FINALIZER = 'networking.k8s.io/service-cidr-finalizer';
 
 const MANAGED_BY_LABEL = 'ipaddress.kubernetes.io/managed-by';
-
-/** API servers may still allocate from a ServiceCIDR for a moment after its deletion. */
-const DELETION_GRACE_MS = 10_000;
 
 export type ServiceCidrPlan =
   | { readonly kind: 'none' }
@@ -44,7 +42,7 @@ export function planServiceCidr(
   if (deletionTimestamp === undefined) return isProtected ? report(READY) : { kind: 'protect' };
   if (!isProtected) return { kind: 'none' };
   if (blockingAddress(range, all, addresses) !== undefined) return report(TERMINATING);
-  const leftMs = Date.parse(deletionTimestamp) + DELETION_GRACE_MS - nowMs;
+  const leftMs = Date.parse(deletionTimestamp) + DELETION_GRACE.ms - nowMs;
   return leftMs > 0 ? { kind: 'wait', afterMs: leftMs } : { kind: 'release' };
 }
 

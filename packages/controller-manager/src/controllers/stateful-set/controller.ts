@@ -16,13 +16,13 @@ import { messageOf } from '@wherry/formats';
 import { PodControl, type PodEventMessages } from '../../clients/pod-control.ts';
 import { claimPodsAndRevisions, ensureRevision, pruneRevisions } from '../../clients/revision-control.ts';
 import { type Workload, workloadReconciler } from '../../clients/workload.ts';
-import { availabilityWait } from '../../pods/readiness.ts';
 import { type BatchResult, forEachConcurrently, slowStart, throwIfFailed } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
 import { isClaimOf } from './claims.ts';
 import { ordinalOf } from './identity.ts';
 import { planStatefulSet, type StatefulSetPlan } from './plan.ts';
+import { AVAILABILITY } from './waits.ts';
 
 const POD_EVENT_MESSAGES: PodEventMessages = {
   created: (pod, set) => `Create Pod ${pod} in StatefulSet ${set} successful`,
@@ -63,7 +63,8 @@ async function reconcile(workload: Workload<StatefulSet>): Promise<Outcome | und
   const hasMaxUnavailable = options.hasMaxUnavailableStatefulSet;
   const plan = planStatefulSet({ set, owner, ...owned, claimOf, hasMaxUnavailable, nowMs: clock.now() });
   await act(workload, plan).finally(() => sync.logPlan([set, ...owned.pods], plan.why));
-  return { requeueAfterMs: plan.requeueAfterMs, waitsFor: availabilityWait(set.spec.minReadySeconds) };
+  const waitsFor = { ...AVAILABILITY, ms: (set.spec.minReadySeconds ?? 0) * 1000 };
+  return { requeueAfterMs: plan.requeueAfterMs, waitsFor };
 }
 
 async function act(workload: Workload<StatefulSet>, plan: StatefulSetPlan): Promise<void> {

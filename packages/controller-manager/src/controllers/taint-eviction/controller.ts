@@ -7,6 +7,7 @@ import { PodControl } from '../../clients/pod-control.ts';
 import { BY_NODE } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { noExecuteTaints, planEviction } from './plan.ts';
+import { TOLERATION } from './waits.ts';
 
 export function startTaintEviction(context: ControllerContext): void {
   const { caches, clock, controller } = context;
@@ -50,9 +51,8 @@ export function startTaintEviction(context: ControllerContext): void {
       case 'evict':
         controller.logger.info({ pod: key }, 'Deleting pod');
         recorder.event(regarding, 'Normal', 'TaintManagerEviction', `Marking for deletion Pod ${key}`);
-        if (context.isRequestLimited) {
-          await sync.get(resources.pods, key).catch(ignoreErrors(isNotFound));
-        }
+        // Upstream reads the pod first, so an eviction costs three requests of its limit.
+        await sync.get(resources.pods, key).catch(ignoreErrors(isNotFound));
         await podControl.patch(sync, pod, 'mark-disrupted', disruptionPatch(pod, rfc3339(clock.now())), 'status');
         await sync.delete(resources.pods, pod).catch((error: unknown) => {
           if (!isNotFound(error)) throw error;
@@ -67,9 +67,7 @@ export function startTaintEviction(context: ControllerContext): void {
 
 function tolerationWait(controller: string, pod: Stored<Pod>, node: Stored<Node>, ms: number): Wait {
   return {
-    kind: 'delay',
-    reason: 'the pod tolerated the taint',
-    setting: 'tolerationSeconds',
+    ...TOLERATION,
     ms,
     leftMs: ms,
     controller,

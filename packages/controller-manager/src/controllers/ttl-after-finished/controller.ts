@@ -4,6 +4,7 @@ import { ignoreErrors, isConflict, isNotFound, resources } from '@wherry/api';
 import { pick } from '@wherry/formats';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { timeToLiveMs } from './plan.ts';
+import { TIME_TO_LIVE } from './waits.ts';
 
 const FINISHED_IN_FUTURE =
   'Warning: Found Job finished in the future. This is likely due to time skew in the cluster. Job cleanup will be deferred.';
@@ -24,12 +25,7 @@ export function startTtlAfterFinished(context: ControllerContext): void {
       controller.logger.info({ job: key }, FINISHED_IN_FUTURE);
     }
     if (leftMs > 0) {
-      const waitsFor = {
-        kind: 'delay',
-        reason: 'the finished Job was kept',
-        setting: 'ttlSecondsAfterFinished',
-      } as const;
-      return { requeueAfterMs: leftMs, waitsFor };
+      return { requeueAfterMs: leftMs, waitsFor: TIME_TO_LIVE };
     }
     try {
       // The resourceVersion precondition guards against a TTL that was just extended.
