@@ -1,4 +1,4 @@
-import { failsAsUpstream, type Host, runDaemon } from '@wherry/daemon';
+import { type Host, runDaemon } from '@wherry/daemon';
 import { watchPresence } from './directory/presence.ts';
 import { probePeers } from './peer/prober.ts';
 import { listenForMetrics } from './server/client-listener.ts';
@@ -38,9 +38,7 @@ async function serve(values: StoreFlags, host: Host): Promise<void> {
   const tls = values['unsafe-no-tls'] ? undefined : await readBothSides(values, host);
   const server = await runMember(values, host, platformOf(values, tls, host));
   host.scope.run('prober', (signal) => probePeers(server, host, signal));
-  if (failsAsUpstream(host)) {
-    host.scope.run('data directory', (signal) => watchPresence(values['data-dir'], host.clock, signal));
-  }
+  host.scope.run('data directory', (signal) => watchPresence(values['data-dir'], host.clock, signal));
   for (const url of values['listen-metrics-urls']) {
     const open = () => listenForMetrics(url, tls?.clientTls, server);
     if (values['require-metrics-address']) host.scope.onClose(await open());
@@ -58,7 +56,6 @@ function platformOf(values: StoreFlags, tls: Certificates | undefined, host: Hos
     logger,
     onFatal,
     skipsSync: values['unsafe-no-fsync'],
-    waitsForLock: failsAsUpstream(host),
   };
   if (tls === undefined) return platformWithoutTls(common);
   const peerCommonName = values['peer-cert-allowed-cn'];

@@ -112,6 +112,6 @@ export function drawProfile(random: Random): Profile {
     // Each is off alone in 2 % of the runs, and both in 2 %.
     preVote: percentile >= 4,
     checkQuorum: percentile < 2 || percentile >= 6,
-    failures: percentile % 3 === 1 ? 'upstream' : 'mitigated',
+    failures: percentile % 4 === 1 ? 'mitigated' : 'upstream',
   };
 }

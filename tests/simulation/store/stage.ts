@@ -16,7 +16,7 @@ const calm: Partial<Profile> = {
   snapshotCount: 10_000,
   preVote: true,
   checkQuorum: true,
-  failures: 'mitigated',
+  failures: 'upstream',
 };
 
 /** A cluster with no faults other than the scenario's. */

@@ -1,4 +1,4 @@
-import { createPublicKey, type KeyObject } from 'node:crypto';
+import type { KeyObject } from 'node:crypto';
 import { loadPrivateKey } from '@wherry/daemon';
 import { explaining } from '@wherry/formats';
 import { signToken, tokenAlgorithm, tokenKeyId, tokenPublicKeys } from '@wherry/pki';
@@ -8,22 +8,16 @@ import { checkTokenKey } from './token-key.ts';
 
 /**
  * @param signingKey has the private key that signs
- * @param verifyingKeys each has one or more of the keys that verify
- * @param trustsSigningKey upstream does not, so with a wrong public key it refuses the tokens that it has issued
+ * @param verifyingKeys each has one or more of the keys that verify. As upstream, the signing key is not one of them by itself
  */
-export function pemTokenKeys(
-  signingKey: KeyFile,
-  verifyingKeys: readonly KeyFile[],
-  trustsSigningKey = true,
-): TokenKeys {
+export function pemTokenKeys(signingKey: KeyFile, verifyingKeys: readonly KeyFile[]): TokenKeys {
   const failure = `failed to parse service-account-issuer-key-file: error reading private key file ${signingKey.path}`;
   const signing = explaining(failure, () => loadPrivateKey(signingKey.text));
   const given = verifyingKeys.flatMap(({ path, text }) =>
     explaining(`error reading public key file ${path}`, () => tokenPublicKeys(text)),
   );
-  const all = [...(trustsSigningKey ? [createPublicKey(signing)] : []), ...given];
   // A key that is in several files counts once.
-  const byKeyId = new Map(all.map((key) => [tokenKeyId(key), key]));
+  const byKeyId = new Map(given.map((key) => [tokenKeyId(key), key]));
   return {
     sign: (claims) => signToken(claims, signing),
     verifying: Array.from(byKeyId, ([kid, key]) => verifyingKey(kid, key)),

@@ -2,7 +2,6 @@ import { followCredentials } from '@wherry/client';
 import {
   certificateFiles,
   checkSignature,
-  failsAsUpstream,
   type Host,
   loadKeyPair,
   nodeProfiles,
@@ -20,8 +19,7 @@ import { nodeOutbound } from '../proxying/node-outbound.ts';
 import { HttpServer } from '../transport/server.ts';
 import type { ApiserverPlatform } from './platform.ts';
 
-export function nodePlatform({ faults, mitigations }: Pick<Host, 'faults' | 'mitigations'>): ApiserverPlatform {
-  const isUpstream = failsAsUpstream({ mitigations });
+export function nodePlatform({ faults }: Pick<Host, 'faults'>): ApiserverPlatform {
   return {
     name: platformName(),
     nodeVersion: process.version,
@@ -35,14 +33,14 @@ export function nodePlatform({ faults, mitigations }: Pick<Host, 'faults' | 'mit
     outbound: nodeOutbound,
     readFile: async (path) => readBytes(path),
     openCredentials: followCredentials,
-    storeConnector: (tls, caPath) => networkConnector(checkedStoreTls(tls, caPath, isUpstream), faults),
+    storeConnector: (tls, caPath) => networkConnector(checkedStoreTls(tls, caPath), faults),
     listen: (options) => HttpServer.listen(options),
     certificates: certificateFiles,
     profiles: nodeProfiles,
     openAuditLog: (options) => new AuditLog(options),
     tokenKeys(signingKey, verifyingKeys, [signingPath = '', ...verifyingPaths] = []) {
       const verifying = verifyingKeys.map((text, index) => ({ path: verifyingPaths[index] ?? '', text }));
-      return pemTokenKeys({ path: signingPath, text: signingKey }, verifying, !isUpstream);
+      return pemTokenKeys({ path: signingPath, text: signingKey }, verifying);
     },
     load: {
       encryption: () => import('./encryption.ts'),
@@ -55,9 +53,9 @@ export function nodePlatform({ faults, mitigations }: Pick<Host, 'faults' | 'mit
 }
 
 /** @throws Error that names the file which cannot be used */
-function checkedStoreTls(tls: StoreTls, caPath: string | undefined, isUpstream: boolean): StoreTls {
+function checkedStoreTls(tls: StoreTls, caPath: string | undefined): StoreTls {
   const { ca, cert = '', key = '', paths } = tls;
   if (paths !== undefined) explaining(`${paths.cert}, ${paths.key}`, () => loadKeyPair(cert, key));
   if (ca === undefined) return tls;
-  return { ...tls, ca: explaining(String(caPath), () => readEtcdBundle(ca, isUpstream)) };
+  return { ...tls, ca: explaining(String(caPath), () => readEtcdBundle(ca)) };
 }

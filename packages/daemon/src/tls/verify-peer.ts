@@ -55,12 +55,11 @@ export function poolOf(bundle: string): CertificatePool {
 }
 
 /**
- * Checks a CA file of the store or of its client.
- * @param isLenient as in etcd, a file without PEM blocks is accepted, and nobody is trusted then
+ * Checks a CA file of the store or of its client. As in etcd, a file without PEM blocks is accepted, and nobody is trusted then.
  * @throws Error for a bundle without a certificate
  */
-export function readEtcdBundle(text: string, isLenient: boolean): string {
-  if (isLenient && decodePem(text).length === 0) return TRUSTS_NOBODY;
+export function readEtcdBundle(text: string): string {
+  if (decodePem(text).length === 0) return TRUSTS_NOBODY;
   parseBundle(text);
   return text;
 }

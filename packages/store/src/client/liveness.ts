@@ -1,6 +1,6 @@
 // Upstream: the keepalive of gRPC's HTTP/2 client, with the values of
 // k8s.io/apiserver/pkg/storage/storagebackend/factory/etcd3.go.
-import { logWait, routineClock, type Timer } from '@wherry/daemon';
+import { declareWait, logWait, routineClock, type Timer } from '@wherry/daemon';
 import type { StoreConnection } from '../transport/connection.ts';
 import type { EndpointsParts } from './endpoints.ts';
 
@@ -8,6 +8,19 @@ import type { EndpointsParts } from './endpoints.ts';
 const TICK_MS = 1_000;
 const PING_AFTER_TICKS = 30;
 const TIMEOUT_TICKS = 10;
+
+const KEEPALIVE = declareWait({
+  id: 'store-client-keepalive',
+  kind: 'silence',
+  awaits: 'store',
+  reason: 'a connection to the store was silent until it timed out',
+  upstream: {
+    source:
+      'staging/src/k8s.io/apiserver/pkg/storage/storagebackend/factory/etcd3.go, keepaliveTime and keepaliveTimeout',
+    length: '30 s, then 10 s; 10 s for data that is not acknowledged',
+  },
+  standing: { kind: 'checked', experiment: 'store-keepalive' },
+});
 
 /** The cause of a `connectionLost` when the client gave the member up. The message is gRPC's. */
 export class MemberSilent extends Error {
@@ -94,12 +107,7 @@ export class Liveness {
 
   #giveUp(reason: string): void {
     const ms = this.#silentTicks * TICK_MS;
-    logWait(this.#parts.logger, {
-      kind: 'silence',
-      awaits: 'store',
-      reason: 'a connection to the store was silent until it timed out',
-      ms,
-    });
+    logWait(this.#parts.logger, { ...KEEPALIVE, ms });
     this.#parts.logger.warn({ endpoint: this.#connection.endpoint, reason }, 'store endpoint went silent');
     this.#connection.close(new MemberSilent(reason));
   }

@@ -1,4 +1,5 @@
 // Upstream: etcd, client/v3 (retry_interceptor.go, retry.go), and gRPC's round_robin balancer.
+import { declareWait } from '@wherry/daemon';
 import { isStoreError, isUnavailable, StoreError } from '../schema/errors.ts';
 import { requests } from '../schema/frames.ts';
 import type { StoreConnection } from '../transport/connection.ts';
@@ -7,7 +8,15 @@ import { BACKOFF_MS_MIN, type Balancer, Subchannel } from './subchannel.ts';
 
 const ATTEMPTS_MAX = 100;
 /** The pause after a quorum of members has failed a request. */
-const RETRY_MS = 25;
+const RETRY = declareWait({
+  id: 'store-client-retry',
+  ms: 25,
+  upstream: {
+    source: 'vendor/go.etcd.io/etcd/client/v3/options.go, defaultBackoffWaitBetween',
+    length: '25 ms after a quorum of members has failed, for 100 attempts',
+  },
+  standing: { kind: 'short' },
+});
 const RETRY_JITTER = 0.1;
 
 /**
@@ -26,7 +35,7 @@ export class RoundRobin implements Endpoints {
     this.#parts = parts;
     this.#turn = parts.random.integer(parts.endpoints.length);
     const { firstBackoffMsMax = BACKOFF_MS_MIN } = parts;
-    let fixedPauseMs = firstBackoffMsMax < BACKOFF_MS_MIN ? Math.max(firstBackoffMsMax, RETRY_MS) : undefined;
+    let fixedPauseMs = firstBackoffMsMax < BACKOFF_MS_MIN ? Math.max(firstBackoffMsMax, RETRY.ms) : undefined;
     const balancer: Balancer = {
       onReady: () => {
         fixedPauseMs = undefined;
@@ -65,7 +74,7 @@ export class RoundRobin implements Endpoints {
     const hasTriedQuorum = (attempt + 1) % quorum === 0;
     if (!hasTriedQuorum) return 0;
     const jitter = RETRY_JITTER * (2 * random.next() - 1);
-    return RETRY_MS * (1 + jitter);
+    return RETRY.ms * (1 + jitter);
   }
 
   close(): void {

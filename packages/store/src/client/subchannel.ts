@@ -1,6 +1,6 @@
 // Upstream: gRPC, clientconn.go (addrConn) and its default backoff.
 
-import { logWait, pause } from '@wherry/daemon';
+import { declareWait, logWait, pause } from '@wherry/daemon';
 import { StoreError } from '../schema/errors.ts';
 import type { StoreConnection } from '../transport/connection.ts';
 import { methods } from '../transport/methods.ts';
@@ -13,7 +13,27 @@ const BACKOFF_MS_MAX = 120_000;
 const BACKOFF_FACTOR = 1.6;
 const BACKOFF_JITTER = 0.2;
 /** An attempt to connect may take this long, or as long as its backoff. */
-const CONNECT_MS_MIN = 20_000;
+const CONNECT_TIMEOUT = declareWait({
+  id: 'store-client-connect-timeout',
+  ms: 20_000,
+  upstream: { source: 'vendor/google.golang.org/grpc/clientconn.go, minConnectTimeout', length: '20 s' },
+  standing: {
+    kind: 'unchecked',
+    why: 'A member that answers within the timeout is used at once, so the timeout shows only together with the back-off.',
+  },
+});
+
+const BACKOFF = declareWait({
+  id: 'store-client-back-off',
+  kind: 'retry',
+  awaits: 'store',
+  reason: 'the API server backed off before it reconnected to the store',
+  upstream: {
+    source: 'vendor/google.golang.org/grpc/backoff/backoff.go, DefaultConfig',
+    length: '1 s, growing by 1.6 up to 2 min, with a jitter of a fifth',
+  },
+  standing: { kind: 'checked', experiment: 'store-reconnect' },
+});
 
 /** What a subchannel tells its balancer, and asks it. */
 export interface Balancer {
@@ -60,7 +80,7 @@ export class Subchannel {
       const backoffMs = fixedMs ?? this.#backoffMs(failures);
       const closed = Promise.withResolvers<void>();
       try {
-        this.#ready = await this.#connect(Math.max(CONNECT_MS_MIN, backoffMs), signal, () => closed.resolve());
+        this.#ready = await this.#connect(Math.max(CONNECT_TIMEOUT.ms, backoffMs), signal, () => closed.resolve());
       } catch (error) {
         if (signal.aborted) return;
         logger.warn({ ...connectFailure(endpoint, error), backoffMs: Math.round(backoffMs) }, CONNECT_FAILED);
@@ -72,9 +92,8 @@ export class Subchannel {
       }
       if (failures > 0) {
         logger.info({ endpoint }, 'store endpoint is usable again');
-        const reason = 'the API server backed off before it reconnected to the store';
         const leftMs = paused.untilMs - clock.monotonicMs();
-        logWait(logger, { kind: 'retry', awaits: 'store', reason, ms: paused.ms, leftMs });
+        logWait(logger, { ...BACKOFF, ms: paused.ms, leftMs });
       }
       failures = 0;
       if (signal.aborted) this.#ready.close(signal.reason);

@@ -1,5 +1,5 @@
 // Upstream: etcd-io/raft, raft.go and node.go; etcd, server/etcdserver/raft.go, server.go and v3_server.go.
-import type { Logger, Metrics } from '@wherry/daemon';
+import { declareWait, type Logger, type Metrics } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import { votersOf } from '../raft/quorum.ts';
 import type { Raft } from '../raft/raft.ts';
@@ -7,7 +7,15 @@ import { type Message, NO_MEMBER, type NodeId } from '../raft/types.ts';
 import { storeErrors } from '../schema/errors.ts';
 import { type DiagnosticsParts, limitedWarnings, type Warn } from './warnings.ts';
 
-const READ_INDEX_MS_MAX = 500;
+const READ_INDEX_RETRY = declareWait({
+  id: 'read-index-retry',
+  ms: 500,
+  upstream: {
+    source: 'vendor/go.etcd.io/etcd/server/v3/etcdserver/v3_server.go, readIndexRetryTime',
+    length: '500 ms',
+  },
+  standing: { kind: 'short' },
+});
 
 export interface RaftEventsOptions {
   readonly memberId: NodeId;
@@ -79,7 +87,7 @@ export class RaftEvents {
       this.#slowReads.inc();
       const fields = { timeout: formatDuration(requestTimeoutMs) };
       this.#warn(fields, 'timed out waiting for read index response (local node might have slow network)');
-    } else if (Math.min(readWaitMs, nowMs - this.#slowReadAtMs) >= READ_INDEX_MS_MAX) {
+    } else if (Math.min(readWaitMs, nowMs - this.#slowReadAtMs) >= READ_INDEX_RETRY.ms) {
       this.#slowReadAtMs = nowMs;
       this.#warn({ waited: formatDuration(readWaitMs) }, 'waiting for ReadIndex response took too long, retrying');
       const { leader, term } = this.#known;

@@ -24,7 +24,7 @@ export interface PeerNetwork {
   listen(address: Address, accept: (stream: ByteStream, remote: string) => void): Promise<Listener>;
 }
 
-export interface PeerHubOptions extends Pick<PeerLinkParts, 'dialTimeoutMs' | 'redialsAsEtcd'> {
+export interface PeerHubOptions extends Pick<PeerLinkParts, 'dialTimeoutMs'> {
   readonly clusterId: number;
   readonly self: NodeId;
   /** Random per process start. */
@@ -134,10 +134,9 @@ export class PeerHub implements Peers {
   }
 
   #link(id: NodeId, events: PeerEvents): void {
-    const { clock, logger, dialTimeoutMs, redialsAsEtcd } = this.#options;
+    const { clock, logger, dialTimeoutMs } = this.#options;
     const link = new PeerLink({
       dialTimeoutMs,
-      redialsAsEtcd,
       hello: () => this.#hello(id),
       addresses: () => this.#addressesOf(id),
       listed: () => {

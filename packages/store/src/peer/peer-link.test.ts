@@ -40,11 +40,9 @@ it('gives up a snapshot when the main connection breaks, since its own may never
 }, 5_000);
 
 it.each([
-  ['refuses', false, [0, 50, 150, 350, 750]],
-  ['refuses', true, [0, 100, 200, 300, 400]],
-  ['is silent', false, [0, 3_050, 6_150, 9_350, 12_750]],
-  ['is silent', true, [0, 3_000, 6_000, 9_000, 12_000]],
-])('dials a peer that %s, with redialsAsEtcd %s, at %j', async (peer, redialsAsEtcd, wanted) => {
+  ['refuses', [0, 100, 200, 300, 400]],
+  ['is silent', [0, 3_000, 6_000, 9_000, 12_000]],
+])('dials a peer that %s at %j', async (peer, wanted) => {
   const clock = new VirtualClock();
   const dialedAtMs: number[] = [];
   const open = () => {
@@ -54,8 +52,7 @@ it.each([
     return socket;
   };
   const addresses = () => [{ host: 'peer', port: 2380 }];
-  const timing = { dialTimeoutMs: 3_000, redialsAsEtcd };
-  new PeerLink({ addresses, open, clock, logger: silentLogger, onChange() {}, ...timing }).start();
+  new PeerLink({ addresses, open, clock, logger: silentLogger, onChange() {}, dialTimeoutMs: 3_000 }).start();
   await clock.advance(13_000);
   expect(dialedAtMs.slice(0, 5)).toEqual(wanted);
 });

@@ -1,4 +1,4 @@
-import { type Clock, handshakeProblem, type Logger, type Timer } from '@wherry/daemon';
+import { type Clock, declareWait, handshakeProblem, type Logger, type Timer } from '@wherry/daemon';
 import { ByteReader, ByteWriter, exponentialBackoffMs, formatHostPort } from '@wherry/formats';
 import { limitedWarnings, type Warn } from '../diagnostics/warnings.ts';
 import type { Message, MessageOf } from '../raft/types.ts';
@@ -24,8 +24,16 @@ import { PeerRequests } from './peer-requests.ts';
 const OUT_BYTES_MAX = 64 << 20;
 const RECONNECT_MS_MIN = 50;
 const RECONNECT_MS_MAX = 1_000;
-/** etcd's DialRetryFrequency: from the start of one dial to the start of the next. */
-const ETCD_REDIAL_MS = 100;
+/** From the start of one dial to the start of the next. */
+const REDIAL = declareWait({
+  id: 'peer-redial',
+  ms: 100,
+  upstream: {
+    source: 'vendor/go.etcd.io/etcd/server/v3/etcdserver/api/rafthttp/transport.go, DialRetryFrequency',
+    length: '100 ms',
+  },
+  standing: { kind: 'short' },
+});
 /**
  * Timeout of the TLS and hello handshakes. Generous, because members that start together on a busy machine are slow,
  * and retries add load.
@@ -40,8 +48,6 @@ export interface PeerLinkParts {
   readonly listed?: () => readonly Address[];
   /** Timeout of the TCP connect. */
   readonly dialTimeoutMs: number;
-  /** Whether a peer that cannot be reached is dialled as often as by etcd, without a back-off. */
-  readonly redialsAsEtcd: boolean;
   readonly open: (address: Address) => ByteStream;
   /** Whether to reject a peer that has accepted the connection, given whether its log is empty. */
   readonly refuse: (isEmpty: boolean) => Rejection | undefined;
@@ -311,11 +317,11 @@ export class PeerLink {
     this.#timer = this.#parts.clock.setTimer(waitMs, () => this.#connect());
   }
 
-  /** A peer that answers and refuses always gets a back-off, because both sides log each refusal. */
+  /** A peer that answers and refuses gets a back-off, because both sides log each refusal. */
   #redialWaitMs(): number {
-    const { clock, redialsAsEtcd } = this.#parts;
-    if (redialsAsEtcd && !this.#wasAnswered) {
-      return Math.max(0, this.#dialedMs + ETCD_REDIAL_MS - clock.monotonicMs());
+    const { clock } = this.#parts;
+    if (!this.#wasAnswered) {
+      return Math.max(0, this.#dialedMs + REDIAL.ms - clock.monotonicMs());
     }
     return exponentialBackoffMs(RECONNECT_MS_MIN, RECONNECT_MS_MAX, this.#failures);
   }

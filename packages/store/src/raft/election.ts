@@ -189,10 +189,7 @@ function becomeLeader(state: RaftState): void {
   reset(state, 'leader', state.term, state.config.id);
   for (const id of membersOf(state.configuration)) {
     if (id === state.config.id) continue;
-    const progress = new Progress(state.config, state.log.lastIndex);
-    // In etcd a voter counts for the first CheckQuorum only if it answers the new leader.
-    progress.active = state.config.earlyElection;
-    state.progress.set(id, progress);
+    state.progress.set(id, new Progress(state.config, state.log.lastIndex));
   }
   // The uncommitted tail may hold a configuration change, so allow no new one until all of it is applied.
   state.pendingConfiguration = state.log.lastIndex;

@@ -3,10 +3,11 @@ import { TestCluster } from '../testing/raft-cluster.ts';
 import { type LogIndex, NO_MEMBER, type NodeId, type Term, votersOnly } from './types.ts';
 
 const id = (n: number) => n as NodeId;
+const early = { earlyElection: true };
 
 /** Three members, the first of which leads term 1 with its opening entry committed everywhere. */
-function ledByOne(): TestCluster {
-  const cluster = new TestCluster([1, 2, 3]);
+function ledByOne(config = {}): TestCluster {
+  const cluster = new TestCluster([1, 2, 3], [], config);
   cluster.tick(1, 11);
   cluster.settle();
   cluster.tick(1);
@@ -21,7 +22,7 @@ describe('one member', () => {
     [2, 2],
     [0, 0],
   ])('with firstElectionTicksMax %d and a timeout of 15 ticks, it leads after %i', (firstElectionTicksMax, wanted) => {
-    const cluster = new TestCluster([1], [15], { earlyElection: false, firstElectionTicksMax });
+    const cluster = new TestCluster([1], [15], { firstElectionTicksMax });
     let ticks = 0;
     while (cluster.member(1).role !== 'leader') {
       cluster.tick(1);
@@ -31,7 +32,7 @@ describe('one member', () => {
   });
 
   it('leads and commits by itself, but nothing before it is durable', () => {
-    const cluster = new TestCluster([1]);
+    const cluster = new TestCluster([1], [], { firstElectionTicksMax: 0 });
     expect(cluster.transcript()).toEqual(['1 state term=1 vote=1 commit=0', '1 write 1/1', '1 apply 1/1']);
     cluster.slowDisk.add(id(1));
     cluster.propose(1, 'a', 'b');
@@ -41,7 +42,7 @@ describe('one member', () => {
   });
 
   it('answers reads at once', () => {
-    const cluster = new TestCluster([1]);
+    const cluster = new TestCluster([1], [], { firstElectionTicksMax: 0 });
     cluster.input(1, { kind: 'read', context: 7 });
     expect(cluster.reads).toEqual(['1: 7 at 1']);
   });
@@ -58,15 +59,12 @@ describe('election', () => {
     expect(cluster.member(1).inspect).toMatchObject({ role: 'preCandidate', electionTimeout: ticks });
   });
 
-  it.each([
-    [false, 'follower'],
-    [true, 'leader'],
-  ])('with earlyElection %s, a new leader that nobody answers is a %s after one timeout', (earlyElection, role) => {
-    const cluster = new TestCluster([1, 2, 3], [], { earlyElection });
+  it('a new leader that nobody answers is a follower after one timeout', () => {
+    const cluster = new TestCluster([1, 2, 3]);
     cluster.tick(1, 11);
     while (cluster.member(1).role !== 'leader') cluster.deliver();
     cluster.tick(1, 10);
-    expect(cluster.member(1).role).toBe(role);
+    expect(cluster.member(1).role).toBe('follower');
   });
 
   it('rejects a PreVote for an old term with the current one', () => {
@@ -167,8 +165,8 @@ describe('election', () => {
     expect(cluster.transcript().at(-1)).toBe('1 refuse noLeader');
   });
 
-  it('starts at once when the connections to the leader break, and only then', () => {
-    const cluster = ledByOne();
+  it('if early, starts at once when the connections to the leader break, and only then', () => {
+    const cluster = ledByOne(early);
     cluster.cut.add(id(1));
     cluster.input(2, { kind: 'connection', peer: id(1), up: false });
     cluster.settle();
@@ -190,8 +188,8 @@ describe('election', () => {
     cluster.settle();
   };
 
-  it('is won in one round by the member with the longer log, when the lowest ID is behind', () => {
-    const cluster = ledByOne();
+  it('if early, is won in one round by the member with the longer log, when the lowest ID is behind', () => {
+    const cluster = ledByOne(early);
     meet(cluster, 2, 3);
     cluster.cut.add(id(2));
     cluster.propose(1, 'a');
@@ -202,8 +200,8 @@ describe('election', () => {
     expect(cluster.appliedText(2)).toBe('a');
   });
 
-  it('does not wait for timers when newly started members connect', () => {
-    const cluster = new TestCluster([1, 2, 3]);
+  it('if early, does not wait for timers when newly started members connect', () => {
+    const cluster = new TestCluster([1, 2, 3], [], early);
     meet(cluster, 1, 3);
     expect(cluster.member(1).role).toBe('leader');
     meet(cluster, 1, 2);
@@ -222,8 +220,8 @@ describe('election', () => {
     expect(cluster.member(1).role).toBe('leader');
   });
 
-  it('is not split between two simultaneous pre-candidates', () => {
-    const cluster = ledByOne();
+  it('if early, is not split between two simultaneous pre-candidates', () => {
+    const cluster = ledByOne(early);
     cluster.cut.add(id(1));
     cluster.tick(2, 11);
     cluster.tick(3, 12);
@@ -233,8 +231,8 @@ describe('election', () => {
     expect(cluster.member(2).term).toBe(2);
   });
 
-  it('repeats vote requests that may have been lost', () => {
-    const cluster = ledByOne();
+  it('if early, repeats vote requests that may have been lost', () => {
+    const cluster = ledByOne(early);
     cluster.cut.add(id(1));
     cluster.tick(3, 10);
     cluster.tick(2, 12);

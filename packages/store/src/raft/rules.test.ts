@@ -65,7 +65,6 @@ function leader(config = {}) {
 const sent = (kind, lines) => lines.filter((line) => line.startsWith(`send ${kind} `));
 
 describe("etcd's elections", () => {
-  const etcd = { earlyElection: false };
   const ticksUntilCampaign = ({ raft, tick }) => {
     let ticks = 0;
     for (; raft.role === 'follower' && ticks < 99; ticks++) tick();
@@ -79,17 +78,17 @@ describe("etcd's elections", () => {
     ['one with two', [1, 3], 7],
     ['one whose peers connect twice', [1, 3, 3], 7],
   ])('after a start, the time until a campaign of %s', (_, peers, ticks) => {
-    const parts = member(etcd);
+    const parts = member();
     for (const peer of peers) parts.connect(peer, true);
     expect(ticksUntilCampaign(parts)).toBe(ticks);
   });
 
   it('a sole voter campaigns nine ticks earlier', () => {
-    expect(ticksUntilCampaign(member(etcd, [2]))).toBe(6);
+    expect(ticksUntilCampaign(member({}, [2]))).toBe(6);
   });
 
   it('a follower waits its whole timeout after a heartbeat, also if its peers connect then', () => {
-    const parts = follower(etcd);
+    const parts = follower();
     parts.tick(9);
     parts.receive(3, 'heartbeat', heartbeat);
     parts.connect(1, true);
@@ -98,7 +97,7 @@ describe("etcd's elections", () => {
   });
 
   it('a vote begins the timeout anew', () => {
-    const parts = member(etcd);
+    const parts = member();
     parts.ask(1, 'requestVote', 1, 0, 0);
     parts.tick(9);
     parts.ask(1, 'requestVote', 1, 0, 0);
@@ -154,13 +153,14 @@ describe('votes', () => {
 });
 
 describe('early elections', () => {
+  const early = { earlyElection: true };
   const GRANT = 'send preVoteReply to=1 term=2 granted';
 
   it.each([
     [3, [GRANT]],
     [4, []],
   ])('a PreVote that came %i ticks before the leader was lost is answered with %j', (ticks, answers) => {
-    const { tick, ask, connect, receive } = follower();
+    const { tick, ask, connect, receive } = follower(early);
     connect(1, true);
     tick(2);
     receive(3, 'heartbeat', heartbeat);
@@ -171,14 +171,14 @@ describe('early elections', () => {
   });
 
   it('a PreVote is answered once when the leader times out just after it', () => {
-    const { tick, ask } = follower();
+    const { tick, ask } = follower(early);
     tick(8);
     ask(1, 'preVote', 2);
     expect([tick(), tick(), tick()]).toEqual([[], [GRANT], []]);
   });
 
   it('a follower that has lost its leader waits two ticks for each connected voter with a lower ID', () => {
-    const { tick, connect } = follower();
+    const { tick, connect } = follower(early);
     connect(1, true);
     tick(5);
     expect([connect(3, false), tick()]).toEqual([[], []]);
@@ -189,7 +189,7 @@ describe('early elections', () => {
     ['its connection is back', ({ connect }) => connect(3, true)],
     ['it hears of it', ({ receive }) => receive(3, 'heartbeat', heartbeat)],
   ])('it does not campaign if %s', (_, happens) => {
-    const parts = follower();
+    const parts = follower(early);
     parts.connect(1, true);
     parts.connect(3, false);
     happens(parts);
@@ -197,18 +197,18 @@ describe('early elections', () => {
   });
 
   it('the loss of another follower starts nothing', () => {
-    const { tick, connect } = follower();
+    const { tick, connect } = follower(early);
     expect([connect(1, false), tick(9)]).toEqual([[], []]);
   });
 
   it('at a cold start it waits for the voter with the lower ID, but not for its timeout', () => {
-    const { tick, connect } = member();
+    const { tick, connect } = member(early);
     expect([connect(1, true), tick()]).toEqual([[], []]);
     expect(sent('preVote', tick())).toHaveLength(2);
   });
 
   it('a member that has had any message is not at a cold start', () => {
-    const { tick, connect, receive } = member();
+    const { tick, connect, receive } = member(early);
     receive(1, 'heartbeatReply', { round: 0 });
     expect([connect(3, true), tick(9)]).toEqual([[], []]);
   });
@@ -219,7 +219,7 @@ describe('early elections', () => {
     ['a lower ID', 1, 0, 1, 'granted'],
     ['a later term at its end', 3, 0, 2, 'granted'],
   ])('a pre-candidate answers one with %s', (_, from, ticks, lastTerm, answer) => {
-    const { tick, ask } = follower();
+    const { tick, ask } = follower(early);
     tick(15 + ticks);
     expect(ask(from, 'preVote', 2, 2, lastTerm)).toEqual([expect.stringContaining(answer)]);
   });
@@ -229,7 +229,7 @@ describe('early elections', () => {
     ['has one', {}, 0, 0],
     ['could disrupt the cluster', { checkQuorum: false }, 10, 0],
   ])('a follower that %s campaigns for a pre-candidate whose log is behind, or not', (_, config, ticks, requests) => {
-    const { tick, ask } = follower(config);
+    const { tick, ask } = follower({ ...early, ...config });
     tick(ticks);
     expect(sent('preVote', ask(1, 'preVote', 1, 0, 0))).toHaveLength(requests);
   });
@@ -367,7 +367,7 @@ describe('a leader', () => {
   });
 
   it('sends a snapshot once, and only to a follower that answers', () => {
-    const { cluster, raft, propose, receive, input, connect } = leader({ earlyElection: false });
+    const { cluster, raft, propose, receive, input, connect } = leader();
     cluster.snapshot(2, 0);
     raft.inspect.progress.get(3).becomeProbe();
     expect(sent('snapshot', propose('a'))).toEqual([]);

@@ -157,8 +157,9 @@ export interface RaftConfig {
    */
   readonly checkQuorum: boolean;
   /**
-   * The mitigation `early-election`: campaign before the timeout when there is certainly no leader.
-   * @default true
+   * The mitigation `early-election`: campaign before the timeout when there is certainly no leader. It excludes reads
+   * under a leader's lease.
+   * @default false
    */
   readonly earlyElection: boolean;
   /**
@@ -203,7 +204,7 @@ export const raftDefaults = {
   heartbeatTicks: 1,
   preVote: true,
   checkQuorum: true,
-  earlyElection: true,
+  earlyElection: false,
   firstElectionTicksMax: Number.POSITIVE_INFINITY,
   appendBytesMax: 1 << 20,
   inflightMessagesMax: 256,

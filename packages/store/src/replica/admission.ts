@@ -6,6 +6,7 @@ import type { Wal } from '../wal/wal.ts';
 import type { ClusterState } from './cluster-state.ts';
 import type { Command } from './command.ts';
 import type { DatabaseSize } from './database-size.ts';
+import type { FullDisk } from './disk-rules.ts';
 import type { State } from './snapshots.ts';
 
 /** Limits on pending proposals and their bytes; beyond them new proposals are refused. */
@@ -16,7 +17,7 @@ export interface AdmissionParts {
   readonly memberId: NodeId;
   readonly quotaBytes: number;
   readonly database: DatabaseSize;
-  readonly fullDiskAlarm: boolean;
+  readonly fullDisk: FullDisk;
   readonly wal: Wal;
   readonly warn: Warn;
   readonly state: () => State;
@@ -74,11 +75,11 @@ export class Admission {
   }
 
   diskIsFull(): void {
-    if (this.#parts.fullDiskAlarm) this.#raiseNoSpace();
+    this.#parts.fullDisk.noticed(() => this.#raiseNoSpace());
   }
 
   get #refusesForDisk(): boolean {
-    return this.#parts.fullDiskAlarm && this.#parts.wal.full;
+    return this.#parts.fullDisk.refusesGrowth(this.#parts.wal);
   }
 
   /** Raises the NOSPACE alarm. All members then refuse writes that add data until an operator disarms it. */

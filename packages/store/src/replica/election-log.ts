@@ -1,9 +1,8 @@
-import { type Clock, type Logger, logWait } from '@wherry/daemon';
+import { type Clock, type Logger, logWait, type WaitName } from '@wherry/daemon';
 import { isVoter, type RaftState } from '../raft/state.ts';
 import { NO_MEMBER } from '../raft/types.ts';
 import type { ReplicaOptions } from './options.ts';
-
-const TIMEOUT = { awaits: 'peer', setting: '--election-timeout' } as const;
+import { CHECK_QUORUM, ELECTION_TIMEOUT, FIRST_ELECTION, NEXT_CAMPAIGN } from './waits.ts';
 
 /** Logs a member's election timeouts and votes. One that campaigns in vain all day logs only its first timeout. */
 export class ElectionLog {
@@ -12,7 +11,8 @@ export class ElectionLog {
   readonly #options: ReplicaOptions;
   readonly #startedMs: number;
   /** The latest timeout without a leader, until an election follows from it. */
-  #repeated: { readonly ms: number; readonly atMs: number } | undefined;
+  #repeated: { readonly wait: WaitName; readonly ms: number; readonly atMs: number } | undefined;
+  #nextWait: WaitName = FIRST_ELECTION;
   #votedInTerm: number | undefined;
   #ledInTerm: number | undefined;
 
@@ -31,9 +31,10 @@ export class ElectionLog {
     const atMs = this.#clock.monotonicMs();
     const ms = Math.min(ticks * this.#options.heartbeatMs, atMs - this.#startedMs);
     if (state.leader === NO_MEMBER) {
-      this.#repeated = { ms, atMs };
+      this.#repeated = { wait: this.#nextWait, ms, atMs };
+      this.#nextWait = NEXT_CAMPAIGN;
     } else {
-      logWait(this.#logger, { ...TIMEOUT, kind: 'silence', reason: 'a member heard no Raft leader', ms });
+      logWait(this.#logger, { ...ELECTION_TIMEOUT, ms });
     }
   }
 
@@ -41,7 +42,7 @@ export class ElectionLog {
     if (this.#ledInTerm === term && role !== 'leader') {
       // The check before the one that fails may still have counted an answer.
       const ms = 2 * this.#options.electionMs;
-      logWait(this.#logger, { ...TIMEOUT, kind: 'silence', reason: 'the Raft leader heard no quorum', ms });
+      logWait(this.#logger, { ...CHECK_QUORUM, ms });
     }
     this.#ledInTerm = role === 'leader' ? term : undefined;
 
@@ -57,6 +58,7 @@ export class ElectionLog {
     }
     if (leader !== NO_MEMBER) {
       this.#repeated = undefined;
+      this.#nextWait = NEXT_CAMPAIGN;
     }
   }
 
@@ -64,9 +66,9 @@ export class ElectionLog {
     if (this.#repeated === undefined) {
       return;
     }
-    const { ms, atMs } = this.#repeated;
+    const { wait, ms, atMs } = this.#repeated;
     this.#repeated = undefined;
     const leftMs = atMs - this.#clock.monotonicMs();
-    logWait(this.#logger, { ...TIMEOUT, kind: 'retry', reason: 'a member waited to campaign', ms, leftMs });
+    logWait(this.#logger, { ...wait, ms, leftMs });
   }
 }

@@ -1,3 +1,4 @@
+import { alarmWhenFull } from './disk-rules.ts';
 import { seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { range } from '../mvcc/range.ts';
@@ -14,6 +15,7 @@ import type { Replica } from './replica.ts';
 const memberId = 1 as NodeId;
 const MIB = 1 << 20;
 
+/** A member with the mitigation `full-disk-alarm`. */
 class Member {
   readonly disk = new SimulatedDisk({ random: () => 0.5 });
   readonly clock = new VirtualClock();
@@ -23,7 +25,7 @@ class Member {
   async start(options: Partial<ReplicaOptions> = {}): Promise<void> {
     const { disk, clock } = this;
     const onFatal = (error: unknown) => this.failures.push(error);
-    const parts = { disk, clock, peers: noPeers, random: seededRandom(1), logger: silentLogger, onFatal };
+    const parts = { disk, clock, fullDisk: alarmWhenFull, peers: noPeers, random: seededRandom(1), logger: silentLogger, onFatal };
     this.#replica = await startReplica(
       { ...replicaDefaults, clusterId: 1, memberId, voters: [memberId], ...options },
       parts,

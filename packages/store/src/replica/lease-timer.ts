@@ -1,6 +1,5 @@
 import type { Clock } from '@wherry/daemon';
 import type { LeaseId } from '../schema/messages.ts';
-import type { ReplicaOptions } from './options.ts';
 
 /** etcd's upper bound of a TTL: 285 years. */
 export const LEASE_TTL_SECONDS_MAX = 9_000_000_000;
@@ -18,18 +17,16 @@ const ETCD_EXPIRY_PERIOD_MS = 500;
 export class LeaseTimer {
   readonly #clock: Clock;
   readonly #extensionMs: number;
-  readonly #periodMs: number;
   readonly #deadlines = new Map<LeaseId, number>();
   /** For each proposed revocation, the time at which to retry it. */
   readonly #revoking = new Map<LeaseId, number>();
   /** Where the last scan stopped. New leases are appended, so the scan reaches them. */
   #scan: Iterator<[LeaseId, number]> | undefined;
 
-  /** Without `earlyElection` it is as late as etcd, whose new leader adds an election timeout to each TTL. */
-  constructor(clock: Clock, { earlyElection, electionMs }: Pick<ReplicaOptions, 'earlyElection' | 'electionMs'>) {
+  /** @param electionMs as in etcd, a new leader adds it to each TTL */
+  constructor(clock: Clock, electionMs: number) {
     this.#clock = clock;
-    this.#extensionMs = earlyElection ? 0 : electionMs;
-    this.#periodMs = earlyElection ? 0 : ETCD_EXPIRY_PERIOD_MS;
+    this.#extensionMs = electionMs;
   }
 
   /** Starts or restarts a lease's TTL. */
@@ -60,7 +57,7 @@ export class LeaseTimer {
   /** Expired leases whose revocation should be proposed now. */
   takeExpired(retryMs: number): LeaseId[] {
     const now = this.#clock.monotonicMs();
-    const checkedMs = this.#periodMs === 0 ? now : now - (now % this.#periodMs);
+    const checkedMs = now - (now % ETCD_EXPIRY_PERIOD_MS);
     const expired: LeaseId[] = [];
     this.#scan ??= this.#deadlines.entries();
     for (let scanned = 0; scanned < SCANNED_MAX && expired.length < EXPIRED_BATCH_MAX; scanned++) {

@@ -1,4 +1,4 @@
-import type { Clock, Logger, Random } from '@wherry/daemon';
+import { type Clock, type Logger, type Random, upstreamLengths } from '@wherry/daemon';
 import type { RaftEvents } from '../diagnostics/raft-events.ts';
 import type { Mvcc } from '../mvcc/mvcc.ts';
 import type { Raft } from '../raft/raft.ts';
@@ -6,8 +6,10 @@ import { type NodeId, type RaftConfig, raftDefaults } from '../raft/types.ts';
 import type { SlabFiles } from '../slabs/slab.ts';
 import type { Disk } from '../wal/disk.ts';
 import type { DatabaseSize, DatabaseSizeParts } from './database-size.ts';
+import type { FullDisk, HoldsOutput } from './disk-rules.ts';
 import type { LeaderLoss, LeaderLossParts } from './leader-loss.ts';
 import type { Peers } from './peers.ts';
+import { HEARTBEAT, PEER_DIAL } from './waits.ts';
 
 export interface ReplicaOptions extends Pick<RaftConfig, 'preVote' | 'checkQuorum' | 'earlyElection'> {
   readonly clusterId: number;
@@ -26,17 +28,6 @@ export interface ReplicaOptions extends Pick<RaftConfig, 'preVote' | 'checkQuoru
    * @default 2 GiB
    */
   readonly quotaBytes: number;
-  /**
-   * Whether Raft's output waits while the log is written, as in etcd's loop. Heartbeats then wait for a slow disk too.
-   * Only the output that follows a received snapshot does not wait.
-   * @default false
-   */
-  readonly waitsForDisk: boolean;
-  /**
-   * Whether a full disk raises NOSPACE. Otherwise the member goes on until a write fails, and then exits as etcd does.
-   * @default true
-   */
-  readonly fullDiskAlarm: boolean;
   /** @default 10000 */
   readonly snapshotCount: number;
   /**
@@ -49,13 +40,11 @@ export interface ReplicaOptions extends Pick<RaftConfig, 'preVote' | 'checkQuoru
 }
 
 export const replicaDefaults = {
-  heartbeatMs: 100,
+  heartbeatMs: HEARTBEAT.ms,
   electionMs: 1000,
   preVote: true,
   checkQuorum: true,
-  earlyElection: true,
-  waitsForDisk: false,
-  fullDiskAlarm: true,
+  earlyElection: false,
   quotaBytes: 2 * 1024 ** 3,
   snapshotCount: 10_000,
   keptEntries: 5_000,
@@ -63,11 +52,15 @@ export const replicaDefaults = {
 
 export interface ReplicaParts {
   readonly Raft?: typeof Raft | undefined;
-  /** @default RefuseAtOnce */
+  /** @default WaitForTimeout */
   readonly LeaderLoss?: new (
     parts: LeaderLossParts,
   ) => LeaderLoss;
-  /** By default the quota counts live data. */
+  /** @default whileWriting */
+  readonly holdsOutput?: HoldsOutput;
+  /** @default writeUntilFailure */
+  readonly fullDisk?: FullDisk;
+  /** By default the quota counts the size of etcd's file. */
   readonly databaseSize?: (parts: DatabaseSizeParts) => DatabaseSize;
   readonly disk: Disk;
   /** Without them, all values and log entries stay in memory. */
@@ -89,7 +82,7 @@ export interface ReplicaParts {
 export const requestTimeoutMs = (electionMs: number): number => 5000 + 2 * electionMs;
 
 /** etcd's PeerDialTimeout. */
-export const peerDialTimeoutMs = (electionMs: number): number => 1000 + electionMs;
+export const peerDialTimeoutMs = (electionMs: number): number => upstreamLengths(PEER_DIAL, 1000 + electionMs);
 
 /** Entry bytes that the Raft core hands out for applying per output. */
 const APPLY_BYTES_MAX = 32 << 10;

@@ -25,7 +25,7 @@ let events: PeerEvents | undefined;
 let failures: unknown[];
 let replica: Replica;
 
-async function startMember(options = {}) {
+async function startMember() {
   broken = undefined;
   failures = [];
   const delay = async () => {
@@ -42,7 +42,7 @@ async function startMember(options = {}) {
   const peers = { ...noPeers, start };
   const onFatal = (error: unknown) => failures.push(error);
   replica = await startReplica(
-    { ...replicaDefaults, clusterId: 1, memberId, voters, ...options },
+    { ...replicaDefaults, clusterId: 1, memberId, voters },
     { disk, files, clock: stallFreeClock, peers, random: seededRandom(1), logger: silentLogger, onFatal },
   );
 }
@@ -109,8 +109,6 @@ it('a disk failure while a snapshot arrives stops the member', async () => {
 });
 
 it('a member that waits for its disk installs a snapshot that is complete during a write to the WAL', async () => {
-  await replica.close();
-  await startMember({ waitsForDisk: true });
   const walSync = Promise.withResolvers<void>();
   const syncStarted = Promise.withResolvers<void>();
   nextSync = () => {

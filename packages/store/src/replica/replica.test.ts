@@ -1,3 +1,4 @@
+import { LiveDataSize } from './database-size.ts';
 import { seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
 import { describe, expect, it } from 'vitest';
 import { range } from '../mvcc/range.ts';
@@ -16,11 +17,12 @@ async function start(
   disk: SimulatedDisk,
   clock: VirtualClock,
   options: Partial<ReplicaOptions> = {},
+  otherParts = {},
 ): Promise<Replica> {
   const onFatal = (error: unknown) => {
     throw error;
   };
-  const parts = { disk, clock, peers: noPeers, random: seededRandom(1), logger: silentLogger, onFatal };
+  const parts = { disk, clock, peers: noPeers, random: seededRandom(1), logger: silentLogger, onFatal, ...otherParts };
   return startReplica({ ...replicaDefaults, clusterId: 1, memberId, voters: [memberId], ...options }, parts);
 }
 
@@ -81,16 +83,18 @@ describe('a single member', () => {
     await clock.advance(4000);
     await replica.close();
     const again = await start(disk, clock);
-    await clock.advance(4900);
+    // A new leader adds an election timeout.
+    await clock.advance(5900);
     expect(keys(again)).toBe('a=');
     await clock.advance(300);
     expect(keys(again)).toBe('');
     expect(again.mvcc.leases.size).toBe(0);
   });
 
-  it('refuses to grow beyond its quota, but deletes', async () => {
+  it('refuses to grow beyond a quota of live data, but deletes', async () => {
+    const databaseSize = (parts) => new LiveDataSize(parts);
     const clock = new VirtualClock();
-    const replica = await start(newDisk(), clock, { quotaBytes: 2000 });
+    const replica = await start(newDisk(), clock, { quotaBytes: 2000 }, { databaseSize });
     expect(await put(replica, 'a', 'x'.repeat(2000))).toEqual({ revision: 2 });
     expect(await put(replica, 'b', 'x')).toEqual({ refused: 'noSpace' });
     await propose(replica, { kind: 'deleteRange', request: { key: 'a' } });

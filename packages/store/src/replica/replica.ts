@@ -20,10 +20,11 @@ import { BlockingWrites } from './blocking-writes.ts';
 import type { ClusterState } from './cluster-state.ts';
 import { type Command, type CommandResponse, encodeCommand } from './command.ts';
 import { ConsistentReads } from './consistent-reads.ts';
-import { type DatabaseSize, type DatabaseSizeParts, LiveDataSize } from './database-size.ts';
+import { type DatabaseSize, type DatabaseSizeParts, FileSize } from './database-size.ts';
+import { whileWriting, writeUntilFailure } from './disk-rules.ts';
 import { ElectionLog } from './election-log.ts';
 import { firstEntryToKeep } from './kept-entries.ts';
-import { type LeaderLoss, RefuseAtOnce } from './leader-loss.ts';
+import { type LeaderLoss, WaitForTimeout } from './leader-loss.ts';
 import { LeaderWaiters } from './leader-waiters.ts';
 import { LeaseTimer } from './lease-timer.ts';
 import { LogWriter } from './log-writer.ts';
@@ -38,12 +39,8 @@ import { exitAfterRemoval } from './removal.ts';
 import { SnapshotTransfers } from './snapshot-transfers.ts';
 import { Snapshots } from './snapshots.ts';
 import { type Answer, Waiters } from './waiters.ts';
+import { LEASE_EXPIRY, REQUEST_TIMEOUT } from './waits.ts';
 
-const REQUEST_TIMEOUT = {
-  kind: 'timeout',
-  reason: 'a request waited in the store until it timed out',
-  setting: '5 s + 2 × --election-timeout',
-} as const;
 /** The leases of Events are longer, and run out all day. */
 const LOGGED_TTL_MS_MAX = 60_000;
 
@@ -100,12 +97,12 @@ export class Replica {
 
   private constructor(options: ReplicaOptions, parts: ReplicaParts, recovered: RecoveredMember) {
     const { clusterId, memberId, heartbeatMs, electionMs } = options;
-    const { clock, random, disk, files, logger } = parts;
+    const { clock, random, disk, files, logger, holdsOutput = whileWriting, fullDisk = writeUntilFailure } = parts;
     const { snapshot } = recovered.persisted;
     this.options = options;
     this.#parts = parts;
     this.#wal = recovered.wal;
-    this.leases = new LeaseTimer(clock, options);
+    this.leases = new LeaseTimer(clock, electionMs);
     this.tasks = new TaskQueue(clock);
     this.#electionLog = new ElectionLog(parts.logger, routineClock(clock), options);
     this.#leaderWaiters = new LeaderWaiters(clock);
@@ -122,12 +119,13 @@ export class Replica {
       stop: this.#stop.signal,
       guard: (work) => this.#guard(work),
       startReadBatch: () => this.#reads.startBatch(),
-      isHeldUp: () => options.waitsForDisk && this.#writer.isWriting && !this.#snapshotTransfers.hasReceived,
+      // The output that follows a received snapshot never waits.
+      isHeldUp: () => holdsOutput(this.#writer) && !this.#snapshotTransfers.hasReceived,
       handleOutput: (output) => this.#handleOutput(output),
       afterOutputs: () => this.#afterOutputs(),
     });
     this.#known = { leader: NO_MEMBER, term: this.#raft.term, leading: false };
-    const LeaderLossClass = parts.LeaderLoss ?? RefuseAtOnce;
+    const LeaderLossClass = parts.LeaderLoss ?? WaitForTimeout;
     this.#leaderLoss = new LeaderLossClass({
       raft: this.#raft,
       proposals: this.#proposals,
@@ -185,10 +183,10 @@ export class Replica {
       pauseApplying: () => this.#loop.pauseApplying(),
       saveFailed: (error) => logger.warn({ err: error }, 'cannot save the size of the database'),
     };
-    this.database = parts.databaseSize?.(sizeParts) ?? new LiveDataSize(sizeParts);
+    this.database = parts.databaseSize?.(sizeParts) ?? new FileSize(sizeParts, 0);
     this.#admission = new Admission({
       memberId,
-      fullDiskAlarm: options.fullDiskAlarm,
+      fullDisk,
       database: this.database,
       quotaBytes: options.quotaBytes,
       wal,
@@ -403,13 +401,7 @@ export class Replica {
     // An API server renews its key by giving it a new lease, and leaves the old one empty.
     const [key] = ms <= LOGGED_TTL_MS_MAX ? leases.keysOf(id) : [];
     if (key === undefined) return;
-    logWait(this.#parts.logger, {
-      kind: 'silence',
-      awaits: 'api',
-      reason: 'a lease in the store was not renewed',
-      ms,
-      key,
-    });
+    logWait(this.#parts.logger, { ...LEASE_EXPIRY, ms, key });
   }
 
   #takeSnapshot(): void {

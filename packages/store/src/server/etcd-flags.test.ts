@@ -6,7 +6,7 @@ import { connect } from 'node:tls';
 import { createMetrics, Health, silentLogger, VirtualClock } from '@wherry/daemon';
 import { testAuthority } from '@wherry/daemon/testing';
 import { expect, onTestFinished, test } from 'vitest';
-import { clientPages, withEtcdReadiness } from '../service/pages.ts';
+import { clientPages } from '../service/pages.ts';
 import { Member } from '../testing/member.ts';
 import { listen, mutualTlsServer } from '../transport/listen.ts';
 import { compactionSchedule, compactOnSchedule } from './auto-compaction.ts';
@@ -58,14 +58,13 @@ test('the leader keeps the given number of revisions', async () => {
 test("a full database fails /health, but not etcd's probes", async () => {
   const replica = await replicaWith();
   await propose(replica, 'alarm', { memberId: 1, alarm: 'NOSPACE', on: true });
-  const pages = clientPages(replica, undefined, createMetrics());
+  const health = new Health();
+  health.addReady('space', () => 'NOSPACE alarm');
+  const pages = clientPages(replica, health, createMetrics());
   expect(await pages('/health')).toMatchObject({ status: 503, body: '{"health":"false","reason":"ALARM NOSPACE"}' });
   expect(await pages('/health?exclude=NOSPACE&serializable=true')).toMatchObject({ status: 200 });
   expect(await pages('/readyz')).toMatchObject({ status: 200, body: 'ok\n' });
-  const health = new Health();
-  health.addReady('space', () => 'NOSPACE alarm');
-  const ofClientPort = withEtcdReadiness(clientPages(replica, health, createMetrics()), replica);
-  expect(await ofClientPort('/readyz')).toMatchObject({ status: 200 });
+  expect(await pages('/healthz')).toMatchObject({ status: 500, body: expect.stringContaining('NOSPACE alarm') });
   expect(await pages('/livez?verbose')).toMatchObject({ body: '[+]serializable_read ok\nok\n' });
   await propose(replica, 'alarm', { memberId: 1, alarm: 'CORRUPT', on: true });
   expect(await pages('/readyz/data_corruption')).toMatchObject({ status: 503 });

@@ -210,8 +210,6 @@ export const flags = {
   'etcd-membership': standInOption(
     'derive IDs, join and check the data directory as etcd does, without further guards; a removed member exits with 0',
   ),
-  'etcd-probes': standInOption("/livez and /readyz have etcd's checks"),
-  'hash-compactions': standInOption("hash every compaction, so that the leader's flag for the hash check is enough"),
   'require-metrics-address': standInOption(
     'exit if the host lacks an address of --listen-metrics-urls, instead of waiting',
   ),

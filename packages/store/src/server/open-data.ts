@@ -2,7 +2,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Logger, systemClock, systemRandom } from '@wherry/daemon';
 import { ETCD_SNAP, listed, MEMBER, readContents, SLABS } from '../directory/contents.ts';
-import { lockDirectory, waitForDirectory } from '../directory/data-lock.ts';
+import { waitForDirectory } from '../directory/data-lock.ts';
 import { guardAgainstEtcd } from '../directory/etcd-guard.ts';
 import { checkPermissions } from '../directory/permissions.ts';
 import { createSnap, isPurged, keepsSnap } from '../directory/purge-mark.ts';
@@ -18,13 +18,11 @@ export interface DataParts extends Pick<StorePlatform, 'onFatal'> {
   readonly logger: Logger;
   /** --unsafe-no-fsync */
   readonly skipsSync?: boolean;
-  /** As etcd does, wait while another process uses the directory. */
-  readonly waitsForLock?: boolean;
 }
 
 /**
- * Locks a real data directory, and imports it if etcdutl made it.
- * @throws Error if it is in use, or has data that cannot be served
+ * Locks a real data directory, and imports it if etcdutl made it. As etcd does, it waits while another process uses it.
+ * @throws Error if it has data that cannot be served
  */
 export async function openData(flags: ClusterFlags, parts: DataParts): Promise<MemberData> {
   const { dataDir, startsAsEtcd } = flags;
@@ -32,7 +30,7 @@ export async function openData(flags: ClusterFlags, parts: DataParts): Promise<M
   // Refuse a foreign directory before the lock adds anything to it.
   await readContents(dataDir, startsAsEtcd);
   const lockParts = { pid, logger, platform: process.platform, clock: systemClock, random: systemRandom };
-  const unlock = await (parts.waitsForLock ? waitForDirectory : lockDirectory)(dataDir, lockParts);
+  const unlock = await waitForDirectory(dataDir, lockParts);
   try {
     const { kind, unknown, leftByEtcd } = await readContents(dataDir, startsAsEtcd);
     const real = await openRealDisk(join(dataDir, MEMBER));

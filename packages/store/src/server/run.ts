@@ -1,4 +1,4 @@
-import { bugParts, Health, type Host, withOptionsOfHost } from '@wherry/daemon';
+import { bugParts, Health, type Host } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import { parseInitialCluster } from '../replica/identity.ts';
 import { replicaDefaults } from '../replica/options.ts';
@@ -6,7 +6,7 @@ import { REQUEST_BYTES_MAX } from '../schema/limits.ts';
 import { compactionSchedule, compactOnSchedule } from './auto-compaction.ts';
 import { bugs } from './bugs.ts';
 import { readGates } from './feature-gates.ts';
-import { checkFlags, flags, type StoreFlags } from './flags.ts';
+import { checkFlags, type StoreFlags } from './flags.ts';
 import { failureParts } from './mitigations.ts';
 import type { StorePlatform } from './platform.ts';
 import { type StoreServer, startStoreServer } from './store-server.ts';
@@ -15,8 +15,7 @@ import { type StoreServer, startStoreServer } from './store-server.ts';
 const PROGRESS_MS_MIN = 100;
 
 /** Starts a member, for `main.ts` and for the simulation. It runs until the host's scope closes. */
-export async function runMember(given: StoreFlags, host: Host, platform: StorePlatform): Promise<StoreServer> {
-  const values = withOptionsOfHost(flags, given, host);
+export async function runMember(values: StoreFlags, host: Host, platform: StorePlatform): Promise<StoreServer> {
   checkFlags(values);
   const { clock, random, logger, metrics, faults } = host;
   const listenPeerUrl = values['listen-peer-urls'][0] ?? '';
@@ -54,10 +53,8 @@ export async function runMember(given: StoreFlags, host: Host, platform: StorePl
       keptEntries: values['snapshot-catchup-entries'],
       progressMs: progressMs > 0 ? Math.max(progressMs, PROGRESS_MS_MIN) : undefined,
       initialCorruptCheck: values['experimental-initial-corrupt-check'] || gates.initialCorruptCheck,
-      hashesCompactions: checksCompactions || values['hash-compactions'],
       startsAsEtcd: values['etcd-membership'],
       hasExtensiveMetrics: values.metrics === 'extensive',
-      hasEtcdProbes: values['etcd-probes'],
       servesProfiles: values['enable-pprof'] || values['log-level'] === 'debug',
       snapshotCount: values['snapshot-count'],
     },

@@ -13,8 +13,6 @@ export const standIn: StandIn = {
     const hasTls = [...certificateFlags, ...securingFlags].some((name) => texts.has(name));
     const clientUrls = (texts.get('listen-client-urls') ?? []).flatMap((text) => text.split(','));
     const isLocal = !texts.has('initial-cluster') && clientUrls.every((url) => plainLoopbackUrl.test(url));
-    // `wherry envtest` starts it so, on a user's own computer.
-    const mustBeLocal = texts.get('failures')?.at(-1) === 'mitigated';
     const requires = (side: string): boolean => Boolean(texts.get(`${side}trusted-ca-file`)?.at(-1));
     return {
       'data-dir': `${texts.get('name')?.at(-1) ?? 'default'}.etcd`,
@@ -25,7 +23,7 @@ export const standIn: StandIn = {
       'peer-client-cert-auth': requires('peer-'),
       'tls-min-version': 'TLS1.2',
       // Such a member serves only on loopback, and opens no port for peers.
-      'unsafe-no-tls': !hasTls && (isLocal || mustBeLocal),
+      'unsafe-no-tls': !hasTls && isLocal,
     };
   },
   check: checkAsEtcd,

@@ -1,7 +1,10 @@
 // Upstream: etcd, server/etcdserver/server.go (ReadyNotify, TryTransferLeadershipOnShutdown).
+
+import { upstreamLengths } from '@wherry/daemon';
 import type { Refusal } from '../mvcc/refusal.ts';
 import { votersOf } from '../raft/quorum.ts';
 import type { Replica } from '../replica/replica.ts';
+import { LEADER_TRANSFER } from '../replica/waits.ts';
 
 /**
  * Resolves once the member has reached a quorum and applied what that had committed, or has stopped. Clients that use
@@ -26,5 +29,6 @@ export async function handOverLeadership(replica: Replica): Promise<void> {
   const { memberId, electionMs } = replica.options;
   replica.transfer(successor);
   // Raft abandons a transfer after an election timeout.
-  await new Promise<void>((resolve) => replica.leaderOtherThan(memberId, electionMs, resolve));
+  const waitMs = upstreamLengths(LEADER_TRANSFER, electionMs);
+  await new Promise<void>((resolve) => replica.leaderOtherThan(memberId, waitMs, resolve));
 }

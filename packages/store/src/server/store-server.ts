@@ -1,5 +1,6 @@
 import {
   type Clock,
+  declareWait,
   type FaultInjector,
   type Health,
   type Host,
@@ -29,7 +30,7 @@ import { handleLeaseRequest } from '../service/forwarded-leases.ts';
 import { type CallPeer, LeaseForwarding } from '../service/lease-forwarding.ts';
 import { MemberOperations } from '../service/member-operations.ts';
 import type { Pages } from '../service/page.ts';
-import { clientPages, withEtcdReadiness, withProfiles } from '../service/pages.ts';
+import { clientPages, withProfiles } from '../service/pages.ts';
 import { type RequestLimits, Requests } from '../service/requests.ts';
 import type { ByteStream } from '../transport/byte-stream.ts';
 import type { Listener } from '../transport/listen.ts';
@@ -44,10 +45,25 @@ import { MemberHashes } from './member-hashes.ts';
 import { type FailureParts, failureParts } from './mitigations.ts';
 import type { RunningMember, StorePlatform } from './platform.ts';
 import { publishAttributes } from './publish.ts';
+import { handOverLeadership } from './start-and-stop.ts';
 import { addStoreMetrics, measuredDisk } from './store-metrics.ts';
 
 /** Election timeouts without a leader before watches are ended, as in etcd. */
 const ELECTIONS_WITHOUT_LEADER_MAX = 3;
+const WITHOUT_LEADER = declareWait({
+  id: 'watch-without-leader',
+  kind: 'period',
+  reason: 'a member had no leader until it ended its watches',
+  setting: '3 × --election-timeout',
+  upstream: {
+    source: 'vendor/go.etcd.io/etcd/server/v3/etcdserver/api/v3rpc/interceptor.go, monitorLeader',
+    length: '3 s (three times --election-timeout)',
+  },
+  standing: {
+    kind: 'unchecked',
+    why: "The API server's retries hide from its clients when a member has ended a watch.",
+  },
+});
 
 export interface StoreServerOptions
   extends ClusterFlags,
@@ -72,10 +88,6 @@ export interface StoreServerOptions
   readonly hasExtensiveMetrics?: boolean;
   readonly requestLimits?: RequestLimits;
   readonly initialCorruptCheck?: boolean;
-  /** Whether each compaction is hashed, for a leader's compaction hash check. */
-  readonly hashesCompactions?: boolean;
-  /** Whether /livez and /readyz have etcd's checks. */
-  readonly hasEtcdProbes?: boolean | undefined;
   /** Whether the client port serves /debug/pprof. */
   readonly servesProfiles?: boolean | undefined;
   /** If empty, the replicated peer URLs are kept. */
@@ -90,7 +102,7 @@ export interface StoreServerParts {
   readonly health: Health;
   readonly faults?: FaultInjector | undefined;
   readonly bugs?: BugParts;
-  /** By default the member has every mitigation. */
+  /** By default the member has no mitigation. */
   readonly failures?: FailureParts;
   readonly platform: StorePlatform;
 }
@@ -192,18 +204,20 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
           parts,
         ),
         beforeCompaction: (mvcc, revision) => {
-          if (options.hashesCompactions) hashes.recordCompaction(mvcc, revision).catch(platform.onFatal);
+          hashes.recordCompaction(mvcc, revision).catch(platform.onFatal);
         },
         onFatal: platform.onFatal,
         Raft: bugs.Raft,
         LeaderLoss: failures.LeaderLoss,
+        holdsOutput: failures.holdsOutput,
+        fullDisk: failures.fullDisk,
         databaseSize,
       },
       { ...recovered, persisted: bugs.persisted?.(recovered.persisted) ?? recovered.persisted },
     );
     if (bugs.read !== undefined) replica.read = bugs.read;
     opened.push(() => replica.close());
-    opened.push(() => failures.beforeStop(replica));
+    opened.push(() => handOverLeadership(replica));
     // In etcd only `member update` changes a peer URL.
     opened.push(
       publishAttributes(replica, clock, options.startsAsEtcd ? { ...options, advertisePeerUrls: [] } : options),
@@ -235,9 +249,9 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     );
     const onRequest = countRequests(metrics);
     const reports = healthReports(parts);
-    const metricsPages = clientPages(replica, options.hasEtcdProbes ? undefined : health, metrics, reports);
+    const metricsPages = clientPages(replica, health, metrics, reports);
     const profiles = options.servesProfiles === true ? platform.profiles?.(clock) : undefined;
-    const pages = withProfiles(withEtcdReadiness(metricsPages, replica, reports), profiles);
+    const pages = withProfiles(metricsPages, profiles);
     const calls = new CallMetrics(parts, options.hasExtensiveMetrics === true);
     const grpc = createEtcdApi({ replica, requests, cluster, clock, logger, onRequest, calls, pages });
     const gate = new ClientGate(logger);
@@ -305,7 +319,7 @@ async function replaceState(
 function openPeers(
   options: StoreServerOptions,
   { identity }: RecoveredMember,
-  { clock, random, logger, platform, failures = failureParts({}) }: StoreServerParts,
+  { clock, random, logger, platform }: StoreServerParts,
 ): Promise<PeerHub> {
   return PeerHub.open({
     clusterId: identity.clusterId,
@@ -316,7 +330,6 @@ function openPeers(
     probesListedUrls: options.startsAsEtcd,
     flagUrls: new Map(options.startsAsEtcd ? [] : options.initialCluster.map(({ name, peerUrl }) => [name, peerUrl])),
     dialTimeoutMs: peerDialTimeoutMs(options.electionMs),
-    redialsAsEtcd: !failures.options.earlyElection,
     listen: addressOf(options.listenPeerUrl),
     network: platform.peers,
     clock,
@@ -339,8 +352,7 @@ function endWatchesWithoutLeader(
   const ticker = new Ticker(routineClock(clock), everyMs, () => {
     leaderless = replica.raft.leader === NO_MEMBER ? leaderless + 1 : 0;
     if (leaderless !== ELECTIONS_WITHOUT_LEADER_MAX) return;
-    const reason = 'a member had no leader until it ended its watches';
-    logWait(logger, { kind: 'period', reason, setting: '3 × --election-timeout', ms: leaderless * everyMs });
+    logWait(logger, { ...WITHOUT_LEADER, ms: leaderless * everyMs });
     for (const session of sessions) session.endWatches('noLeader');
     grpc.leaderLost();
   });

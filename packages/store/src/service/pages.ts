@@ -7,15 +7,11 @@ import { jsonPage, type Pages, textPage } from './page.ts';
 import { raftPage } from './raft-page.ts';
 
 /**
- * The HTTP endpoints of the client port and of --listen-metrics-urls: etcd's, and /raft.
- * @param health the checks that `wherry status` shows, among them NOSPACE; without them, /livez and /readyz have etcd's
+ * The HTTP endpoints of the client port and of --listen-metrics-urls: etcd's, /raft and /healthz.
+ * @param health the checks of /healthz, which `wherry status` shows. They include NOSPACE, whereas a full store stays
+ * ready, so that clients can still repair it
  */
-export function clientPages(
-  replica: Replica,
-  health: Health | undefined,
-  metrics: Metrics,
-  reports?: HealthReports,
-): Pages {
+export function clientPages(replica: Replica, health: Health, metrics: Metrics, reports?: HealthReports): Pages {
   return async (target) => {
     const [path = '', search] = target.split('?');
     const query = new URLSearchParams(search);
@@ -28,18 +24,9 @@ export function clientPages(
     if (path === '/metrics') {
       return { status: 200, type: metrics.registry.contentType, body: await metrics.registry.metrics() };
     }
-    if (health === undefined) return probePage(replica, path, query, reports);
     if (path === '/metrics/slis') return textPage(200, health.slis());
-    const answer = await health.answer(path, query.has('verbose'));
+    const answer = path.startsWith('/healthz') ? await health.answer(path, query.has('verbose')) : undefined;
     return answer === undefined ? probePage(replica, path, query, reports) : textPage(answer.status, answer.body);
-  };
-}
-
-/** On the client port /readyz is always etcd's: a full store stays ready, so that clients can still repair it. */
-export function withEtcdReadiness(pages: Pages, replica: Replica, reports?: HealthReports): Pages {
-  return (target) => {
-    const [path = '', search] = target.split('?');
-    return path === '/readyz' ? probePage(replica, path, new URLSearchParams(search), reports) : pages(target);
   };
 }
 

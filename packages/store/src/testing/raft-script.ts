@@ -31,6 +31,7 @@ export class Script {
       case 'members':
         this.#cluster = new TestCluster(words.map(Number).filter(Number.isInteger), [], {
           preVote: !words.includes('no-pre-vote'),
+          earlyElection: words.includes('early-election'),
           checkQuorum: !words.includes('no-check-quorum'),
         });
         return [];

@@ -7,7 +7,7 @@ import { ForeignData } from '../wal/recovery.ts';
 import { SimulatedSlabFiles } from './simulated-slab-files.ts';
 
 /**
- * Starts a member with a given identity. A real server derives its identity from flags.
+ * Starts a member with a given identity. A real server derives its identity from flags. A sole voter leads at once.
  * @param options includes the voters of a new cluster
  * @throws CorruptFile, ForeignData, or the disk's error
  */
@@ -24,5 +24,5 @@ export async function startReplica(
   if (identity.clusterId !== clusterId || identity.memberId !== memberId) {
     throw new ForeignData(`Cannot use ${parts.disk.path}: it belongs to member ${identity.memberId}`);
   }
-  return Replica.resume(options, { ...parts, files }, recovered);
+  return Replica.resume({ firstElectionMsMax: 0, ...options }, { ...parts, files }, recovered);
 }

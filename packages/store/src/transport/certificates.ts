@@ -2,15 +2,7 @@
 // Upstream: etcd, client/pkg/transport/listener.go, and ClientSelfCert in server/embed/config.go.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import {
-  failsAsUpstream,
-  type Host,
-  newPrivateKey,
-  parseFile,
-  readEtcdBundle,
-  selfSignedPair,
-  writeAtomically,
-} from '@wherry/daemon';
+import { type Host, newPrivateKey, parseFile, readEtcdBundle, selfSignedPair, writeAtomically } from '@wherry/daemon';
 import { readKeyPair } from './key-pair.ts';
 import type { TlsFiles } from './listen.ts';
 
@@ -35,7 +27,7 @@ export async function readCertificates(flags: TlsFlags, host: Host): Promise<Tls
   }
   if (!cert || !key)
     throw new Error(`KeyFile and CertFile must both be present[key: ${key ?? ''}, cert: ${cert ?? ''}]`);
-  const bundle = ca ? parseFile(ca, (text) => readEtcdBundle(text, failsAsUpstream(host))) : '';
+  const bundle = ca ? parseFile(ca, readEtcdBundle) : '';
   return { ...readKeyPair({ cert, key }), ca: bundle, isOpen: !ca && !flags.requiresCertificate, policy };
 }
 
