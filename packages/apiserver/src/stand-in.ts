@@ -27,8 +27,7 @@ export const standIn: StandIn = {
       ...(!texts.has('advertise-address') && { 'advertise-address': ownAddress(texts.get('bind-address')?.at(-1)) }),
       'allow-privileged': false,
       'client-ca-file': '',
-      // `wherry envtest` has mitigations, and no kube-proxy.
-      'enable-aggregator-routing': texts.get('failures')?.at(-1) === 'mitigated',
+      'enable-aggregator-routing': false,
       'etcd-servers': [],
       'kubelet-preferred-address-types': ['Hostname', 'InternalDNS', 'InternalIP', 'ExternalDNS', 'ExternalIP'],
       'livez-grace-period': 0,

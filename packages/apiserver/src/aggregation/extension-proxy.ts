@@ -8,7 +8,7 @@ import type { UserInfo } from '../auth/user.ts';
 import { textResponse } from '../codecs/respond.ts';
 import { forwardedHeaders, proxiedResponse } from '../proxying/forwarding.ts';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
-import { REQUEST_MS_MAX } from '../request/timeouts.ts';
+import { REQUEST_TIMEOUT } from '../request/timeouts.ts';
 import { callerHeaders, type ExtensionClient } from './extension-client.ts';
 import type { ExtensionServer, ExtensionServers } from './extension-servers.ts';
 
@@ -69,7 +69,7 @@ export class ExtensionProxy {
         headers,
         body: request.bodyStream(),
         signal,
-        responseTimeoutMs: isDiscovery ? DISCOVERY_MS_MAX : REQUEST_MS_MAX,
+        responseTimeoutMs: isDiscovery ? DISCOVERY_MS_MAX : REQUEST_TIMEOUT.ms,
       });
       // A client would follow it with its credentials (CVE-2022-3172). The connection is closed with the request.
       const isRedirect = Math.floor((response.statusCode ?? 0) / 100) === 3 && response.headers.location;

@@ -1,3 +1,4 @@
+import { declareWait, type WaitLengths } from '@wherry/daemon';
 import type { BootstrapTokens } from './bootstrap-tokens.ts';
 import type { SecretTokens } from './secret-tokens.ts';
 import { invalidToken, type ServiceAccountTokens, type TokenResult } from './service-account-tokens.ts';
@@ -15,8 +16,8 @@ export interface TokenSources {
   readonly bootstrap: BootstrapTokens | undefined;
   /** JWT issuers and the token webhook, if any are configured. */
   readonly external?: ExternalTokens | undefined;
-  /** With it, a token that was accepted stays valid for 10 s, whatever happens to its account. */
-  readonly cache?: TokenCache | undefined;
+  readonly cache: TokenCache;
+  readonly lengthOf: WaitLengths;
 }
 
 export interface TokenCache {
@@ -27,8 +28,14 @@ export interface TokenCache {
   ): TokenResult | Promise<TokenResult>;
 }
 
-/** Upstream: TokenSuccessCacheTTL in pkg/kubeapiserver/options/authentication.go. */
-const ACCEPTED_TTL_MS = 10_000;
+/** A token that was accepted stays valid this long, whatever happens to its account. */
+const ACCEPTED_TTL = declareWait({
+  id: 'accepted-token-cache',
+  promptMs: 0,
+  ms: 10_000,
+  upstream: { source: 'pkg/kubeapiserver/options/authentication.go, TokenSuccessCacheTTL', length: '10 s' },
+  standing: { kind: 'unchecked', why: 'A command of a simulated experiment cannot send a token.' },
+});
 
 /** Tries each kind of bearer token: static, bound service account, legacy Secret-based, bootstrap, external. */
 export class BearerTokens {
@@ -45,9 +52,8 @@ export class BearerTokens {
 
   /** @param audiences the token must be valid for at least one of them */
   authenticate(token: string, audiences: readonly string[]): Promise<TokenResult> {
-    const { cache } = this.#sources;
-    if (cache === undefined) return this.#check(token, audiences);
-    const ttlMsOf = ({ kind }: TokenResult): number => (kind === 'user' ? ACCEPTED_TTL_MS : 0);
+    const { cache, lengthOf } = this.#sources;
+    const ttlMsOf = ({ kind }: TokenResult): number => (kind === 'user' ? lengthOf(ACCEPTED_TTL) : 0);
     return Promise.resolve(cache.get(JSON.stringify([token, audiences]), () => this.#check(token, audiences), ttlMsOf));
   }
 

@@ -1,6 +1,20 @@
 // Upstream: k8s.io/apiserver/pkg/server/config.go, whose hook generic-apiserver-start-informers runs after the server listens.
-import type { Clock } from '@wherry/daemon';
+import { type Clock, declareWait } from '@wherry/daemon';
 import type { Authorizer, Decision, EffectiveRules } from './authorizer.ts';
+
+/**
+ * kube-apiserver starts the informers of its authorizers when it begins to serve, and they need two polls of 100 ms. So the
+ * clients that have waited at its port get 403.
+ */
+export const ROLE_DELAY = declareWait({
+  id: 'apiserver-reads-roles',
+  ms: 200,
+  upstream: {
+    source: 'staging/src/k8s.io/apiserver/pkg/server/config.go, generic-apiserver-start-informers',
+    length: 'about 0.2 s',
+  },
+  standing: { kind: 'short' },
+});
 
 const NO_OPINION: Decision = { kind: 'noOpinion', reason: '' };
 const NO_RULES: EffectiveRules = { rules: [], incomplete: false, error: '' };

@@ -154,7 +154,8 @@ export function assemble(options: ApiserverOptions): Apiserver {
     secrets: new SecretTokens(tokens, options.trustsLegacyTokens ? undefined : reader),
     bootstrap: options.bootstrapTokenAuth ? new BootstrapTokens(reader, clock) : undefined,
     external: options.externalTokens,
-    cache: parts.isPrompt ? undefined : new AnswerCache<TokenResult>(clock),
+    cache: new AnswerCache<TokenResult>(clock),
+    lengthOf: parts.lengthOf,
   });
   const rbac = new RbacAuthorizer(reader);
   const roleDelay = new RoleDelay(clock, parts.roleDelayMs, async (signal) => {
@@ -206,8 +207,8 @@ export function assemble(options: ApiserverOptions): Apiserver {
     admission,
     ownWrites: parts.ownWrites,
     clientMetrics,
-    needsWholeCache: parts.needsWholeCache,
-    isPrompt: parts.isPrompt,
+    fillFailure: parts.cacheReadiness.fillFailure,
+    lengthOf: parts.lengthOf,
     authorizer,
     allocation,
     endpoints: kinds.storedKind('', 'endpoints'),

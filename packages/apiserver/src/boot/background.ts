@@ -16,8 +16,6 @@ export interface BackgroundOptions {
   readonly reconcilesEndpoints: boolean;
   /** 0 disables compaction. */
   readonly compactEveryMs: number;
-  /** See FailureParts. */
-  readonly followsLeases: boolean;
   readonly systemObjects: readonly SystemObjects[];
 }
 
@@ -25,12 +23,11 @@ export interface BackgroundOptions {
 export function runBackground(
   server: Apiserver,
   { scope, clock, logger }: Pick<Host, 'scope' | 'clock' | 'logger'>,
-  { storage, address, port, reconcilesEndpoints, compactEveryMs, followsLeases, systemObjects }: BackgroundOptions,
+  { storage, address, port, reconcilesEndpoints, compactEveryMs, systemObjects }: BackgroundOptions,
 ): void {
   const endpoints = new EndpointReconciler(server, clock, address, port);
   if (reconcilesEndpoints) {
     scope.run('endpoint lease renewal', (signal) => endpoints.run(signal));
-    if (followsLeases) scope.run('endpoint lease watch', (signal) => endpoints.followLeases(signal));
   }
   for (const each of systemObjects) {
     const name = `system ${each.resource.resource}`;

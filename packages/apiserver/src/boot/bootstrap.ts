@@ -19,6 +19,7 @@ import type { SystemObjects } from '../controllers/system-objects.ts';
 import { addressAt, parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import { forEachConcurrently } from '../registry/concurrently.ts';
 import type { BootstrapHook } from '../startup/post-start-hooks.ts';
+import { HOOK_DEADLINE, HOOK_POLL } from '../startup/waits.ts';
 import type { Apiserver } from './assemble.ts';
 import { extensionAuthentication, kubernetesService, serviceCidr, systemNamespaces } from './bootstrap-objects.ts';
 import { isProtected, reconciledBinding, reconciledRole } from './rbac-reconciliation.ts';
@@ -34,8 +35,7 @@ export interface BootstrapOptions {
   readonly clientAuthority: string;
   /** Undefined without --requestheader-client-ca-file. */
   readonly frontProxy: FrontProxy | undefined;
-  readonly authorizationModes: readonly string[];
-  /** As upstream, nodes then have no rights without the Node authorizer, nor controllers without their accounts. */
+  /** As upstream, controllers then have no rights without their accounts. */
   readonly hasOnlyUpstreamBindings?: boolean | undefined;
 }
 
@@ -66,21 +66,21 @@ export function bootstrapHooks(
   const others: BootstrapHook[] = [
     {
       name: 'rbac/bootstrap-roles',
-      retryMs: 1_000,
+      retryMs: HOOK_POLL.ms,
       pausesFirst: true,
-      deadline: { ms: 30_000, error: `unable to initialize roles: ${TIMED_OUT}` },
+      deadline: { ms: HOOK_DEADLINE.ms, error: `unable to initialize roles: ${TIMED_OUT}` },
       run: () => runSteps(rbacSteps(server, options)),
     },
     {
       name: 'scheduling/bootstrap-system-priority-classes',
-      retryMs: 1_000,
+      retryMs: HOOK_POLL.ms,
       pausesFirst: true,
-      deadline: { ms: 30_000, error: `unable to add default system priority classes: ${TIMED_OUT}` },
+      deadline: { ms: HOOK_DEADLINE.ms, error: `unable to add default system priority classes: ${TIMED_OUT}` },
       run: () => createAll('scheduling.k8s.io', 'priorityclasses', systemPriorityClasses),
     },
     {
       name: 'priority-and-fairness-config-producer',
-      retryMs: 1_000,
+      retryMs: HOOK_POLL.ms,
       deadline: { ms: 300_000, error: `unable to initialize APF bootstrap configuration: ${TIMED_OUT}` },
       run: () => runSteps(flowControlSteps(server)),
     },
@@ -117,19 +117,17 @@ export function systemObjects(options: BootstrapOptions): readonly SystemObjects
 }
 
 function rbacSteps(server: Apiserver, options: BootstrapOptions): readonly Step[] {
-  const { authorizationModes, hasOnlyUpstreamBindings, monitoredPaths = [] } = options;
+  const { hasOnlyUpstreamBindings, monitoredPaths = [] } = options;
   const monitoring = monitoredPaths.map((path) => ({ verbs: ['get'], nonResourceURLs: [path] }));
   const clusterRoles = bootstrapPolicy.clusterRoles.map((role) =>
     role.metadata?.name === 'system:monitoring' ? { ...role, rules: [...(role.rules ?? []), ...monitoring] } : role,
   );
-  const extra =
-    hasOnlyUpstreamBindings || authorizationModes.includes('Node') ? [] : bootstrapPolicy.withoutNodeAuthorizer;
   const bindings = bootstrapPolicy.clusterRoleBindings.filter(
     (binding) => !(hasOnlyUpstreamBindings && lendsControllerRole(binding)),
   );
   return [
     ...clusterRoles.map((role) => () => reconcileRole(server, 'clusterroles', role)),
-    ...[...bindings, ...extra].map((binding) => () => reconcileClusterBinding(server, binding)),
+    ...bindings.map((binding) => () => reconcileClusterBinding(server, binding)),
     ...bootstrapPolicy.roles.map((role) => () => reconcileRole(server, 'roles', role)),
     ...bootstrapPolicy.roleBindings.map((binding) => () => reconcileBinding(server, 'rolebindings', binding)),
   ];

@@ -1,11 +1,23 @@
 // Upstream: the reloads in pkg/kubeapiserver/options/authentication.go and pkg/kubeapiserver/authorizer/reload.go, and
 // k8s.io/apiserver/pkg/server/options/encryptionconfig/controller.
 import type { Source } from '@wherry/client';
-import { keepReloading, readBytes } from '@wherry/daemon';
+import { declareWait, keepReloading, readBytes } from '@wherry/daemon';
 import { explaining } from '@wherry/formats';
 import type { LoginHost } from './login-flags.ts';
 
-const RELOAD_EVERY_MS = 1_000;
+const RELOAD_PERIOD = declareWait({
+  id: 'configuration-reload',
+  ms: 1_000,
+  upstream: {
+    source:
+      'pkg/kubeapiserver/authorizer/config.go, reloadInterval; staging/src/k8s.io/apiserver/pkg/server/dynamiccertificates, FileRefreshDuration',
+    length: 'when a file changes, and every minute',
+  },
+  standing: {
+    kind: 'differs',
+    why: 'Wherry reads these files every second. Upstream is told of most changes at once, and finds the others within a minute.',
+  },
+});
 
 interface Wording {
   /** Before the path, in the error of a start. */
@@ -76,7 +88,7 @@ export function openConfiguration<T>(
       logger.warn({ err: error }, `${latest === undefined ? unreadable : invalid}; the previous one stays in force`);
     };
     const backoff = hasBackoff ? {} : { firstBackoffMs: 60_000 };
-    keepReloading({ name: `${what} configuration`, everyMs: RELOAD_EVERY_MS, ...backoff, reload, report }, host);
+    keepReloading({ name: `${what} configuration`, everyMs: RELOAD_PERIOD.ms, ...backoff, reload, report }, host);
   };
   return { initial: explaining(failure, () => parse(applied)), follow };
 }

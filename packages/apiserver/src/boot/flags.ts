@@ -1,9 +1,30 @@
 import { serverOptions } from '@wherry/client';
-import { bugFlag, type FlagSpec, type FlagValues, standInOption, tlsPolicyFlags } from '@wherry/daemon';
+import { bugFlag, declareWait, type FlagSpec, type FlagValues, standInOption, tlsPolicyFlags } from '@wherry/daemon';
 import { defaultPlugins, optionalPlugins } from '../admission/plugin-names.ts';
 import { storageMediaTypes } from '../cache/stored-object.ts';
-import { REQUEST_MS_MAX, WATCH_SECONDS_MIN } from '../request/timeouts.ts';
+import { REQUEST_TIMEOUT, WATCH_SECONDS_MIN } from '../request/timeouts.ts';
 import { loginFlags } from './login-flags.ts';
+
+const COMPACTION = declareWait({
+  id: 'compaction',
+  ms: 300_000,
+  upstream: {
+    source: 'staging/src/k8s.io/apiserver/pkg/storage/etcd3/compact.go, runCompactLoop',
+    length: 'every 5 min (--etcd-compaction-interval)',
+  },
+  standing: { kind: 'unchecked', why: 'No condition of an experiment sees a compaction on both stores.' },
+});
+
+const EVENT_TTL = declareWait({
+  id: 'event-ttl',
+  ms: 3_600_000,
+  upstream: {
+    source:
+      'pkg/registry/core/event/storage/storage.go, TTLFunc; staging/src/k8s.io/apiserver/pkg/storage/etcd3/lease_manager.go',
+    length: '1 h (--event-ttl), and up to a minute more',
+  },
+  standing: { kind: 'checked', experiment: 'event-ttl' },
+});
 
 const upstreamsDefaults = defaultPlugins.filter((name) => name !== 'NodeRestriction');
 
@@ -54,7 +75,7 @@ export const flags = {
   },
   'request-timeout': {
     kind: 'duration',
-    default: REQUEST_MS_MAX,
+    default: REQUEST_TIMEOUT.ms,
     help: 'longest time for a request that is no watch or stream',
   },
   'min-request-timeout': {
@@ -95,7 +116,7 @@ export const flags = {
   'etcd-readycheck-timeout': { kind: 'duration', default: 2_000, help: 'how long /readyz waits for the store' },
   'etcd-compaction-interval': {
     kind: 'duration',
-    default: 300_000,
+    default: COMPACTION.ms,
     help: 'interval between compactions of the store; 0 disables them',
   },
   'encryption-provider-config': {
@@ -177,7 +198,7 @@ export const flags = {
   },
   ...loginFlags,
   'upstream-rbac-bootstrap': standInOption(
-    "bind no node's role without the Node authorizer and no controller's role to the manager's user, and do not wait for the roles of a new cluster",
+    "bind no controller's role to the manager's user, which then needs --use-service-account-credentials",
   ),
   'kubelet-client-certificate': { kind: 'string', optional: true, help: 'client certificate for kubelets (PEM)' },
   'kubelet-client-key': { kind: 'string', optional: true, help: 'key of the client certificate for kubelets (PEM)' },
@@ -314,7 +335,7 @@ export const flags = {
     optional: true,
     help: 'time over which a stopping server ends its watches; with 0, the default, they hold it for up to a minute',
   },
-  'event-ttl': { kind: 'duration', default: 3_600_000, help: 'how long events are kept' },
+  'event-ttl': { kind: 'duration', default: EVENT_TTL.ms, help: 'how long events are kept' },
   'enable-priority-and-fairness': {
     kind: 'boolean',
     default: true,

@@ -1,4 +1,4 @@
-import { type FlagSpec, type Host, standInOption } from '@wherry/daemon';
+import { declareWait, type FlagSpec, type Host, standInOption } from '@wherry/daemon';
 import type { AbacPolicy } from '../auth/abac.ts';
 import type { AnonymousPaths } from '../auth/authenticate.ts';
 import type { Authorizer } from '../auth/authorizer.ts';
@@ -15,6 +15,26 @@ export interface Login {
 }
 
 export type LoginHost = Pick<Host, 'clock' | 'logger' | 'metrics' | 'scope' | 'mitigations'>;
+
+const TOKEN_ANSWERS = declareWait({
+  id: 'token-webhook-cache',
+  ms: 120_000,
+  upstream: {
+    source: 'pkg/kubeapiserver/options/authentication.go, WithWebHook',
+    length: '2 min (--authentication-token-webhook-cache-ttl)',
+  },
+  standing: { kind: 'unchecked', why: 'A simulated API server has no such webhooks.' },
+});
+
+const ALLOWING_ANSWERS = declareWait({
+  id: 'authorization-webhook-cache',
+  ms: 300_000,
+  upstream: {
+    source: 'pkg/kubeapiserver/options/authorization.go, NewBuiltInAuthorizationOptions',
+    length: '5 min if allowed and 30 s if not (--authorization-webhook-cache-authorized-ttl)',
+  },
+  standing: { kind: 'unchecked', why: 'A simulated API server has no such webhooks.' },
+});
 
 const optional = (help: string) => ({ kind: 'string', optional: true, help }) as const;
 const duration = (ms: number, help: string) => ({ kind: 'duration', default: ms, help }) as const;
@@ -51,7 +71,10 @@ export const loginFlags = {
   'oidc-signing-algs': { kind: 'list', keepsEmptyItems: true, default: ['RS256'], help: 'accepted signing algorithms' },
   'authentication-token-webhook-config-file': optional('kubeconfig of a webhook that reviews bearer tokens'),
   'authentication-token-webhook-version': version('TokenReview'),
-  'authentication-token-webhook-cache-ttl': duration(120_000, "how long the token webhook's answers are cached"),
+  'authentication-token-webhook-cache-ttl': duration(
+    TOKEN_ANSWERS.ms,
+    "how long the token webhook's answers are cached",
+  ),
   'authorization-mode': {
     kind: 'list',
     keepsEmptyItems: true,
@@ -64,7 +87,7 @@ export const loginFlags = {
   'authorization-policy-file': optional('policies of --authorization-mode=ABAC, one JSON object a line; read at start'),
   'authorization-webhook-config-file': optional('kubeconfig of the webhook of --authorization-mode=Webhook'),
   'authorization-webhook-version': version('SubjectAccessReview'),
-  'authorization-webhook-cache-authorized-ttl': duration(300_000, 'how long answers that allow are cached'),
+  'authorization-webhook-cache-authorized-ttl': duration(ALLOWING_ANSWERS.ms, 'how long answers that allow are cached'),
   'authorization-webhook-cache-unauthorized-ttl': duration(30_000, 'how long other answers are cached'),
   'audit-webhook-config-file': optional('kubeconfig of a webhook that receives audit events'),
   'audit-webhook-mode': {

@@ -1,40 +1,38 @@
-import { type Clock, isMitigated, type Mitigated } from '@wherry/daemon';
+import {
+  type Clock,
+  isMitigated,
+  type Mitigated,
+  promptLengths,
+  upstreamLengths,
+  type WaitLengths,
+} from '@wherry/daemon';
+import { ROLE_DELAY } from '../auth/role-delay.ts';
 import { keepServing, RetryThenReinitialize } from '../cache/recovery.ts';
 import { RingRetention, retentionByAge } from '../cache/retention.ts';
 import { CloseSlowWatchers, keepSlowWatchers } from '../cache/slow-watchers.ts';
-import type { CacheRules, WatchCache } from '../cache/watch-cache.ts';
+import type { CacheRules } from '../cache/watch-cache.ts';
 import { type EstimateWrite, freeWatchers, seatsForWatchers } from '../flowcontrol/fairness/write-seats.ts';
 import type { OwnWriteAdmission } from '../registry/context.ts';
 import { admitOwnWrites, skipAdmission } from '../registry/own-writes.ts';
+import { type CacheReadiness, whenWhole, whileWatching } from '../startup/informer-sync.ts';
 import { exitOnFailure, type Startup, waitForStore } from '../startup/startup.ts';
 import { type Gate, noGate, StartupGate } from '../startup/startup-gate.ts';
 import { gracefulShutdown, quickShutdown, type Shutdown } from '../transport/shutdown.ts';
 
 /** The history that `history-at-start` loads, so that the clients of a failed server can resume their watches. */
 const PAST_REVISIONS = 5_000;
-/**
- * kube-apiserver starts the informers of its authorizers when it begins to serve, and they need two polls of 100 ms. So the
- * clients that have waited at its port get 403.
- */
-const ROLE_DELAY_MS = 200;
 
 /** The parts in which the server can fail as upstream's does, or be gentler. */
 export interface FailureParts {
   readonly cache: CacheRules;
-  /** For the check `informer-sync` of /readyz. */
-  isSynced(watchCache: WatchCache): boolean;
-  /** See `Registry`. Such a cache also keeps a starting server from becoming ready. */
-  readonly needsWholeCache: boolean;
+  readonly cacheReadiness: CacheReadiness;
   readonly estimateWrite: EstimateWrite;
   readonly ownWrites: OwnWriteAdmission;
-  /** Whether a dead server leaves the endpoints when its lease expires, and not at another server's next renewal. */
-  readonly followsLeases: boolean;
   readonly startup: Startup;
   readonly gate: Gate;
   /** The time from listening until the server authorizes by roles. */
   readonly roleDelayMs: number;
-  /** See `Registry`. */
-  readonly isPrompt: boolean;
+  readonly lengthOf: WaitLengths;
 }
 
 /**
@@ -56,16 +54,14 @@ export function failurePartsOf(
       slowWatchers: isPatient ? keepSlowWatchers : new CloseSlowWatchers(host.clock),
       newRetention: isPatient ? () => retentionByAge : () => new RingRetention(),
     },
-    isSynced: outlastsQuorum ? ({ live }) => live : ({ hasLoaded }) => hasLoaded,
-    needsWholeCache: !outlastsQuorum,
+    cacheReadiness: outlastsQuorum ? whileWatching : whenWhole,
     estimateWrite: isMitigated(host, 'free-watchers') ? freeWatchers : seatsForWatchers,
     ownWrites: isMitigated(host, 'own-writes-skip-admission') ? skipAdmission : admitOwnWrites,
-    followsLeases: isMitigated(host, 'quick-shutdown'),
     startup: isMitigated(host, 'wait-for-store') ? waitForStore : exitOnFailure(startupWaitMsMax),
     gate: hasGate ? new StartupGate(host.clock) : noGate,
     // A client whose watch gets 403 lists again, so the history would be of no use to it.
-    roleDelayMs: hasGate || hasHistory ? 0 : Math.min(ROLE_DELAY_MS, startupWaitMsMax),
-    isPrompt: isMitigated(host, 'prompt-controllers'),
+    roleDelayMs: hasGate || hasHistory ? 0 : Math.min(ROLE_DELAY.ms, startupWaitMsMax),
+    lengthOf: isMitigated(host, 'prompt-controllers') ? promptLengths : upstreamLengths,
   };
 }
 

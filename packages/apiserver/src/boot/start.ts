@@ -2,7 +2,6 @@ import { resources } from '@wherry/api';
 import {
   bugParts,
   FATAL_EXIT_CODE,
-  failsAsUpstream,
   Health,
   type HealthCheck,
   type Host,
@@ -10,7 +9,6 @@ import {
   logWaitFromNow,
   Scope,
   tlsPolicyOf,
-  withOptionsOfHost,
 } from '@wherry/daemon';
 import { formatHostPort, gatesOf, isIpv6, messageOf, parseIp } from '@wherry/formats';
 import { UnreadablePluginFile } from '../admission/configuration/admission-file.ts';
@@ -20,12 +18,11 @@ import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import { parsePortRange } from '../registry/allocation/port-bitmap.ts';
 import type { Handle } from '../request/exchange.ts';
 import { readRuntimeConfig } from '../resources/runtime-config.ts';
-import { isHookBlocked, unsyncedInformers } from '../startup/informer-sync.ts';
 import { PostStartHooks } from '../startup/post-start-hooks.ts';
 import { CacheLoad, NO_STORAGE, StartupFailure } from '../startup/startup.ts';
 import type { Storage } from '../storage/storage.ts';
 import type { ServerOptions } from '../transport/server.ts';
-import { abruptShutdown } from '../transport/shutdown.ts';
+import { abruptShutdown, SHUTDOWN_DELAY } from '../transport/shutdown.ts';
 import { type Apiserver, type ApiserverOptions, assemble, loadFromStore } from './assemble.ts';
 import { startAudit } from './audit.ts';
 import { runBackground } from './background.ts';
@@ -34,7 +31,7 @@ import { bugs } from './bugs.ts';
 import { followedBy, openCertificates } from './certificate-files.ts';
 import type { Encryption } from './encryption.ts';
 import { type Files, readFiles } from './files.ts';
-import { type ApiserverFlags, flags as flagSpec } from './flags.ts';
+import type { ApiserverFlags } from './flags.ts';
 import { loginFromFlags } from './login.ts';
 import type { Login } from './login-flags.ts';
 import { failurePartsOf, shutdownOf } from './mitigations.ts';
@@ -56,14 +53,13 @@ interface StartOptions {
  * Starts an API server. Once it listens, /readyz lists what is pending, and it is ready after its post-start hooks.
  * @returns its health checks
  */
-export async function startApiserver(given: ApiserverFlags, host: Host, platform: ApiserverPlatform): Promise<Health> {
-  const flags = withOptionsOfHost(flagSpec, given, host);
+export async function startApiserver(flags: ApiserverFlags, host: Host, platform: ApiserverPlatform): Promise<Health> {
   const health = new Health(flags['withhold-health-reasons']);
   let files: Files;
   try {
     files = await readFiles(flags, platform, host);
   } catch (error) {
-    if (!failsAsUpstream(host) || !((error as Error).cause instanceof UnreadablePluginFile)) throw error;
+    if (!((error as Error).cause instanceof UnreadablePluginFile)) throw error;
     host.exit(FATAL_EXIT_CODE, messageOf(error));
     return health;
   }
@@ -71,7 +67,6 @@ export async function startApiserver(given: ApiserverFlags, host: Host, platform
   try {
     plain = { flags, host, platform, storage: await connectStorage(flags, host, platform) };
   } catch (error) {
-    if (!failsAsUpstream(host)) throw error;
     host.exit(FATAL_EXIT_CODE, `${NO_STORAGE}: ${inGoWording(messageOf(error))}`);
     return health;
   }
@@ -87,10 +82,7 @@ export async function startApiserver(given: ApiserverFlags, host: Host, platform
   const admission = await admissionFromFlags(options, files);
   const server = assembleFromFlags(options, files, { ...login, parts, health, admission, ...(auditor && { auditor }) });
   if (flags['encryption-provider-config-automatic-reload']) encryption?.reloadAutomatically(server.watchCache);
-  addHealthChecks(health, options, () => {
-    if (!parts.isSynced(server.watchCache)) return 'the watch on the store does not run';
-    return parts.needsWholeCache ? unsyncedInformers(server.registry.reader) : undefined;
-  });
+  addHealthChecks(health, options, () => parts.cacheReadiness.unsynced(server.watchCache, server.registry.reader));
   let shutdown = shutdownOf(host, flags['shutdown-watch-termination-grace-period']);
   let delayMs = flags['shutdown-delay-duration'];
   scope.shutdownMsMax = delayMs + shutdown.graceMs + CLEANUP_MS_MAX;
@@ -103,11 +95,8 @@ export async function startApiserver(given: ApiserverFlags, host: Host, platform
   scope.onClose(() => storage.close());
   const watchScope = scopeOfWatches(host);
   const cacheLoad = new CacheLoad(() => loadFromStore(server, watchScope), host);
-  const hooks = new PostStartHooks(
-    health,
-    host.clock,
-    flags['livez-grace-period'],
-    (check) => parts.needsWholeCache && isHookBlocked(server.registry.reader, check),
+  const hooks = new PostStartHooks(health, host.clock, flags['livez-grace-period'], (check) =>
+    parts.cacheReadiness.isHookBlocked(server.registry.reader, check),
   );
   let http: Listener;
   try {
@@ -120,8 +109,7 @@ export async function startApiserver(given: ApiserverFlags, host: Host, platform
     return health;
   }
   scope.onClose(async () => {
-    const reason = 'the API server went on serving before it stopped';
-    logWaitFromNow(host.logger, { kind: 'delay', reason, setting: '--shutdown-delay-duration', ms: delayMs });
+    logWaitFromNow(host.logger, { ...SHUTDOWN_DELAY, ms: delayMs });
     if (delayMs > 0) await host.clock.sleep(delayMs);
     await http.close(shutdown);
   });
@@ -134,7 +122,6 @@ export async function startApiserver(given: ApiserverFlags, host: Host, platform
       return files.clientAuthority;
     },
     frontProxy: files.frontProxy,
-    authorizationModes: login.authorizationModes,
     hasOnlyUpstreamBindings: flags['upstream-rbac-bootstrap'],
     monitoredPaths: host.zPages?.paths,
   };
@@ -162,7 +149,6 @@ export async function startApiserver(given: ApiserverFlags, host: Host, platform
       port,
       reconcilesEndpoints: flags['endpoint-reconciler-type'] !== 'none',
       compactEveryMs: flags['etcd-compaction-interval'],
-      followsLeases: parts.followsLeases,
       systemObjects: systemObjects(bootstrap),
     });
   });

@@ -1,9 +1,20 @@
 // What the watch cache does when its watch on the store fails.
 // Upstream: k8s.io/apiserver/pkg/storage/cacher/cacher.go, startCaching, and client-go's retry_with_deadline.go.
+import { declareWait } from '@wherry/daemon';
 import { isStorageError } from '../storage/storage.ts';
 
 /** How long the watch is opened again after its first error. */
-export const RETRY_MS_MAX = 30_000;
+export const WATCH_RETRIES = declareWait({
+  id: 'watch-cache-retries',
+  kind: 'delay',
+  reason: 'the watch cache tried in vain to watch the store',
+  ms: 30_000,
+  upstream: {
+    source: 'staging/src/k8s.io/apiserver/pkg/storage/cacher/cacher.go, MaxInternalErrorRetryDuration',
+    length: '30 s',
+  },
+  standing: { kind: 'checked', experiment: 'watch-cache-retries' },
+});
 /** An error this long after the previous one counts as a first error. */
 const RESET_AFTER_MS = 60_000;
 
@@ -13,6 +24,19 @@ const RESET_AFTER_MS = 60_000;
  * - `reload`: list the store again, and serve the old contents meanwhile.
  */
 export type RecoveryStep = 'resume' | 'reinitialize' | 'reload';
+
+export const RELIST_PAUSE = declareWait({
+  id: 'watch-cache-relist',
+  kind: 'retry',
+  awaits: 'store',
+  reason: 'the watch cache waited to list the store again',
+  ms: 1_000,
+  upstream: {
+    source: 'staging/src/k8s.io/apiserver/pkg/storage/cacher/cacher.go, NewCacherFromConfig',
+    length: '1 s before each list',
+  },
+  standing: { kind: 'checked', experiment: 'watch-cache-retries' },
+});
 
 export interface Recovery {
   /** Whether a member without a leader fails the watch. A store that cannot be reached at all never does. */
@@ -31,7 +55,7 @@ export class RetryThenReinitialize implements Recovery {
 
   after(error: unknown, nowMs: number): RecoveryStep {
     if (nowMs - this.#lastErrorMs >= RESET_AFTER_MS) this.firstErrorMs = nowMs;
-    const mayRetry = !isStorageError(error, 'compacted') && nowMs - this.firstErrorMs <= RETRY_MS_MAX;
+    const mayRetry = !isStorageError(error, 'compacted') && nowMs - this.firstErrorMs <= WATCH_RETRIES.ms;
     this.#lastErrorMs = mayRetry ? nowMs : Number.NEGATIVE_INFINITY;
     return mayRetry ? 'resume' : 'reinitialize';
   }

@@ -8,7 +8,7 @@ import { ChangeEvent } from './event.ts';
 import type { History } from './history.ts';
 import { PagedLists, type Snapshot } from './paged-lists.ts';
 import type { ProtobufMessages } from './protobuf-messages.ts';
-import { RETRY_MS_MAX } from './recovery.ts';
+import { WATCH_RETRIES } from './recovery.ts';
 import { SortedEntries } from './sorted-entries.ts';
 import { checkIdentity, readStored, type StorageMediaType, type StoredObject, writeStored } from './stored-object.ts';
 import { isWithin, type UnreadableObject, UnreadableObjects, unreadableError } from './unreadable-objects.ts';
@@ -231,7 +231,7 @@ export class ResourceCache {
       this.unreadable.delete(event.key);
       return new ChangeEvent(event.revision, read, this.#store(read));
     }
-    if (this.unreadable.find() === undefined) this.#listFailsAtMs = this.#clock.monotonicMs() + RETRY_MS_MAX;
+    if (this.unreadable.find() === undefined) this.#listFailsAtMs = this.#clock.monotonicMs() + WATCH_RETRIES.ms;
     // Unlike a damaged value, one whose encryption key is lost was in force until this start.
     this.unreadable.add(read, isBeforeStart && read.failedStep === 'decryption');
     if (!isBeforeStart) this.#logUnreadable(read, 'failed to prepare current and previous objects');

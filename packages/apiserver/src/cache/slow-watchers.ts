@@ -1,12 +1,20 @@
 // What happens to a watcher whose client does not read as fast as its events arrive.
 // Upstream: k8s.io/apiserver/pkg/storage/cacher: add in cache_watcher.go, suggestedWatchChannelSize in watch_cache.go,
 // and time_budget.go.
-import type { Clock } from '@wherry/daemon';
+import { type Clock, declareWait } from '@wherry/daemon';
 import type { CacheWatcher, ResourceCache, WatchScope } from './resource-cache.ts';
 import { HISTORY_FRESH_MS } from './retention.ts';
 
 /** The time for which a resource waits for its slow watchers. It grows by 50 ms in each second. */
-const BUDGET_MS_MAX = 100;
+const BUDGET = declareWait({
+  id: 'slow-watcher-budget',
+  ms: 100,
+  upstream: {
+    source: 'staging/src/k8s.io/apiserver/pkg/storage/cacher/time_budget.go, maxBudget',
+    length: 'at most 100 ms',
+  },
+  standing: { kind: 'short' },
+});
 const BUDGET_GROWTH = 0.05;
 /** Upstream has two channels of the same size for each watcher: before its filter, and after. */
 const CHANNELS = 2;
@@ -53,8 +61,8 @@ export class CloseSlowWatchers implements SlowWatchers {
 
   #awaitOrClose(cache: ResourceCache, slow: readonly CacheWatcher[]): void {
     const nowMs = this.#clock.monotonicMs();
-    const { leftMs = BUDGET_MS_MAX, atMs = nowMs } = this.#budgets.get(cache) ?? {};
-    const waitMs = Math.min(leftMs + (nowMs - atMs) * BUDGET_GROWTH, BUDGET_MS_MAX);
+    const { leftMs = BUDGET.ms, atMs = nowMs } = this.#budgets.get(cache) ?? {};
+    const waitMs = Math.min(leftMs + (nowMs - atMs) * BUDGET_GROWTH, BUDGET.ms);
     const budget: Budget = { leftMs: 0, atMs: nowMs, isWaiting: true };
     this.#budgets.set(cache, budget);
     this.#clock.setTimer(waitMs, () => {

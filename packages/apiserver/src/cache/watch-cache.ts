@@ -40,7 +40,7 @@ import { History } from './history.ts';
 import { lagging } from './lagging.ts';
 import type { Compression } from './packed-events.ts';
 import { ProtobufMessages } from './protobuf-messages.ts';
-import type { Recovery, RecoveryStep } from './recovery.ts';
+import { RELIST_PAUSE, type Recovery, type RecoveryStep, WATCH_RETRIES } from './recovery.ts';
 import { type CachedResource, ResourceCache } from './resource-cache.ts';
 import type { Retention } from './retention.ts';
 import { RevisionWaiters } from './revision-waiters.ts';
@@ -51,7 +51,6 @@ const PAGE_KEYS = 2_000;
 /** Watchers woken per event loop iteration, so that a fan-out to thousands does not stall other requests. */
 const WATCHERS_PER_TURN = 200;
 const RESTART_PAUSE_MS = 250;
-const REINITIALIZE_PAUSE_MS = 1_000;
 /** How long a read of one object waits for the caches before it asks the store. */
 const CURRENT_WAIT_MS_MAX = 250;
 const SWEEP_MS = 10_000;
@@ -271,20 +270,14 @@ export class WatchCache {
           this.#reinitializingSinceMs = clock.monotonicMs();
           logger.warn({}, 'Terminating all watchers from cacher');
           const retriedMs = clock.monotonicMs() - (rules.recovery.firstErrorMs ?? clock.monotonicMs());
-          logWait(logger, { kind: 'delay', reason: 'the watch cache tried in vain to watch the store', ms: retriedMs });
+          logWait(logger, { ...WATCH_RETRIES, ms: retriedMs });
         }
         logger.warn(
           { err: error, revision: this.#revision, next: step },
           'watch chan error: the watch on the store ended',
         );
-        const ms = step === 'reinitialize' ? REINITIALIZE_PAUSE_MS : RESTART_PAUSE_MS;
-        if (step === 'reinitialize')
-          logWaitFromNow(logger, {
-            kind: 'retry',
-            awaits: 'store',
-            reason: 'the watch cache waited to list the store again',
-            ms,
-          });
+        const ms = step === 'reinitialize' ? RELIST_PAUSE.ms : RESTART_PAUSE_MS;
+        if (step === 'reinitialize') logWaitFromNow(logger, RELIST_PAUSE);
         await pause(clock, ms, signal);
       }
     }

@@ -1,7 +1,7 @@
 // Registers the APIServices of local group versions, and maintains the Available condition of all APIServices.
 
 import { type APIService, getCondition, removeCondition, resources, type Stored } from '@wherry/api';
-import type { Clock, Logger } from '@wherry/daemon';
+import { type Clock, declareWait, type Logger } from '@wherry/daemon';
 import { rfc3339, withoutUndefined } from '@wherry/formats';
 import { type Availability, locallyAvailable } from '../aggregation/availability.ts';
 import { checkExtension } from '../aggregation/discovery-check.ts';
@@ -13,10 +13,20 @@ import { changeIfPresent } from './loopback-writes.ts';
 import { Wakeups } from './wakeups.ts';
 
 /** Upstream's resync period: a server can fail without any object changing. */
-const EVERY_MS = 30_000;
-/** The first retry delay; it doubles up to EVERY_MS. */
-const RETRY_MS = 250;
-const UPSTREAM_RETRY_MS = 5;
+const AVAILABILITY_CHECK = declareWait({
+  id: 'apiservice-availability',
+  ms: 30_000,
+  upstream: {
+    source: 'staging/src/k8s.io/kube-aggregator/pkg/controllers/status/remote/remote_available_controller.go, New',
+    length: 'every 30 s; after a failure 5 ms, doubling to 30 s',
+  },
+  standing: {
+    kind: 'differs',
+    why: 'Wherry checks all APIServices together, with one back-off, so one that fails has the others checked more often.',
+  },
+});
+/** The first retry delay; it doubles up to that period. */
+const FIRST_RETRY_MS = 5;
 
 export async function runApiServiceController(
   server: ControllerContext,
@@ -28,8 +38,7 @@ export async function runApiServiceController(
   server.aggregation.servers.onChange(() => wakeups.wake());
   server.kinds.onChange(() => wakeups.wake());
   const registration = new AutoRegistration(server);
-  const firstRetryMs = server.registry.isPrompt ? RETRY_MS : UPSTREAM_RETRY_MS;
-  let retryMs = firstRetryMs;
+  let retryMs = FIRST_RETRY_MS;
   while (!signal.aborted) {
     let allAvailable = false;
     try {
@@ -39,8 +48,8 @@ export async function runApiServiceController(
       if (signal.aborted) return;
       logger.warn({ err: error }, 'cannot reconcile APIServices');
     }
-    retryMs = allAvailable ? firstRetryMs : Math.min(retryMs * 2, EVERY_MS);
-    await wakeups.next(allAvailable ? EVERY_MS : retryMs, signal);
+    retryMs = allAvailable ? FIRST_RETRY_MS : Math.min(retryMs * 2, AVAILABILITY_CHECK.ms);
+    await wakeups.next(allAvailable ? AVAILABILITY_CHECK.ms : retryMs, signal);
   }
 }
 

@@ -3,7 +3,7 @@
 // k8s.io/apiextensions-apiserver/pkg/controller/finalizer/crd_finalizer.go.
 
 import { type CustomResourceDefinition, isNotFound, resources, StatusError } from '@wherry/api';
-import { type Clock, type Logger, logWaitFromNow } from '@wherry/daemon';
+import { type Clock, declareWait, type Logger, logWaitFromNow } from '@wherry/daemon';
 import { jsonEqual, rfc3339 } from '@wherry/formats';
 import {
   CLEANUP_FINALIZER,
@@ -25,15 +25,22 @@ import { Wakeups } from './wakeups.ts';
 type Crd = CustomResourceDefinition;
 /** The resync period; every change also wakes the controller. */
 const EVERY_MS = 60_000;
-/** The first retry delay while objects remain; it doubles up to the maximum. */
+/** The first retry delay after a failure; it doubles up to the maximum. */
 const RETRY_MS = 50;
 const RETRY_MS_MAX = 1_000;
 /** Upstream looks this often whether the objects of a deleted definition have gone. */
-const POLL = {
+const POLL = declareWait({
+  id: 'definition-finalizer',
   kind: 'period',
   reason: 'until the next check for the objects of a deleted CustomResourceDefinition',
   ms: 5_000,
-} as const;
+  promptMs: 100,
+  upstream: {
+    source: 'staging/src/k8s.io/apiextensions-apiserver/pkg/controller/finalizer/crd_finalizer.go, deleteInstances',
+    length: 'every 5 s',
+  },
+  standing: { kind: 'checked', experiment: 'custom-resources' },
+});
 
 export async function runCrdController(
   server: ControllerContext,
@@ -41,7 +48,7 @@ export async function runCrdController(
   logger: Logger,
   signal: AbortSignal,
 ): Promise<void> {
-  const { reader, isPrompt } = server.registry;
+  const { reader, lengthOf } = server.registry;
   const wakeups = new Wakeups(clock);
   reader.onChange(resources.customresourcedefinitions, () => wakeups.wake());
   let retryMs = RETRY_MS;
@@ -61,12 +68,9 @@ export async function runCrdController(
       try {
         const isSettled = await reconcile(server, definition, rfc3339(clock.now()));
         if (isSettled) continue;
-        if (isPrompt) {
-          isDone = false;
-        } else {
-          polls.set(uid, clock.monotonicMs() + POLL.ms);
-          logWaitFromNow(logger, { ...POLL, controller: 'crd-finalizer', key: name });
-        }
+        const ms = lengthOf(POLL);
+        polls.set(uid, clock.monotonicMs() + ms);
+        logWaitFromNow(logger, { ...POLL, ms, controller: 'crd-finalizer', key: name });
       } catch (error) {
         if (signal.aborted) return;
         isDone = false;

@@ -1,7 +1,7 @@
 // Upstream: pkg/controlplane/reconcilers/lease.go.
 
 import type { ApiObject, EndpointSlice, Endpoints } from '@wherry/api';
-import { type Clock, logWait, pause, routineClock } from '@wherry/daemon';
+import { type Clock, declareWait, logWait, pause, routineClock } from '@wherry/daemon';
 import { describeError, isIpv6 as isIpv6Address, jsonEqual } from '@wherry/formats';
 import { writeStored } from '../cache/stored-object.ts';
 import { MASTER_LEASES_PREFIX } from '../storage/storage.ts';
@@ -10,16 +10,19 @@ import { createIfMissing, createOrChange } from './loopback-writes.ts';
 
 /** The TTL of an API server's lease: a dead server can leave the endpoints after this time. */
 const LEASE_SECONDS = 15;
-const RENEW_EVERY_MS = 10_000;
-const NEXT_CHECK = {
+const NEXT_CHECK = declareWait({
+  id: 'apiserver-endpoints',
   kind: 'period',
   awaits: 'store',
   reason: 'until the next check of the endpoints of the API servers',
-  ms: RENEW_EVERY_MS,
-  key: 'default/kubernetes',
-} as const;
+  ms: 10_000,
+  upstream: {
+    source: 'pkg/controlplane/instance.go, DefaultEndpointReconcilerInterval and DefaultEndpointReconcilerTTL',
+    length: 'every 10 s, with a lease of 15 s',
+  },
+  standing: { kind: 'unchecked', why: 'On loopback the official API servers publish no addresses of their own.' },
+});
 const WITHDRAW_MS_MAX = 1_000;
-const WATCH_RETRY_MS = 1_000;
 
 /** Keeps the endpoints of default/kubernetes equal to the API servers that hold a lease. */
 export class EndpointReconciler {
@@ -41,34 +44,14 @@ export class EndpointReconciler {
     do {
       try {
         const hasChanged = await this.publish();
-        if (hasChanged && !isFirst) logWait(logger, NEXT_CHECK);
+        if (hasChanged && !isFirst) logWait(logger, { ...NEXT_CHECK, key: 'default/kubernetes' });
       } catch (error) {
         logger.warn({ err: `unable to sync kubernetes service: ${describeError(error)}` }, 'Unhandled Error');
       }
       isFirst = false;
-    } while (await pause(this.#clock, RENEW_EVERY_MS, signal));
+    } while (await pause(this.#clock, NEXT_CHECK.ms, signal));
     // An unreachable store must not delay shutdown; the lease then expires by itself.
     await Promise.race([this.withdraw(), this.#clock.sleep(WITHDRAW_MS_MAX)]);
-  }
-
-  /**
-   * Rewrites the endpoints as soon as another server's lease expires, not at this server's next renewal, so that
-   * clients are sent to a dead server no longer than its lease lasts. Upstream does not.
-   */
-  async followLeases(signal: AbortSignal): Promise<void> {
-    const { storage, logger } = this.#server.registry;
-    do {
-      try {
-        const { revision } = await storage.list(MASTER_LEASES_PREFIX, { revision: 0, limit: 1, signal });
-        for await (const batch of storage.watch(MASTER_LEASES_PREFIX, revision + 1, signal)) {
-          if (batch.events.some(({ kind, key }) => kind === 'delete' && key !== this.#key())) {
-            await this.#write(await this.#leasedAddresses());
-          }
-        }
-      } catch (error) {
-        if (!signal.aborted) logger.warn({ err: error }, 'could not follow the leases of other API servers');
-      }
-    } while (await pause(this.#clock, WATCH_RETRY_MS, signal));
   }
 
   /** @returns whether the endpoints have changed */

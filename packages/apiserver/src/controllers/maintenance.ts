@@ -1,10 +1,15 @@
-import { type Clock, type Logger, pause, routineClock } from '@wherry/daemon';
+import { type Clock, declareWait, type Logger, pause, routineClock } from '@wherry/daemon';
 import { NEVER_COMPACTED, type Storage } from '../storage/storage.ts';
 import type { ControllerContext } from './context.ts';
 import { repairAndWarn } from './range-warnings.ts';
 
 /** As long as a request may take: a node port that two repairs find without a Service has leaked. */
-const REPAIR_EVERY_MS = 60_000;
+const REPAIR_PERIOD = declareWait({
+  id: 'allocation-repair',
+  ms: 60_000,
+  upstream: { source: 'pkg/controlplane/instance.go, repairLoopInterval', length: 'every 3 min' },
+  standing: { kind: 'differs', why: 'Wherry looks for leaked cluster IPs and node ports every minute.' },
+});
 
 /** Compacts the store up to its revision of one interval ago. Of several API servers, only one does so each time. */
 export async function compactRegularly(
@@ -37,5 +42,5 @@ export async function repairRegularly(
     } catch (error) {
       logger.warn({ err: error }, 'repair of service allocations failed');
     }
-  } while (await pause(routineClock(clock), REPAIR_EVERY_MS, signal));
+  } while (await pause(routineClock(clock), REPAIR_PERIOD.ms, signal));
 }

@@ -1,6 +1,6 @@
 // Upstream: k8s.io/apiserver/pkg/util/flowcontrol/apf_controller.go.
 import { type ApiObject, type FlowSchema, resources } from '@wherry/api';
-import { type Clock, type Metrics, pause } from '@wherry/daemon';
+import { type Clock, declareWait, type Metrics, pause, upstreamLengths } from '@wherry/daemon';
 import { mandatoryLevels, mandatorySchemas } from '@wherry/kinds';
 import type { UserInfo } from '../auth/user.ts';
 import type { ObjectReader } from '../cache/object-reader.ts';
@@ -17,8 +17,30 @@ import { type Permit, type RequestLimiter, unlimited } from './max-in-flight.ts'
 
 /** A request waits in a queue for at most this part of its timeout, so that one which is admitted has time to finish. */
 const WAIT_SHARE = 1 / 4;
+const QUEUE_WAIT = declareWait({
+  id: 'flow-control-wait',
+  upstream: {
+    source: 'staging/src/k8s.io/apiserver/pkg/server/filters/priority-and-fairness.go, getRequestWaitContext',
+    length: 'a quarter of the timeout of the request',
+  },
+  standing: {
+    kind: 'unchecked',
+    why: 'Queues fill only under overload, where the host decides the times of the official programs.',
+  },
+});
 /** How often seats are redistributed between levels. */
-const LEND_EVERY_MS = 10_000;
+const LENDING = declareWait({
+  id: 'flow-control-borrowing',
+  ms: 10_000,
+  upstream: {
+    source: 'staging/src/k8s.io/apiserver/pkg/util/flowcontrol/apf_controller.go, borrowingAdjustmentPeriod',
+    length: 'every 10 s',
+  },
+  standing: {
+    kind: 'unchecked',
+    why: 'Seats are borrowed only under overload, where the host decides the times of the official programs.',
+  },
+});
 const writeVerbs = new Set(['create', 'update', 'patch', 'delete']);
 
 export interface FlowControlOptions {
@@ -106,11 +128,17 @@ export class FlowControl implements RequestLimiter {
     }
     count.waits(1);
     return new Promise((resolve) => {
-      const timeout = this.#waitTimeout(queues, ticket, signal, timeoutMs * WAIT_SHARE, (reason) => {
-        count.waits(-1);
-        this.#recordDemand(level);
-        resolve(reject(reason));
-      });
+      const timeout = this.#waitTimeout(
+        queues,
+        ticket,
+        signal,
+        upstreamLengths(QUEUE_WAIT, timeoutMs * WAIT_SHARE),
+        (reason) => {
+          count.waits(-1);
+          this.#recordDemand(level);
+          resolve(reject(reason));
+        },
+      );
       start = () => {
         timeout.cancel();
         count.waits(-1);
@@ -129,7 +157,7 @@ export class FlowControl implements RequestLimiter {
 
   /** Redistributes seats periodically, until the signal aborts. */
   async run(signal: AbortSignal): Promise<void> {
-    while (await pause(this.#options.clock, LEND_EVERY_MS, signal)) lend(this.levels, this.#now());
+    while (await pause(this.#options.clock, LENDING.ms, signal)) lend(this.levels, this.#now());
   }
 
   /** Removes a queued request when it times out or its client disconnects. */

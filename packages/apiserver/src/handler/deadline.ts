@@ -3,13 +3,13 @@ import { badRequest, timeout } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { parseDuration } from '@wherry/formats';
 import { isMutating } from '../request/request-info.ts';
-import { REQUEST_MS_MAX, WRITE_MS_MAX } from '../request/timeouts.ts';
+import { REQUEST_TIMEOUT, WRITE_MS_MAX } from '../request/timeouts.ts';
 
 /**
  * The request's timeout: `?timeout=` if that is shorter than the server's limit.
  * @throws StatusError BadRequest
  */
-export function deadlineMs(query: URLSearchParams, verb: string, limitMs = REQUEST_MS_MAX): number {
+export function deadlineMs(query: URLSearchParams, verb: string, limitMs: number = REQUEST_TIMEOUT.ms): number {
   const allowedMs = isMutating(verb) && verb !== 'deletecollection' ? Math.min(WRITE_MS_MAX, limitMs) : limitMs;
   const text = query.get('timeout') ?? '';
   if (text === '') {
@@ -23,7 +23,7 @@ export function deadlineMs(query: URLSearchParams, verb: string, limitMs = REQUE
 }
 
 /** The timeout by which flow control limits a request's wait. The shorter timeout of writes does not apply to it. */
-export function queueTimeoutMs(query: URLSearchParams, verb: string, limitMs = REQUEST_MS_MAX): number {
+export function queueTimeoutMs(query: URLSearchParams, verb: string, limitMs: number = REQUEST_TIMEOUT.ms): number {
   return verb === 'watch' ? limitMs : deadlineMs(query, 'get', limitMs);
 }
 

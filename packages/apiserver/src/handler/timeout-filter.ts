@@ -4,7 +4,7 @@ import { logWait } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import type { ApiResponse } from '../request/exchange.ts';
 import { isMutating } from '../request/request-info.ts';
-import { REQUEST_MS_MAX, WRITE_MS_MAX } from '../request/timeouts.ts';
+import { REQUEST_TIMEOUT, WRITE_MS_MAX } from '../request/timeouts.ts';
 import type { Call, HandlerOptions } from './call.ts';
 import { withDeadline } from './deadline.ts';
 import { forMetrics } from './request-labels.ts';
@@ -42,8 +42,8 @@ export function inTime(server: HandlerOptions, call: Call, work: Promise<ApiResp
 }
 
 /** A shorter timeout is the client's, which names its own wait. */
-function logTimeout({ logger, requestMsMax = REQUEST_MS_MAX }: HandlerOptions, ms: number): void {
+function logTimeout({ logger, requestMsMax = REQUEST_TIMEOUT.ms }: HandlerOptions, ms: number): void {
   if (ms !== requestMsMax && ms !== WRITE_MS_MAX) return;
   const setting = ms === requestMsMax ? '--request-timeout' : undefined;
-  logWait(logger, { kind: 'timeout', reason: 'a request waited in the API server until it timed out', setting, ms });
+  logWait(logger, { ...REQUEST_TIMEOUT, setting, ms });
 }

@@ -1,12 +1,22 @@
 // The requests to a server that listens, but has not filled its watch cache yet.
 // Upstream: k8s.io/apiserver/pkg/admission/handler.go, WaitForReady, and pkg/util/notfoundhandler.
+
 import { forbidden, StatusError, serviceUnavailable } from '@wherry/api';
+import { declareWait } from '@wherry/daemon';
 import type { WatchCache } from '../cache/watch-cache.ts';
 import type { ApiResponse } from '../request/exchange.ts';
 import { isMutating, type RequestInfo } from '../request/request-info.ts';
 import { withStatusErrors } from '../resources/object-store.ts';
 
-const ADMISSION_WAIT_MS_MAX = 10_000;
+const ADMISSION_WAIT = declareWait({
+  id: 'admission-waits-for-caches',
+  ms: 10_000,
+  upstream: { source: 'staging/src/k8s.io/apiserver/pkg/admission/handler.go, timeToWaitForReady', length: '10 s' },
+  standing: {
+    kind: 'unchecked',
+    why: 'The caches are late only while a store is slow, and the official one takes no such fault.',
+  },
+});
 /**
  * Upstream begins to fill its caches this long before it listens, so that with a healthy store a read seldom finds them
  * empty. If a mitigation has the server listen at once, a read waits for the rest of this time instead.
@@ -29,7 +39,7 @@ export async function serveWhileLoading(
   serve: () => Promise<ApiResponse>,
 ): Promise<ApiResponse> {
   if (info.isResourceRequest && isMutating(info.verb)) {
-    await withStatusErrors(watchCache.fresh(ADMISSION_WAIT_MS_MAX));
+    await withStatusErrors(watchCache.fresh(ADMISSION_WAIT.ms));
     if (!watchCache.hasLoaded) throw forbidden(info, info.name, 'not yet ready to handle request');
   } else if (info.path.startsWith('/api')) {
     await watchCache.reached(0, readWaitMs(watchCache));

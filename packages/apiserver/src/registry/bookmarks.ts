@@ -1,8 +1,16 @@
-import { type Clock, pause, routineClock } from '@wherry/daemon';
+import { type Clock, declareWait, pause, routineClock } from '@wherry/daemon';
 import type { WatchCache } from '../cache/watch-cache.ts';
 import type { Watcher } from '../cache/watcher.ts';
 
-const BOOKMARK_EVERY_MS = 60_000;
+const BOOKMARK_PERIOD = declareWait({
+  id: 'watch-bookmarks',
+  ms: 60_000,
+  upstream: {
+    source: 'staging/src/k8s.io/apiserver/pkg/storage/cacher/cacher.go, defaultBookmarkFrequency',
+    length: 'every minute',
+  },
+  standing: { kind: 'unchecked', why: 'No condition of an experiment sees a bookmark.' },
+});
 
 /** Sends bookmarks to the watchers that allow them, every minute. */
 export class Bookmarks {
@@ -25,7 +33,7 @@ export class Bookmarks {
 
   /** Runs until the signal aborts. */
   async run(signal: AbortSignal): Promise<void> {
-    while (await pause(this.#clock, BOOKMARK_EVERY_MS, signal)) {
+    while (await pause(this.#clock, BOOKMARK_PERIOD.ms, signal)) {
       for (const watcher of this.#watchers) {
         watcher.bookmark(this.#watchCache.revision);
       }

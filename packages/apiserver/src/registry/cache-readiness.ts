@@ -4,8 +4,8 @@ import { qualified, StatusError, timeout, tooManyRequests } from '@wherry/api';
 import { messageOf } from '@wherry/formats';
 import { unreadableError } from '../cache/unreadable-objects.ts';
 import { awaitConversion } from '../resources/custom-conversion.ts';
-import { REVISION_WAIT_MS_MAX, withStatusErrors } from '../resources/object-store.ts';
-import type { StoredContext } from './context.ts';
+import { REVISION_WAIT, withStatusErrors } from '../resources/object-store.ts';
+import type { FillFailure, StoredContext } from './context.ts';
 
 const RETRY_AFTER_SECONDS_MAX = 30;
 /** The exponent by which Retry-After grows in each second, so that it doubles every 11.6 s. */
@@ -17,18 +17,11 @@ export function checkCacheIsReady({ registry }: StoredContext): void {
   if (notReadyForMs !== undefined) throw initializing(notReadyForMs);
 }
 
-/**
- * Upstream has a cache for each version of a resource, and fills it with all objects or not at all.
- * @returns the error for the reads that need that cache, if it cannot be filled; a promise only if a webhook is called
- */
-export function fillFailure({
-  registry,
-  kind,
-  storedKind,
-}: StoredContext): Promise<StatusError | undefined> | StatusError | undefined {
+/** Upstream has a cache for each version of a resource, and fills it with all objects or not at all. */
+export function wholeCacheFailure({ registry, kind, storedKind }: StoredContext): ReturnType<FillFailure> {
   const { group, resource, cache } = storedKind;
   // Upstream has no cache of events.
-  if (!registry.needsWholeCache || (group === '' && resource === 'events')) return undefined;
+  if (group === '' && resource === 'events') return undefined;
   const { listFailure } = cache;
   if (listFailure) return initializing(listFailure.forMs, unreadableError(listFailure.cause, 'list'));
   return awaitConversion(kind, cache.entries())?.then(
@@ -51,7 +44,7 @@ function initializing(forMs: number, cause?: unknown): StatusError {
 
 /** Waits until the cache has every write acknowledged so far. Returns false if it lags by more than 3 s. */
 export function catchUp({ registry, signal }: StoredContext): Promise<boolean> {
-  return withStatusErrors(registry.watchCache.fresh(REVISION_WAIT_MS_MAX, signal));
+  return withStatusErrors(registry.watchCache.fresh(REVISION_WAIT.ms, signal));
 }
 
 /**
@@ -59,7 +52,7 @@ export function catchUp({ registry, signal }: StoredContext): Promise<boolean> {
  * @throws StatusError Timeout after 3 s
  */
 export async function awaitRevision({ registry: { watchCache } }: StoredContext, revision: number): Promise<void> {
-  const isReached = await watchCache.reached(revision, REVISION_WAIT_MS_MAX);
+  const isReached = await watchCache.reached(revision, REVISION_WAIT.ms);
   if (!isReached) throw revisionTooLarge(revision, watchCache.revision);
 }
 

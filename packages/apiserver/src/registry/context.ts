@@ -1,5 +1,5 @@
-import type { ApiObject } from '@wherry/api';
-import type { Clock, FaultRegistry, Logger, Random } from '@wherry/daemon';
+import type { ApiObject, StatusError } from '@wherry/api';
+import type { Clock, FaultRegistry, Logger, Random, WaitLengths } from '@wherry/daemon';
 import type { Gates } from '@wherry/formats';
 import { type CheckSignature, rfc3339 } from '@wherry/formats';
 import type { StrategyContext } from '@wherry/kinds';
@@ -44,15 +44,16 @@ export interface Registry {
   readonly watchMetrics: WatchMetrics;
   /** A watch without timeoutSeconds lasts between this and twice this. */
   readonly watchSecondsMin: number;
-  /** Whether one object that cannot be read or converted keeps its whole resource's cache from serving. */
-  readonly needsWholeCache: boolean;
-  /** Whether it acts at once where upstream polls or waits for other servers: the mitigation `prompt-controllers`. */
-  readonly isPrompt: boolean;
+  readonly fillFailure: FillFailure;
+  readonly lengthOf: WaitLengths;
   /** --allow-privileged=false */
   readonly deniesPrivileged: boolean;
   readonly gates?: Gates | undefined;
   readonly gatedApi: GatedApi;
 }
+
+/** @returns the error for the reads that need the resource's cache, if it cannot be filled; a promise only if a webhook is called */
+export type FillFailure = (context: StoredContext) => Promise<StatusError | undefined> | StatusError | undefined;
 
 /** The object of a write that the API server makes itself, in its storage version. */
 export interface OwnWrite {

@@ -26,7 +26,7 @@ import {
   serviceUnavailable,
   timeout,
 } from '@wherry/api';
-import { type FaultRegistry, KeyedMutex } from '@wherry/daemon';
+import { declareWait, type FaultRegistry, KeyedMutex } from '@wherry/daemon';
 import { jsonEqual } from '@wherry/formats';
 import type { Entry } from '../cache/entry.ts';
 import { type PendingWrite, UNSTORED } from '../cache/resource-cache.ts';
@@ -46,7 +46,12 @@ const ATTEMPTS_MAX = 100;
  */
 const ROUNDS_BEFORE_QUEUE = 4;
 /** How long a read waits for the cache to reach a revision before it answers 504, as upstream. */
-export const REVISION_WAIT_MS_MAX = 3_000;
+export const REVISION_WAIT = declareWait({
+  id: 'watch-cache-catches-up',
+  ms: 3_000,
+  upstream: { source: 'staging/src/k8s.io/apiserver/pkg/storage/cacher/watch_cache.go, blockTimeout', length: '3 s' },
+  standing: { kind: 'unchecked', why: 'The official API server takes no fault that delays its cache.' },
+});
 
 /** What an update does to the current object. */
 export type Change =
@@ -128,7 +133,7 @@ export class ObjectStore {
    * @throws StatusError Timeout, ServiceUnavailable
    */
   async fresh(): Promise<void> {
-    const reached = await withStatusErrors(this.#watchCache.fresh(REVISION_WAIT_MS_MAX));
+    const reached = await withStatusErrors(this.#watchCache.fresh(REVISION_WAIT.ms));
     if (!reached) {
       throw serviceUnavailable('the watch cache has not caught up with the store, please try again');
     }

@@ -1,19 +1,14 @@
 // What a starting server does when the store does not answer, or refuses its writes.
 // Upstream: k8s.io/apiserver/pkg/server/hooks.go, and the dial in pkg/storage/storagebackend/factory/etcd3.go.
-import { type Host, logWait, logWaitFromNow, pause } from '@wherry/daemon';
+
+import { type Host, logWait, logWaitFromNow, pause, type Wait } from '@wherry/daemon';
 import { HEAD_START_MS } from '../handler/while-loading.ts';
 import type { Storage } from '../storage/storage.ts';
 import type { BootstrapHook } from './post-start-hooks.ts';
+import { DIAL, HOOK_DEADLINE, HOOK_POLL, LOAD, PREPARE } from './waits.ts';
 
-const DIAL_MS_MAX = 20_000;
-const LOAD_MS_MAX = 60_000;
 /** Pause between attempts to reach, load from or bootstrap the store. */
 const STORE_RETRY_MS = 100;
-/**
- * How long kube-apiserver computes between reaching its store and serving, on an idle host. Its port is open meanwhile, so
- * its clients wait. This server would be ready before most of them had noticed its return.
- */
-const PREPARE_MS = 2_000;
 
 export const NO_STORAGE = 'Error creating leases: error creating storage factory';
 
@@ -69,12 +64,12 @@ export const exitOnFailure = (waitMsMax: number): Startup => ({
     // Any member will do, also one without a leader.
     const dialed = retry(() => storage.status(), STORE_RETRY_MS, undefined, host);
     const message = `${NO_STORAGE}: context deadline exceeded`;
-    await within(dialed, DIAL_MS_MAX, message, host);
+    await within(dialed, DIAL, message, host);
   },
 
   async prepare(load, host) {
-    const ms = Math.min(PREPARE_MS, waitMsMax);
-    logWaitFromNow(host.logger, { kind: 'queue', reason: 'the API server prepared to serve', ms });
+    const ms = Math.min(PREPARE.ms, waitMsMax);
+    logWaitFromNow(host.logger, { ...PREPARE, ms });
     // Once the server listens, all clients come back and compete with the load for the processor.
     await Promise.all([waitAtMost(load.run(), HEAD_START_MS, host), host.clock.sleep(ms, host.scope.signal)]);
   },
@@ -86,7 +81,7 @@ export const exitOnFailure = (waitMsMax: number): Startup => ({
       'start-service-ip-repair-controllers',
       'unable to perform initial IP and Port allocation check',
     );
-    await within(work.load(), LOAD_MS_MAX, message, host);
+    await within(work.load(), LOAD, message, host);
     await runHook(work.first, startedMs, work, host);
     const pauseAndRun = async (hook: BootstrapHook): Promise<void> => {
       if (hook.pausesFirst) {
@@ -131,11 +126,7 @@ async function runHook(hook: BootstrapHook, startedMs: number, work: StartupWork
       if (deadline === undefined) failedOnce.resolve();
       else if (host.clock.monotonicMs() - startedMs >= deadline.ms) {
         const ms = host.clock.monotonicMs() - startedMs;
-        logWait(host.logger, {
-          kind: 'delay',
-          reason: 'the API server repeated a post-start hook until it gave up',
-          ms,
-        });
+        logWait(host.logger, { ...HOOK_DEADLINE, ms });
         throw new StartupFailure(hookFailed(name, deadline.error), { cause: error });
       }
       throw error;
@@ -162,12 +153,7 @@ async function retry(
     } catch (error) {
       if (error instanceof StartupFailure) throw error;
       if (warning !== undefined && !signal.aborted) logger.warn({ err: error }, warning);
-      logWaitFromNow(logger, {
-        kind: 'retry',
-        awaits: 'store',
-        reason: 'the API server waited to repeat a step of its start',
-        ms: pauseMs,
-      });
+      logWaitFromNow(logger, { ...HOOK_POLL, ms: pauseMs });
       await pause(clock, pauseMs, signal);
     }
   }
@@ -182,10 +168,10 @@ function waitAtMost(work: Promise<void>, ms: number, { clock }: StartupHost): Pr
   });
 }
 
-function within(work: Promise<void>, ms: number, message: string, { clock, logger }: StartupHost): Promise<void> {
+function within(work: Promise<void>, wait: Wait, message: string, { clock, logger }: StartupHost): Promise<void> {
   return new Promise((resolve, reject) => {
-    const timer = clock.setTimer(ms, () => {
-      logWait(logger, { kind: 'delay', reason: 'the API server waited for the store until it gave up', ms });
+    const timer = clock.setTimer(wait.ms, () => {
+      logWait(logger, wait);
       reject(new StartupFailure(message));
     });
     work.then(resolve, reject).finally(() => timer.cancel());

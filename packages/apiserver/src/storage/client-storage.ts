@@ -49,8 +49,6 @@ export class ClientStorage implements Storage {
   readonly #clock: Clock;
   readonly #failures: StoreFailureParts;
   readonly #leases = new Map<number, { id: Promise<number | bigint>; keys: number; grantedAtMs: number }>();
-  #nextRevisionRead: Promise<number> | undefined;
-  #revisionReadRunning: Promise<number> | undefined;
 
   /** @param prefix replaces `/registry` in the store's keys */
   constructor(client: StoreClient, clock: Clock, prefix: string = PREFIX, failures = storeFailureParts({})) {
@@ -90,41 +88,10 @@ export class ClientStorage implements Storage {
     };
   }
 
-  currentRevision(signal?: AbortSignal): Promise<number> {
-    return this.#failures.sharesRevisionReads ? this.#sharedRevision() : this.#ownRevision(signal);
-  }
-
-  async #ownRevision(signal: AbortSignal | undefined): Promise<number> {
+  async currentRevision(signal?: AbortSignal): Promise<number> {
     const request = { key: this.#keys.inStore(REVISION_KEY), countOnly: true };
     const response = await this.#forRequest({ signal }, (call) => this.#client.range(request, call));
     return response.revision;
-  }
-
-  /**
-   * Batches callers: one read serves all that called before it was sent, so a burst of consistent reads costs two round
-   * trips.
-   */
-  #sharedRevision(): Promise<number> {
-    if (this.#revisionReadRunning === undefined) {
-      this.#revisionReadRunning = this.#readRevision();
-      return this.#revisionReadRunning;
-    }
-    this.#nextRevisionRead ??= this.#revisionReadRunning
-      .catch(() => 0)
-      .then(() => {
-        this.#nextRevisionRead = undefined;
-        this.#revisionReadRunning = this.#readRevision();
-        return this.#revisionReadRunning;
-      });
-    return this.#nextRevisionRead;
-  }
-
-  async #readRevision(): Promise<number> {
-    try {
-      return await this.#ownRevision(undefined);
-    } finally {
-      this.#revisionReadRunning = undefined;
-    }
   }
 
   create(key: string, value: Uint8Array, options: WriteOptions = {}): Promise<WriteOutcome> {
@@ -243,7 +210,7 @@ export class ClientStorage implements Storage {
 
   /** Makes a call for a client's request, whose signal aborts when the client has gone or has been answered with 504. */
   #forRequest<T>({ signal }: ReadOptions, call: (options?: CallOptions) => Promise<T>): Promise<T> {
-    if (signal === undefined || !this.#failures.endsWithRequest) return this.#translated(call());
+    if (signal === undefined) return this.#translated(call());
     return this.#translated(call({ signal })).catch((error: unknown) => {
       throw error === signal.reason ? new StorageError('unknownOutcome', 'context canceled', error) : error;
     });

@@ -9,23 +9,13 @@ const FAIL_FAST_MS = 10_000;
 /** How the server treats a store that fails. */
 export interface StoreFailureParts extends Required<Pick<StoreClientOptions, 'balancing' | 'requestTimeoutMs'>> {
   readonly translate: TranslateError;
-  /** Whether a call is given up with the request that it belongs to. A write that was not sent by then never is. */
-  readonly endsWithRequest: boolean;
-  /**
-   * Whether concurrent reads share one request for the revision. If requests go to all members in turn, one silent
-   * member would stall all of those reads.
-   */
-  readonly sharesRevisionReads: boolean;
 }
 
 export function storeFailureParts(host: Mitigated): StoreFailureParts {
-  const leaderOnly = isMitigated(host, 'leader-only');
   const failFast = isMitigated(host, 'fail-fast');
   return {
-    balancing: leaderOnly ? 'leaderOnly' : 'roundRobin',
-    sharesRevisionReads: leaderOnly,
+    balancing: isMitigated(host, 'leader-only') ? 'leaderOnly' : 'roundRobin',
     requestTimeoutMs: failFast ? FAIL_FAST_MS : WAIT_MS_MAX,
-    endsWithRequest: !failFast,
     translate: failFast ? errorsByOutcome : etcdErrors,
   };
 }

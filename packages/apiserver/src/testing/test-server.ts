@@ -167,7 +167,6 @@ export async function startTestServer(options: TestServerOptions = {}): Promise<
     securePort: 6443,
     clientAuthority: 'PEM',
     frontProxy: undefined,
-    authorizationModes: ['Node', 'RBAC'],
   };
   await bootstrap(server, setUp);
   return {

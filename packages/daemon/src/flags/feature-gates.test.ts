@@ -12,8 +12,8 @@ it.each([
   ['WatchList=true,AllBeta=false', 'GracefulNodeShutdown', false],
   ['AllBeta=true', 'NodeLogQuery', true],
   ['AllBeta=true', 'ComponentFlagz', false],
-  ['WatchList=true', 'ContainerStopSignals', true],
-  ['AllAlpha=false', 'ContainerStopSignals', false],
+  ['WatchList=true', 'ContainerStopSignals', false],
+  ['AllBeta=false', 'WatchList', false],
 ])('after "%s", %s is %s', (text, gate, isOn) => {
   expect(isGateOn(read('kube-proxy', text), gate)).toBe(isOn);
 });
@@ -69,8 +69,8 @@ it.each([
   ['kubelet', 'KubeletPSI', undefined, false],
   ['kubelet', 'UserNamespacesSupport', undefined, false],
   ['kube-apiserver', 'UserNamespacesSupport', undefined, true],
-  ['kube-apiserver', 'MutatingAdmissionPolicy', undefined, true],
-  ['kube-apiserver', 'MutatingAdmissionPolicy', false, false],
+  ['kube-apiserver', 'MutatingAdmissionPolicy', undefined, false],
+  ['kube-apiserver', 'MutatingAdmissionPolicy', true, true],
   ['kube-apiserver', 'DRADeviceTaints', undefined, false],
   ['kube-apiserver', 'DRADeviceTaints', true, true],
   ['kube-scheduler', 'DRADeviceTaints', true, false],

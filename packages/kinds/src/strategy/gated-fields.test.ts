@@ -49,8 +49,9 @@ it('with ContainerStopSignals off, a lifecycle that had only a stop signal goes 
     initContainers: [{ lifecycle: { stopSignal } }],
     containers: [{ lifecycle: { stopSignal, preStop } }, { lifecycle: {} }],
   });
-  expect(byDefault.drop(cronJobs, sent, undefined)).toBe(sent);
-  expect(withGates({ ContainerStopSignals: false }).drop(cronJobs, sent, undefined)).toStrictEqual(
+  expect(withGates({ ContainerStopSignals: true }).drop(cronJobs, sent, undefined)).toBe(sent);
+  expect(byDefault.drop(cronJobs, sent, sent), 'a stored one stays').toBe(sent);
+  expect(byDefault.drop(cronJobs, sent, undefined)).toStrictEqual(
     cronJob({ initContainers: [{}], containers: [{ lifecycle: { preStop } }, { lifecycle: {} }] }),
   );
 });

@@ -1,5 +1,6 @@
 import type { ReflectedCache } from '@wherry/client';
 import {
+  declareWait,
   FaultRegistry,
   failureFlags,
   faultyClock,
@@ -30,6 +31,17 @@ import { Life } from '../time/life.ts';
 import { jsonLogger, Log } from './log.ts';
 import { portableMetrics } from './metrics.ts';
 import type { World } from './world.ts';
+
+const DAEMON_START = declareWait({
+  id: 'daemon-start',
+  kind: 'queue',
+  reason: 'a daemon started',
+  upstream: {
+    source: 'cmd/kube-apiserver/apiserver.go, main, and the main function of each other program',
+    length: 'under half a second of computing',
+  },
+  standing: { kind: 'checked', experiment: 'daemon-starts' },
+});
 
 /** `wherry up` kills a daemon that still runs this long after SIGTERM. */
 const KILL_AFTER_MS = 12_000;
@@ -150,7 +162,7 @@ export class SimulatedProcess {
         await budget.spend(budget.costs.startMs);
       } else if (this.spec.kind !== 'apiserver') {
         // The API server waits for this itself, with its port open.
-        logWaitFromNow(host.logger, { kind: 'queue', reason: 'a daemon started', ms: budget.costs.startMs });
+        logWaitFromNow(host.logger, { ...DAEMON_START, ms: budget.costs.startMs });
         await host.life.sleep(budget.costs.startMs);
       }
       const ownArgs = args.filter((arg) => !isFailureFlag(arg));

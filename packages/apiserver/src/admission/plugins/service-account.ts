@@ -13,7 +13,7 @@ import {
   type Volume,
   type VolumeMount,
 } from '@wherry/api';
-import { type Clock, type Random, randomSuffix } from '@wherry/daemon';
+import { type Clock, declareWait, type Random, randomSuffix } from '@wherry/daemon';
 import { MIRROR_ANNOTATION } from '../../auth/node-authorizer.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import { genericError } from '../../request/generic-error.ts';
@@ -26,7 +26,18 @@ const TOKEN_EXPIRATION_SECONDS = 3607;
 
 /** How often and how far apart upstream retries the lookup of a missing `default` ServiceAccount. */
 const DEFAULT_ATTEMPTS = 10;
-const ATTEMPT_MS = 100;
+const LOOKUP_PAUSE = declareWait({
+  id: 'default-account-lookup',
+  ms: 100,
+  upstream: {
+    source: 'plugin/pkg/admission/serviceaccount/admission.go, getServiceAccount',
+    length: 'ten attempts, 100 to 200 ms apart',
+  },
+  standing: {
+    kind: 'unchecked',
+    why: 'It delays only the refusal of a pod in a namespace that lacks its default ServiceAccount.',
+  },
+});
 
 /** Defaults a pod's ServiceAccount and mounts its token, CA and namespace. */
 export function serviceAccount(reader: ObjectReader, random: Random, clock: Clock): AdmissionPlugin {
@@ -123,7 +134,7 @@ async function findAccount(
       return found;
     }
     // Not abortable; the number of attempts bounds the wait.
-    await clock.sleep(ATTEMPT_MS + random.integer(ATTEMPT_MS), new AbortController().signal);
+    await clock.sleep(LOOKUP_PAUSE.ms + random.integer(LOOKUP_PAUSE.ms), new AbortController().signal);
   }
 }
 

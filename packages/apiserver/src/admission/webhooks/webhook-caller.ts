@@ -1,6 +1,6 @@
 // Calls one admission webhook, and applies its failurePolicy.
 import { badRequest, internalError, quote, timeout } from '@wherry/api';
-import type { Clock, Logger, Random } from '@wherry/daemon';
+import { type Clock, declareWait, type Logger, type Random } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { CredentialsByHost } from '../../webhook-client/credentials.ts';
 import { UnusableConfigError, WebhookCallError, type WebhookClient } from '../../webhook-client/webhook-client.ts';
@@ -31,7 +31,18 @@ export class CallFailure extends Error {
   }
 }
 
-const TIMEOUT_SECONDS_DEFAULT = 10;
+const DEFAULT_TIMEOUT = declareWait({
+  id: 'admission-webhook-timeout',
+  ms: 10_000,
+  upstream: {
+    source: 'staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/validating/dispatcher.go, callHook',
+    length: '10 s (timeoutSeconds)',
+  },
+  standing: {
+    kind: 'unchecked',
+    why: 'It needs a webhook that hangs, which an experiment can have only in a container.',
+  },
+});
 const failedOpenPrefixes: Readonly<Record<WebhookType, string>> = {
   admit: 'failed-open.mutation.webhook.admission.k8s.io/',
   validating: 'failed-open.validating.webhook.admission.k8s.io/',
@@ -96,7 +107,7 @@ export class WebhookCaller {
 
   async #outcome({ type, matched, request, texts }: Call): Promise<WebhookResult> {
     const { webhook } = matched.hook;
-    const { name, clientConfig, timeoutSeconds = TIMEOUT_SECONDS_DEFAULT } = webhook;
+    const { name, clientConfig, timeoutSeconds = DEFAULT_TIMEOUT.ms / 1000 } = webhook;
     checkDryRun(webhook, request);
     const version = reviewVersion(webhook.admissionReviewVersions);
     if (version === undefined) {

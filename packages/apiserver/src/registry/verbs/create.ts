@@ -25,7 +25,7 @@ import {
   isAlreadyExists,
   type ObjectNode,
 } from '@wherry/api';
-import { logWaitFromNow, randomSuffix } from '@wherry/daemon';
+import { declareWait, logWaitFromNow, randomSuffix } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import { withErrorLimit } from '@wherry/kinds';
 import type { AdmissionContext } from '../../admission/chain.ts';
@@ -51,7 +51,18 @@ import { entryResponse } from '../responses/object-response.ts';
 /** Upstream's number of attempts to find a free name for `generateName`. */
 const GENERATED_NAME_ATTEMPTS = 8;
 /** How long a CustomResourceDefinition counts as new, and how long a create then waits. */
-const NEW_DEFINITION_MS = 2_000;
+const NEW_DEFINITION = declareWait({
+  id: 'new-definition',
+  kind: 'queue',
+  reason: 'the API server held a create, because its CustomResourceDefinition was new',
+  promptMs: 0,
+  ms: 2_000,
+  upstream: {
+    source: 'staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/customresource_handler.go, serveResource',
+    length: '2 s',
+  },
+  standing: { kind: 'checked', experiment: 'custom-resources' },
+});
 
 export async function create(context: StoredContext): Promise<ApiResponse> {
   const { kind, storedKind, info, registry } = context;
@@ -79,14 +90,14 @@ export async function create(context: StoredContext): Promise<ApiResponse> {
  * Upstream: serveResource in k8s.io/apiextensions-apiserver/pkg/apiserver/customresource_handler.go.
  */
 function waitForOtherServers({ kind, registry }: StoredContext): Promise<void> | undefined {
-  const { clock, logger, isPrompt } = registry;
+  const { clock, logger, lengthOf } = registry;
   const establishedMs = kind.custom?.establishedMs;
-  if (isPrompt || establishedMs === undefined || clock.now() - establishedMs >= NEW_DEFINITION_MS) {
+  const ms = lengthOf(NEW_DEFINITION);
+  if (establishedMs === undefined || clock.now() - establishedMs >= ms) {
     return undefined;
   }
-  const reason = 'the API server held a create, because its CustomResourceDefinition was new';
-  logWaitFromNow(logger, { kind: 'queue', reason, ms: NEW_DEFINITION_MS });
-  return clock.sleep(NEW_DEFINITION_MS);
+  logWaitFromNow(logger, { ...NEW_DEFINITION, ms });
+  return clock.sleep(ms);
 }
 
 export interface Creation {

@@ -10,7 +10,7 @@ import { isTrue } from '../../request/request-info.ts';
 import { awaitConversion } from '../../resources/custom-conversion.ts';
 import { withStatusErrors } from '../../resources/object-store.ts';
 import { isStorageError } from '../../storage/storage.ts';
-import { awaitRevision, catchUp, checkCacheIsReady, fillFailure, revisionTooLarge } from '../cache-readiness.ts';
+import { awaitRevision, catchUp, checkCacheIsReady, revisionTooLarge } from '../cache-readiness.ts';
 import type { StoredContext } from '../context.ts';
 import { type ContinueToken, continueExpired, decodeContinue, encodeContinue } from '../continue-token.ts';
 import { type ListOptions, parseListOptions, parseResourceVersion } from '../options.ts';
@@ -80,7 +80,7 @@ export async function findEntries(context: StoredContext, options: ListOptions):
   if (token !== undefined && (options.resourceVersion ?? 0) > 0) {
     throw badRequest('specifying resource version is not allowed when using continue');
   }
-  const filling = fillFailure(context);
+  const filling = context.registry.fillFailure(context);
   const failure = filling && (await filling);
   const isStopped = failure !== undefined || watchCache.notReadyForMs !== undefined;
   if (isStopped && options.limit > 0 && selection.selectsAll) {

@@ -8,9 +8,9 @@ import { type WatchEnd, Watcher, type WatcherStart } from '../../cache/watcher.t
 import { clientOf } from '../../faults/match-client.ts';
 import type { ApiResponse, StreamOutput } from '../../request/exchange.ts';
 import { awaitConversion } from '../../resources/custom-conversion.ts';
-import { REVISION_WAIT_MS_MAX, withStatusErrors } from '../../resources/object-store.ts';
+import { REVISION_WAIT, withStatusErrors } from '../../resources/object-store.ts';
 import type { Bookmarks } from '../bookmarks.ts';
-import { checkCacheIsReady, fillFailure, revisionTooLarge } from '../cache-readiness.ts';
+import { checkCacheIsReady, revisionTooLarge } from '../cache-readiness.ts';
 import type { StoredContext } from '../context.ts';
 import { type ListOptions, parseListOptions } from '../options.ts';
 import { watchEncoder } from '../responses/watch-encoders.ts';
@@ -22,7 +22,7 @@ export async function watch(context: StoredContext, bookmarks: Bookmarks): Promi
   const options = withName(parseListOptions(context.query, true), context.info.name);
   const selection = selectionOf(context, options);
   checkCacheIsReady(context);
-  const filling = fillFailure(context);
+  const filling = context.registry.fillFailure(context);
   const failure = filling && (await filling);
   if (failure !== undefined) throw failure;
   const lag = await awaitInitialState(context, options);
@@ -58,7 +58,7 @@ async function awaitInitialState({ registry }: StoredContext, options: ListOptio
   if (options.resourceVersion !== undefined && options.sendInitialEvents !== true) return undefined;
   const { storage, watchCache } = registry;
   const revision = options.resourceVersion ?? (await withStatusErrors(storage.currentRevision()));
-  const isReached = await watchCache.reached(revision, REVISION_WAIT_MS_MAX);
+  const isReached = await watchCache.reached(revision, REVISION_WAIT.ms);
   return isReached ? undefined : revisionTooLarge(revision, watchCache.revision).status;
 }
 

@@ -171,6 +171,3 @@ export const componentBindings: readonly ClusterRoleBinding[] = [
     'wherry:apiserver-kubelet-client',
   ),
 ];
-
-/** Only for servers without the Node authorizer, where kubelets have no other source of permissions. */
-export const nodesBinding = clusterBinding('system:node', [group('system:nodes')], 'wherry:nodes');

@@ -4,8 +4,7 @@ import { createErrors } from '../../testing/validation-cases.ts';
 import { clusterRoleBindingStrategy, clusterRoleStrategy, roleBindingStrategy, roleStrategy } from '../strategy.ts';
 import { bootstrapPolicy } from './policy.ts';
 
-const { clusterRoleBindings, clusterRoles, roleBindings, roles, withoutNodeAuthorizer } = bootstrapPolicy;
-const allBindings = [...clusterRoleBindings, ...withoutNodeAuthorizer];
+const { clusterRoleBindings, clusterRoles, roleBindings, roles } = bootstrapPolicy;
 
 function keysOf(objects: readonly { readonly metadata?: ObjectMeta }[]): string[] {
   return objects.map(({ metadata }) => `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`);
@@ -28,7 +27,7 @@ function grants(rules: readonly PolicyRule[] | undefined, verb: string, group: s
 describe('the policy of a new cluster', () => {
   it.each([
     ['ClusterRoles', clusterRoles],
-    ['ClusterRoleBindings', allBindings],
+    ['ClusterRoleBindings', clusterRoleBindings],
     ['Roles', roles],
     ['RoleBindings', roleBindings],
   ])('has %s with unique names and the bootstrap label', (_kind, objects) => {
@@ -43,14 +42,14 @@ describe('the policy of a new cluster', () => {
   it('is valid', () => {
     for (const role of clusterRoles) expect(createErrors(clusterRoleStrategy, role)).toEqual([]);
     for (const role of roles) expect(createErrors(roleStrategy, role)).toEqual([]);
-    for (const binding of allBindings) expect(createErrors(clusterRoleBindingStrategy, binding)).toEqual([]);
+    for (const binding of clusterRoleBindings) expect(createErrors(clusterRoleBindingStrategy, binding)).toEqual([]);
     for (const binding of roleBindings) expect(createErrors(roleBindingStrategy, binding)).toEqual([]);
   });
 
   it('binds only roles that exist', () => {
     const clusterNames = new Set(keysOf(clusterRoles));
     const names = new Set(keysOf(roles));
-    for (const { roleRef } of allBindings) expect(clusterNames).toContain(`/${roleRef.name}`);
+    for (const { roleRef } of clusterRoleBindings) expect(clusterNames).toContain(`/${roleRef.name}`);
     for (const { metadata, roleRef } of roleBindings) {
       if (roleRef.kind === 'ClusterRole') expect(clusterNames).toContain(`/${roleRef.name}`);
       else expect(names).toContain(`${metadata?.namespace ?? ''}/${roleRef.name}`);
@@ -132,13 +131,9 @@ test.each(['kube-scheduler', 'kube-controller-manager'])('%s can renew its Lease
   expect(grants(rules, 'update', 'coordination.k8s.io', 'leases')).toBe(true);
 });
 
-test('nodes get rights by RBAC only where no Node authorizer gives them', () => {
-  const boundToNodes = (bindings: typeof allBindings): string[] =>
-    bindings
-      .filter(({ subjects }) => subjects?.some(({ name }) => name === 'system:nodes'))
-      .map(({ roleRef }) => roleRef.name);
-  expect(boundToNodes([...clusterRoleBindings])).not.toContain('system:node');
-  expect(boundToNodes([...withoutNodeAuthorizer])).toEqual(['system:node']);
+test('nodes get their rights from the Node authorizer, and not by the role system:node', () => {
+  const ofNodes = clusterRoleBindings.filter(({ subjects }) => subjects?.some(({ name }) => name === 'system:nodes'));
+  expect(ofNodes.map(({ roleRef }) => roleRef.name)).not.toContain('system:node');
 });
 
 test.each([

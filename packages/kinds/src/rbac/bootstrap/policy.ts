@@ -1,7 +1,7 @@
 // The RBAC objects of a new cluster. They are upstream's, except those named `wherry:*` and `system:coredns`.
 // Upstream: plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go.
 
-import { componentBindings, componentRoles, nodesBinding } from './components.ts';
+import { componentBindings, componentRoles } from './components.ts';
 import { controllerBindings, controllerRoles, sharedIdentityBindings } from './controllers.ts';
 import { namespacedBindings, namespacedRoles } from './namespaces.ts';
 import { userBindings, userRoles } from './users.ts';
@@ -11,6 +11,4 @@ export const bootstrapPolicy = {
   clusterRoleBindings: [...userBindings, ...componentBindings, ...controllerBindings, ...sharedIdentityBindings],
   roles: namespacedRoles,
   roleBindings: namespacedBindings,
-  /** Added only if the Node authorizer is off. */
-  withoutNodeAuthorizer: [nodesBinding],
 };
