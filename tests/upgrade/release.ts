@@ -19,12 +19,6 @@ const home = testFolder('upgrade');
 /** Loopback only: the keys of this cluster are in the repository. */
 export const up = ['up', '--bind-address', '127.0.0.1', ...longTimers];
 
-/**
- * For a cluster with `--failures upstream`. As etcd, its only store member waits for up to an election timeout when it
- * starts, and its API server gives up after 20 s.
- */
-export const upWithDefaultElections = up.filter((flag) => !flag.includes('election-timeout'));
-
 export const backup = join(home, 'backup.db');
 
 export const cluster = new Cluster({

@@ -3,9 +3,9 @@ import { basename, join } from 'node:path';
 import { resources } from '@wherry/api';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { stateOf } from '../../packages/cli/src/host/process-identity.ts';
-import { FORMAT_VERSION } from '../../packages/cli/src/state/format-version.ts';
+import { FORMAT_VERSION_MAX } from '../../packages/cli/src/state/format-version.ts';
 import { eventually } from '../harness/eventually.ts';
-import { backup, cluster, remove, startAsReleased, unpack, up, upWithDefaultElections } from './release.ts';
+import { backup, cluster, remove, startAsReleased, unpack, up } from './release.ts';
 import { getJson, storedObjects } from './stored-objects.ts';
 
 const commit = '2d6f076';
@@ -132,7 +132,11 @@ describe(`the folder of a cluster that ${commit} runs`, () => {
     expect(processes.map(stateOf)).toEqual([...records.keys()].map(() => 'gone'));
     expect(cluster.read('pki/ca.crt')).toBe(authority);
     const { ingress: _, ...ports } = config.ports;
-    expect(JSON.parse(cluster.read('cluster.json'))).toMatchObject({ ...config, ports, formatVersion: FORMAT_VERSION });
+    expect(JSON.parse(cluster.read('cluster.json'))).toMatchObject({
+      ...config,
+      ports,
+      formatVersion: FORMAT_VERSION_MAX,
+    });
     await expectReleasedObjectsAfterUp();
   });
 
@@ -186,6 +190,7 @@ describe.each([
   { fixture: '2e5bc7a8-encrypted', formatVersion: 2, isEncrypted: true },
   { fixture: '44011726-encrypted', formatVersion: 2, isEncrypted: true },
   { fixture: 'e2bffffb-encrypted', formatVersion: 2, isEncrypted: true },
+  { fixture: 'cc358777', formatVersion: 3, isEncrypted: false },
 ])('what $fixture left when it was killed', ({ fixture, formatVersion, isEncrypted }) => {
   const storedVersion = () => JSON.parse(cluster.read('cluster.json')).formatVersion;
   beforeAll(async () => {
@@ -198,10 +203,12 @@ describe.each([
   });
 
   it('is resumed by "up"', async () => {
-    const { failures } = JSON.parse(cluster.read('cluster.json'));
-    await wherry(...(failures === 'upstream' ? upWithDefaultElections : up));
+    const { failures = 'mitigated' } = JSON.parse(cluster.read('cluster.json'));
+    await wherry(...up);
     await expectReleasedObjectsAfterUp();
-    expect(storedVersion()).toBe(formatVersion ?? FORMAT_VERSION);
+    expect(storedVersion()).toBe(FORMAT_VERSION_MAX);
+    expect(JSON.parse(await wherry('status', '-o', 'json')).failures).toBe(failures);
+    expect(await wherry('api-versions')).toContain('admissionregistration.k8s.io/v1beta1');
   });
 
   it('is restored from its backup, with every object as it was', async () => {

@@ -9,7 +9,7 @@ const times = (count, kind, why) =>
 test.each([
   [[], {}, ['everything runs already']],
   [times(1, 'start'), {}, ['1 daemon started']],
-  [times(15, 'replace', CHANGED), { failures: 'upstream' }, ['restarted 15 daemons with --failures upstream']],
+  [times(15, 'replace', CHANGED), { failures: 'mitigated' }, ['restarted 15 daemons with --failures mitigated']],
   [times(2, 'replace', CHANGED), { profile: 'fast' }, ['restarted d0, d1 with --profile fast']],
   [
     [...times(2, 'start'), ...times(4, 'replace', CHANGED), ...times(1, 'resume', 'paused')],

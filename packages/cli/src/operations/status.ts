@@ -3,6 +3,7 @@ import { Exit } from '@wherry/kubectl/failure';
 import {
   describeFailures,
   hintFor,
+  mitigatedNote,
   NOT_HEALTHY_CODE,
   restartColumns,
   restartRows,
@@ -43,7 +44,7 @@ export async function showDaemons(context: Context, name: string, output: 'json'
   );
   const config = readConfig(layout);
   const { etcd, disabled, mitigations } = config ?? {};
-  const failures = config && (config.failures ?? 'mitigated');
+  const failures = config && (config.failures ?? 'upstream');
   const unrecorded = known.filter(({ recordProblem }) => recordProblem !== undefined);
   for (const daemon of unrecorded) {
     context.terminal.err(
@@ -73,7 +74,10 @@ export async function showDaemons(context: Context, name: string, output: 'json'
   if (official.length > 0) out(`\n${fitTable(['OFFICIAL', 'VERSION', 'PROGRAM'], official, columns)}`);
   if (etcd !== undefined && rows.length > 0)
     say(`\nObjects are kept below ${etcd.prefix ?? '/registry'} in etcd at ${etcd.servers.join(', ')}`);
-  if (config !== undefined && rows.length > 0) say(`\n${describeFailures(config)}`);
+  if (config !== undefined && rows.length > 0) {
+    say(`\n${describeFailures(config)}`);
+    if (failures === 'mitigated') say(mitigatedNote(layout));
+  }
   if (disabled !== undefined) say(`\nDisabled add-ons: ${disabled.join(', ')}`);
   for (const note of await dataPlaneNotes(layout)) say(`\n${note}`);
   const faults = await faultLines(context, layout);

@@ -58,6 +58,7 @@ test('configure keeps recorded values and applies the flags', async () => {
   );
   expect(config).toEqual({
     name: 'default',
+    failures: 'upstream',
     ...one,
     nodes: 4,
     runtime: 'hollow',

@@ -28,18 +28,19 @@ const cluster = {
   nodes: 0,
   runtime: 'docker',
   profile: 'fast',
+  failures: 'upstream',
   ports: defaultPorts,
 };
 const joined = { name: 'x', address: '192.0.2.1', runtime: 'hollow', kubeletArgs: [], proxyArgs: [] };
 const container = { engine: { host: 'unix:///x' }, container: 'x', prefix: 'x', home: '/x', port: 1, published: [] };
 
 describe.each([
-  ['cluster.json', readConfig, writeConfig, cluster],
-  ['joined.json', readJoined, writeJoined, joined],
-  ['container.json', readContainerRecord, writeContainerRecord, container],
-])('%s', (name, read, write, fields) => {
+  ['cluster.json', readConfig, writeConfig, cluster, FORMAT_VERSION_MAX],
+  ['joined.json', readJoined, writeJoined, joined, FORMAT_VERSION],
+  ['container.json', readContainerRecord, writeContainerRecord, container, FORMAT_VERSION],
+])('%s', (name, read, write, fields, formatVersion) => {
   const file = () => join(layout().folder, name);
-  const store = (formatVersion) => writeFileSync(file(), JSON.stringify({ formatVersion, ...fields }));
+  const store = (version) => writeFileSync(file(), JSON.stringify({ formatVersion: version, ...fields }));
   const terminal = { out() {}, err() {} };
   const program = () =>
     createProgram({
@@ -54,13 +55,13 @@ describe.each([
 
   it('is written with the format version, and read without it', async () => {
     await write(layout(), fields);
-    expect(JSON.parse(readFileSync(file(), 'utf8'))).toEqual({ formatVersion: FORMAT_VERSION, ...fields });
+    expect(JSON.parse(readFileSync(file(), 'utf8'))).toEqual({ formatVersion, ...fields });
     expect(read(layout())).toEqual(fields);
   });
 
   it('is read without a format version', () => {
     store(undefined);
-    expect(read(layout())).toEqual(fields);
+    expect(read(layout())).toMatchObject(fields);
   });
 
   it.each(['', '{"name": "x', '\0\0\0', 'null', '[]', '{}', '{"name": 1}'])(
@@ -111,14 +112,4 @@ describe.each([
     store(FORMAT_VERSION_MAX + 1);
     await expect(program().parseAsync(['token', 'generate'], { from: 'user' })).resolves.toBeDefined();
   });
-});
-
-it.each([
-  [{ runtime: 'containerd' }, 2],
-  [{ secretsEncryption: true }, 2],
-  [{ official: { etcd: {} } }, 2],
-  [{ official: { scheduler: {} } }, 1],
-])('a cluster with %j has format version %d', async (config, version) => {
-  await writeConfig(layout(), config);
-  expect(JSON.parse(readFileSync(layout().config, 'utf8')).formatVersion).toBe(version);
 });

@@ -12,8 +12,11 @@ import { readJsonFile } from './json-file.ts';
  * Raise it when an older release would misread the folder, and add a row to the table in docs/operate/upgrading.md.
  */
 export const FORMAT_VERSION = 1;
-/** That of a cluster with its own range of Services. Version 2 is for containerd, etcd's own data, encrypted Secrets and seven stores. */
-export const FORMAT_VERSION_MAX = 3;
+/** That of cluster.json. migrate.ts reads the earlier ones. */
+export const FORMAT_VERSION_MAX = 4;
+
+/** Turns the fields of a file into today's. */
+type Migrate<T> = (fields: T, formatVersion: number) => T;
 
 /** The folder was written by a later release. Unlike a damaged one, it must not be repaired or removed. */
 export class UnknownFormat extends Failure {}
@@ -29,13 +32,17 @@ export const withCopy = (file: string): readonly [string, string] => [file, `${f
  * @returns its fields without `formatVersion`
  * @throws UnknownFormat; Failure if it may not be read
  */
-export function readVersioned<T extends object>(file: string, shape: Shape): T | 'missing' | 'damaged' {
+export function readVersioned<T extends object>(
+  file: string,
+  shape: Shape,
+  migrate: Migrate<T> = (fields) => fields,
+): T | 'missing' | 'damaged' {
   const found = readOwnFile(file);
   if (typeof found === 'string') return found;
   const { formatVersion = 1, ...fields } = found;
   const isKnown =
     Number.isInteger(formatVersion) && Number(formatVersion) >= 1 && Number(formatVersion) <= FORMAT_VERSION_MAX;
-  if (isKnown) return hasShape(fields, shape) ? (fields as T) : 'damaged';
+  if (isKnown) return hasShape(fields, shape) ? migrate(fields as T, Number(formatVersion)) : 'damaged';
   throw new UnknownFormat(
     `${file} has format version ${JSON.stringify(formatVersion)}, and this wherry reads versions up to ${FORMAT_VERSION_MAX}: it was written by a newer release. Upgrade wherry to use this cluster. Nothing was changed`,
   );
@@ -57,10 +64,15 @@ function readOwnFile(file: string): Record<string, unknown> | 'missing' | 'damag
  * @param advice what to do if neither can be used
  * @throws UnknownFormat, Damaged; Failure if it may not be read
  */
-export function readVersionedIfExists<T extends object>(file: string, shape: Shape, advice: string): T | undefined {
-  const own = readVersioned<T>(file, shape);
+export function readVersionedIfExists<T extends object>(
+  file: string,
+  shape: Shape,
+  advice: string,
+  migrate?: Migrate<T>,
+): T | undefined {
+  const own = readVersioned(file, shape, migrate);
   if (typeof own !== 'string') return own;
-  const copy = readVersioned<T>(withCopy(file)[1], shape);
+  const copy = readVersioned(withCopy(file)[1], shape, migrate);
   if (typeof copy !== 'string') return copy;
   if (own === 'missing') return undefined;
   throw new Damaged(`Cannot read ${file}: it is damaged. ${advice}`);

@@ -4,16 +4,10 @@ import { Failure, hasCode } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type { ClusterConfig } from './config.ts';
 import { hasClusterData } from './folder-contents.ts';
-import {
-  Damaged,
-  FORMAT_VERSION,
-  FORMAT_VERSION_MAX,
-  readVersionedIfExists,
-  withCopy,
-  writeVersioned,
-} from './format-version.ts';
+import { Damaged, FORMAT_VERSION_MAX, readVersionedIfExists, withCopy, writeVersioned } from './format-version.ts';
 import { similarCluster } from './kubeconfig-cluster.ts';
 import type { ClusterLayout } from './layout.ts';
+import { migrateConfig } from './migrate.ts';
 
 /** `up` checks the whole schema, which takes too long for every command. */
 export const configShape: Shape = {
@@ -34,7 +28,7 @@ const recoveryAdvice = (layout: ClusterLayout): string =>
  * @throws Damaged
  */
 export function readConfig(layout: ClusterLayout): ClusterConfig | undefined {
-  return readVersionedIfExists(layout.config, configShape, recoveryAdvice(layout));
+  return readVersionedIfExists(layout.config, configShape, recoveryAdvice(layout), migrateConfig);
 }
 
 /** Whether this user can read cluster.json. After `sudo wherry up` they can read only the kubeconfig. */
@@ -60,14 +54,5 @@ export function requireConfig(layout: ClusterLayout): ClusterConfig {
 }
 
 export async function writeConfig(layout: ClusterLayout, config: ClusterConfig): Promise<void> {
-  await writeVersioned(layout.config, config, formatVersionOf(config));
-}
-
-/** The lowest version whose releases can run the cluster. */
-function formatVersionOf({ runtime, secretsEncryption, official, stores, serviceCidr, ipv6 }: ClusterConfig): number {
-  if (serviceCidr !== undefined || ipv6?.serviceCidr !== undefined) {
-    return FORMAT_VERSION_MAX;
-  }
-  const isNewer = runtime === 'containerd' || secretsEncryption || official?.etcd !== undefined || stores > 5;
-  return isNewer ? 2 : FORMAT_VERSION;
+  await writeVersioned(layout.config, config, FORMAT_VERSION_MAX);
 }

@@ -1,0 +1,41 @@
+import { expect, it } from 'vitest';
+import { migrateConfig } from './migrate.ts';
+
+const gates = 'ClusterTrustBundle=true,ContainerStopSignals=true,MutatingAdmissionPolicy=true';
+const policies = ['mutatingadmissionpolicies', 'mutatingadmissionpolicybindings'].map(
+  (resource) => `admissionregistration.k8s.io/v1/${resource}=true`,
+);
+
+it.each([
+  [{}, 1, 'mitigated'],
+  [{}, 3, 'mitigated'],
+  [{ failures: 'upstream' }, 3, 'upstream'],
+  [{}, 4, undefined],
+])('%j of format %d has the mode %s', (stored, formatVersion, failures) => {
+  expect(migrateConfig(stored, formatVersion).failures).toBe(failures);
+});
+
+it('gives an earlier cluster the versions and gates that it had', () => {
+  expect(migrateConfig({ nodes: 1, extraFlags: { store: { v: '4' } } }, 2).extraFlags).toEqual({
+    store: { v: '4' },
+    apiserver: { 'runtime-config': ['api/all=true', ...policies].join(), 'feature-gates': gates },
+    kubelet: { 'feature-gates': gates },
+  });
+});
+
+it('leaves off what the user has switched off', () => {
+  const apiserver = {
+    'runtime-config': 'api/all=false,v1=true',
+    'feature-gates': 'AllAlpha=false,ClusterTrustBundle=false',
+  };
+  expect(migrateConfig({ nodes: 0, extraFlags: { apiserver } }, 1).extraFlags).toEqual({
+    apiserver: {
+      'runtime-config': 'api/all=false,v1=true',
+      'feature-gates': 'MutatingAdmissionPolicy=true,AllAlpha=false,ClusterTrustBundle=false',
+    },
+  });
+});
+
+it('gives the official API server no flags', () => {
+  expect(migrateConfig({ nodes: 1, official: { apiserver: {} } }, 1)).not.toHaveProperty('extraFlags');
+});
