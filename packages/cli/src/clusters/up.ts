@@ -8,6 +8,7 @@ import { type Endpoint, findEndpoint } from '../engine/endpoint.ts';
 import { engineFinder, type FindEngine } from '../engine/provider.ts';
 import { ensureSampleImages } from '../images/samples.ts';
 import { imageLoader } from '../lifecycle/containerd.ts';
+import { down } from '../lifecycle/down.ts';
 import { recordLocation } from '../lifecycle/record-location.ts';
 import { shareKubeconfig } from '../lifecycle/sudo-user.ts';
 import { checkContainerFolder, takeOverFolder } from '../lifecycle/take-over.ts';
@@ -23,7 +24,9 @@ import { unlessDamaged } from '../state/format-version.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { withLockInTurn } from '../state/lock.ts';
 import { officialVersions } from '../state/official.ts';
+import { readConfig } from '../state/stored-config.ts';
 import { describeActions } from './describe-actions.ts';
+import { placeOfRealNodes } from './real-nodes.ts';
 
 const SECRETS_MS_MAX = 30_000;
 
@@ -42,10 +45,7 @@ export async function runUp(context: Context, name: string, flags: UpFlags): Pro
     if (hasContainer) checkContainerFolder(layout);
     const ownFlags = hasContainer ? flags : await takeOverFolder(context, layout, flags, progress, findEngine);
     try {
-      const engine = await containerEngine(context, layout, ownFlags, findEngine);
-      if (engine === undefined) return await upOnHost(context, layout, ownFlags, progress, findEngine);
-      const { upInContainer } = await import('../container/lifecycle.ts');
-      return await upInContainer(context, layout, ownFlags, engine, progress);
+      return await upInItsPlace(context, layout, ownFlags, progress, findEngine);
     } finally {
       // A failed start may leave a cluster too.
       await recordLocation(layout, progress);
@@ -64,12 +64,39 @@ export async function runUp(context: Context, name: string, flags: UpFlags): Pro
   showSummary(context, summary, kubeconfig, readContainerRecord(layout)?.container);
 }
 
+async function upInItsPlace(
+  context: Context,
+  layout: ClusterLayout,
+  flags: UpFlags,
+  progress: Progress,
+  findEngine: FindEngine,
+): Promise<UpSummary> {
+  const recorded = unlessDamaged(() => readConfig(layout));
+  const place = await placeOfRealNodes(recorded, flags, findEngine, progress);
+  const engine =
+    place === 'container' ? findEndpoint(context) : await containerEngine(context, layout, flags, findEngine);
+  const wanted: UpFlags = place === undefined ? flags : { runtime: 'docker', ...flags };
+  if (engine === undefined) {
+    return upOnHost(context, layout, wanted, progress, findEngine);
+  }
+  const { upInContainer } = await import('../container/lifecycle.ts');
+  if (recorded === undefined) {
+    return upInContainer(context, layout, wanted, engine, progress);
+  }
+  checkFlags(wanted, recorded);
+  await down(context, layout, false, progress);
+  return upInContainer(context, layout, { port: recorded.ports.apiserver, ...wanted }, engine, progress);
+}
+
 /** The part of `wherry up` that runs inside a cluster's container. */
 export async function runUpInside(context: Context, name: string, flags: UpFlags): Promise<void> {
   const layout = clusterLayout(context.home, name);
   const progress = new Progress(context.terminal, context.clock);
   const findEngine = engineFinder(context, progress, true);
-  const summary = await withLockInTurn(context, layout, () => upOnHost(context, layout, flags, progress, findEngine));
+  // A cluster that has moved in from the host still has its hollow nodes.
+  const hasMovedIn = unlessDamaged(() => readConfig(layout))?.hollowReason !== undefined;
+  const wanted: UpFlags = hasMovedIn ? { runtime: 'docker', ...flags } : flags;
+  const summary = await withLockInTurn(context, layout, () => upOnHost(context, layout, wanted, progress, findEngine));
   context.terminal.out(JSON.stringify(summary));
 }
 

@@ -21,11 +21,13 @@ import { LOOPBACK } from '../specs/addresses.ts';
 import { chooseApiserverPort, isFree, portInUse } from '../specs/ports.ts';
 import { changePublished } from '../specs/published-ports.ts';
 import { checkFlags, NODES_DEFAULT, type UpFlags } from '../state/config.ts';
+import { hasRecord } from '../state/folder-contents.ts';
 import { unlessDamaged } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { chosenComponents } from '../state/official.ts';
 import { ClusterContainer, PORT_LABEL } from './cluster-container.ts';
 import { warnOfLostVolumes } from './lost-volumes.ts';
+import { moveIn } from './move-in.ts';
 import {
   type ContainerRecord,
   hostPorts,
@@ -60,7 +62,7 @@ export async function upInContainer(
   // Without a record the volumes may still exist, and then they hold a cluster.
   const hasData = await container.hasData();
   const isNew = recorded === undefined && !hasData;
-  if (recorded !== undefined && !hasData) warnOfLostVolumes(context, layout);
+  if (recorded !== undefined && !hasData && !hasRecord(layout, 'cluster')) warnOfLostVolumes(context, layout);
   // Written before anything is created, so that `down` can clean up.
   if (recorded === undefined) await writeContainerRecord(layout, wanted);
   try {
@@ -69,6 +71,10 @@ export async function upInContainer(
       () => container.ensure(progress),
       () => `container ${wanted.container} runs`,
     );
+    if (hasRecord(layout, 'cluster')) {
+      const done = () => 'the cluster has moved into its container';
+      await progress.step('moving the cluster', () => moveIn(context, container), done);
+    }
     await copyRegistrySettings(context, container);
     const hasNodes = (flags.nodes ?? (isNew ? NODES_DEFAULT : 0)) > 0;
     const officialDir = join(container.folder, 'official');
@@ -213,7 +219,12 @@ export const copyKubeconfig = (container: ClusterContainer): Promise<void> =>
 
 /** Removes the container after a failed first `up`, unless that left a cluster in it for debugging. */
 async function rollBack(context: Context, container: ClusterContainer): Promise<void> {
-  if ((await container.isRunning()) && (await container.hasFile(join(container.folder, 'cluster.json'))))
+  const isStillOnHost = hasRecord(container.layout, 'cluster');
+  if (
+    !isStillOnHost &&
+    (await container.isRunning()) &&
+    (await container.hasFile(join(container.folder, 'cluster.json')))
+  )
     return connectHost(context, container, container.record);
   await container.remove();
   await removeContainerRecord(container.layout);

@@ -83,7 +83,8 @@ export async function configure(
     nodes === 0
       ? { runtime: 'docker' as const, hollowReason: undefined }
       : await chooseRuntime(name, flags.runtime ?? (hadNodes ? recorded.runtime : undefined), engine);
-  const reason = hollowReason ?? (runtime === 'hollow' ? recorded?.hollowReason : undefined);
+  const reason =
+    hollowReason ?? (flags.runtime === undefined && runtime === 'hollow' ? recorded?.hollowReason : undefined);
   const published = changePublished(recorded?.ports.published ?? [], flags.publish ?? []);
   const ports = await choosePorts({
     ...counts,

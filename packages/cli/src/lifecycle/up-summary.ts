@@ -67,7 +67,7 @@ export function showSummary(
   }
   out(`  ${kubectlCommand(kubeconfig)}`);
   if (config.hollowReason === undefined) return;
-  out('\nThe nodes are hollow: pods say Running, but no container runs.');
+  out('\nThe nodes are hollow: pods say Running, but no container runs and no Job ends.');
   out(`Why: ${config.hollowReason}.`);
-  out(`For real nodes, do that and then: ${typed('down --delete')} && ${typed('up')}`);
+  out(`For real nodes, do that and then: ${typed('up')}`);
 }

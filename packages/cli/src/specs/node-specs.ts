@@ -89,6 +89,7 @@ function kubelet(config: ClusterConfig, layout: ClusterLayout, host: HostInfo, n
       `--node-ip=${node.addresses.join()}`,
       `--root-dir=${join(layout.data, node.name)}`,
       `--runtime=${isCri ? 'cri' : config.runtime}`,
+      ...(config.hollowReason === undefined ? [] : ['--engine-missing=true']),
       ...(isCri || host.isInContainer ? ['--suggest-image-load=true'] : []),
       ...(node.isVirtual
         ? [

@@ -232,7 +232,8 @@ export function checkFlags(flags: UpFlags, recorded: ClusterConfig | undefined):
       `Cannot change the IP family of cluster "${recorded.name}" from ${family} to ${flags.ipFamily}: it is fixed when the cluster is made. Use another --name, or start over with ${hintFor(recorded, 'down --delete')}`,
     );
   }
-  if (flags.runtime !== undefined && flags.runtime !== recorded.runtime && recorded.nodes > 0) {
+  const hasChosenRuntime = recorded.nodes > 0 && recorded.hollowReason === undefined;
+  if (flags.runtime !== undefined && flags.runtime !== recorded.runtime && hasChosenRuntime) {
     throw new Failure(
       `Cannot change the runtime of cluster "${recorded.name}" from ${recorded.runtime} to ${flags.runtime}: take it down with ${hintFor(recorded, 'down --delete')} first, or use another --name`,
     );
