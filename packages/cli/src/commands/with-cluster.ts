@@ -14,7 +14,7 @@ const OWN_FAILURE = 125;
 const described: Readonly<Record<string, string>> = {
   'hollow-nodes': 'number of hollow nodes, on which pods get Ready and no container runs (default: 0)',
   nodes: 'number of nodes that run containers; they need Docker (default: 0)',
-  failures: 'upstream fails as Kubernetes does; mitigated fails more gently (default: mitigated)',
+  failures: 'upstream fails as Kubernetes does; mitigated fails more gently (default: upstream)',
 };
 
 /** Takes over the flags of `up`, which must be registered before it. */
@@ -79,6 +79,9 @@ export const superviseCommand: CommandDefinition = (parent, context) => {
   });
 };
 
+/** envtest waits for the server's exit while the suite's watches may be open, and has no kube-proxy. */
+const envtestServerFlags = ['--shutdown-watch-termination-grace-period=1ms', '--enable-aggregator-routing=true'];
+
 /** `wherry envtest`, and the hidden commands that the scripts in its folder run. */
 export const envtestCommand: CommandDefinition = (parent, context) => {
   const command = parent
@@ -97,10 +100,10 @@ export const envtestCommand: CommandDefinition = (parent, context) => {
       .allowUnknownOption()
       .action(async (args: readonly string[]) => {
         const { execDaemon } = await import('../daemons/exec.ts');
-        // The mitigations make them start and stop at once. A suite's own flags come later, so they win.
-        const standIn = ['--stand-in', '--failures=mitigated'];
-        if (name === 'etcd') await execDaemon(context, 'store', [...standIn, ...args]);
-        else await execDaemon(context, 'apiserver', [...standIn, '--runtime-config=api/all=true', ...args]);
+        // A suite's own flags come later, so they win.
+        const common = ['--stand-in', '--max-startup-wait=0s'];
+        if (name === 'etcd') await execDaemon(context, 'store', [...common, ...args]);
+        else await execDaemon(context, 'apiserver', [...common, ...envtestServerFlags, ...args]);
       });
   }
 };

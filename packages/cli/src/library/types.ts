@@ -37,11 +37,11 @@ export interface ClusterOptions {
    */
   readonly profile?: 'upstream' | 'fast' | undefined;
   /**
-   * With `upstream` the cluster fails as Kubernetes does, which suits tests that inject faults.
-   * @default 'mitigated'
+   * With `upstream` the cluster behaves as Kubernetes does, and `mitigated` has every mitigation.
+   * @default 'upstream'
    */
   readonly failures?: 'upstream' | 'mitigated' | undefined;
-  /** Names from `wherry lab mitigations`, to switch on with `failures: 'upstream'`. */
+  /** Names from `wherry lab mitigations`, to switch on one by one. */
   readonly mitigations?: readonly string[] | undefined;
   /** Add-ons that the cluster goes without, so that the test can bring its own. */
   readonly disable?: readonly ('dns' | 'ingress' | 'local-path' | 'metrics-server')[] | undefined;
