@@ -10,8 +10,8 @@ const leaderElection = ['--leader-elect-lease-duration=30m', '--leader-elect-ren
 
 /** Flags, by kind of daemon. */
 export const longTimersOf: Readonly<Record<string, readonly string[]>> = {
-  // Followers notice at once that a leader was killed, by its closed connections.
-  store: ['--election-timeout=50000'],
+  // As in etcd, a store that starts or has lost its leader waits this long, so it cannot be minutes.
+  store: ['--election-timeout=8000'],
   apiserver: ['--etcd-healthcheck-timeout=1m', '--etcd-readycheck-timeout=1m'],
   balancer: ['--health-check-timeout=30m', '--connect-timeout=30m'],
   scheduler: leaderElection,

@@ -23,6 +23,10 @@ let replicas = 1;
 const pids = async () => Object.fromEntries((await cluster.daemons()).map(({ name, pid }) => [name, pid]));
 const status = async () => JSON.parse(await cluster.wherryOk(['status', '-o', 'json'])).daemons;
 
+const managersLease = ['kube-controller-manager', { namespace: 'kube-system' }];
+const holder = () =>
+  cluster.withClient(async (client) => (await client.get(resources.leases, ...managersLease)).spec.holderIdentity);
+
 /** A new pod gets ready only if every daemon does its part. */
 async function runsAnotherPod() {
   await cluster.wherryOk(['scale', 'deployment/web', `--replicas=${++replicas}`]);
@@ -59,10 +63,7 @@ test('status lists every daemon, as text and as JSON', async () => {
     expect(stateOf(identify(daemon.pid)), daemon.name).toBe('running');
   }
   expect(daemons.find(({ kind }) => kind === 'apiserver').addresses).toContain(`0.0.0.0:${port}`);
-  await eventually('leaders are elected', async () => {
-    const kinds = (await cluster.daemons()).flatMap(({ kind, leader }) => (leader ? [kind] : []));
-    expect(kinds).toEqual([...store, ...leaders]);
-  });
+  expect(daemons.flatMap(({ kind, leader }) => (leader ? [kind] : []))).toEqual([...store, ...leaders]);
   expect(await cluster.wherryOk(['status'])).toMatch(/^NAME +KIND +PID +STATUS +LEADER +ADDRESSES\n/);
 });
 
@@ -104,6 +105,25 @@ test.skipIf(onEtcd)('up starts dead daemons, resumes paused ones and leaves the 
   const after = await pids();
   expect(after['store-1']).not.toBe(before['store-1']);
   expect({ ...after, 'store-1': 0 }).toEqual({ ...before, 'store-1': 0 });
+});
+
+test('a manager that is killed and started waits for its former Lease, until up releases that', async () => {
+  const former = await holder();
+  await cluster.wherryOk(['daemon', 'kill', 'controller-manager']);
+  await cluster.wherryOk(['daemon', 'start', 'controller-manager']);
+  await holds(async () => expect(await holder()).toBe(former), 1_000);
+  expect((await cluster.wherry(['up'])).stderr).toContain('restarted controller-manager-1: none of its kind led');
+  expect(await status()).toContainEqual(expect.objectContaining({ kind: 'controller-manager', leader: true }));
+});
+
+test('after a changed flag the new manager leads, and the other daemons stay', async () => {
+  const before = await pids();
+  const former = await holder();
+  await cluster.wherryOk(['up', '--kube-controller-manager-arg=v=3', '--kube-apiserver-arg=v=3']);
+  expect([former, undefined]).not.toContain(await holder());
+  await runsAnotherPod();
+  const changed = { 'apiserver-1': 0, 'controller-manager-1': 0 };
+  expect({ ...(await pids()), ...changed }).toEqual({ ...before, ...changed });
 });
 
 test('pause and resume', async () => {
@@ -148,4 +168,5 @@ test('down keeps data, and up brings it back', async () => {
   expect(await status()).toEqual([]);
   await cluster.wherryOk(['up']);
   expect(await cluster.wherryOk(['get', 'namespace', 'kept', '-o', 'name'])).toBe('namespace/kept\n');
+  await runsAnotherPod();
 });

@@ -30,7 +30,7 @@ function withoutRestarter() {
   const records = observeDaemons(clusterLayout(home, 'default')).map(({ record }) => record);
   const isAlive = ({ pid }) => identify(pid) !== undefined;
   return records
-    .filter(({ spec, process, restarter }) => spec.isRestarted && !isAlive(restarter) && isAlive(process))
+    .filter(({ process, restarter }) => !isAlive(restarter) && isAlive(process))
     .map(({ spec }) => spec.name);
 }
 

@@ -58,7 +58,11 @@ export function requestHealth(probe: Probe, limit?: number | AbortSignal): Promi
 }
 
 /** @returns undefined on a connection error or timeout, or if the probe's certificate cannot be read */
-function requestAsClient(probe: Probe, path: string, limit?: number | AbortSignal): Promise<ProbeResponse | undefined> {
+export function requestAsClient(
+  probe: Probe,
+  path: string,
+  limit?: number | AbortSignal,
+): Promise<ProbeResponse | undefined> {
   if (probe.client === undefined) return requestProbe(probe, path, limit);
   return Promise.all([readFile(probe.client.cert, 'utf8'), readFile(probe.client.key, 'utf8')]).then(
     ([cert, key]) => requestProbe(probe, path, limit, { cert, key }),

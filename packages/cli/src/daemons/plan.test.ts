@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { ProcessState } from '../host/process-identity.ts';
 import { select } from '../operations/daemon.ts';
 import type { DaemonKind, DaemonSpec } from '../state/daemon-spec.ts';
-import { type DesiredDaemon, planDaemons } from './plan.ts';
+import { type DesiredDaemon, meansOutage, planDaemons } from './plan.ts';
 import type { ObservedDaemon } from './records.ts';
 
 const spec = (name: string, kind: DaemonKind = 'kubelet'): DaemonSpec => ({
@@ -74,4 +74,20 @@ test('select accepts a name, or a kind with only one daemon', () => {
   );
   expect(() => select(specs, 'nonsense', layout)).toThrow('has no daemon "nonsense": it has store-1, kubelet-node-1');
   expect(() => select([], 'store', layout)).toThrow('has no daemon "store": it is down');
+});
+
+test.each([
+  ['no server', [], false],
+  ['one store member of three', ['store-1'], false],
+  ['two store members of three', ['store-1', 'store-2'], true],
+  ['one API server of two', ['apiserver-1'], false],
+  ['both API servers', ['apiserver-1', 'apiserver-2'], true],
+  ['the balancer', ['balancer'], true],
+])('the API was away if up starts %s: %j, %s', (_what, started, wasAway) => {
+  const names = ['store-1', 'store-2', 'store-3', 'apiserver-1', 'apiserver-2', 'balancer'];
+  const servers = names.map((name) => spec(name, name.split('-')[0]));
+  const actions = servers
+    .filter(({ name }) => started.includes(name))
+    .map((own) => ({ kind: 'start', daemon: { spec: own } }));
+  expect(meansOutage(servers, actions)).toBe(wasAway);
 });

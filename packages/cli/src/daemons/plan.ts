@@ -1,4 +1,4 @@
-import type { DaemonSpec } from '../state/daemon-spec.ts';
+import type { DaemonKind, DaemonSpec } from '../state/daemon-spec.ts';
 import type { ObservedDaemon } from './records.ts';
 
 /** The desired state of a daemon. */
@@ -20,11 +20,13 @@ export const CHANGED = 'program, flags or certificates changed';
 /**
  * The actions that turn the observed daemons into the desired ones. An up-to-date running daemon needs none.
  * @param stranded those of the observed that have lost their node
+ * @param whyRestart a reason to restart also those that are up to date
  */
 export function planDaemons(
   desired: readonly DesiredDaemon[],
   observed: readonly ObservedDaemon[],
   stranded: readonly ObservedDaemon[] = [],
+  whyRestart?: string,
 ): readonly DaemonAction[] {
   const byName = new Map(observed.map((daemon) => [daemon.record.spec.name, daemon]));
   const actions: DaemonAction[] = [];
@@ -37,10 +39,21 @@ export function planDaemons(
       actions.push({ kind: 'replace', daemon, running: found, why: "the node's container was stopped or restarted" });
     else if (found.record.digest !== daemon.digest) {
       actions.push({ kind: 'replace', daemon, running: found, why: CHANGED });
+    } else if (whyRestart !== undefined) {
+      actions.push({ kind: 'replace', daemon, running: found, why: whyRestart });
     } else if (found.state === 'paused') actions.push({ kind: 'resume', running: found, why: 'found paused' });
   }
   for (const found of byName.values()) {
     if (found.state !== 'gone') actions.push({ kind: 'stop', running: found, why: 'no longer part of the cluster' });
   }
   return actions;
+}
+
+/** Whether the API was away before these actions on its servers, or is during them. */
+export function meansOutage(servers: readonly DaemonSpec[], actions: readonly DaemonAction[]): boolean {
+  const absent = actions.map((action) => (action.kind === 'start' ? action.daemon.spec : action.running.record.spec));
+  const share = (kind: DaemonKind): number =>
+    absent.filter((spec) => spec.kind === kind).length /
+    Math.max(1, servers.filter((spec) => spec.kind === kind).length);
+  return share('store') >= 0.5 || share('apiserver') === 1 || share('balancer') === 1;
 }

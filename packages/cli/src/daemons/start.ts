@@ -58,7 +58,6 @@ export async function desiredDaemon(
   // In a checkout the bundle's path changes with its contents. In a release it does not, so add the release digest.
   if (spec.official !== undefined) hash.update(spec.official.version);
   else if (isBundle && !isCheckout(context.root)) hash.update(readRelease(context.root).digest);
-  if (spec.isRestarted) hash.update('restarted');
   for (const file of spec.files) hash.update(await readFile(file));
   for (const text of await configContents(spec)) hash.update(text);
   return { spec, command, digest: hash.digest('hex') };
@@ -69,12 +68,14 @@ export type RestartHistory = Pick<DaemonRecord, 'restarts' | 'lastExit'>;
 /**
  * Starts a daemon in its own session, so that it outlives this process and its terminal, and writes its record.
  * @param history for a start after a back-off
+ * @param settings variables for this start alone, since `daemonEnvironment` keeps them from the next
  */
 export async function startDaemon(
   context: Context,
   layout: ClusterLayout,
   daemon: DesiredDaemon,
   history: RestartHistory = {},
+  settings: NodeJS.ProcessEnv = {},
 ): Promise<DaemonRecord> {
   const { spec } = daemon;
   const earlier = findDaemon(layout, spec.name);
@@ -82,20 +83,16 @@ export async function startDaemon(
   await mkdir(layout.logs, { recursive: true, mode: 0o700 });
   const path = logPath(layout, spec.name);
   await rotateLargeLog(path);
-  const env = { ...daemonEnvironment(context), WHERRY_LOG_FILE: path };
+  const env = { ...daemonEnvironment(context), ...settings, WHERRY_LOG_FILE: path };
   // containerd makes the root directories of containers with its umask.
   const umask = spec.kind === 'containerd' ? 0o022 : undefined;
   const options = { cwd: layout.folder, env, gid: groupOf(context, spec), umask };
-  const limits = limitsOf(layout, spec.name);
-  const isRestarted = spec.isRestarted || limits.some(({ resource }) => resource === 'memory');
-  const command = isRestarted ? belowRestarter(context, layout, spec.name, daemon.command) : daemon.command;
-  const channels = isRestarted ? (['pipe'] as const) : [];
-  const child = await spawnDetached(command, options, { path, flags: 'a' }, channels).catch((cause: unknown) => {
+  const command = belowRestarter(context, layout, spec.name, daemon.command);
+  const child = await spawnDetached(command, options, { path, flags: 'a' }, ['pipe']).catch((cause: unknown) => {
     throw new Failure(`Cannot start ${spec.name}`, { cause });
   });
   const spawned = child.pid === undefined ? undefined : identify(child.pid);
-  const channel = child.stdio[3] as Duplex | undefined;
-  if (channel === undefined) return recordStart(context, layout, daemon, spawned, history);
+  const channel = child.stdio[3] as Duplex;
   try {
     const pid = await readDaemonPid(channel);
     const identity = pid === undefined ? undefined : identify(pid);

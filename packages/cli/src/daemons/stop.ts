@@ -1,7 +1,7 @@
 import { describeError } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { type ProcessIdentity, signalProcess, stateOf } from '../host/process-identity.ts';
-import type { DaemonKind, DaemonSpec } from '../state/daemon-spec.ts';
+import type { DaemonKind } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { findOrphans, rejectMovedDaemon } from './orphans.ts';
 import {
@@ -15,8 +15,8 @@ import {
 
 /** Slightly longer than the daemons' usual shutdown deadline. After it they are killed. */
 export const STOP_MS_MAX = 12_000;
-/** How long the watches of a user's clients may delay the end of an API server that is not started again. */
-const WATCHES_MS_MAX = 2_000;
+/** How long an API server gets to leave the endpoints, after which only open watches delay its end. */
+const WITHDRAWAL_MS = { own: 250, official: 2_000 };
 const POLL_MS = 10;
 
 /** Clients stop before their servers, so that they can release leases and write a final status. */
@@ -62,8 +62,7 @@ export async function stopDaemons(
   for (const group of inStoppingOrder(daemons)) {
     await Promise.all(
       group.map(async (daemon) => {
-        if (isHeldByWatches(daemon.record.spec)) await sendFirstSigterm(context, daemon);
-        if (!(await stopDaemon(context, daemon))) killed.push(daemon.record.spec.name);
+        if (!(await stopPromptly(context, daemon))) killed.push(daemon.record.spec.name);
         await removeRecord(layout, daemon.record.spec.name);
       }),
     );
@@ -71,17 +70,18 @@ export async function stopDaemons(
   return killed;
 }
 
-/** Whether it is an API server that serves its open watches for a minute after SIGTERM. */
-function isHeldByWatches({ kind, official, flags }: DaemonSpec): boolean {
-  if (kind !== 'apiserver') return false;
-  if (official !== undefined) return !flags.includes('--shutdown-send-retry-after=true');
-  return flags.includes('--failures=upstream') && !flags.includes('--mitigation=quick-shutdown');
-}
-
-/** Sends a first SIGTERM and waits briefly. At a second one the daemon exits at once. */
-async function sendFirstSigterm(context: Context, { record }: ObservedDaemon): Promise<void> {
-  await cancelRestart(context, record);
-  if (signalProcess(record.process, 'SIGTERM')) await waitForExit(context, record.process, WATCHES_MS_MAX);
+/**
+ * As `stopDaemon`. An API server serves its open watches for a minute after SIGTERM, and exits at once at a second one.
+ * @returns false if the daemon had to be killed
+ */
+export async function stopPromptly(context: Context, daemon: ObservedDaemon): Promise<boolean> {
+  const { record } = daemon;
+  if (record.spec.kind === 'apiserver') {
+    await cancelRestart(context, record);
+    signalProcess(record.process, 'SIGTERM');
+    await waitForExit(context, record.process, WITHDRAWAL_MS[record.spec.official === undefined ? 'own' : 'official']);
+  }
+  return stopDaemon(context, daemon);
 }
 
 /**

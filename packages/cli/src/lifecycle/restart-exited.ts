@@ -32,8 +32,8 @@ export async function restartExited(context: Context, cluster: string, name: str
   let record = ownRecord(context, layout, name);
   if (record === undefined) return false;
   const isOutOfMemory = ranOutOfMemory(layout, name);
-  // A daemon that the user has killed stays dead. So does one that has a restarter only because of a memory limit.
-  if (!isOutOfMemory && (code === KILLED_CODE || record.spec.isRestarted !== true)) return false;
+  // A daemon that the user has killed stays dead.
+  if (!isOutOfMemory && code === KILLED_CODE) return false;
   let reason = isOutOfMemory ? OOM_KILLED : await exitReason(layout, name);
   let ranMs = context.clock.now() - Date.parse(record.startedAt);
   // This process began when the daemon ended, and has taken a while to load.

@@ -1,15 +1,29 @@
-import { allSettledOrThrow } from '@wherry/daemon';
+import { allSettledOrThrow, END_BACKOFFS_SIGNAL } from '@wherry/daemon';
 import type { Context } from '../context/context.ts';
 import { hasLostNode } from '../daemons/lost-node.ts';
 import { type DaemonAction, planDaemons } from '../daemons/plan.ts';
 import { findDaemon, isBackingOff, observeDaemons } from '../daemons/records.ts';
 import { desiredDaemon, specProgram, startDaemon } from '../daemons/start.ts';
-import { inStoppingOrder, stopDaemon, stopDaemons } from '../daemons/stop.ts';
+import { inStoppingOrder, stopDaemons, stopPromptly } from '../daemons/stop.ts';
 import { signalProcess } from '../host/process-identity.ts';
+import { isOwnProgram } from '../specs/specs.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import type { AnchorPids } from './start-nodes.ts';
 import type { Undo } from './undo.ts';
+
+/**
+ * Nobody watches a cluster before `up` returns, so its daemons start without the waits that only make them as slow as
+ * upstream's. A daemon that is started in any other way has them.
+ */
+const withoutWaits = { WHERRY_MAX_STARTUP_WAIT: '0s' };
+
+interface StartOptions {
+  /** A reason to restart also the daemons that are up to date. */
+  readonly whyRestart?: string | undefined;
+  /** Runs when the old processes have stopped, and before the new ones start. */
+  beforeStart?(actions: readonly DaemonAction[]): Promise<void>;
+}
 
 /**
  * Starts, restarts or resumes these daemons concurrently, as `planDaemons` decides. Outdated bundles are rebuilt first.
@@ -20,6 +34,7 @@ export async function startDaemons(
   specs: readonly DaemonSpec[],
   pids: AnchorPids,
   undo: Undo,
+  options: StartOptions = {},
 ): Promise<readonly DaemonAction[]> {
   const desired = await allSettledOrThrow(
     specs.map(async (spec) => {
@@ -29,13 +44,23 @@ export async function startDaemons(
   );
   const names = new Set(specs.map((spec) => spec.name));
   const observed = observeDaemons(layout).filter((daemon) => names.has(daemon.record.spec.name));
-  const actions = planDaemons(desired, observed, observed.filter(hasLostNode));
+  const actions = planDaemons(desired, observed, observed.filter(hasLostNode), options.whyRestart);
   // Stop all before starting any, because a new daemon may need a freed port: the balancer takes over the API server's.
   const replaced = actions.filter((action) => action.kind === 'replace');
   for (const group of inStoppingOrder(replaced.map(({ running }) => running)))
-    await allSettledOrThrow(group.map((daemon) => stopDaemon(context, daemon)));
+    await allSettledOrThrow(group.map((daemon) => stopPromptly(context, daemon)));
+  await options.beforeStart?.(actions);
   await allSettledOrThrow(actions.map((action) => perform(context, layout, action, undo)));
   return actions;
+}
+
+/** Makes the informers of Wherry's running daemons try again at once. */
+export function endBackoffs(layout: ClusterLayout): void {
+  for (const { record, state } of observeDaemons(layout)) {
+    if (state === 'running' && isOwnProgram(record.spec)) {
+      signalProcess(record.process, END_BACKOFFS_SIGNAL);
+    }
+  }
 }
 
 /** Stops recorded daemons that are no longer part of the cluster. */
@@ -56,20 +81,23 @@ async function perform(context: Context, layout: ClusterLayout, action: DaemonAc
       signalProcess(action.running.record.process, 'SIGCONT');
       return;
     case 'stop':
-      await stopDaemon(context, action.running);
+      await stopPromptly(context, action.running);
       return;
     case 'replace':
       // A daemon that ran before this command must keep running even if the command fails, so register no undo.
-      await startDaemon(context, layout, action.daemon);
+      await startDaemon(context, layout, action.daemon, {}, withoutWaits);
       return;
     case 'start': {
       const { name } = action.daemon.spec;
       const earlier = findDaemon(layout, name);
       // Such a daemon would have returned without this command, so a rollback must leave its new restarter alone.
       const wasBackingOff = earlier !== undefined && isBackingOff(earlier);
-      const started = { record: await startDaemon(context, layout, action.daemon), state: 'running' } as const;
+      const started = {
+        record: await startDaemon(context, layout, action.daemon, {}, withoutWaits),
+        state: 'running',
+      } as const;
       if (earlier === undefined) undo.add(name, () => stopDaemons(context, layout, [started]));
-      else if (!wasBackingOff) undo.add(name, () => stopDaemon(context, started));
+      else if (!wasBackingOff) undo.add(name, () => stopPromptly(context, started));
     }
   }
 }

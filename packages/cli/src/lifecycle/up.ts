@@ -26,7 +26,7 @@ import { configPaths } from '../daemons/config-files.ts';
 import { FileWarnings } from '../daemons/file-warnings.ts';
 import { isolationWarnings } from '../daemons/isolation.ts';
 import { lastWarning, logPath, withoutLogPaths } from '../daemons/logs.ts';
-import type { DaemonAction } from '../daemons/plan.ts';
+import { type DaemonAction, meansOutage } from '../daemons/plan.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { specProgram } from '../daemons/start.ts';
 import { killOrphans } from '../daemons/stop.ts';
@@ -43,11 +43,12 @@ import { isFree, portInUse } from '../specs/ports.ts';
 import { daemonSpecs, isServer } from '../specs/specs.ts';
 import { type ClusterConfig, dnsIp, nodeNames, nodeNetwork, nodeNetworks, type UpFlags } from '../state/config.ts';
 import { readCheckedConfig } from '../state/config-schema.ts';
-import { checkNodeControllers, runsController } from '../state/controllers.ts';
+import { checkNodeControllers } from '../state/controllers.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { finishDataSwitch } from '../state/data-switch.ts';
 import { ensureEncryptionConfig, newEncryptionKey, usesEncryption } from '../state/encryption-config.ts';
 import { changedKinds, expandShorthands } from '../state/extra-flags.ts';
+import { readFaults } from '../state/fault-records.ts';
 import { hasClusterData, hasRecord, isStoreEmpty, namesIn, readRemains } from '../state/folder-contents.ts';
 import { removeVersioned } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
@@ -56,13 +57,14 @@ import { writeConfig } from '../state/stored-config.ts';
 import { configure } from './configure.ts';
 import { checkContainerdFolder, prepareContainerd, writeContainerdFiles } from './containerd.ts';
 import { removeSurplusNodes, waitForHollowNodes } from './hollow-nodes.ts';
+import { electsLeader, type StartedLeaders, startLeaders } from './leaders.ts';
 import { flagsFromRemains, reportLostConfig } from './lost-config.ts';
 import { moveVolumes } from './moved-volumes.ts';
 import { ensureNodePrograms, setCniSample } from './node-programs.ts';
 import { checkUsersKubeletFiles } from './official-kubelet-files.ts';
 import { removeFolder } from './remove-folder.ts';
 import { ensureServerAddresses, removeAddresses } from './server-addresses.ts';
-import { startDaemons, stopObsoleteDaemons } from './start-daemons.ts';
+import { endBackoffs, startDaemons, stopObsoleteDaemons } from './start-daemons.ts';
 import { type AnchorPids, startNodes } from './start-nodes.ts';
 import { Undo } from './undo.ts';
 import {
@@ -70,11 +72,11 @@ import {
   retryUntilDone,
   Unhealthy,
   waitForApi,
-  waitForControllers,
   waitForHealth,
   waitForNodes,
   withAdminClient,
 } from './wait.ts';
+import { waitForLeaders } from './wait-for-leaders.ts';
 
 export interface UpResult {
   readonly config: ClusterConfig;
@@ -181,18 +183,20 @@ class Startup {
     if (flags.cni !== undefined) await setCniSample(this.#layout, config, flags.cni);
     const isNewCluster = isFirst && config.etcd === undefined;
     const warnings = new FileWarnings(this.#layout, this.#daemonsWithExtraFlags(config));
-    const actions = await this.#start(config, isNewCluster);
+    const hasFaults = readFaults(this.#layout).length > 0;
+    const { actions, leading } = await this.#start(config, isNewCluster, hasFaults);
     const names = nodeNames(config);
     const nodes = names.length === 0 ? [] : await this.#waitForNodes(names);
     await this.#hollowNodes(config);
-    const startsAsUpstream = official?.['controller-manager'] !== undefined || config.failures === 'upstream';
-    if (startsAsUpstream && runsController(config, 'serviceaccount-controller'))
-      await waitForControllers(this.#context, this.#layout);
     const unhealthy = await waitForHealth(this.#context, this.#layout);
     for (const warning of await warnings.read()) this.#progress.note(warning);
     const broken = unhealthy.find((each) => !isStoreAlarm(each) && changed.some(({ name }) => name === each.name));
     if (broken !== undefined) throw new Failure(`${broken.name} does not work with its new flags: ${broken.problem}`);
-    if (unhealthy.length > 0) throw new Unhealthy(this.#layout.name, unhealthy);
+    const problems =
+      unhealthy.length > 0 ? unhealthy : await waitForLeaders(this.#context, this.#layout, config, leading);
+    if (problems.length > 0) throw new Unhealthy(this.#layout.name, problems);
+    // A request that was under way at the first time may have failed since.
+    if (held.size > 0 && !hasFaults) endBackoffs(this.#layout);
     return { config, before: recorded, nodes, actions, isNewCluster };
   }
 
@@ -284,7 +288,7 @@ class Startup {
    * The store and the API server start while the nodes' network is being created. All other daemons start once the API
    * is ready and they have their permissions, because an earlier start would only send them into back-off.
    */
-  async #start(config: ClusterConfig, isNewCluster: boolean): Promise<readonly DaemonAction[]> {
+  async #start(config: ClusterConfig, isNewCluster: boolean, hasFaults: boolean): Promise<StartedLeaders> {
     const context = this.#context;
     const layout = this.#layout;
     const undo = this.#undo;
@@ -313,20 +317,21 @@ class Startup {
     // Build the remaining bundles while the servers start.
     const programs = servers.then(() => allSettledOrThrow(specs.map((spec) => specProgram(context, spec))));
     const runtimes = anchors.then((pids) => this.#startContainerd(config, specs, pids));
-    const others = specs.filter((spec) => !isServer(spec) && spec.kind !== 'containerd');
-    // The bootstrap of our API server gives these two their permissions. A balancer may still close connections.
+    // The bootstrap of our API server gives the leaders their permissions. A balancer may still close connections.
     const isPlain = isNewCluster && config.official === undefined && !specs.some(({ name }) => name === 'balancer');
-    const isEarly = ({ kind }: DaemonSpec) => isPlain && (kind === 'scheduler' || kind === 'controller-manager');
-    const early = allSettledOrThrow([api, programs, anchors]).then(() =>
-      startDaemons(context, layout, others.filter(isEarly), new Map(), undo),
-    );
-    const late = others.filter((spec) => !isEarly(spec));
+    const leaders = allSettledOrThrow([servers, isPlain ? api : addons, programs, anchors]).then(([started]) => {
+      const hadOutage = meansOutage(specs, started);
+      const start = { context, layout, progress: this.#progress, undo, hadOutage, isNewCluster, hasFaults };
+      if (!isNewCluster && (hadOutage || !hasFaults)) endBackoffs(layout);
+      return startLeaders(start, specs.filter(electsLeader));
+    });
+    const others = specs.filter((spec) => !isServer(spec) && !electsLeader(spec) && spec.kind !== 'containerd');
     const clients = allSettledOrThrow([anchors, addons, programs, runtimes]).then(([pids]) =>
-      startDaemons(context, layout, late, pids, undo),
+      startDaemons(context, layout, others, pids, undo),
     );
     const firewall = allSettledOrThrow([anchors, api]).then(([pids]) => this.#checkFirewall(config, pids));
-    const [first, second, third] = await allSettledOrThrow([servers, early, clients, firewall]);
-    return [...stopped, ...first, ...(await runtimes), ...second, ...third];
+    const [first, second, third] = await allSettledOrThrow([servers, leaders, clients, firewall]);
+    return { ...second, actions: [...stopped, ...first, ...(await runtimes), ...second.actions, ...third] };
   }
 
   async #startContainerd(

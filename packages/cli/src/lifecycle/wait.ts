@@ -49,28 +49,6 @@ export async function waitForApi(context: Context, layout: ClusterLayout, client
 }
 
 /**
- * kube-controller-manager is healthy some seconds before its controllers run, and so is Wherry's with
- * `--failures upstream`. Until then no pod is admitted.
- */
-export function waitForControllers(context: Context, layout: ClusterLayout): Promise<void> {
-  const needed = ({ kind, official }: DaemonSpec) => kind === 'controller-manager' || official !== undefined;
-  const wait: DaemonWait = {
-    context,
-    layout,
-    needed,
-    idleMsMax: OFFICIAL_IDLE_MS_MAX,
-    everyMs: OFFICIAL_POLL_MS,
-    what: 'kube-controller-manager',
-  };
-  return withAdminClient(layout, (client) =>
-    waitUntil(wait, async (signal) => {
-      await client.get(resources.serviceaccounts, 'default', { namespace: 'default', signal });
-      return { done: true, detail: '' };
-    }),
-  );
-}
-
-/**
  * Retries idempotent work until it succeeds: a balancer may still close connections to servers that have just started.
  */
 export function retryUntilDone(

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { hasMitigation } from '@wherry/presets';
 import { type ClusterConfig, nodeNetwork } from '../state/config.ts';
 import { type DaemonSpec, flagValue } from '../state/daemon-spec.ts';
 import { withFlags } from '../state/extra-flags.ts';
@@ -65,7 +66,7 @@ function officialFlags(
       }),
     };
   }
-  const stopsQuickly = config.failures !== 'upstream' || config.mitigations?.includes('quick-shutdown') === true;
+  const stopsQuickly = hasMitigation(config, 'quick-shutdown');
   const advertised = flagValue(spec, 'advertise-address');
   return {
     ...common,

@@ -52,12 +52,10 @@ export function daemonSpecs(config: ClusterConfig, layout: ClusterLayout, host: 
   });
 }
 
-const isOwnProgram = (spec: DaemonSpec): boolean => spec.official === undefined && spec.kind !== 'containerd';
+export const isOwnProgram = (spec: DaemonSpec): boolean => spec.official === undefined && spec.kind !== 'containerd';
 
 function withFailureMode(spec: DaemonSpec, config: ClusterConfig): DaemonSpec {
-  if (spec.kind === 'containerd') return spec;
-  const flags = isOwnProgram(spec) ? failureFlagsFor(spec.kind, config) : [];
-  return { ...spec, flags: [...spec.flags, ...flags], isRestarted: true };
+  return isOwnProgram(spec) ? { ...spec, flags: [...spec.flags, ...failureFlagsFor(spec.kind, config)] } : spec;
 }
 
 /** The Unix socket of a daemon's fault injection API. */

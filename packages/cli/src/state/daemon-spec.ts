@@ -48,8 +48,6 @@ export interface DaemonSpec {
   /** The `host:port` addresses that clients dial. */
   readonly addresses: readonly string[];
   readonly probe: Probe;
-  /** Whether it is started again when it exits by itself. */
-  readonly isRestarted?: true;
 }
 
 /** Where a daemon serves health checks and metrics. */
@@ -72,10 +70,15 @@ export interface Probe {
  * @throws Failure if it is absent
  */
 export function flagValue(spec: DaemonSpec, name: string): string {
+  const value = findFlag(spec, name);
+  if (value === undefined) throw new Failure(`${spec.name} has no flag --${name}`);
+  return value;
+}
+
+/** As `flagValue`; undefined if the flag is absent. */
+export function findFlag({ flags }: DaemonSpec, name: string): string | undefined {
   const prefix = `--${name}=`;
-  const flag = spec.flags.find((each) => each.startsWith(prefix));
-  if (flag === undefined) throw new Failure(`${spec.name} has no flag --${name}`);
-  return flag.slice(prefix.length);
+  return flags.find((each) => each.startsWith(prefix))?.slice(prefix.length);
 }
 
 /** The name in `--name=value`. */

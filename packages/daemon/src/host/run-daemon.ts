@@ -15,6 +15,7 @@ import { createMetrics, type Metrics } from '../ops/metrics.ts';
 import { KUBERNETES_VERSION, registerBuildInfo, versionInfo } from '../ops/version.ts';
 import { ZPages } from '../ops/z-pages.ts';
 import type { Random } from '../random/random.ts';
+import { BackoffEnds, END_BACKOFFS_SIGNAL } from '../scope/backoff-ends.ts';
 import { Scope } from '../scope/scope.ts';
 import { type CommandLine, readCommandLine, type Settings } from './command-line.ts';
 import { collectWhenIdle } from './idle-heap.ts';
@@ -39,6 +40,8 @@ export interface Host extends Mitigated, Gated {
   readonly zPages?: ZPages | undefined;
   /** @deprecated Use flags of `standInOption`. It runs with `--stand-in`, in the place of upstream's program. */
   readonly standsIn?: boolean | undefined;
+  /** Undefined in a simulation. */
+  readonly backoffEnds?: BackoffEnds | undefined;
   /** Closes on the first signal. A failure of work started directly in it ends the process. */
   readonly scope: Scope;
   /** Shuts down gracefully and exits with `code`. */
@@ -114,6 +117,8 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
   for (const name of ['SIGTERM', 'SIGINT'] as const) {
     process.on(name, () => (ending ? process.exit(130) : exit(0, name)));
   }
+  const backoffEnds = new BackoffEnds();
+  process.on(END_BACKOFFS_SIGNAL, () => backoffEnds.end());
   process.on('uncaughtException', (error) => crash(error, 'uncaught exception'));
   process.on('unhandledRejection', (error) => crash(error, 'unhandled rejection'));
   const metrics = createMetrics();
@@ -135,6 +140,7 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
     disabledGates,
     zPages: isComponent ? new ZPages({ name: daemon.name, flags: flagTexts, gates, version, clock }) : undefined,
     mitigations,
+    backoffEnds,
     standsIn: flags['stand-in'] === true,
     scope,
     exit,

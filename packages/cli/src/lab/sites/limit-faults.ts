@@ -6,8 +6,7 @@ import { describeError, Failure } from '@wherry/kubectl/failure';
 import type { LimitStep } from '@wherry/lab';
 import type { Context } from '../../context/context.ts';
 import { limitsOf } from '../../daemons/limits.ts';
-import { findDaemon, writeRecord } from '../../daemons/records.ts';
-import { startMemoryRestarter } from '../../daemons/restarter.ts';
+import { findDaemon } from '../../daemons/records.ts';
 import {
   chooseCgroup,
   clearLimit,
@@ -16,7 +15,6 @@ import {
   removeCgroup,
   setLimit,
 } from '../../host/limit-cgroup.ts';
-import { stateOf } from '../../host/process-identity.ts';
 import { memoryBytesOf } from '../../host/process-memory.ts';
 import type { ClusterLayout } from '../../state/layout.ts';
 
@@ -50,19 +48,17 @@ export function withCgroup(layout: ClusterLayout, step: LimitStep): LimitStep {
   }
 }
 
-export async function beginLimit(context: Context, layout: ClusterLayout, step: LimitStep): Promise<void> {
+export function beginLimit(layout: ClusterLayout, step: LimitStep): void {
   const { member, resource, amount, cgroup } = step;
   if (cgroup === undefined) throw new Error(`The limit of ${member} was planned without a cgroup`);
   const daemon = findDaemon(layout, member);
-  if (daemon === undefined || daemon.state === 'gone') return setLimit(cgroup, resource, amount);
+  if (daemon === undefined || daemon.state === 'gone') {
+    setLimit(cgroup, resource, amount);
+    return;
+  }
   const { record } = daemon;
-  const isRestarted = record.restarter !== undefined && stateOf(record.restarter) !== 'gone';
   const usedBytes = memoryBytesOf(record.process.pid) ?? 0;
   setLimit(cgroup, resource, resource === 'cpu' ? amount : memoryLimitFor(cgroup, amount, usedBytes));
-  if (resource === 'memory' && !isRestarted) {
-    const restarter = await startMemoryRestarter(context, layout, record, cgroup.folder);
-    await writeRecord(layout, { ...record, restarter });
-  }
   enterCgroup(cgroup.folder, record.process.pid);
 }
 

@@ -34,7 +34,7 @@ export function ownSite(caller: Context, layout: ClusterLayout): FaultSite {
     parts: {
       ...cluster,
       nft: (_member, script) => runNft(context, script),
-      limit: (step) => beginLimit(context, layout, step),
+      limit: async (step) => beginLimit(layout, step),
       endLimit: async (step) => endLimit(layout, step),
       breakPod: (step, forMs) => breakPod(context, step, forMs),
       restorePod: (step) => restorePod(context, step),
