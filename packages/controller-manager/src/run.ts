@@ -92,7 +92,7 @@ export async function runControllerManager(values: Flags, host: Host, platform: 
     renewDeadlineMs: values['leader-elect-renew-deadline'],
     retryPeriodMs: values['leader-elect-retry-period'],
     releasesLease,
-    events: platform.recordsLeaders && new EventRecorder({ ...host, client: clients.manager, component: NAME }),
+    events: new EventRecorder({ ...host, client: clients.manager, component: NAME }),
   });
   health.addReady('leaderElection', () => elector.problem);
   elector.run(host.scope, lead, onLeaseLost(host));

@@ -1,6 +1,8 @@
 // How the server fails: as CoreDNS in kubeadm's Deployment, or with the mitigation `dns-failover`.
+
 import { isMitigated, type Mitigated } from '@wherry/daemon';
 import { coreDnsPolicy, type ForwardPolicy, failoverPolicy } from './forward/forward-policy.ts';
+import { SILENT_PEER } from './peers/peer-watch.ts';
 
 export interface FailureChoices {
   readonly forward: ForwardPolicy;
@@ -12,8 +14,12 @@ export interface FailureChoices {
   readonly lameDuckMs: number;
 }
 
-/** A pod's readiness probe fails three times in 30 s. */
-const coreDns: FailureChoices = { forward: coreDnsPolicy, startupMsMax: 5_000, silentMsMax: 30_000, lameDuckMs: 5_000 };
+const coreDns: FailureChoices = {
+  forward: coreDnsPolicy,
+  startupMsMax: 5_000,
+  silentMsMax: SILENT_PEER.ms,
+  lameDuckMs: 5_000,
+};
 const failover: FailureChoices = { forward: failoverPolicy, startupMsMax: 0, silentMsMax: 0, lameDuckMs: 0 };
 
 export function failureChoices(host: Mitigated): FailureChoices {

@@ -89,7 +89,6 @@ export const proxyFlags = {
   'kube-rules': standInOption(
     "write kube-proxy's KUBE- chains, in nftables mode serve NodePorts by default only on the primary addresses, and touch the tables of NetworkPolicies only with --network-policy",
   ),
-  'exit-on-config-change': standInOption('exit when the file of --config is written to'),
 } as const satisfies FlagSpec;
 
 export const fixedProxyFlags: FixedFlags = {

@@ -17,7 +17,7 @@ import type { ProxyMode } from './dataplane/dataplane.ts';
 import { localAddresses } from './dataplane/local-addresses.ts';
 import { enforceOnly } from './enforce-only.ts';
 import { type Flags, proxyFlags } from './flags.ts';
-import { failureChoices, flagsInForce } from './mitigations.ts';
+import { flagsInForce } from './mitigations.ts';
 import { chooseDataplane, removeRules } from './mode/choose-dataplane.ts';
 import { familiesOf } from './plan/addresses.ts';
 import { ownLayout } from './plan/iptables-rules.ts';
@@ -48,7 +48,7 @@ async function start(given: Flags, host: Host): Promise<void> {
   }
   const { clock, random, logger, scope } = host;
   const { config } = flags;
-  if (flags['exit-on-config-change'] && config) {
+  if (config) {
     scope.run('configuration file', async (signal) => {
       if (await awaitChange(config, clock, signal)) host.exit(1, CONFIG_CHANGED);
     });
@@ -64,7 +64,6 @@ async function start(given: Flags, host: Host): Promise<void> {
       chooseDataplane(flags['proxy-mode'] as ProxyMode | 'auto', {
         ranges,
         layout,
-        sweepsTcp: failureChoices(flags, host).sweepsTcp,
         ipvsScheduler: flags['ipvs-scheduler'],
         hasStrictArp: flags['ipvs-strict-arp'],
         run,

@@ -14,15 +14,15 @@ import {
   SeriesRecorder,
   serveSecurePort,
 } from '@wherry/client';
-import { CONFIG_BYTES_MAX, failsAsUpstream, Health, type Host, type Loaded, withOptionsOfHost } from '@wherry/daemon';
+import { CONFIG_BYTES_MAX, Health, type Host, type Loaded } from '@wherry/daemon';
 import { gatesOf, messageOf, parseDuration } from '@wherry/formats';
 import type { ExtenderConfiguration } from './configuration/configuration.ts';
 import { defaultProfile, makeProfile } from './configuration/profiles.ts';
 import type { ReadConfiguration } from './configuration/read.ts';
 import { attemptsJson } from './explanation/attempt-json.ts';
 import { AttemptLog } from './explanation/attempt-log.ts';
-import { type Flags, flags as flagSpec } from './flags.ts';
-import { isPrompt, queueLimits, schedulerLimit, syncsBeforeElection } from './mitigations.ts';
+import type { Flags } from './flags.ts';
+import { queueLimits, schedulerLimit, waitLengths } from './mitigations.ts';
 import type { attemptsEndpoint } from './serving/attempts-endpoint.ts';
 import { type SchedulingSettings, startScheduling } from './start-scheduling.ts';
 
@@ -41,8 +41,7 @@ export interface SchedulerPlatform extends Platform {
 }
 
 /** The whole scheduler, for `main.ts` and for the simulation. */
-export async function runScheduler(given: Flags, host: Host, platform: SchedulerPlatform): Promise<void> {
-  const flags = withOptionsOfHost(flagSpec, given, host);
+export async function runScheduler(flags: Flags, host: Host, platform: SchedulerPlatform): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
   const settings = await readSettings(flags, host, platform);
   const connections = leaderConnections(host, platform, settings.kubeconfig);
@@ -93,20 +92,19 @@ export async function runScheduler(given: Flags, host: Host, platform: Scheduler
     scheduling.lead();
     return;
   }
-  if (failsAsUpstream(host)) checkLease(election.lease);
+  checkLease(election.lease);
   const electionClient = connections.forElection(connection, `${NAME}/leader-election`);
   const elector = new LeaderElector({
     ...host,
     client: throttle.limited(electionClient, settings.limit),
     identity: `${platform.hostname}_${random.uuid()}`,
     ...election.lease,
-    events:
-      platform.recordsLeaders &&
-      new EventRecorder({ ...host, client: eventClient, component: settings.profiles[0]?.schedulerName ?? NAME }),
+    events: new EventRecorder({ ...host, client: eventClient, component: settings.profiles[0]?.schedulerName ?? NAME }),
   });
   health.addReady('leaderElection', () => elector.problem);
   scope.run('stand for election', async (signal) => {
-    if (syncsBeforeElection(host)) await scheduling.synced(signal);
+    // After an outage, the expiry of the predecessor's Lease therefore comes on top of the informers' back-off.
+    await scheduling.synced(signal);
     elector.run(scope, scheduling.lead, onLeaseLost(host, 'Leaderelection lost'));
   });
 }
@@ -157,6 +155,7 @@ async function settingsOf(
   platform: SchedulerPlatform,
 ): Promise<Settings> {
   const gates = gatesOf(host);
+  const lengthOf = waitLengths(host);
   const { clientConnection, leaderElection = {}, extenders = [] } = read?.configuration ?? {};
   const hidesFlags = read !== undefined && flags['config-hides-flags'];
   const kubeconfig = clientConnection?.kubeconfig || (hidesFlags ? '' : flags.kubeconfig);
@@ -168,8 +167,8 @@ async function settingsOf(
     profiling: read?.configuration.enableProfiling ?? (hidesFlags || flags.profiling),
     profiles: read?.profiles ?? [gates !== undefined ? makeProfile({}, { gates }) : defaultProfile],
     extenders: await platform.connectExtenders(extenders),
-    limits: { ...queueLimits(flags, host), ...read?.limits },
-    isPrompt: isPrompt(host),
+    limits: { ...queueLimits(flags, lengthOf), ...read?.limits },
+    lengthOf,
     election: {
       enabled: leaderElection.leaderElect ?? flags['leader-elect'],
       lease: {

@@ -1,6 +1,6 @@
 import { type Pod, resources, type Stored, withEffectiveResources } from '@wherry/api';
 import type { ApiClient, InformerFactory, SeriesRecorder } from '@wherry/client';
-import type { Clock, Loaded, Logger, Metrics, Random, Scope } from '@wherry/daemon';
+import type { Clock, Loaded, Logger, Metrics, Random, Scope, WaitLengths } from '@wherry/daemon';
 import { Cluster } from './cluster/cluster.ts';
 import { Devices } from './cluster/devices.ts';
 import { projectNode, projectPod, projectService, projectWorkload } from './cluster/projections.ts';
@@ -29,8 +29,7 @@ export interface SchedulingSettings {
   readonly profiles: readonly Profile[];
   readonly extenders: readonly Extender[];
   readonly limits: QueueLimits;
-  /** The mitigation `prompt-controllers`. */
-  readonly isPrompt: boolean;
+  readonly lengthOf: WaitLengths;
 }
 
 export interface SchedulingOptions {
@@ -63,7 +62,7 @@ export interface Scheduling {
  */
 export function startScheduling(options: SchedulingOptions): Scheduling {
   const { client, informers, events, clock, random, logger, scope, attempts } = options;
-  const { profiles, extenders, limits, isPrompt } = options.settings;
+  const { profiles, extenders, limits, lengthOf } = options.settings;
   const metrics = createSchedulerMetrics(options.metrics, clock, () => cluster);
   // Extenders receive whole pods and nodes, so those are not projected.
   const hasExtenders = extenders.length > 0;
@@ -116,7 +115,7 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
     reservations,
     node: (name) => nodes.get(name),
     isPlaced: (pod) => cluster.isPlaced(pod),
-    isPrompt,
+    lengthOf,
     clock,
   });
   const scheduler = new Scheduler({
@@ -124,7 +123,6 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
     queue,
     cycles,
     extenders,
-    isPrompt,
     reserve: (pod, nodeName, { volumes }) => volumes && reserver.reserve(pod, nodeName, volumes),
     claims: new ClaimReserver({ client, devices, cache, clock, logger, scope }),
     binder,
@@ -137,10 +135,7 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
   });
   nodes.onChange((change) => cluster.onNode(change));
   pods.onChange((change) => cluster.onPod(change));
-  storage.onEvent((event) => {
-    cluster.onEvent(event);
-    reserver.notify();
-  });
+  storage.onEvent((event) => cluster.onEvent(event));
   devices.start(scope, (event) => cluster.onEvent(event));
   namespaces.onChange(({ kind }) => {
     if (kind === 'updated') cluster.table.counts.forgetNamespaces();

@@ -1,4 +1,4 @@
-import { type FlagValues, type Host, type Logger, logWait, type Scope } from '@wherry/daemon';
+import { declareWait, type FlagValues, type Host, type Logger, logWait, type Scope } from '@wherry/daemon';
 import type { HostPort } from '@wherry/formats';
 import type { Config, flags } from '../config/config.ts';
 import { type BalancerMetrics, createBalancerMetrics } from '../pool/balancer-metrics.ts';
@@ -6,6 +6,32 @@ import { type Backend, Pool } from '../pool/pool.ts';
 import { check } from '../probe/check.ts';
 import type { Checker } from '../probe/https-checker.ts';
 import { Prober } from '../probe/prober.ts';
+
+const FOUND_READY = declareWait({
+  id: 'balancer-finds-ready',
+  kind: 'retry',
+  awaits: 'api',
+  reason: "until the balancer's checks found an API server ready",
+  setting: '--healthy-threshold',
+  upstream: {
+    source: 'none: the balancer in front of the API servers is not part of Kubernetes',
+    length: 'as the balancer is set (--healthy-threshold)',
+  },
+  standing: { kind: 'unchecked', why: "The time depends on the health checks of a cluster's own load balancer." },
+});
+
+const FOUND_FAILING = declareWait({
+  id: 'balancer-finds-failing',
+  kind: 'silence',
+  awaits: 'api',
+  reason: "until the balancer's checks found an API server failing",
+  setting: '--health-check-timeout × --unhealthy-threshold',
+  upstream: {
+    source: 'none: the balancer in front of the API servers is not part of Kubernetes',
+    length: 'as the balancer is set (--health-check-timeout, --unhealthy-threshold)',
+  },
+  standing: { kind: 'unchecked', why: "The time depends on the health checks of a cluster's own load balancer." },
+});
 
 export interface CheckedPool {
   readonly pool: Pool;
@@ -84,12 +110,5 @@ export function startCheckedPool(
 }
 
 function logChange(logger: Logger, { health }: Backend, ms: number): void {
-  const isReady = health.state === 'ready';
-  logWait(logger, {
-    kind: isReady ? 'retry' : 'silence',
-    awaits: 'api',
-    reason: `until the balancer's checks found an API server ${isReady ? 'ready' : 'failing'}`,
-    setting: isReady ? '--healthy-threshold' : '--health-check-timeout × --unhealthy-threshold',
-    ms,
-  });
+  logWait(logger, { ...(health.state === 'ready' ? FOUND_READY : FOUND_FAILING), ms });
 }

@@ -36,7 +36,7 @@ const PATCH_CONTENT_TYPES: Readonly<Record<PatchType, string>> = {
 /**
  * Typed access to the API. Every method throws a StatusError when the server rejects the request, and the transport's
  * error when no response arrives. It retries nothing: only the caller knows whether a write with an unknown outcome may
- * be repeated. `withRetryAfter` adds the retries that a server asks for.
+ * be repeated. `withRetries` adds client-go's retries.
  */
 export class ApiClient {
   readonly #transport: Transport;

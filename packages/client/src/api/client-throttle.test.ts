@@ -2,7 +2,7 @@ import { createMetrics, silentLogger, VirtualClock } from '@wherry/daemon';
 import { scrape } from '@wherry/daemon/testing';
 import { describe, expect, it } from 'vitest';
 import { json, ScriptedTransport } from '../testing/scripted-transport.ts';
-import { withRetryAfter } from '../transport/retry-after.ts';
+import { withRetryAfter } from '../transport/retries.ts';
 import { withTimeout } from '../transport/timeout.ts';
 import { ApiClient } from './api-client.ts';
 import { ClientThrottle } from './client-throttle.ts';

@@ -1,12 +1,13 @@
 import { type Metrics, systemClock } from '@wherry/daemon';
 import { countedTransport } from '../transport/counted-transport.ts';
-import { daemonTransport, type TransportHost } from '../transport/daemon-transport.ts';
-import { withRetryAfter } from '../transport/retry-after.ts';
+import { withRetryAfter } from '../transport/retries.ts';
 import { type ServerConnection, undiciTransport } from '../transport/undici-transport.ts';
 import { ApiClient } from './api-client.ts';
+import { daemonTransport, type TransportHost } from './daemon-transport.ts';
 
 /**
- * A client for `connection.server`, which the caller must close. It follows `Retry-After`.
+ * A client for `connection.server`, which the caller must close. A daemon's repeats requests as client-go does. Any
+ * other follows only `Retry-After`, so that a poll sees an outage at once.
  * @param metrics registry that counts its requests
  * @param daemon whose client it is; its mitigations decide how requests are sent
  */

@@ -1,19 +1,9 @@
 // Upstream: k8s.io/client-go/transport/cert_rotation.go, and cachingCertificateLoader in transport.go.
-import type { Duplex } from 'node:stream';
-import {
-  type CertificateSource,
-  type Host,
-  isMitigated,
-  keepReloading,
-  loadKeyPair,
-  type PemPair,
-  readText,
-} from '@wherry/daemon';
-import { explaining, getOrInsert } from '@wherry/formats';
 
-const CHECK_EVERY_MS = 300_000;
-/** With the mitigation `quick-reconnect`. */
-const QUICK_CHECK_EVERY_MS = 1_000;
+import type { Duplex } from 'node:stream';
+import { type CertificateSource, type Host, keepReloading, loadKeyPair, type PemPair, readText } from '@wherry/daemon';
+import { explaining, getOrInsert } from '@wherry/formats';
+import { clientRules } from '../rules/mitigations.ts';
 
 /**
  * A client certificate and its key that another process replaces. They are read when the client connects, and every five
@@ -34,7 +24,7 @@ export class ClientCertificate implements CertificateSource {
     this.#logger = host.logger;
     const reloading = {
       name: `client certificate ${certPath}`,
-      everyMs: isMitigated(host, 'quick-reconnect') ? QUICK_CHECK_EVERY_MS : CHECK_EVERY_MS,
+      everyMs: clientRules(host).certificateReloadMs,
       reload: () => this.#load(),
       report: (error: unknown) => host.logger.warn({ err: error }, 'Loading client cert failed'),
     };

@@ -1,9 +1,17 @@
 // Upstream: k8s.io/client-go/transport/token_source.go.
-import { type Host, readText } from '@wherry/daemon';
+import { declareWait, type Host, readText } from '@wherry/daemon';
 import { readTokenFile } from './credentials.ts';
 
 /** client-go keeps a token for a minute, and reads the next one 10 s before that ends. */
-const KEEP_MS = 50_000;
+const TOKEN_RELOAD = declareWait({
+  id: 'token-file-reload',
+  ms: 50_000,
+  upstream: {
+    source: 'staging/src/k8s.io/client-go/transport/token_source.go, NewCachedFileTokenSource',
+    length: '50 s',
+  },
+  standing: { kind: 'unchecked', why: 'Simulated daemons have no token files.' },
+});
 /** client-go tries again for each request, which would fill a busy daemon's log. */
 const RETRY_MS = 1_000;
 
@@ -29,7 +37,7 @@ export class TokenFile {
     try {
       this.#token = readTokenFile(this.#path, readText);
       this.#hasRead = true;
-      this.#readAgainAtMs = nowMs + KEEP_MS;
+      this.#readAgainAtMs = nowMs + TOKEN_RELOAD.ms;
     } catch (error) {
       this.#readAgainAtMs = nowMs + RETRY_MS;
       // As in client-go, a file that has never had a token is no reason to warn.

@@ -1,6 +1,6 @@
 // Upstream: k8s.io/client-go/tools/record/events_cache.go, EventCorrelator.
 import type { Event } from '@wherry/api';
-import { type Clock, TokenBucket } from '@wherry/daemon';
+import { type Clock, declareWait, TokenBucket } from '@wherry/daemon';
 import { setNewest } from '@wherry/formats';
 
 /** client-go's defaults: the LRU cache size, and how many similar events within the window trigger aggregation. */
@@ -9,7 +9,15 @@ const SIMILAR_MAX = 10;
 const SIMILAR_WINDOW_MS = 600_000;
 /** The spam filter's token bucket, per source, object and type: a burst of 25, then one event in five minutes. */
 const BURST = 25;
-const REFILL_MS = 300_000;
+const SPAM_FILTER = declareWait({
+  id: 'event-spam-filter',
+  ms: 300_000,
+  upstream: {
+    source: 'staging/src/k8s.io/client-go/tools/record/events_cache.go, defaultSpamQPS',
+    length: 'one event in 5 min for an object, after 25',
+  },
+  standing: { kind: 'unchecked', why: 'The wait of five minutes is longer than an experiment of the oracle.' },
+});
 
 export type Correlated =
   | { readonly kind: 'create'; readonly event: Event; readonly key: string }
@@ -97,7 +105,7 @@ export class EventCorrelator {
   }
 
   #takeToken(sourceKey: string): boolean {
-    const bucket = this.#buckets.get(sourceKey) ?? new TokenBucket({ burst: BURST, refillMs: REFILL_MS });
+    const bucket = this.#buckets.get(sourceKey) ?? new TokenBucket({ burst: BURST, refillMs: SPAM_FILTER.ms });
     setNewest(this.#buckets, sourceKey, bucket, SERIES_MAX);
     return bucket.take(this.#clock.monotonicMs());
   }

@@ -6,7 +6,7 @@ import type { ApiClient } from '../api/api-client.ts';
 import { EventCorrelator } from './event-correlator.ts';
 import { EventNames, MESSAGE_BYTES_MAX } from './event-names.ts';
 import { EventQueue } from './event-queue.ts';
-import { isRetried, logRetry, RETRY_MS } from './event-retries.ts';
+import { EVENT_RETRY, isRetried, logRetry } from './event-retries.ts';
 import { type Regarding, referenceTo } from './reference.ts';
 
 export interface EventRecorderOptions {
@@ -82,8 +82,8 @@ export class EventRecorder {
         // An earlier attempt has arrived after all.
         if (attempt > 1 && isAlreadyExists(error)) return;
         if (!isRetried(error, attempt) || scope.signal.aborted) throw error;
-        const waitMs = attempt === 1 && random !== undefined ? RETRY_MS * random.next() : RETRY_MS;
-        logRetry(logger, error, waitMs);
+        const waitMs = attempt === 1 && random !== undefined ? EVENT_RETRY.ms * random.next() : EVENT_RETRY.ms;
+        logRetry(logger, EVENT_RETRY, error, waitMs);
         await clock.sleep(waitMs, scope.signal);
       }
     }

@@ -1,15 +1,23 @@
 // Upstream: k8s.io/client-go/tools/events/event_broadcaster.go.
 import { type Event, isAlreadyExists, isNotFound, resources } from '@wherry/api';
-import { jitter, pause, type Timer } from '@wherry/daemon';
+import { declareWait, jitter, pause, type Timer } from '@wherry/daemon';
 import { rfc3339Micro, utf8Start } from '@wherry/formats';
 import { EventNames, MESSAGE_BYTES_MAX } from './event-names.ts';
 import { type EventLimits, EventQueue } from './event-queue.ts';
 import type { EventRecorderOptions } from './event-recorder.ts';
-import { isRetried, logRetry, RETRY_MS } from './event-retries.ts';
+import { isRetried, logRetry, SERIES_RETRY } from './event-retries.ts';
 import { type Regarding, referenceTo } from './reference.ts';
 
 /** client-go's defaults: a series is finished after 6 idle minutes, and an active one is written every 30 minutes. */
-const FINISHED_MS = 6 * 60_000;
+const SERIES_FLUSH = declareWait({
+  id: 'event-series-flush',
+  ms: 6 * 60_000,
+  upstream: {
+    source: 'staging/src/k8s.io/client-go/tools/events/event_broadcaster.go, finishTime and refreshTime',
+    length: '6 min and 30 min',
+  },
+  standing: { kind: 'unchecked', why: 'These waits are longer than an experiment of the oracle.' },
+});
 const REFRESH_MS = 30 * 60_000;
 /** Beyond this many series, the oldest is finished early. */
 const SERIES_MAX = 4096;
@@ -54,7 +62,7 @@ export class SeriesRecorder {
     this.#names = new EventNames(this.#instance);
     this.#queue = new EventQueue(options.scope, options.logger, { ...LIMITS, isBusy: options.isBusy });
     options.scope.run('finish event series', async (signal) => {
-      while (await pause(options.clock, FINISHED_MS, signal)) this.#flush();
+      while (await pause(options.clock, SERIES_FLUSH.ms, signal)) this.#flush();
       for (const timer of this.#retries) {
         timer.cancel();
       }
@@ -115,8 +123,8 @@ export class SeriesRecorder {
     if (!isRetried(error, attempt) || scope.signal.aborted || this.#retries.size >= LIMITS.pendingMax) {
       throw error;
     }
-    const waitMs = random === undefined ? RETRY_MS : jitter(random, RETRY_MS, RETRY_JITTER);
-    logRetry(logger, error, waitMs);
+    const waitMs = random === undefined ? SERIES_RETRY.ms : jitter(random, SERIES_RETRY.ms, RETRY_JITTER);
+    logRetry(logger, SERIES_RETRY, error, waitMs);
     const timer = clock.setTimer(waitMs, () => {
       this.#retries.delete(timer);
       this.#enqueue(series, write, attempt + 1);
@@ -135,7 +143,7 @@ export class SeriesRecorder {
   #flush(): void {
     const nowMs = this.#options.clock.now();
     for (const [key, series] of this.#series) {
-      const isFinished = nowMs - series.lastMs >= FINISHED_MS;
+      const isFinished = nowMs - series.lastMs >= SERIES_FLUSH.ms;
       const isDue = isFinished || nowMs - series.writtenMs >= REFRESH_MS;
       if (isDue && series.count > series.writtenCount) this.#write(series);
       if (isFinished) this.#series.delete(key);

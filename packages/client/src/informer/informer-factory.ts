@@ -1,10 +1,10 @@
 import type { ApiObject, Resource, Stored } from '@wherry/api';
-import { type Clock, isMitigated, type Logger, type Mitigated, type Random, type Scope } from '@wherry/daemon';
+import type { Clock, Logger, Mitigated, Random, Scope } from '@wherry/daemon';
 import { Interner } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
+import { type ClientRules, clientRules } from '../rules/mitigations.ts';
 import type { IndexFunction } from './indexer.ts';
 import { type Informer, InformerCache, withoutManagedFields } from './informer.ts';
-import { BackedOffReconnect, QuickReconnect, type Reconnect } from './reconnect.ts';
 import { reflect } from './reflector.ts';
 
 export interface InformerOptions<T extends ApiObject> {
@@ -55,9 +55,11 @@ export interface InformerFactoryOptions extends Mitigated {
  */
 export class InformerFactory {
   readonly #options: InformerFactoryOptions;
+  readonly #rules: ClientRules;
 
   constructor(options: InformerFactoryOptions) {
     this.#options = options;
+    this.#rules = clientRules(options);
   }
 
   informer<T extends ApiObject>(resource: Resource<T>, options: InformerOptions<T> = {}): Informer<Stored<T>> {
@@ -69,7 +71,7 @@ export class InformerFactory {
       const projected = project === undefined ? trimmed : (project(trimmed) as Stored<T>);
       return interner?.intern(projected) ?? projected;
     });
-    const reconnect = this.#newReconnect();
+    const reconnect = this.#rules.newReconnect(random);
     scope.run(`reflect ${resource.resource}`, (signal) => {
       this.#options.onReflect?.({ resource, selection, cache, signal });
       return reflect<T>(
@@ -85,16 +87,11 @@ export class InformerFactory {
    */
   feed<T extends ApiObject>(cache: InformerCache<T>, resource: Resource<T>, stop: AbortSignal): void {
     const { client, clock, random, logger, scope } = this.#options;
-    const reconnect = this.#newReconnect();
+    const reconnect = this.#rules.newReconnect(random);
     scope.run(`reflect ${resource.resource}`, (closed) => {
       const signal = AbortSignal.any([closed, stop]);
       this.#options.onReflect?.({ resource, selection: {}, cache, signal });
       return reflect({ client, resource, cache, clock, random, logger, reconnect }, signal);
     });
-  }
-
-  #newReconnect(): Reconnect {
-    const { random } = this.#options;
-    return isMitigated(this.#options, 'quick-reconnect') ? new QuickReconnect(random) : new BackedOffReconnect(random);
   }
 }

@@ -25,14 +25,13 @@ describe('Informer', () => {
   let changes: string[];
 
   const paths = () => transport.requests.map(({ path }) => path.replace(/&timeoutSeconds=\d+/, ''));
-  const start = (options = {}, mitigations = undefined) => {
+  const start = (options = {}) => {
     informer = new InformerFactory({
       client: new ApiClient(transport),
       clock,
       random: seededRandom(1),
       logger: silentLogger,
       scope,
-      mitigations,
     }).informer(resources.pods, { indexers: { node: ({ spec }) => [spec?.nodeName ?? ''] }, ...options });
     informer.onChange(({ kind, key, object }) => changes.push(`${kind} ${key} ${object.metadata?.resourceVersion}`));
   };
@@ -67,7 +66,7 @@ describe('Informer', () => {
     expect(informer.get('default/a')?.metadata?.managedFields).toBeUndefined();
     expect(informer.resourceVersion).toBe(20n);
     expect(paths()).toEqual([
-      '/api/v1/pods?limit=10000',
+      '/api/v1/pods?limit=500',
       '/api/v1/pods?watch=true&resourceVersion=10&allowWatchBookmarks=true',
     ]);
   });
@@ -90,7 +89,7 @@ describe('Informer', () => {
       start({ incremental });
       await clock.advance(1);
       expect([changes, informer.hasSynced, informer.resourceVersion]).toEqual([early, false, 0n]);
-      await clock.advance(500);
+      await clock.advance(1_600);
       expect(changes).toEqual(incremental ? [...early, 'deleted default/b 6'] : ['added default/a 5']);
       expect([informer.size, informer.hasSynced, informer.resourceVersion]).toEqual([1, true, 12n]);
     },
@@ -100,7 +99,7 @@ describe('Informer', () => {
     lists = [() => podList('10', pod('a', '5')), () => firstPage('20', pod('b', '15'))];
     watches = [expired];
     start({ incremental: true });
-    await clock.advance(500);
+    await clock.advance(1_600);
     expect(paths().some((path) => path.includes('continue=more'))).toBe(true);
     expect(changes).toEqual(['added default/a 5']);
   });
@@ -109,13 +108,13 @@ describe('Informer', () => {
     const first = new FedStream();
     const second = new FedStream();
     lists = [() => podList('10')];
-    watches = [first, undefined, second];
+    watches = [first, json({ kind: 'Status', code: 429, reason: 'TooManyRequests' }, 429), second];
     start();
     await informer.synced();
     first.send('ADDED', pod('a', '15'));
     await clock.advance(1);
     first.end();
-    await clock.advance(500);
+    await clock.advance(1_600);
     second.send('ADDED', pod('b', '16'));
     await clock.advance(1);
     expect(changes).toEqual(['added default/a 15', 'added default/b 16']);
@@ -128,9 +127,9 @@ describe('Informer', () => {
     watches = [expired, new FedStream()];
     start();
     await informer.synced();
-    await clock.advance(500);
+    await clock.advance(1_600);
     expect(changes).toEqual(['added default/a 5', 'added default/b 6', 'added default/c 25', 'deleted default/b 6']);
-    expect(paths()[2]).toBe('/api/v1/pods?limit=10000&resourceVersion=10&resourceVersionMatch=NotOlderThan');
+    expect(paths()[2]).toBe('/api/v1/pods?resourceVersion=10&resourceVersionMatch=NotOlderThan');
   });
 
   it('shows a replaced object (same name, new uid) as deleted and added', async () => {
@@ -148,8 +147,8 @@ describe('Informer', () => {
     start();
     await clock.advance(60_000);
     const tries = transport.requests.length;
-    expect(tries).toBeGreaterThan(10);
-    expect(tries).toBeLessThan(30);
+    expect(tries).toBeGreaterThanOrEqual(6);
+    expect(tries).toBeLessThanOrEqual(7);
     expect(informer.hasSynced).toBe(false);
   });
 
@@ -161,10 +160,10 @@ describe('Informer', () => {
     expect(transport.requests.length).toBeLessThan(30);
   });
 
-  it('without quick-reconnect, lists in pages of 500 at first, and all at once after a 410', async () => {
+  it('lists in pages of 500 at first, and all at once after a 410', async () => {
     lists = [() => podList('10'), () => podList('30')];
     watches = [expired, new FedStream()];
-    start({}, new Set());
+    start();
     await clock.advance(799);
     expect(paths()).toHaveLength(2);
     await clock.advance(801);
@@ -180,7 +179,7 @@ describe('Informer', () => {
     const forbidden = json({ kind: 'Status', code: 403, reason: 'Forbidden' }, 403);
     lists = [() => podList('90', pod('a', '80')), () => tooLarge, () => podList('30', pod('b', '25'))];
     watches = [forbidden, new FedStream()];
-    start({}, new Set());
+    start();
     await clock.advance(1_600);
     expect(changes).toEqual(['added default/a 80', 'added default/b 25', 'deleted default/a 80']);
     expect(paths().at(-1)).toContain('watch=true&resourceVersion=30&');

@@ -1,5 +1,5 @@
 import type { ApiObject } from '@wherry/api';
-import { type Clock, type Logger, logWait } from '@wherry/daemon';
+import { type Clock, declareWait, type Logger, logWait } from '@wherry/daemon';
 import type { Informer } from './informer.ts';
 
 type Expectation =
@@ -22,7 +22,17 @@ interface Owner {
  * How long a worker waits for its caches to show a write before it plans anyway and may repeat the write: upstream's
  * ExpectationsTimeout. It is long because an overloaded cache can lag for half a minute, and repeated writes add load.
  */
-const LAG_MS_MAX = 300_000;
+const EXPECTATIONS_TIMEOUT = declareWait({
+  id: 'expectations-timeout',
+  kind: 'delay',
+  reason: 'a controller waited to see its own writes',
+  ms: 300_000,
+  upstream: { source: 'pkg/controller/controller_utils.go, ExpectationsTimeout', length: '5 min' },
+  standing: {
+    kind: 'differs',
+    why: 'Wherry plans again after five minutes by itself, and writes no status meanwhile. Upstream goes on writing the status, and plans again at the first event after five minutes.',
+  },
+});
 
 /**
  * Tracks the writes that a worker has made and its informers have not shown yet; it replaces upstream's
@@ -75,9 +85,11 @@ export class OwnWrites {
       return true;
     }
     if (this.#clock.monotonicMs() >= owner.deadlineMs) {
-      this.#logger.warn({ key: ownerKey, lagMs: LAG_MS_MAX }, 'cache has not shown our own writes, planning anyway');
-      const reason = 'a controller waited to see its own writes';
-      logWait(this.#logger, { kind: 'delay', reason, ms: LAG_MS_MAX, key: ownerKey });
+      this.#logger.warn(
+        { key: ownerKey, lagMs: EXPECTATIONS_TIMEOUT.ms },
+        'cache has not shown our own writes, planning anyway',
+      );
+      logWait(this.#logger, { ...EXPECTATIONS_TIMEOUT, key: ownerKey });
       this.#owners.delete(ownerKey);
       return true;
     }
@@ -97,7 +109,7 @@ export class OwnWrites {
     this.#follow(expectation.informer);
     const owner = this.#owners.get(ownerKey) ?? { pending: [], deadlineMs: 0, waiting: false };
     owner.pending.push(expectation);
-    owner.deadlineMs = this.#clock.monotonicMs() + LAG_MS_MAX;
+    owner.deadlineMs = this.#clock.monotonicMs() + EXPECTATIONS_TIMEOUT.ms;
     this.#owners.set(ownerKey, owner);
   }
 

@@ -5,7 +5,7 @@
 //
 // The idea. List once, and watch from the list's resourceVersion. Each event advances that version, and so does a
 // bookmark, which has no other content. A watch that ends is resumed from there, on any API server. When the
-// server has dropped that part of the history (410 Gone), everything is listed again. `reconnect.ts` has the other
+// server has dropped that part of the history (410 Gone), everything is listed again. `rules/reconnect.ts` has the other
 // reasons for a list, and the back-off.
 //
 // The invariant. The cache never goes back in time, unless the store does. A resumed watch misses no event and repeats
@@ -19,6 +19,7 @@
 import { type ApiObject, isExpired, isNotFound, objectKey, type Resource, StatusError, type Stored } from '@wherry/api';
 import {
   type Clock,
+  declareWait,
   inGoWording,
   jitter,
   type Logger,
@@ -27,10 +28,13 @@ import {
   pause,
   type Random,
 } from '@wherry/daemon';
-import { describeError, rethrowBrokenInvariant, withoutUndefined } from '@wherry/formats';
+import { describeError, hasCode, rethrowBrokenInvariant, withoutUndefined } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
+import { type Ending, REFLECTOR_BACKOFF, type Reconnect } from '../rules/reconnect.ts';
+import { isConnectionLost, UNANSWERED_PING } from '../transport/session.ts';
+import { DIAL_TIMEOUT } from '../transport/session-pool.ts';
+import { isTimeout } from '../transport/transport.ts';
 import type { InformerCache } from './informer.ts';
-import { type Ending, type Reconnect, unansweredMs } from './reconnect.ts';
 
 interface Selection {
   readonly namespace?: string;
@@ -53,7 +57,18 @@ export interface ReflectorOptions<T extends ApiObject> extends Selection {
 }
 
 /** Watch timeout, jittered up to twice this value so that clients do not reconnect together, as in client-go. */
-const WATCH_SECONDS_MIN = 300;
+const WATCH_TIMEOUT = declareWait({
+  id: 'watch-timeout',
+  ms: 300_000,
+  upstream: {
+    source: 'staging/src/k8s.io/client-go/tools/cache/reflector.go, defaultMinWatchTimeout',
+    length: '5 to 10 min',
+  },
+  standing: {
+    kind: 'unchecked',
+    why: 'A watch that times out is resumed at once, so no object shows when that happens.',
+  },
+});
 
 /** Runs until the signal aborts. Errors are logged and retried, never thrown. */
 export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>, signal: AbortSignal): Promise<void> {
@@ -88,7 +103,7 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
     needsList = lists;
 
     if (error === undefined) {
-      if (!isLost && endedMs - startedMs < WATCH_SECONDS_MIN * 1000) logState('watch lost');
+      if (!isLost && endedMs - startedMs < WATCH_TIMEOUT.ms) logState('watch lost');
     } else if (isExpired(error)) {
       logger.info({ resource: resource.resource }, 'watch expired, listing again');
     } else {
@@ -116,10 +131,17 @@ function logWaits<T extends ApiObject>(
   waitMs: number,
 ): void {
   const watches = resource.resource;
-  const hungMs = unansweredMs(ending);
-  logWait(logger, { kind: 'timeout', reason: 'a watch had no answer until it timed out', ms: hungMs, watches });
-  const reason = 'a watch backed off before it tried again';
-  logWaitFromNow(logger, { kind: 'retry', awaits: 'api', reason, ms: waitMs, watches });
+  const timeout = ending.during === 'stream' || isConnectionLost(ending.error) ? UNANSWERED_PING : DIAL_TIMEOUT;
+  logWait(logger, { ...timeout, ms: unansweredMs(ending), watches });
+  logWaitFromNow(logger, { ...REFLECTOR_BACKOFF, ms: waitMs, watches });
+}
+
+/** For how long a failed attempt has waited for the server. */
+function unansweredMs({ during, error, startedMs, endedMs }: Ending): number {
+  if (during === 'stream') {
+    return isTimeout(error) ? Math.min(endedMs - startedMs, UNANSWERED_PING.ms) : 0;
+  }
+  return error === undefined || hasCode(error, 'ECONNREFUSED') ? 0 : endedMs - startedMs;
 }
 
 /** How far an attempt has come. */
@@ -196,7 +218,7 @@ async function watch<T extends ApiObject>(
     resourceVersion: String(cache.resourceVersion),
     allowWatchBookmarks: true,
     skipsManagedFields,
-    timeoutSeconds: Math.floor(jitter(random, WATCH_SECONDS_MIN, 1)),
+    timeoutSeconds: Math.floor(jitter(random, WATCH_TIMEOUT.ms / 1000, 1)),
   };
   const batches = client.watchBatches(resource, request, () => {
     attempt.during = 'stream';

@@ -38,6 +38,7 @@ const refusal = (code: number, reason: 'NotFound' | 'Conflict' | 'AlreadyExists'
   json(new StatusError({ status: 'Failure', code, reason, message: reason }).status, code);
 
 const named = (resourceVersion: string) => ({ namespace: 'kube-system', name: 'kube-scheduler', resourceVersion });
+const stepsDownAtOnce = { mitigations: new Set(['step-down-at-once']) };
 
 describe('LeaderElector', () => {
   let clock: VirtualClock;
@@ -222,8 +223,8 @@ describe('LeaderElector', () => {
     });
 
     it.each([
-      ['with', {}],
-      ['without', { mitigations: new Set() }],
+      ['with', stepsDownAtOnce],
+      ['without', {}],
     ])('a leader %s step-down-at-once counts down only while a renewal is overdue', async (_, options) => {
       const waits = waitsOf('a', options);
       await clock.advance(9_000);
@@ -296,23 +297,12 @@ describe('LeaderElector', () => {
     expect(log).toHaveLength(1);
   });
 
-  it('reads from the watch cache while waiting, and from the store before it takes over', async () => {
-    server.lease = { metadata: named('0'), spec: { holderIdentity: 'dead', leaseTransitions: 4 } };
-    candidate('b');
-    await clock.advance(12_000);
-    expect(server.reads).toBeGreaterThan(3);
-    expect(server.consistentReads).toBe(1);
-    await clock.advance(8_000);
-    expect(log).toHaveLength(1);
-    expect(server.consistentReads).toBe(2);
-  });
-
   // The requests and times are those of kube-scheduler 1.34.3, without its release of the lease at the end.
   it.each([
     ['down', [2, 4, 6, 8, 10].flatMap((second) => [`PUT at ${second}`, `GET at ${second}`])],
     ['silent', ['PUT at 2', 'GET at 7']],
   ])('gives up one renew deadline after a renewal was due, when the server is %s', async (state, requests) => {
-    candidate('a');
+    candidate('a', silentLogger, { releasesLease: false });
     await clock.advance(1_000);
     server[state] = true;
     server.onRequest = (method) => log.push(`${method} at ${clock.monotonicMs() / 1000}`);
@@ -340,33 +330,36 @@ describe('LeaderElector', () => {
     expect(log).toEqual(['a leads at 0', 'a lost at 12']);
   });
 
-  it('gives up as soon as it sees another holder', async () => {
-    candidate('a');
+  it('with step-down-at-once, does not work on while it tries to release a lost lease', async () => {
+    candidate('a', silentLogger, stepsDownAtOnce);
+    await clock.advance(1_000);
+    server.silent = true;
+    await clock.advance(30_000);
+    expect(log).toEqual(['a leads at 0', 'a lost at 12']);
+  });
+
+  it('with step-down-at-once, gives up as soon as it sees another holder', async () => {
+    candidate('a', silentLogger, stepsDownAtOnce);
     await clock.advance(1_000);
     server.lease = { ...server.lease, spec: { holderIdentity: 'thief' }, metadata: named('x') };
     await clock.advance(2_000);
     expect(log).toEqual(['a leads at 0', 'a lost at 2']);
   });
 
-  const upstream = { mitigations: new Set() };
-
   it.each([
     ['down', true, 12],
     ['silent', true, 17],
     ['silent', false, 12],
-  ])(
-    'without step-down-at-once, when the server is %s and releasesLease is %s, gives up after %i s',
-    async (state, releasesLease, seconds) => {
-      candidate('a', silentLogger, { ...upstream, releasesLease });
-      await clock.advance(1_000);
-      server[state] = true;
-      await clock.advance(30_000);
-      expect(log).toEqual(['a leads at 0', `a lost at ${seconds}`]);
-    },
-  );
+  ])('when the server is %s and releasesLease is %s, gives up after %i s', async (state, releasesLease, seconds) => {
+    candidate('a', silentLogger, { releasesLease });
+    await clock.advance(1_000);
+    server[state] = true;
+    await clock.advance(30_000);
+    expect(log).toEqual(['a leads at 0', `a lost at ${seconds}`]);
+  });
 
-  it('without step-down-at-once, releases a lease that it failed to renew, if the server is back by then', async () => {
-    candidate('a', silentLogger, upstream);
+  it('releases a lease that it failed to renew, if the server is back by then', async () => {
+    candidate('a');
     await clock.advance(1_000);
     server.down = true;
     await clock.advance(10_000);
@@ -378,14 +371,14 @@ describe('LeaderElector', () => {
 
   it('as upstream, always reads from the store', async () => {
     server.lease = { metadata: named('0'), spec: { holderIdentity: 'dead' } };
-    candidate('b', silentLogger, upstream);
+    candidate('b');
     await clock.advance(12_000);
     expect(server.reads).toBeGreaterThan(3);
     expect(server.consistentReads).toBe(server.reads);
   });
 
-  it('without step-down-at-once, leads on beside another holder until the deadline, and leaves its lease alone', async () => {
-    candidate('a', silentLogger, upstream);
+  it('leads on beside another holder until the deadline, and leaves its lease alone', async () => {
+    candidate('a');
     await clock.advance(1_000);
     server.lease = { ...server.lease, spec: { holderIdentity: 'thief' }, metadata: named('x') };
     await clock.advance(30_000);
@@ -397,7 +390,7 @@ describe('LeaderElector', () => {
     ['before', 0],
     ['after', 2_000],
   ])('does not release a lease that has another holder, %s its next renewal', async (_, laterMs) => {
-    const scope = candidate('a', silentLogger, upstream);
+    const scope = candidate('a');
     await clock.advance(1_000);
     server.lease = { ...server.lease, spec: { holderIdentity: 'thief' }, metadata: named('x') };
     await clock.advance(laterMs);
@@ -433,7 +426,7 @@ describe('LeaderElector', () => {
     const closing = scope.close().then(() => {
       closed = true;
     });
-    await clock.advance(1_900);
+    await clock.advance(4_900);
     expect(closed).toBe(false);
     await clock.advance(200);
     await closing;

@@ -3,8 +3,7 @@
 import { isAlreadyExists, isConflict, isNotFound, type Lease, resources } from '@wherry/api';
 import {
   type Clock,
-  failsAsUpstream,
-  isMitigated,
+  declareWait,
   jitter,
   type Logger,
   logWait,
@@ -18,8 +17,9 @@ import {
 import { rfc3339Micro } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 import type { EventRecorder } from '../events/event-recorder.ts';
+import { type LeaderRules, leaderRules } from '../rules/mitigations.ts';
+import type { HeldLease } from '../rules/renewal.ts';
 import { withTimeout } from '../transport/timeout.ts';
-import { type HeldLease, renewUntilDeadline, renewUntilInDoubt } from './renewal.ts';
 import { StandbyWaits } from './standby-waits.ts';
 
 export interface LeaderElectionOptions extends Mitigated {
@@ -48,8 +48,8 @@ export interface LeaderElectionOptions extends Mitigated {
    */
   readonly retryPeriodMs?: number;
   /**
-   * Whether the leader gives up the lease when it stops, as client-go's ReleaseOnCancel. Without the mitigation
-   * `step-down-at-once` it also tries that when it has failed to renew the lease, and works on meanwhile.
+   * Whether the leader gives up the lease when it stops, as client-go's ReleaseOnCancel. It also tries that when
+   * it has failed to renew the lease, and works on meanwhile.
    * @default true
    */
   readonly releasesLease?: boolean;
@@ -62,11 +62,17 @@ export interface LeaderElectionOptions extends Mitigated {
 const UNHEALTHY_AFTER_MS = 20_000;
 const JITTER_FACTOR = 1.2;
 const REQUEST_TIMEOUT_MS_MIN = 1_000;
-const RELEASE = {
+const RELEASE = declareWait({
+  id: 'lease-release',
   kind: 'delay',
   reason: 'the leader tried to release its Lease',
   setting: '--leader-elect-renew-deadline',
-} as const;
+  upstream: {
+    source: 'staging/src/k8s.io/client-go/tools/leaderelection/leaderelection.go, release',
+    length: 'up to 5 s for each of two requests (half of --leader-elect-renew-deadline)',
+  },
+  standing: { kind: 'checked', experiment: 'lease-server-away' },
+});
 
 /**
  * Leader election on a Lease. A lease counts as expired when its record has not changed for the duration in that record,
@@ -75,8 +81,7 @@ const RELEASE = {
 export class LeaderElector {
   readonly #options: Required<Omit<LeaderElectionOptions, 'mitigations' | 'events' | 'metrics'>>;
   readonly #events: LeaderElectionOptions['events'];
-  readonly #stepsDownAtOnce: boolean;
-  readonly #readsFromCache: boolean;
+  readonly #rules: LeaderRules;
   readonly #slowRenewals: ReturnType<Metrics['counter']> | undefined;
   #observed: { readonly record: string; readonly atMs: number } | undefined;
   #lease: Lease | undefined;
@@ -96,8 +101,7 @@ export class LeaderElector {
     this.#events = options.events;
     const help = 'Renewals for which the leader had to read its lease first';
     this.#slowRenewals = options.metrics?.counter('leader_election_slowpath_total', help, ['name']);
-    this.#stepsDownAtOnce = isMitigated(options, 'step-down-at-once');
-    this.#readsFromCache = !failsAsUpstream(options);
+    this.#rules = leaderRules(options);
   }
 
   get isLeader(): boolean {
@@ -120,7 +124,7 @@ export class LeaderElector {
    */
   run(scope: Scope, lead: () => void, onLost: (reason: string) => void): void {
     scope.run('leader election', async (signal) => {
-      const { logger, name, identity } = this.#options;
+      const { logger, name, identity, renewDeadlineMs } = this.#options;
       logger.info({}, `attempting to acquire leader lease ${this.#lock}...`);
       if (!(await this.#acquire(signal))) return;
       this.#leading = true;
@@ -133,14 +137,14 @@ export class LeaderElector {
         `${identity} became leader`,
       );
       lead();
-      const renewUntilLost = this.#stepsDownAtOnce ? renewUntilInDoubt : renewUntilDeadline;
-      const lost = await renewUntilLost(this.#held(signal), signal);
+      const lost = await this.#rules.renewUntilLost(this.#held(signal), signal);
       this.#leading = false;
       if (lost !== undefined) {
         logger.info({ reason: `it ${lost}` }, `failed to renew lease ${this.#lock}: context deadline exceeded`);
       }
-      if (this.#options.releasesLease && (lost === undefined || !this.#stepsDownAtOnce)) {
-        await this.#release();
+      const releaseMsMax = lost === undefined ? Number.POSITIVE_INFINITY : this.#rules.releaseAfterLossMsMax;
+      if (this.#options.releasesLease && releaseMsMax > 0) {
+        await this.#release(Math.min(renewDeadlineMs, releaseMsMax));
       }
       if (lost !== undefined && !signal.aborted) {
         onLost(`lease ${name} ${lost}`);
@@ -257,14 +261,8 @@ export class LeaderElector {
 
   async #read(signal: AbortSignal): Promise<Lease | undefined> {
     const { client, namespace, name } = this.#options;
-    // By default a waiting candidate reads from the watch cache (resourceVersion 0), which spares the store. A stale
-    // result is harmless, because acquiring the lease is an update on its current resourceVersion.
-    const isWaiting = !this.#leading && this.#observed !== undefined && !this.#isExpired();
-    const consistency = this.#readsFromCache && isWaiting ? { resourceVersion: '0' } : {};
     try {
-      const lease = await this.#request(signal, (signal) =>
-        client.get(resources.leases, name, { namespace, signal, ...consistency }),
-      );
+      const lease = await this.#request(signal, (signal) => client.get(resources.leases, name, { namespace, signal }));
       this.#observe(lease);
       return lease;
     } catch (error) {
@@ -298,11 +296,9 @@ export class LeaderElector {
   /**
    * Releases the lease so that a candidate can take over at once. If that fails, the candidate waits for it to expire.
    */
-  async #release(): Promise<void> {
-    const { clock, name, logger, retryPeriodMs, renewDeadlineMs } = this.#options;
+  async #release(timeoutMs: number): Promise<void> {
+    const { clock, name, logger } = this.#options;
     const startedMs = clock.monotonicMs();
-    // With the mitigation, an unresponsive server does not delay a shutdown for long.
-    const timeoutMs = this.#stepsDownAtOnce ? retryPeriodMs : renewDeadlineMs;
     try {
       await withTimeout(clock, timeoutMs, async (signal) => {
         try {

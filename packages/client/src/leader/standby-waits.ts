@@ -1,29 +1,56 @@
 // The log's record of what a candidate waits for until it leads.
-import { type Clock, Countdowns, type Logger, logWait, logWaitFromNow, type Wait } from '@wherry/daemon';
+import { type Clock, Countdowns, declareWait, type Logger, logWait, logWaitFromNow, type Wait } from '@wherry/daemon';
 
-const RUNS_OUT = {
+const RUNS_OUT = declareWait({
+  id: 'lease-duration',
   kind: 'silence',
   awaits: 'peer',
   reason: "the leader's Lease was not renewed",
   setting: '--leader-elect-lease-duration',
   countdown: { beside: 'daemon', outcome: 'may take the Lease' },
-} as const;
-const NEXT_ATTEMPT = {
+  upstream: {
+    source: 'staging/src/k8s.io/client-go/tools/leaderelection/leaderelection.go, isLeaseValid',
+    length: '15 s (--leader-elect-lease-duration)',
+  },
+  standing: { kind: 'checked', experiment: 'lease-takeover' },
+});
+
+const NEXT_ATTEMPT = declareWait({
+  id: 'lease-standby-period',
   kind: 'period',
   reason: 'until the next attempt to take the Lease',
   setting: '--leader-elect-retry-period',
-} as const;
-const LAST_RENEWAL = {
-  ...NEXT_ATTEMPT,
+  upstream: {
+    source: 'staging/src/k8s.io/client-go/tools/leaderelection/leaderelection.go, acquire',
+    length: '2 to 4.4 s (--leader-elect-retry-period)',
+  },
+  standing: { kind: 'checked', experiment: 'lease-sigterm' },
+});
+
+const LAST_RENEWAL = declareWait({
+  id: 'lease-standby-read',
+  setting: NEXT_ATTEMPT.setting,
   kind: 'silence',
   awaits: 'peer',
   reason: "until the standby read the leader's last renewal",
-} as const;
-const UNANSWERED = {
+  upstream: {
+    source: 'staging/src/k8s.io/client-go/tools/leaderelection/leaderelection.go, acquire',
+    length: '2 to 4.4 s (--leader-elect-retry-period)',
+  },
+  standing: { kind: 'checked', experiment: 'lease-sigterm' },
+});
+
+const UNANSWERED = declareWait({
+  id: 'lease-request-timeout',
   kind: 'timeout',
   reason: 'a request for the Lease had no answer',
   setting: '--leader-elect-renew-deadline',
-} as const;
+  upstream: {
+    source: 'staging/src/k8s.io/client-go/tools/leaderelection/resourcelock/interface.go, NewFromKubeconfig',
+    length: '5 s (half of --leader-elect-renew-deadline)',
+  },
+  standing: { kind: 'checked', experiment: 'lease-store-away' },
+});
 
 /** A holder that is well renews its Lease within this many of its retry periods. */
 const OVERDUE_AFTER_PERIODS = 2;

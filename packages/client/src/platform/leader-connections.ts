@@ -1,5 +1,6 @@
-import { isMitigated, type Mitigated } from '@wherry/daemon';
+import type { Mitigated } from '@wherry/daemon';
 import type { ApiClient } from '../api/api-client.ts';
+import { clientRules } from '../rules/mitigations.ts';
 import type { ConnectOptions, Platform } from './platform.ts';
 
 /** How a daemon that elects a leader reaches the API. */
@@ -11,11 +12,10 @@ export interface LeaderConnections {
 
 export function leaderConnections(host: Mitigated, platform: Platform, kubeconfig: string): LeaderConnections {
   const connect = (options: ConnectOptions) => platform.connect(kubeconfig, options);
-  // With a pool of its own, the Lease's renewals do not wait for a connection behind thousands of other writes.
-  const hasOwnPool = isMitigated(host, 'quick-reconnect');
+  const { connections } = clientRules(host);
   return {
     connect,
     forElection: (main, userAgent) =>
-      hasOwnPool ? connect({ userAgent }) : main.withHeaders({ 'user-agent': userAgent }),
+      connections.forLease(main.withHeaders({ 'user-agent': userAgent }), () => connect({ userAgent })),
   };
 }

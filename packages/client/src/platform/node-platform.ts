@@ -1,13 +1,5 @@
 import { hostname } from 'node:os';
-import {
-  certificateFiles,
-  followFiles,
-  type Host,
-  nodeProfiles,
-  readBytes,
-  selfSignedPair,
-  startOpsServer,
-} from '@wherry/daemon';
+import { certificateFiles, type Host, nodeProfiles, readBytes, selfSignedPair, startOpsServer } from '@wherry/daemon';
 import { formatHostPort, getOrInsert, omit } from '@wherry/formats';
 import { callerOf } from '../access/caller-of.ts';
 import { createClient } from '../api/create-client.ts';
@@ -22,9 +14,7 @@ export function nodePlatform(host: Host, source: ConnectionSource = {}): Platfor
   return {
     hostname: hostname(),
     callerOf,
-    followFiles,
     certificates: certificateFiles,
-    recordsLeaders: true,
     profiles: nodeProfiles(clock),
     selfSign: (hosts) => selfSignedPair(hosts, clock.now(), random),
     readFile: readBytes,

@@ -1,4 +1,4 @@
-import type { CertificateFiles, followFiles, Metrics, OpsServerOptions, Profiles } from '@wherry/daemon';
+import type { CertificateFiles, Metrics, OpsServerOptions, Profiles } from '@wherry/daemon';
 import type { callerOf } from '../access/caller-of.ts';
 import type { ApiClient } from '../api/api-client.ts';
 
@@ -25,12 +25,8 @@ export interface Platform {
   serveOps(options: OpsServerOptions): Promise<void>;
   /** Absent where there is no HTTP server. */
   readonly callerOf?: typeof callerOf;
-  /** Whether a new leader writes an Event. A simulation's does not, so that the seeds of earlier releases replay. */
-  readonly recordsLeaders?: true;
   /** Absent where certificates are not real, and never change. */
   readonly certificates?: CertificateFiles;
-  /** @deprecated Use `certificates`. */
-  readonly followFiles?: typeof followFiles;
   /** Absent where the daemon has no process of its own. */
   readonly profiles?: Profiles;
   /** Makes a certificate for these hosts. Absent where there is no TLS. */

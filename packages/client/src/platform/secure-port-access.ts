@@ -25,7 +25,7 @@ const onlyMasters: Access = {
 };
 
 const mayLookUp = (flags: SecurePortFlags): boolean =>
-  flags['authentication-lookup'] === true && !flags['authentication-skip-lookup'];
+  flags['authentication-lookup'] && !flags['authentication-skip-lookup'];
 
 /** The CAs that the flags name. They change with their files. */
 export function readAuthorities(flags: SecurePortFlags, host: Host, platform: Platform): Authorities {

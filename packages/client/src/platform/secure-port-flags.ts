@@ -108,12 +108,7 @@ export const securePortFlags = {
   profiling: { kind: 'boolean', default: false, help: 'serve profiles below /debug/pprof/' },
 } as const satisfies FlagSpec;
 
-/** A program that was written for 0.5.0 does not give these. */
-type StandInOption = keyof typeof serverOptions | 'require-https' | 'authentication-lookup';
-
-export type SecurePortFlags = FlagValues<Omit<typeof securePortFlags, StandInOption>> & {
-  readonly [Name in StandInOption]?: boolean;
-} & {
+export type SecurePortFlags = FlagValues<typeof securePortFlags> & {
   readonly 'bind-address': readonly string[];
   readonly 'secure-port': number;
 };

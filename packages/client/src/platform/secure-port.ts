@@ -1,25 +1,23 @@
 // The port of the scheduler and of the controller-manager for health checks and metrics.
 // Upstream: k8s.io/apiserver/pkg/server/options: serving.go, authentication.go and authorization.go.
 
-import type { Profiles } from '@wherry/daemon';
-import { type Host, type OpsServerOptions, tlsPolicyOf, withOptionsOfHost } from '@wherry/daemon';
+import { type Host, type OpsServerOptions, type Profiles, tlsPolicyOf } from '@wherry/daemon';
 import { messageOf, withoutUndefined } from '@wherry/formats';
 import { certificatesOf, type Platform } from './platform.ts';
 import { checkLookup, delegatedAuthorization, readAuthorities } from './secure-port-access.ts';
-import { checkHttp2Suites, type SecurePortFlags, securePortFlags } from './secure-port-flags.ts';
+import { checkHttp2Suites, type SecurePortFlags } from './secure-port-flags.ts';
 
 /** @param extra given the client CA, returns the handler of further paths */
 export async function serveSecurePort(
-  given: SecurePortFlags,
+  flags: SecurePortFlags,
   host: Host,
   platform: Platform,
   health: OpsServerOptions['health'],
   extra?: (clientCa: string | undefined) => OpsServerOptions['extra'],
 ): Promise<void> {
-  const flags = withOptionsOfHost(securePortFlags, given, host);
-  const { 'secure-port': port, 'require-https': requiresHttps = false } = flags;
+  const { 'secure-port': port, 'require-https': requiresHttps } = flags;
   if (requiresHttps && port === 0) return;
-  if (flags['strict-flags']) checkHttp2Suites(flags);
+  checkHttp2Suites(flags);
   const pair = keyPair(flags, host, platform);
   const authorities = pair === undefined ? { clients: undefined } : readAuthorities(flags, host, platform);
   const clientCa = authorities.clients;

@@ -2,7 +2,7 @@
 //
 // Upstream: getConn in Go's net/http/transport.go. A request that finds no connection dials, and takes whichever
 // connection is ready first. A dial goes on when its request has ended.
-import type { Clock } from '@wherry/daemon';
+import { type Clock, declareWait } from '@wherry/daemon';
 import { type Link, type LinkEvents, Session } from './session.ts';
 import { type ApiRequest, CONNECT_TIMEOUT_MS, connectionError } from './transport.ts';
 
@@ -21,8 +21,20 @@ interface Dialing {
   readonly sharedForMs: number;
 }
 
+export const DIAL_TIMEOUT = declareWait({
+  id: 'dial-timeout',
+  kind: 'timeout',
+  reason: 'a watch had no answer until it timed out',
+  ms: 30_000,
+  upstream: { source: 'staging/src/k8s.io/client-go/transport/cache.go, get', length: '30 s, then 10 s for TLS' },
+  standing: {
+    kind: 'unchecked',
+    why: 'The timeouts of a dial have not been measured apart from the retransmissions of TCP.',
+  },
+});
+
 /** Go dials for each request. Requests that begin together share a dial here, which spares handshakes and limits the dials. */
-const CLIENT_GO_DIALING: Dialing = { timeoutMs: 30_000, sharedForMs: 200 };
+const CLIENT_GO_DIALING: Dialing = { timeoutMs: DIAL_TIMEOUT.ms, sharedForMs: 200 };
 const ONE_DIAL: Dialing = { timeoutMs: CONNECT_TIMEOUT_MS, sharedForMs: Number.POSITIVE_INFINITY };
 
 interface Waiter<L extends Link> {

@@ -2,7 +2,7 @@
 //
 // Upstream: client-go's transport/cache.go, configureHTTP2Transport in apimachinery's pkg/util/net/http.go, and
 // healthCheck in golang.org/x/net/http2/transport.go.
-import type { Clock, Timer } from '@wherry/daemon';
+import { type Clock, declareWait, type Timer } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { connectionError, SILENT_MS_MAX } from './transport.ts';
 
@@ -41,7 +41,17 @@ const UNUSED_MS_MAX = 90_000;
 const CONNECTION_LOST = 'http2: client connection lost';
 
 /** The longest time for which a client waits on a connection from which nothing arrives. */
-export const UNANSWERED_MS_MAX = SILENT_MS_MAX + PING_TIMEOUT_MS;
+export const UNANSWERED_PING = declareWait({
+  id: 'http2-ping',
+  kind: 'timeout',
+  reason: 'a watch had no answer until it timed out',
+  ms: SILENT_MS_MAX + PING_TIMEOUT_MS,
+  upstream: {
+    source: 'staging/src/k8s.io/apimachinery/pkg/util/net/http.go, configureHTTP2Transport',
+    length: '30 s after the last frame, then 15 s',
+  },
+  standing: { kind: 'checked', experiment: 'frozen-server-ping' },
+});
 
 /** Whether the request failed because a ping had no answer. */
 export function isConnectionLost(error: unknown): boolean {

@@ -16,9 +16,11 @@ export interface ApiRequest {
   readonly hasClientGoTimeouts?: boolean;
   /** The body is not a stream, so a long pause in it means that the connection is broken. */
   readonly whole?: boolean;
-  /** Set by `withRetryAfter` on a request that it sends again. */
+  /** A GET that is not sent again when its connection breaks: a log, as with client-go's `Stream`, or a poll. */
+  readonly failsWhenBroken?: boolean;
+  /** Set by `withRetries` on a request that it sends again. */
   readonly isRetry?: boolean;
-  /** `withRetryAfter` awaits this before it sends the request again. */
+  /** `withRetries` awaits this before it sends the request again. */
   readonly beforeRetry?: () => Promise<void>;
 }
 
@@ -56,6 +58,10 @@ export function connectionError(
 /** The peer closed or reset the connection, in the words of Node.js, its HTTP/2 and undici. */
 export function isBroken(error: unknown): boolean {
   return hasCode(error, 'ECONNRESET', 'EPIPE', 'ERR_HTTP2_STREAM_CANCEL', 'ERR_HTTP2_GOAWAY_SESSION', 'UND_ERR_SOCKET');
+}
+
+export function isTimeout(error: unknown): boolean {
+  return hasCode(error, 'ETIMEDOUT', 'UND_ERR_CONNECT_TIMEOUT');
 }
 
 /** Limit for a buffered body. The full list of a large cluster fits. */

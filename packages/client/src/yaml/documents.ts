@@ -21,18 +21,6 @@ export function readDocuments(source: Source): readonly unknown[] {
   return [...values, ...documents.map(({ value }) => value).filter((value) => value !== null)];
 }
 
-/**
- * All YAML documents of a text, including empty ones.
- * @param repeatedKeys whether a duplicate key is an error, or the last one wins
- * @deprecated Use `readDocuments` or `readYaml`.
- */
-export function loadYamlDocuments(text: string, repeatedKeys: 'refused' | 'last' = 'refused'): readonly unknown[] {
-  return yamlDocuments(decodeText(text), 1).map((document) => {
-    if (repeatedKeys === 'refused' && document.repeatedKeys !== undefined) throw new YamlError(document.repeatedKeys);
-    return document.value;
-  });
-}
-
 function yamlDocuments(text: string, firstLine: number): readonly YamlDocument[] {
   const documents: YamlDocument[] = [];
   let lines: string[] = [];

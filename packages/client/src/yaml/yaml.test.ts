@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { toYaml12 } from './dialect.ts';
-import { loadYamlDocuments, readDocuments } from './documents.ts';
+import { readDocuments } from './documents.ts';
 import { readYaml, YamlError } from './yaml.ts';
 
 describe('readYaml', () => {
@@ -164,12 +164,5 @@ describe('readDocuments', () => {
 
   it('refuses what follows a JSON stream', () => {
     expect(() => readDocuments('{"a":1}\n{"b":2}\n{"c":')).toThrow('what follows object 2 is not a JSON object');
-  });
-});
-
-describe('loadYamlDocuments', () => {
-  it('refuses repeated keys unless the last is to count', () => {
-    expect(() => loadYamlDocuments('a: 1\na: 2')).toThrow('line 2: key "a" already set in map');
-    expect(loadYamlDocuments('a: 1\na: 2\n---\nb: 1', 'last')).toEqual([{ a: 2 }, { b: 1 }]);
   });
 });

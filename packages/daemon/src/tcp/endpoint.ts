@@ -1,9 +1,18 @@
+import type { WaitName } from '../logging/wait.ts';
 import type { SynAck } from './handshake.ts';
 import { KernelTimer } from './kernel-timer.ts';
 import type { Keepalive, SocketOptions, TcpError, TcpPath, TcpSide } from './path.ts';
 import { type Acknowledgement, type Range, Receiver } from './receiver.ts';
 import { RTO_MS_MIN } from './retransmission-timeout.ts';
 import { Sender } from './sender.ts';
+import {
+  KEEPALIVE,
+  RETRANSMISSION,
+  RETRANSMISSION_UNDER_LOSS,
+  RETRIES,
+  USER_TIMEOUT,
+  WITHOUT_NEIGHBOUR,
+} from './waits.ts';
 
 /** An RTO below this has forgotten the last loss. */
 const SETTLED_RTO_MS_MAX = 1.25 * RTO_MS_MIN;
@@ -26,6 +35,7 @@ export class Endpoint {
   peer: Endpoint = this;
   readonly #path: TcpPath;
   readonly #side: TcpSide;
+  readonly #retransmission: WaitName;
   readonly #sender: Sender;
   readonly #receiver: Receiver;
   readonly #keepaliveTimer: KernelTimer;
@@ -43,17 +53,19 @@ export class Endpoint {
   #state: 'open' | 'gone' | 'stopped' = 'open';
 
   /** @param idleMs how long the connection has carried nothing */
-  constructor(path: TcpPath, side: TcpSide, { keepalive, userTimeoutMs }: SocketOptions, idleMs: number) {
+  constructor(path: TcpPath, side: TcpSide, { keepalive, userTimeoutMs, waits }: SocketOptions, idleMs: number) {
     const { clock } = path;
     this.#path = path;
     this.#side = side;
+    this.#retransmission = waits?.retransmission ?? RETRANSMISSION;
+    const givingUp = userTimeoutMs === undefined ? RETRIES : (waits?.userTimeout ?? USER_TIMEOUT);
     this.#receiver = new Receiver(clock.monotonicMs());
     this.#sender = new Sender({
       clock,
       userTimeoutMs,
       isUnplugged: () => path.isUnplugged?.(side) === true,
       transmit: (range) => this.#send('data', range),
-      giveUp: (afterMs) => this.#timeOut(afterMs),
+      giveUp: (afterMs) => this.#timeOut(givingUp, afterMs),
     });
     this.#keepaliveTimer = new KernelTimer(clock);
     this.#acknowledgementTimer = new KernelTimer(clock);
@@ -159,16 +171,19 @@ export class Endpoint {
   #read(readable: readonly Message[], writtenMs: number): void {
     this.#readMs = this.#nowMs;
     if (this.#nowMs - writtenMs >= RTO_MS_MIN) {
-      this.#path.onWait({
-        kind: 'timeout',
-        awaits: 'network',
-        reason: 'TCP waited to retransmit a lost packet',
-        ms: this.#nowMs - writtenMs,
-      });
+      this.#path.onWait({ ...this.#stallSince(writtenMs), ms: this.#nowMs - writtenMs });
     }
     for (const { deliver } of readable) {
       deliver();
     }
+  }
+
+  /** What has held up a message that was written then, and has just been read. */
+  #stallSince(writtenMs: number): WaitName {
+    if (this.#sender.lastUnpluggedMs >= writtenMs) {
+      return WITHOUT_NEIGHBOUR;
+    }
+    return this.#path.isClear() ? this.#retransmission : RETRANSMISSION_UNDER_LOSS;
   }
 
   /** Linux: tcp_keepalive_timer. While data is unacknowledged, its retransmissions take the place of the probes. */
@@ -185,15 +200,14 @@ export class Endpoint {
       again(keepalive.intervalMs);
     } else {
       this.#sendReset();
-      this.#timeOut(silentMs);
+      this.#timeOut(KEEPALIVE, silentMs);
     }
   }
 
-  #timeOut(ms: number): void {
+  #timeOut(wait: WaitName, ms: number): void {
     // A server's timeout holds nobody up.
     if (this.#side === 'client') {
-      const reason = 'TCP waited for an acknowledgement until it gave up';
-      this.#path.onWait({ kind: 'silence', awaits: 'network', reason, ms });
+      this.#path.onWait({ ...wait, ms });
     }
     this.#fail('ETIMEDOUT');
   }

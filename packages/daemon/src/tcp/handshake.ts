@@ -1,6 +1,8 @@
 // Linux: tcp_retransmit_timer in net/ipv4/tcp_timer.c, and reqsk_timer_handler in inet_connection_sock.c.
+
 import { KernelTimer } from './kernel-timer.ts';
 import type { TcpError, TcpPath, TcpSide } from './path.ts';
+import { SYN_RETRIES } from './waits.ts';
 
 /** The wait after each SYN: `tcp_syn_linear_timeouts` is 4 since Linux 6.5, and `tcp_syn_retries` is 6. */
 const SYN_WAITS_MS = [1_000, 1_000, 1_000, 1_000, 1_000, 2_000, 4_000, 8_000, 16_000, 32_000, 64_000];
@@ -93,8 +95,7 @@ export class Handshake {
   #end(result: SynAck | TcpError): void {
     this.cancel();
     const ms = this.#path.clock.monotonicMs() - this.#beganMs;
-    const reason = 'TCP waited to repeat the SYN of a new connection';
-    this.#path.onWait({ kind: 'timeout', awaits: 'network', reason, ms });
+    this.#path.onWait({ ...SYN_RETRIES, ms });
     this.#onEnd(result);
   }
 }

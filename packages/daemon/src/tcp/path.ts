@@ -1,5 +1,5 @@
 import type { Clock } from '../clock/clock.ts';
-import type { Wait } from '../logging/wait.ts';
+import type { Wait, WaitName } from '../logging/wait.ts';
 
 export type TcpSide = 'client' | 'server';
 
@@ -35,6 +35,8 @@ export interface SocketOptions {
   readonly keepalive?: Keepalive;
   /** TCP_USER_TIMEOUT: how long data may stay unacknowledged. */
   readonly userTimeoutMs?: number;
+  /** The names of its waits in the log, if they are not the usual ones. */
+  readonly waits?: { readonly retransmission?: WaitName; readonly userTimeout?: WaitName };
 }
 
 export type TcpOptions = Readonly<Record<TcpSide, SocketOptions>>;

@@ -1,6 +1,7 @@
 // RFC 6298, as Linux varies it: tcp_rtt_estimator in net/ipv4/tcp_input.c.
+import { RETRANSMISSION } from './waits.ts';
 
-export const RTO_MS_MIN = 200;
+export const RTO_MS_MIN: number = RETRANSMISSION.ms;
 const RTO_MS_MAX = 120_000;
 /** Of a local network. A connection has measured it before its first loss. */
 const LOCAL_RTT_MS = 0.1;

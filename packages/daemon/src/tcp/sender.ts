@@ -1,20 +1,16 @@
 // Linux: tcp_ack in net/ipv4/tcp_input.c, tcp_send_loss_probe in tcp_output.c, and tcp_retransmit_timer in tcp_timer.c.
+
 import type { Clock } from '../clock/clock.ts';
 import { KernelTimer } from './kernel-timer.ts';
 import type { Acknowledgement, Range } from './receiver.ts';
 import { RetransmissionTimeout, RTO_MS_MIN } from './retransmission-timeout.ts';
+import { LOSS_PROBE, RETRIES, WITHOUT_NEIGHBOUR } from './waits.ts';
 
 /**
  * Segments in flight. Of congestion control only this decides seconds: during a recovery a segment is sent for each one
  * that has arrived, and after a timeout a single one. So later writes cannot reveal that a retransmission was lost.
  */
 const WINDOW = 10;
-/** What `tcp_retries2` of 15 amounts to. */
-const GIVE_UP_MS = 924_600;
-/** What a tail loss probe waits beyond two round trips, if several segments are in flight. */
-const PROBE_MS_MIN = 2;
-/** `retrans_time_ms` of ARP. */
-const ARP_RETRY_MS = 1_000;
 
 interface Segment {
   readonly start: number;
@@ -44,6 +40,8 @@ export interface SenderParts {
  */
 export class Sender {
   readonly timeout = new RetransmissionTimeout();
+  /** When a retransmission last found no neighbour. */
+  lastUnpluggedMs = Number.NEGATIVE_INFINITY;
   /** The number of the next message to be sent. */
   sent = 0;
   readonly #parts: SenderParts;
@@ -202,7 +200,7 @@ export class Sender {
       this.#timer.cancel();
     } else if (this.#recoveryEnd === undefined && this.#probeEnd === undefined) {
       // A single segment's acknowledgement may be delayed on purpose.
-      const probeMs = 2 * this.timeout.rttMs + (this.#segments.length === 1 ? RTO_MS_MIN : PROBE_MS_MIN);
+      const probeMs = 2 * this.timeout.rttMs + (this.#segments.length === 1 ? RTO_MS_MIN : LOSS_PROBE.ms);
       this.#timer.set(Math.min(probeMs, timeoutMs), () => this.#probe(last));
     } else {
       const { userTimeoutMs = Number.POSITIVE_INFINITY } = this.#parts;
@@ -224,13 +222,14 @@ export class Sender {
   #timeOut(): void {
     this.#stalledMs ??= this.#nowMs;
     const stalledForMs = this.#nowMs - this.#stalledMs;
-    if (stalledForMs >= (this.#parts.userTimeoutMs ?? GIVE_UP_MS)) {
+    if (stalledForMs >= (this.#parts.userTimeoutMs ?? RETRIES.ms)) {
       this.#parts.giveUp(stalledForMs);
       return;
     }
     if (this.#parts.isUnplugged()) {
       // "Host unreachable" undoes each doubling (RFC 6069), and the packet leaves when ARP is answered.
-      this.#timer.set(ARP_RETRY_MS, () => this.#timeOut());
+      this.lastUnpluggedMs = this.#nowMs;
+      this.#timer.set(WITHOUT_NEIGHBOUR.ms, () => this.#timeOut());
       return;
     }
     this.timeout.double();

@@ -12,8 +12,6 @@ export interface ForwardPolicy {
   attempts(healthy: readonly Upstream[], unhealthy: readonly Upstream[], random: Random): readonly Upstream[];
   /** After a response with one of these codes the next upstream is asked. */
   readonly passedOver: readonly number[];
-  /** Whether identical concurrent queries are sent once, and so count once against the limit. */
-  readonly mergesQueries: boolean;
 }
 
 /** Any upstream that answers will do, and its answer is final, SERVFAIL too. */
@@ -25,12 +23,10 @@ export const coreDnsPolicy: ForwardPolicy = {
     return [...order, ...order, ...order];
   },
   passedOver: [],
-  mergesQueries: false,
 };
 
 /** The mitigation `dns-failover`: the upstreams are asked in their order, until one has an answer. */
 export const failoverPolicy: ForwardPolicy = {
   attempts: (healthy, unhealthy) => [...healthy, ...unhealthy],
   passedOver: [RCODE.SERVFAIL, RCODE.REFUSED],
-  mergesQueries: true,
 };

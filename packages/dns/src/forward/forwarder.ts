@@ -48,8 +48,6 @@ export interface ForwarderOptions {
 export class Forwarder {
   readonly #options: ForwarderOptions;
   readonly #cache: AnswerCache;
-  /** The queries that identical ones may join. */
-  readonly #shared = new Map<string, Promise<Forwarded>>();
   #inFlight = 0;
   readonly #unhealthyUntilMs = new Map<string, number>();
 
@@ -60,7 +58,7 @@ export class Forwarder {
   }
 
   async resolve(question: ForwardQuestion): Promise<Forwarded> {
-    const { policy, metrics, inFlightMax = IN_FLIGHT_MAX } = this.#options;
+    const { metrics, inFlightMax = IN_FLIGHT_MAX } = this.#options;
     const key = keyOf(question);
     const cached = this.#cache.get(key);
     if (cached !== undefined) {
@@ -68,19 +66,16 @@ export class Forwarder {
       return { kind: 'answer', message: cached.message, ageSeconds: cached.ageSeconds };
     }
     metrics.missed();
-    const pending = this.#shared.get(key);
-    if (pending !== undefined) return pending;
     if (this.#inFlight >= inFlightMax) {
       metrics.rejected();
       return { kind: 'overloaded' };
     }
     this.#inFlight++;
-    const asked = this.#forward(key, question).finally(() => {
+    try {
+      return await this.#forward(key, question);
+    } finally {
       this.#inFlight--;
-      this.#shared.delete(key);
-    });
-    if (policy.mergesQueries) this.#shared.set(key, asked);
-    return asked;
+    }
   }
 
   async #forward(key: string, question: ForwardQuestion): Promise<Forwarded> {

@@ -1,6 +1,15 @@
 import { type EndpointSlice, isConflict, isNotFound, objectKey, resources, type Stored } from '@wherry/api';
 import { type ApiClient, type Informer, logPlan } from '@wherry/client';
-import { type Clock, type Logger, logWait, pause, type Random, routineClock, type Scope } from '@wherry/daemon';
+import {
+  type Clock,
+  declareWait,
+  type Logger,
+  logWait,
+  pause,
+  type Random,
+  routineClock,
+  type Scope,
+} from '@wherry/daemon';
 import { encode } from 'dns-packet';
 import type { Exchange } from '../forward/exchange.ts';
 import type { Upstream } from '../forward/upstreams.ts';
@@ -12,6 +21,23 @@ const PERIOD_MS = 1_000;
 const ANSWER_MS_MAX = 1_000;
 /** Consecutive failed probes before a peer is removed. A busy machine may miss one. */
 const FAILURES_MAX = 3;
+
+/** Its length is that of three failed readiness probes. */
+export const SILENT_PEER = declareWait({
+  id: 'dns-readiness',
+  kind: 'silence',
+  awaits: 'peer',
+  reason: 'another name server did not answer',
+  ms: 30_000,
+  upstream: {
+    source: 'cmd/kubeadm/app/phases/addons/dns/manifests.go, readinessProbe',
+    length: '20 to 30 s (periodSeconds and failureThreshold)',
+  },
+  standing: {
+    kind: 'unchecked',
+    why: "CoreDNS does not run in the lab. Wherry's name servers probe each other in the place of a kubelet.",
+  },
+});
 
 export interface PeerWatchOptions {
   readonly client: ApiClient;
@@ -81,8 +107,7 @@ export class PeerWatch {
     const isRefused = nowMs - askedAtMs < ANSWER_MS_MAX / 2;
     const isGone = count >= FAILURES_MAX && (isRefused || nowMs - sinceMs >= silentMsMax);
     if (!isGone || signal.aborted) return;
-    const reason = 'another name server did not answer';
-    logWait(this.#options.logger, { kind: 'silence', awaits: 'peer', reason, ms: nowMs - sinceMs + PERIOD_MS, key });
+    logWait(this.#options.logger, { ...SILENT_PEER, ms: nowMs - sinceMs + PERIOD_MS, key });
     await this.#remove(slice, signal);
   }
 

@@ -179,11 +179,6 @@ describe('DNS over sockets', () => {
       expect(await ask('A', 'example.com')).toBe('NOERROR rd ra | A 30 192.0.2.1 | ');
     });
 
-    it('sends one upstream query for identical concurrent queries', async () => {
-      await Promise.all(Array.from({ length: 20 }, () => ask('A', 'example.com')));
-      expect(upstream.asked.length).toBe(1);
-    });
-
     it('retries a truncated response over TCP', async () => {
       upstream.answer = (packet, protocol) => (protocol === 'udp' ? { flags: 0x0380 } : answerA(packet, protocol));
       expect(await ask('A', 'example.com')).toBe('NOERROR rd ra | A 20 192.0.2.1 | ');

@@ -91,7 +91,7 @@ export async function sendRaw(
   if (!path.startsWith('/')) throw new CommandError('--raw must be a valid URL path');
   if (typeof file === 'object' || more.length > 0)
     throw new CommandError('--raw can only use a single local file or stdin');
-  let request: ApiRequest = { method, path, signal: session.signal };
+  let request: ApiRequest = { method, path, failsWhenBroken: true, signal: session.signal };
   if (file !== undefined) {
     const body = file === '-' ? await session.machine.readStdin() : session.machine.readFile(file);
     request = { ...request, body, headers: { 'content-type': 'application/json' } };

@@ -1,4 +1,4 @@
-import { ApiClient, type ServerConnection, type Transport, withRetryAfter } from '@wherry/client';
+import { ApiClient, type ServerConnection, type Transport, withRetries } from '@wherry/client';
 import { type Context, outcomeOf } from '../command-line/context.ts';
 import type { ConnectionFlags } from '../command-line/flags.ts';
 import { needsFiles, parseOutput } from '../command-line/output-format.ts';
@@ -47,12 +47,12 @@ export async function withSession<T>(
     beforeWrite();
     return connected.authenticate();
   };
-  let transport = withRetryAfter(connected.transport, context.clock);
+  let transport = withRetries(connected.transport, context.clock);
   if (flags.v !== undefined || flags.requestTimeout !== undefined) {
     const { withRequestLog, withRequestTimeout } = await import('./request-flags.ts');
     // The log shows each attempt, and the timeout covers them all.
     const logged = withRequestLog(connected.transport, context, connected, flags.v ?? '0');
-    transport = withRequestTimeout(withRetryAfter(logged, context.clock), flags.requestTimeout ?? '0', context.clock);
+    transport = withRequestTimeout(withRetries(logged, context.clock), flags.requestTimeout ?? '0', context.clock);
   }
   const warn = (warning: string): void => {
     context.terminal.err(`Warning: ${warning}`);

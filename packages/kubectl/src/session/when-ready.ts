@@ -27,7 +27,9 @@ export async function whenReady(
   try {
     for (;;) {
       try {
-        await readBody(await client.raw({ method: 'GET', path: '/readyz', whole: true, signal }));
+        await readBody(
+          await client.raw({ method: 'GET', path: '/readyz', whole: true, failsWhenBroken: true, signal }),
+        );
         return await work(signal);
       } catch (error) {
         if (signal.aborted || !isTemporary(error)) throw error;

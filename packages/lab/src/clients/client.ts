@@ -2,12 +2,12 @@ import { StatusError } from '@wherry/api';
 import {
   type ApiRequest,
   type ApiResponse,
-  clientGoTransport,
+  daemonTransport,
   readBody,
   type Transport,
   withTimeout,
 } from '@wherry/client';
-import { type Clock, pause, type Random, type WaitName } from '@wherry/daemon';
+import { type Clock, pause, type Random, silentLogger, type WaitName } from '@wherry/daemon';
 import { CLIENT_TIMED_OUT } from '../facts/names.ts';
 import type { Observations } from '../facts/observations.ts';
 import type { RecordedWait } from '../record/waits.ts';
@@ -73,7 +73,7 @@ export class CrowdClient {
       },
       close: () => transport.close(),
     };
-    this.#transport = clientGoTransport(counted, crowd.clock);
+    this.#transport = daemonTransport(counted, { clock: crowd.clock, logger: silentLogger });
   }
 
   /**

@@ -1,5 +1,5 @@
 import type { PlanRecord } from '@wherry/client';
-import { WAIT_MESSAGE, type Wait } from '@wherry/daemon';
+import { declareWait, WAIT_MESSAGE, type Wait } from '@wherry/daemon';
 import { ownValue } from '@wherry/formats';
 import { type AuditEvent, parseAuditEvent } from './audit-event.ts';
 import type { DaemonChange, EventKind, TimelineEvent } from './event.ts';
@@ -109,11 +109,23 @@ function waitEvent(wait: Wait): Pick<TimelineEvent, 'kind' | 'text' | 'details' 
   return { kind: 'other', text: WAIT_MESSAGE, details: [`${wait.reason}: ${wait.ms} ms`], wait };
 }
 
+const RESTART_BACKOFF = declareWait({
+  id: 'daemon-restart-back-off',
+  kind: 'delay',
+  reason: 'the daemon was restarted after a back-off',
+  upstream: { source: 'pkg/kubelet/kubelet.go, initialCrashLoopBackOff', length: '10 s, doubling up to 5 min' },
+  standing: {
+    kind: 'differs',
+    why: "A kubelet restarts a static pod at once the first time, and backs off from the second. Outside of kubeadm's machines the lab waits 10 s the first time too, also for the official programs.",
+  },
+});
+
 /** The line that a daemon's restarter adds to its log has the back-off. */
 function restartWait({ msg, delayMs: ms }: LogLine): Pick<TimelineEvent, 'wait'> {
   if (msg !== EXITED || typeof ms !== 'number') return {};
+  const { id, kind, reason } = RESTART_BACKOFF;
   const countdown = { beside: 'daemon', outcome: 'restarts' } as const;
-  return { wait: { kind: 'delay', reason: 'the daemon was restarted after a back-off', ms, leftMs: ms, countdown } };
+  return { wait: { id, kind, reason, ms, leftMs: ms, countdown } };
 }
 
 function planEvent({ controller, key, inputs, wokenBy, why, actions }: PlanRecord) {

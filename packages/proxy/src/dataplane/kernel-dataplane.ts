@@ -12,8 +12,6 @@ export interface KernelDataplaneOptions {
   readonly ranges: Ranges;
   readonly run: RunCommand;
   readonly localAddresses: () => ReadonlySet<string>;
-  /** @default true */
-  readonly sweepsTcp?: boolean;
   readonly clock: Clock;
   readonly logger: Logger;
 }
@@ -95,7 +93,6 @@ export class KernelDataplane implements Dataplane {
   }
 
   async close(): Promise<void> {
-    this.#sweeper.close();
     this.#kernel.close();
   }
 

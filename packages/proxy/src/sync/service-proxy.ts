@@ -1,7 +1,16 @@
 // Upstream: pkg/proxy/servicechangetracker.go and endpointschangetracker.go; pkg/proxy/runner.
 import { type EndpointSlice, type Node, objectKey, type Service, type Stored, serviceKeyOf } from '@wherry/api';
 import { type Informer, logPlan } from '@wherry/client';
-import { type Clock, type Logger, logWait, logWaitFromNow, pause, routineClock, type Scope } from '@wherry/daemon';
+import {
+  type Clock,
+  declareWait,
+  type Logger,
+  logWait,
+  logWaitFromNow,
+  pause,
+  routineClock,
+  type Scope,
+} from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { Dataplane } from '../dataplane/dataplane.ts';
 import { type RuleChange, ruleChanges, ruleOf } from '../plan/difference.ts';
@@ -31,8 +40,30 @@ const TRIGGER_TIME_ANNOTATION = 'endpoints.kubernetes.io/last-change-trigger-tim
 
 const ZONE_LABEL = 'topology.kubernetes.io/zone';
 
-const NEXT_SYNC = { kind: 'period', reason: "until the proxy's next sync", setting: 'minSyncPeriod' } as const;
-const RETRY_MS_MIN = 100;
+export const NEXT_SYNC = declareWait({
+  id: 'proxy-min-sync-period',
+  kind: 'period',
+  reason: "until the proxy's next sync",
+  setting: 'minSyncPeriod',
+  ms: 1_000,
+  upstream: { source: 'pkg/proxy/runner/bounded_frequency_runner.go', length: '1 s (--iptables-min-sync-period)' },
+  standing: { kind: 'unchecked', why: "The official kube-proxy does not run on the lab's nodes." },
+});
+
+const SYNC_RETRY = declareWait({
+  id: 'proxy-sync-period',
+  kind: 'retry',
+  reason: 'the proxy backed off after a failure',
+  ms: 100,
+  upstream: {
+    source: 'pkg/proxy/apis/config/v1alpha1/defaults.go, SyncPeriod',
+    length: '30 s (--iptables-sync-period)',
+  },
+  standing: {
+    kind: 'differs',
+    why: "Wherry's proxy notices within 10 s that its rules were flushed, and repeats a failed sync after 0.1 to 5 s. Upstream's takes up to 30 s for both.",
+  },
+});
 const RETRY_MS_MAX = 5_000;
 
 export interface ServiceProxyOptions {
@@ -135,13 +166,13 @@ export class ServiceProxy {
     signal.addEventListener('abort', () => this.#wake(), { once: true });
     // Rules made from a partial list would cut off working Services.
     await Promise.all([services.synced(signal), slices.synced(signal), nodes.synced(signal)]);
-    let retryMs = RETRY_MS_MIN;
+    let retryMs: number = SYNC_RETRY.ms;
     while (!signal.aborted) {
       try {
         if (this.#isCheckDue) await this.#check();
         const isDue = this.#dirty.size > 0 || this.#needsResync;
         if (isDue) await this.#sync();
-        retryMs = RETRY_MS_MIN;
+        retryMs = SYNC_RETRY.ms;
         this.#problem = undefined;
         if (isDue && minSyncMs > 0) {
           await pause(clock, minSyncMs, signal);
@@ -155,7 +186,7 @@ export class ServiceProxy {
         metrics.failed();
         const message = failureMessages[this.#options.dataplane.mode] ?? 'cannot program service rules';
         logger[this.#problem === undefined ? 'warn' : 'error']({ err: error, retryMs }, message);
-        logWaitFromNow(logger, { kind: 'retry', reason: 'the proxy backed off after a failure', ms: retryMs });
+        logWaitFromNow(logger, { ...SYNC_RETRY, ms: retryMs });
         await pause(clock, retryMs, signal);
         retryMs = Math.min(retryMs * 2, RETRY_MS_MAX);
         continue;

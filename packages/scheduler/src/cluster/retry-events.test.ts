@@ -316,7 +316,7 @@ it('keeps an update that arrives while a binding is in flight, for the case that
   await write(waiting(tolerant));
   cluster.forget(info);
   queue.failed(queued, 0);
-  expect(queue.pop(1_000).info.tolerations).toEqual(tolerant.tolerations);
+  expect(queue.pop(2_000).info.tolerations).toEqual(tolerant.tolerations);
 });
 
 it('schedules a bound pod that is pending again after a restore of the store', async () => {

@@ -1,11 +1,16 @@
 import { type CredentialsHost, followCredentials, pemOf } from '@wherry/client';
-import { goErrorText, HEADERS_TIMEOUT, readText, TlsClient, type TlsSettings } from '@wherry/daemon';
+import { declareWait, goErrorText, HEADERS_TIMEOUT, readText, TlsClient, type TlsSettings } from '@wherry/daemon';
 import { explaining, parseBundle, parseDuration } from '@wherry/formats';
 import { Agent, buildConnector } from 'undici';
 import type { ExtenderConfiguration } from '../configuration/configuration.ts';
 import { Extender } from './extender.ts';
 
-const TIMEOUT_MS_DEFAULT = 5_000;
+const EXTENDER_TIMEOUT = declareWait({
+  id: 'extender-timeout',
+  ms: 5_000,
+  upstream: { source: 'pkg/scheduler/extender.go, DefaultExtenderTimeout', length: '5 s (httpTimeout)' },
+  standing: { kind: 'unchecked', why: 'A simulated scheduler cannot call extenders.' },
+});
 const RESPONSE_BYTES_MAX = 64 << 20;
 
 /** Creates an extender that is called over HTTP, and a function that closes its connections. */
@@ -14,7 +19,7 @@ export function connectExtender(
   host: CredentialsHost,
 ): { extender: Extender; close(): Promise<void> } {
   const { urlPrefix, httpTimeout } = configuration;
-  const timeoutMs = (httpTimeout === undefined ? 0 : parseDuration(httpTimeout)) || TIMEOUT_MS_DEFAULT;
+  const timeoutMs = (httpTimeout === undefined ? 0 : parseDuration(httpTimeout)) || EXTENDER_TIMEOUT.ms;
   const tls = new TlsClient(explaining("couldn't build extenders: tlsConfig", () => tlsSettings(configuration, host)));
   const connect = tls.connectorOf((own) => buildConnector({ ...own, allowH2: false }));
   const agent = new Agent({ connect, maxResponseSize: RESPONSE_BYTES_MAX });

@@ -1,4 +1,5 @@
 // Upstream: pkg/scheduler/framework/plugins/registry.go.
+import { declareWait } from '@wherry/daemon';
 import { parseDuration } from '@wherry/formats';
 import type { DeviceLimits, FilterPlugin, PreemptionLimits, ScorePlugin, VolumeLimits } from '../framework/plugin.ts';
 import type { PluginArguments } from './arguments.ts';
@@ -17,6 +18,16 @@ import { taintToleration, taintTolerationScore } from './taint-toleration.ts';
 import { volumeBinding } from './volume-binding.ts';
 import { volumeRestrictions } from './volume-restrictions.ts';
 import { volumeZone } from './volume-zone.ts';
+
+const BIND_TIMEOUT = declareWait({
+  id: 'volume-binding-timeout',
+  ms: 600_000,
+  upstream: {
+    source: 'pkg/scheduler/framework/plugins/volumebinding/binder.go, bindTimeout',
+    length: '10 min (bindTimeoutSeconds)',
+  },
+  standing: { kind: 'unchecked', why: 'Only a configuration file shortens it, and an experiment cannot give one.' },
+});
 
 /** A plugin's implementations, by upstream's extension point. */
 export interface PluginParts {
@@ -74,7 +85,7 @@ export const registry: ReadonlyMap<string, RegisteredPlugin> = new Map([
   ['NodeVolumeLimits', plain(0, { filter: nodeVolumeLimits })],
   [
     'VolumeBinding',
-    withArguments('VolumeBinding', 0, ({ bindTimeoutSeconds = 600 }) => ({
+    withArguments('VolumeBinding', 0, ({ bindTimeoutSeconds = BIND_TIMEOUT.ms / 1000 }) => ({
       filter: volumeBinding,
       reserve: { bindTimeoutMs: bindTimeoutSeconds * 1000 },
     })),

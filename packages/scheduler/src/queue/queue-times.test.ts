@@ -1,7 +1,10 @@
+import { promptLengths, upstreamLengths } from '@wherry/daemon';
 import { expect, it } from 'vitest';
-import { backoffEndMs, QUEUE_LIMITS, UPSTREAM_FLUSHES, unschedulableEndMs } from './queue-times.ts';
+import { queueLimits } from '../mitigations.ts';
+import { backoffEndMs, unschedulableEndMs } from './queue-times.ts';
 
-const upstream = { ...QUEUE_LIMITS, ...UPSTREAM_FLUSHES };
+const upstream = queueLimits({}, upstreamLengths);
+const prompt = queueLimits({}, promptLengths);
 
 it.each([
   [300, 1, 1_300, 2_000],
@@ -11,12 +14,12 @@ it.each([
 ])(
   'a back-off at %d ms after %d failures ends at %d ms, and upstream notices that at %d',
   (atMs, count, promptMs, upstreamMs) => {
-    expect(backoffEndMs(QUEUE_LIMITS, atMs, count)).toBe(promptMs);
+    expect(backoffEndMs(prompt, atMs, count)).toBe(promptMs);
     expect(backoffEndMs(upstream, atMs, count)).toBe(upstreamMs);
   },
 );
 
 it('an unschedulable pod times out at the first flush after five minutes', () => {
-  expect(unschedulableEndMs(QUEUE_LIMITS, 10_000, 4_000)).toBe(310_000);
+  expect(unschedulableEndMs(prompt, 10_000, 4_000)).toBe(311_000);
   expect(unschedulableEndMs(upstream, 10_000, 4_000)).toBe(334_000);
 });

@@ -1,6 +1,7 @@
 // When a pod leaves the queue in which it waits.
 // Upstream: pkg/scheduler/backend/queue/backoff_queue.go, and flushUnschedulablePodsLeftover in scheduling_queue.go.
 
+import { declareWait } from '@wherry/daemon';
 import { exponentialBackoffMs } from '@wherry/formats';
 
 export interface QueueLimits {
@@ -22,15 +23,59 @@ export interface QueueLimits {
   readonly unschedulableFlushMs: number;
 }
 
-export const QUEUE_LIMITS: QueueLimits = {
-  backoffMsMin: 1_000,
-  backoffMsMax: 10_000,
-  unschedulableMsMax: 300_000,
-  backoffFlushMs: 0,
-  unschedulableFlushMs: 0,
-};
+export const BACKOFF = declareWait({
+  id: 'scheduler-back-off',
+  kind: 'retry',
+  reason: 'the scheduler backed off after an error',
+  setting: 'podInitialBackoffSeconds',
+  ms: 1_000,
+  upstream: {
+    source: 'pkg/scheduler/backend/queue/backoff_queue.go, calculateBackoffDuration',
+    length: '1 s, doubling to 10 s (podInitialBackoffSeconds, podMaxBackoffSeconds)',
+  },
+  standing: { kind: 'checked', experiment: 'scheduler-back-off' },
+});
 
-export const UPSTREAM_FLUSHES = { backoffFlushMs: 1_000, unschedulableFlushMs: 30_000 };
+export const BACKOFF_FLUSH = declareWait({
+  id: 'scheduler-back-off-flush',
+  ms: 1_000,
+  promptMs: 0,
+  upstream: {
+    source: 'pkg/scheduler/backend/queue/backoff_queue.go, backoffQOrderingWindowDuration',
+    length: 'until the next whole second after a back-off',
+  },
+  standing: { kind: 'checked', experiment: 'scheduler-back-off' },
+});
+
+export const UNSCHEDULABLE_TIMEOUT = declareWait({
+  id: 'unschedulable-timeout',
+  kind: 'retry',
+  reason: 'the pod stayed unschedulable, since no event helped it',
+  setting: '--pod-max-in-unschedulable-pods-duration',
+  ms: 300_000,
+  upstream: {
+    source: 'pkg/scheduler/backend/queue/scheduling_queue.go, DefaultPodMaxInUnschedulablePodsDuration',
+    length: '5 min (--pod-max-in-unschedulable-pods-duration)',
+  },
+  standing: { kind: 'checked', experiment: 'unschedulable-flush' },
+});
+
+/** It is never 0, or a timeout of 0 would have the scheduler try a pod without a pause. */
+export const UNSCHEDULABLE_FLUSH = declareWait({
+  id: 'unschedulable-flush',
+  ms: 30_000,
+  promptMs: 1_000,
+  upstream: { source: 'pkg/scheduler/backend/queue/scheduling_queue.go, Run', length: 'every 30 s' },
+  standing: { kind: 'checked', experiment: 'unschedulable-flush' },
+});
+
+export const QUEUE_LIMITS: QueueLimits = {
+  backoffMsMin: BACKOFF.ms,
+  backoffMsMax: 10_000,
+  unschedulableMsMax: UNSCHEDULABLE_TIMEOUT.ms,
+  backoffFlushMs: BACKOFF_FLUSH.ms,
+  unschedulableFlushMs: UNSCHEDULABLE_FLUSH.ms,
+};
 
 /** @param count of the failures so far, at least one */
 export function backoffEndMs(limits: QueueLimits, failedMs: number, count: number): number {

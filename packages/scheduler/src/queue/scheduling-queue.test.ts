@@ -31,7 +31,7 @@ describe('SchedulingQueue', () => {
     for (let tenths = 1; tenths < 10; tenths++) {
       const queue = newQueue();
       queue.add(info('p'), 0);
-      queue.refused(popped(queue, 0), fit, 300_000 + tenths / 10);
+      queue.refused(popped(queue, 0), fit, 330_000 + tenths / 10);
       queue.tick(queue.nextMoveMs);
       expect(queue.sizes.active).toBe(1);
     }
@@ -40,9 +40,9 @@ describe('SchedulingQueue', () => {
   it('counts errors apart from the attempts in which a pod did not fit', () => {
     const queue = newQueue();
     queue.add(info('p'), 0);
-    for (const nowMs of [0, 300_000, 600_000]) queue.refused(popped(queue, nowMs), fit, nowMs);
-    queue.failed(popped(queue, 900_000), 900_000);
-    expect(queue.nextMoveMs).toBe(901_000);
+    for (const nowMs of [0, 330_000, 660_000]) queue.refused(popped(queue, nowMs), fit, nowMs);
+    queue.failed(popped(queue, 990_000), 990_000);
+    expect(queue.nextMoveMs).toBe(992_000);
   });
 
   it('counts a pod that was held back as gated, until it is tried again or removed', () => {
@@ -51,21 +51,21 @@ describe('SchedulingQueue', () => {
     queue.add(info('p'), 0);
     queue.heldBack(popped(queue, 0), fit, 0);
     expect(queue.sizes).toEqual({ ...none, gated: 1 });
-    const again = popped(queue, 300_000);
+    const again = popped(queue, 330_000);
     expect(queue.sizes).toEqual(none);
-    queue.heldBack(again, fit, 300_000);
+    queue.heldBack(again, fit, 330_000);
     queue.remove(again.info.key);
     expect(queue.sizes).toEqual(none);
   });
 
-  it('keeps an unschedulable pod until a relevant event, and flushes it after five minutes', () => {
+  it('keeps an unschedulable pod until a relevant event, and moves it at the first flush after five minutes', () => {
     const queue = newQueue();
     queue.add(info('p'), 0);
     queue.refused(popped(queue, 0), fit, 0);
     expect(queue.sizes).toEqual({ active: 0, backoff: 0, unschedulable: 1, gated: 0 });
-    expect(queue.nextMoveMs).toBe(300_000);
-    expect(queue.pop(299_999)).toBeUndefined();
-    expect(queue.pop(300_000)?.attempts).toBe(2);
+    expect(queue.nextMoveMs).toBe(330_000);
+    expect(queue.pop(329_999)).toBeUndefined();
+    expect(queue.pop(330_000)?.attempts).toBe(2);
   });
 
   it.each([
@@ -80,7 +80,7 @@ describe('SchedulingQueue', () => {
     expect(queue.onEvent(event, 10)).toBe(moved);
   });
 
-  it('backs off 1, 2, 4, 8, 10, 10 seconds while busy', () => {
+  it('backs off 1, 2, 4, 8, 10, 10 seconds while busy, and until the next flush', () => {
     const queue = newQueue();
     queue.add(info('p'), 0);
     let nowMs = 0;
@@ -90,7 +90,7 @@ describe('SchedulingQueue', () => {
       nowMs = queue.nextMoveMs ?? Number.NaN;
       return nowMs - startMs;
     });
-    expect(waits).toEqual([1000, 2000, 4000, 8000, 10_000, 10_000]);
+    expect(waits).toEqual([2000, 3000, 5000, 9000, 11_000, 11_000]);
     expect(queue.pop(nowMs - 1)).toBeUndefined();
   });
 
@@ -108,8 +108,8 @@ describe('SchedulingQueue', () => {
     const queue = newQueue();
     queue.add(info('p'), 0);
     queue.failed(popped(queue, 0), 0);
-    expect(queue.pop(999)).toBeUndefined();
-    expect(queue.pop(1000)).toBeDefined();
+    expect(queue.pop(1999)).toBeUndefined();
+    expect(queue.pop(2000)).toBeDefined();
   });
 
   it('retries an unschedulable pod when its spec changes, but not when only its status changes', () => {

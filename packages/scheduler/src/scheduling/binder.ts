@@ -12,7 +12,7 @@ import {
   type Stored,
 } from '@wherry/api';
 import { type ApiClient, awaitedAfter, logPlan, type PlanRecord, type SeriesRecorder } from '@wherry/client';
-import { type Clock, type Logger, logWait } from '@wherry/daemon';
+import { type Clock, declareWait, type Logger, logWait } from '@wherry/daemon';
 import { counted, messageOf } from '@wherry/formats';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Extender } from '../extenders/extender.ts';
@@ -21,7 +21,7 @@ import type { PodInfo } from '../framework/pod-info.ts';
 import type { QueuedPod, SchedulingQueue } from '../queue/scheduling-queue.ts';
 import { type FailureReporter, podReference } from './failure-reporter.ts';
 import type { SchedulerMetrics } from './scheduler-metrics.ts';
-import { logBackoff } from './waits.ts';
+import { logBackoff, VOLUME_POLL } from './waits.ts';
 
 /** Resources reserved for a pod on its node (upstream's Reserve), which must be ready before the pod is bound. */
 export interface Reservation {
@@ -39,9 +39,18 @@ export interface Reservation {
 }
 
 /** Retry delay while the API server does not respond. */
-const LOOK_UP_RETRY_MS = 1_000;
-
-const PRE_BIND = { kind: 'delay', reason: "the scheduler waited for the pod's volumes or devices" } as const;
+const LOOK_UP_RETRY = declareWait({
+  id: 'binding-without-answer',
+  ms: 1_000,
+  upstream: {
+    source: 'pkg/scheduler/schedule_one.go, handleBindingCycleError',
+    length: "the pod's back-off, after each failed attempt",
+  },
+  standing: {
+    kind: 'differs',
+    why: "If a binding gets no answer, Wherry's scheduler asks every second whether it took effect, and then backs off once. Upstream's backs off after each attempt, so it can bind up to 10 s later after an outage.",
+  },
+});
 
 export interface BinderOptions {
   readonly client: ApiClient;
@@ -85,7 +94,7 @@ export class Binder {
       if (reservations.length > 0) await this.#nominate(info, nodeName, signal);
       const reservedMs = clock.monotonicMs();
       for (const reservation of reservations) await runPreBind(reservation, metrics, signal);
-      logWait(logger, { ...PRE_BIND, ms: clock.monotonicMs() - reservedMs, controller: 'scheduler', key: info.key });
+      logWait(logger, { ...VOLUME_POLL, ms: clock.monotonicMs() - reservedMs, controller: 'scheduler', key: info.key });
       onPoint(point, 'Success');
       point = 'Bind';
       const resourceVersion = (await this.#create(queued, nodeName, signal)).metadata?.resourceVersion;
@@ -194,7 +203,7 @@ export class Binder {
       } catch (error) {
         if (isNotFound(error)) return undefined;
         if (isRejection(error)) throw error;
-        await clock.sleep(LOOK_UP_RETRY_MS, signal);
+        await clock.sleep(LOOK_UP_RETRY.ms, signal);
       }
     }
   }

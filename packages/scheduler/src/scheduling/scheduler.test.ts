@@ -52,7 +52,6 @@ describe('Scheduler', () => {
   /** How long a patch takes to reach the API server. */
   let patchDelayMs: number;
   let bindingDelayMs: number;
-  let isPrompt: boolean;
 
   const answer = (request: ApiRequest): ApiResponse => {
     beforeResponse();
@@ -103,7 +102,6 @@ describe('Scheduler', () => {
     bindingsLost = 0;
     patchDelayMs = 0;
     bindingDelayMs = 0;
-    isPrompt = true;
     const request = async (sent: ApiRequest) => {
       if (sent.method === 'PATCH' && patchDelayMs > 0) await clock.sleep(patchDelayMs);
       if (sent.path.endsWith('/binding') && bindingDelayMs > 0) await clock.sleep(bindingDelayMs);
@@ -141,9 +139,6 @@ describe('Scheduler', () => {
       queue,
       cycles,
       extenders,
-      get isPrompt() {
-        return isPrompt;
-      },
       reserve: (...chosen) => reserve(...chosen),
       binder,
       failures,
@@ -300,14 +295,14 @@ describe('Scheduler', () => {
     expect(told.filter((line) => line.startsWith('bind'))).toEqual(['bind b to n']);
   });
 
-  it('forgets a pod whose binding failed, and retries after a second', async () => {
+  it('forgets a pod whose binding failed, and retries at the flush after a second', async () => {
     refuseBinding = true;
     nodes.upsert(node('n'));
     pods.upsert(large('a'));
     await clock.advance(10);
     expect(told.some((line) => line.startsWith('SchedulerError: running Bind plugin "DefaultBinder": '))).toBe(true);
     refuseBinding = false;
-    await clock.advance(900);
+    await clock.advance(1_900);
     expect(told.some((line) => line.startsWith('bind'))).toBe(false);
     await clock.advance(100);
     expect(told).toContain('bind a to n');
@@ -418,7 +413,7 @@ describe('Scheduler', () => {
     });
     nodes.upsert(node('n'));
     pods.upsert(pod('p'));
-    await clock.advance(1_500);
+    await clock.advance(2_500);
     expect(nominations).toEqual(['n', '', 'n', '']);
   });
 
@@ -578,11 +573,7 @@ describe('Scheduler', () => {
     expect(told.filter((line) => line.startsWith('delete'))).toEqual(['delete low-1', 'delete low-2', 'delete low-3']);
   });
 
-  it.each([
-    [true, 0],
-    [false, 3_000],
-  ])('if prompt is %s, binds a pod %d ms after three that do not fit', async (prompt, waitMs) => {
-    isPrompt = prompt;
+  it('writes why three pods do not fit before it binds the next', async () => {
     patchDelayMs = 1_000;
     nodes.upsert(node('n'));
     for (const name of ['a', 'b', 'c']) pods.upsert(pod(name, { requests: { cpu: '64' }, spec: { priority: 0 } }));
@@ -594,19 +585,15 @@ describe('Scheduler', () => {
     };
     const startMs = clock.monotonicMs();
     await clock.advance(5_000);
-    expect(boundMs - startMs).toBeCloseTo(waitMs, -2);
+    expect(boundMs - startMs).toBeCloseTo(3_000, -2);
   });
 
-  it.each([
-    [true, ['bind a to n']],
-    [false, []],
-  ])('if prompt is %s, the first node ends the back-off of a pod, or does not', async (prompt, bindings) => {
-    isPrompt = prompt;
+  it('backs off in a cluster without nodes, and the first node does not end that', async () => {
     pods.upsert(pod('a'));
     await clock.advance(4_000);
     nodes.upsert(node('n'));
-    await clock.advance(2_900);
-    expect(told.filter((line) => line.startsWith('bind'))).toEqual(bindings);
+    await clock.advance(900);
+    expect(told.filter((line) => line.startsWith('bind'))).toEqual([]);
     await clock.advance(200);
     expect(told).toContain('bind a to n');
   });

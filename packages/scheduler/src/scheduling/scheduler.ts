@@ -15,7 +15,7 @@
 //
 // Upstream: pkg/scheduler/schedule_one.go, ScheduleOne.
 
-import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
+import { type Clock, declareWait, type Logger, logWait, pause, type Scope } from '@wherry/daemon';
 import { messageOf, rethrowBrokenInvariant, rfc3339Micro } from '@wherry/formats';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { AttemptLog } from '../explanation/attempt-log.ts';
@@ -40,17 +40,23 @@ const BINDINGS_MAX = 128;
 /** After this long the loop yields to responses and watch events, so that it does not decide on stale state. */
 const SLICE_MS_MAX = 8;
 
+const CONDITION_WRITE = declareWait({
+  id: 'unschedulable-condition',
+  kind: 'queue',
+  reason: 'the scheduler wrote why another pod does not fit',
+  upstream: {
+    source: 'pkg/scheduler/schedule_one.go, handleSchedulingFailure',
+    length: 'one request for each pod that does not fit, before the next pod is tried (--kube-api-qps)',
+  },
+  standing: { kind: 'checked', experiment: 'scheduler-requests' },
+});
+
 export interface SchedulerOptions {
   readonly cluster: Cluster;
   readonly queue: SchedulingQueue;
   /** By scheduler name. */
   readonly cycles: ReadonlyMap<string, SchedulingCycle>;
   readonly extenders: readonly Extender[];
-  /**
-   * Upstream's scheduler writes why a pod does not fit before it takes the next one, and backs off in a cluster without
-   * nodes. A prompt one writes in the background, and waits for the first node.
-   */
-  readonly isPrompt: boolean;
   /** Reserves the pod's volumes on the node; undefined if it needs none. */
   readonly reserve: (pod: PodInfo, nodeName: string, profile: Profile) => Reservation | undefined;
   readonly claims?: ClaimReserver;
@@ -106,13 +112,21 @@ export class Scheduler {
         const extenders = this.#options.extenders.filter((extender) => extender.isInterested(info));
         if (extenders.length === 0) this.#schedule(state, scope);
         else await this.#scheduleWithExtenders(state, extenders, scope);
-        const reporting = this.#options.isPrompt ? undefined : this.#options.failures.writeOf(info.key);
-        if (reporting !== undefined) await reporting;
+        // As upstream, the reason why a pod does not fit is written before the next pod is tried.
+        const reporting = this.#options.failures.writeOf(info.key);
+        if (reporting !== undefined) await this.#awaitReport(reporting);
       }
 
       if (state !== undefined && this.#bindings < BINDINGS_MAX) await pause(clock, 0, signal);
       else if (!signal.aborted) await this.#idle();
     }
+  }
+
+  async #awaitReport(reporting: Promise<unknown>): Promise<void> {
+    const { clock, logger } = this.#options;
+    const startMs = clock.monotonicMs();
+    await reporting;
+    logWait(logger, { ...CONDITION_WRITE, ms: clock.monotonicMs() - startMs, controller: 'scheduler' });
   }
 
   /** The next pod to schedule; undefined if none is ready. */
@@ -232,7 +246,7 @@ export class Scheduler {
   }
 
   #refuse(state: CycleState, attempt: Refused, preempt: () => Preemption | FailedPreemption | undefined): void {
-    const { queue, failures, claims, isPrompt, metrics, clock, logger } = this.#options;
+    const { queue, failures, claims, metrics, clock, logger } = this.#options;
     const { queued } = state;
     const { info } = queued;
 
@@ -246,7 +260,7 @@ export class Scheduler {
     }
 
     // No plugin has refused the pod if there are no nodes.
-    if (attempt.plugins.size > 0 || isPrompt) {
+    if (attempt.plugins.size > 0) {
       queue.refused(queued, attempt.plugins, clock.monotonicMs());
     } else {
       queue.failed(queued, clock.monotonicMs());

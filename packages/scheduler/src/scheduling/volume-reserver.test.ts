@@ -1,6 +1,6 @@
 import type { PersistentVolume, PersistentVolumeClaim, Stored } from '@wherry/api';
 import { ApiClient, InformerCache } from '@wherry/client';
-import { VirtualClock } from '@wherry/daemon';
+import { upstreamLengths, VirtualClock } from '@wherry/daemon';
 import { beforeEach, expect, it } from 'vitest';
 import { newPodInfo } from '../framework/pod-info.ts';
 import { node, storageOf } from '../testing/cluster-builder.ts';
@@ -14,7 +14,6 @@ let told: string[];
 let reserver: VolumeReserver;
 let isPlaced: boolean;
 let hasNode: boolean;
-let isPrompt: boolean;
 
 async function* text(body: unknown): AsyncGenerator<Uint8Array> {
   yield Buffer.from(JSON.stringify(body));
@@ -27,7 +26,6 @@ beforeEach(() => {
   told = [];
   isPlaced = true;
   hasNode = true;
-  isPrompt = true;
   const client = new ApiClient({
     request: async ({ path, body }) => {
       told.push(`${path.split('/').at(-1)} ${String(body)}`);
@@ -48,9 +46,7 @@ beforeEach(() => {
     reservations,
     node: (name) => (hasNode ? node(name) : undefined),
     isPlaced: () => isPlaced,
-    get isPrompt() {
-      return isPrompt;
-    },
+    lengthOf: upstreamLengths,
     clock,
   });
 });
@@ -59,8 +55,7 @@ const { signal } = new AbortController();
 const pod = newPodInfo(podWith('c'));
 const limits = { bindTimeoutMs: 60_000 };
 
-it('looks at the claims only once a second, and not at once, unless it is prompt', async () => {
-  isPrompt = false;
+it('looks at the claims only once a second, and not at once', async () => {
   claims.upsert(claim('c'));
   let settled = false;
   const done = reserver
@@ -72,7 +67,6 @@ it('looks at the claims only once a second, and not at once, unless it is prompt
   await clock.advance(1_200);
   volumes.upsert(volume('v', 'n'));
   claims.upsert(boundClaim('c', 'v'));
-  reserver.notify();
   await clock.advance(799);
   expect(settled).toBe(false);
   await clock.advance(1);
@@ -91,8 +85,7 @@ it('has a volume provisioned on the node and waits for it', async () => {
   expect(settled).toBe(false);
   volumes.upsert(volume('v', 'n'));
   claims.upsert(boundClaim('c', 'v'));
-  reserver.notify();
-  await clock.advance(0);
+  await clock.advance(1_000);
   expect(settled).toBe(true);
   await done;
 });

@@ -1,4 +1,5 @@
 // Upstream: pkg/scheduler/framework/plugins/volumebinding/binder.go, AssumePodVolumes and BindPodVolumes.
+
 import type { Stored } from '@wherry/api';
 import {
   BOUND_BY_CONTROLLER,
@@ -13,15 +14,13 @@ import {
   volumeSuitsNode,
 } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import { type Clock, pause } from '@wherry/daemon';
+import type { Clock, WaitLengths } from '@wherry/daemon';
 import type { VolumeLimits } from '../framework/plugin.ts';
 import type { PodInfo } from '../framework/pod-info.ts';
 import { claimsOfPod, type VolumeChoice, volumesAt } from '../framework/pod-volumes.ts';
 import type { ReservedVolumes, StorageView } from '../framework/storage-view.ts';
 import type { Reservation } from './binder.ts';
-
-/** How often the claims are checked, and that the pod still exists. */
-const POLL_MS = 1_000;
+import { VOLUME_POLL } from './waits.ts';
 
 /** The volumes reserved for assumed pods, which other pods must not choose. */
 export class Reservations implements ReservedVolumes {
@@ -67,24 +66,16 @@ export interface VolumeReserverOptions {
   readonly node: (name: string) => Stored<Node> | undefined;
   /** Whether the pod is still assumed on its node. */
   readonly isPlaced: (pod: PodInfo) => boolean;
-  /** Whether the claims are also checked at once, and after each storage event. */
-  readonly isPrompt: boolean;
+  readonly lengthOf: WaitLengths;
   readonly clock: Clock;
 }
 
 /** Binds or provisions a pod's WaitForFirstConsumer claims once its node is chosen. */
 export class VolumeReserver {
   readonly #options: VolumeReserverOptions;
-  readonly #waiting = new Set<() => void>();
 
   constructor(options: VolumeReserverOptions) {
     this.#options = options;
-  }
-
-  /** Call it when claims or volumes change. */
-  notify(): void {
-    if (!this.#options.isPrompt) return;
-    for (const wake of this.#waiting) wake();
   }
 
   /** Reserves synchronously, so that the next pod's attempt sees the reservation. */
@@ -110,7 +101,7 @@ export class VolumeReserver {
     timeoutMs: number,
     signal: AbortSignal,
   ): Promise<void> {
-    const { clock, isPlaced, isPrompt, storage } = this.#options;
+    const { clock, isPlaced, lengthOf, storage } = this.#options;
     const nodeName = node.metadata.name;
     await Promise.all([
       ...choice.bindings.map(({ claim, volume }) => this.#bind(claim, volume, signal)),
@@ -120,8 +111,8 @@ export class VolumeReserver {
     const endMs = clock.monotonicMs() + timeoutMs;
     // The cache may not show these writes yet, so the absence of one is a failure only after it was seen.
     const seen = new Set<string>();
-    if (!isPrompt) await clock.sleep(POLL_MS, signal);
     for (;;) {
+      await clock.sleep(lengthOf(VOLUME_POLL), signal);
       const current = this.#options.node(nodeName);
       if (current === undefined) {
         throw new Error(`binding volumes: failed to get node "${nodeName}": node "${nodeName}" not found`);
@@ -130,17 +121,7 @@ export class VolumeReserver {
       if (claims.every((claim) => isClaimReady(claim, current, storage, seen))) return;
       if (!isPlaced(pod)) throw new Error('binding volumes: pod does not exist any more');
       if (clock.monotonicMs() >= endMs) throw new Error('binding volumes: context deadline exceeded');
-      await this.#changed(signal);
-      signal.throwIfAborted();
     }
-  }
-
-  async #changed(signal: AbortSignal): Promise<void> {
-    const woken = new AbortController();
-    const wake = (): void => woken.abort();
-    this.#waiting.add(wake);
-    await pause(this.#options.clock, POLL_MS, AbortSignal.any([signal, woken.signal]));
-    this.#waiting.delete(wake);
   }
 
   async #bind(

@@ -1,17 +1,22 @@
-// The names of the waits in the scheduler's queue.
-import { type Awaited, type Logger, logWait, logWaitFromNow } from '@wherry/daemon';
+// The log's record of the scheduler's waits.
+
+import { type Awaited, declareWait, type Logger, logWait, logWaitFromNow } from '@wherry/daemon';
+import { BACKOFF, UNSCHEDULABLE_TIMEOUT } from '../queue/queue-times.ts';
 import type { QueuedPod } from '../queue/scheduling-queue.ts';
 
-const BACKOFF = {
-  kind: 'retry',
-  reason: 'the scheduler backed off after an error',
-  setting: 'podInitialBackoffSeconds',
-} as const;
-const UNSCHEDULABLE = {
-  kind: 'retry',
-  reason: 'the pod stayed unschedulable, since no event helped it',
-  setting: '--pod-max-in-unschedulable-pods-duration',
-} as const;
+/** How often the claims are checked, and that the pod still exists. */
+export const VOLUME_POLL = declareWait({
+  id: 'volume-binding-poll',
+  kind: 'delay',
+  reason: "the scheduler waited for the pod's volumes or devices",
+  ms: 1_000,
+  promptMs: 100,
+  upstream: {
+    source: 'pkg/scheduler/framework/plugins/volumebinding/binder.go, BindPodVolumes',
+    length: 'every second, and not at once',
+  },
+  standing: { kind: 'checked', experiment: 'volume-binding-poll' },
+});
 
 /** Call it when the back-off has just begun. */
 export function logBackoff(logger: Logger, { info, sinceMs, backoffUntilMs }: QueuedPod, awaits?: Awaited): void {
@@ -20,5 +25,5 @@ export function logBackoff(logger: Logger, { info, sinceMs, backoffUntilMs }: Qu
 
 /** Call it when the pod has found a node. Most timeouts change nothing, and are not logged. */
 export function logTimeout(logger: Logger, { info, timedOutAfterMs = 0 }: QueuedPod): void {
-  logWait(logger, { ...UNSCHEDULABLE, ms: timedOutAfterMs, controller: 'scheduler', key: info.key });
+  logWait(logger, { ...UNSCHEDULABLE_TIMEOUT, ms: timedOutAfterMs, controller: 'scheduler', key: info.key });
 }

@@ -7,6 +7,7 @@ import {
   type Platform,
   type Transport,
 } from '@wherry/client';
+import type { Metrics } from '@wherry/daemon';
 import { HttpTransport, type Identity } from '../network/http.ts';
 import type { SimulatedHost } from './process.ts';
 
@@ -19,10 +20,7 @@ export function simulatedPlatform(host: SimulatedHost, server: string, identity:
     hostname: host.machine,
     readFile: (path) => Buffer.from(readFile(host, path)),
     connect(_kubeconfig, { userAgent, metrics, isAnonymous }) {
-      const transport = simulatedTransport(host, server, isAnonymous ? undefined : identity, userAgent);
-      return new ApiClient(
-        metrics === undefined ? transport : countedTransport(transport, `https://${server}`, metrics, host.clock),
-      );
+      return new ApiClient(simulatedTransport(host, server, isAnonymous ? undefined : identity, userAgent, metrics));
     },
     async serveOps({ health }) {
       host.health = health;
@@ -30,12 +28,16 @@ export function simulatedPlatform(host: SimulatedHost, server: string, identity:
   };
 }
 
-/** A daemon's connection to the API, which is closed with its scope. */
+/**
+ * A daemon's connection to the API, which is closed with its scope.
+ * @param metrics the registry that counts each attempt
+ */
 export function simulatedTransport(
   host: SimulatedHost,
   server: string,
   identity: Identity | undefined,
   userAgent: string,
+  metrics?: Metrics,
 ): Transport {
   const { world } = host;
   const plain = new HttpTransport(world.network, host, server, identity);
@@ -48,7 +50,9 @@ export function simulatedTransport(
     host,
   );
   host.scope.onClose(() => transport.close());
-  return { ...daemonTransport(transport, host), closeIdleConnections: () => plain.closeIdleConnections() };
+  const counted =
+    metrics === undefined ? transport : countedTransport(transport, `https://${server}`, metrics, host.clock);
+  return { ...daemonTransport(counted, host), closeIdleConnections: () => plain.closeIdleConnections() };
 }
 
 /** The observers are told beside the daemon and not before it, so that they do not change the order of its work. */

@@ -124,7 +124,7 @@ function logPath({ pod, container }: Source, flags: LogFlags): string {
 }
 
 async function copyLog(session: Session, source: Source, path: string, flags: LogFlags): Promise<void> {
-  const response = await session.client.raw({ method: 'GET', path });
+  const response = await session.client.raw({ method: 'GET', path, failsWhenBroken: true });
   const chunks = chunksOf(response.body);
   if (flags.prefix !== true && flags.allPods !== true) {
     for await (const chunk of chunks) await session.terminal.write(chunk);

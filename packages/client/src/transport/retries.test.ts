@@ -1,7 +1,8 @@
 import { VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { json, ScriptedTransport } from '../testing/scripted-transport.ts';
-import { withRetryAfter } from './retry-after.ts';
+import { withRetries, withRetryAfter } from './retries.ts';
+import { connectionError, readBody } from './transport.ts';
 
 /** A server that answers `refusals` times with this status and header, and then with 201. */
 function refusing(status, retryAfter, refusals = 2) {
@@ -11,7 +12,7 @@ function refusing(status, retryAfter, refusals = 2) {
     sentAtMs.push(clock.monotonicMs());
     return sentAtMs.length > refusals ? json({}, 201) : { ...json({}, status), headers: { 'retry-after': retryAfter } };
   });
-  return { clock, sentAtMs, server, transport: withRetryAfter(server, clock) };
+  return { clock, sentAtMs, server, transport: withRetries(server, clock) };
 }
 
 const create = { method: 'POST', path: '/api/v1/namespaces', body: '{}' } as const;
@@ -49,4 +50,41 @@ it.each(['its signal aborts', 'the transport is closed'])('stops waiting when %s
   await clock.advance(60_000);
   expect(await failure).toBeInstanceOf(Error);
   expect(sentAtMs).toEqual([0]);
+});
+
+const reset = connectionError('ECONNRESET', 'read ECONNRESET');
+const lost = connectionError('ETIMEDOUT', 'http2: client connection lost');
+const refused = connectionError('ECONNREFUSED', 'connection refused');
+const undialed = connectionError('ETIMEDOUT', 'dial tcp: i/o timeout');
+const get = { method: 'GET', path: '/a' };
+const watch = { method: 'GET', path: '/a?watch=true' };
+
+it.each([
+  ['a GET after a reset', 11, 'fails', get, reset],
+  ['a GET after a lost ping', 11, 'fails', get, lost],
+  ['a GET after a refusal', 1, 'fails', get, refused],
+  ["a GET after a dial's timeout", 1, 'fails', get, undialed],
+  ['a watch after a reset', 11, 'is empty', watch, reset],
+  ["a watch after a dial's timeout", 11, 'is empty', watch, undialed],
+  ['a watch after a lost ping', 1, 'fails', watch, lost],
+  ['a watch after a refusal', 1, 'fails', watch, refused],
+  ['a stream after a reset', 1, 'fails', { ...get, failsWhenBroken: true }, reset],
+  ...['POST', 'PUT', 'PATCH', 'DELETE'].map((method) => [`a ${method}`, 1, 'fails', { ...get, method }, reset]),
+  ["a poll's GET after a reset", 1, 'fails', get, reset, withRetryAfter],
+])('sends %s %i times, a second apart, and it %s', async (_, times, outcome, sent, error, wrap = withRetries) => {
+  const clock = new VirtualClock();
+  const sentAtMs = [];
+  const request = async () => {
+    sentAtMs.push(clock.monotonicMs());
+    throw error;
+  };
+  const ended = wrap({ request }, clock)
+    .request(sent)
+    .then(
+      async (response) => response.status === 200 && (await readBody(response)).length === 0 && 'is empty',
+      (thrown) => thrown === error && 'fails',
+    );
+  await clock.advance(20_000);
+  expect(await ended).toBe(outcome);
+  expect(sentAtMs).toEqual(Array.from({ length: times }, (_, index) => index * 1_000));
 });

@@ -26,8 +26,6 @@ describe('what a reflector does next', () => {
     ['a failed list', ending('list', status(429)), 'list in 800', 'list in 50'],
     ['a list whose connection broke', ending('list', broken('ECONNRESET')), 'list in 800', 'list in 50'],
     ['a refused connection', ending('open', broken('ECONNREFUSED')), 'watch in 800', 'watch in 50'],
-    ['a connection that was closed at once', ending('open', broken('ECONNRESET')), 'watch in 1000', 'watch in 50'],
-    ['a connection that timed out', ending('open', broken('ETIMEDOUT')), 'watch in 1000', 'watch in 50'],
     ['a ping without an answer before the response', ending('open', lost), 'list in 800', 'watch in 50'],
     ['429', ending('open', status(429)), 'watch in 800', 'watch in 50'],
     ['429 as an event', ending('stream', status(429)), 'watch in 800', 'watch in 50'],

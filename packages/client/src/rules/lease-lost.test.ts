@@ -1,6 +1,6 @@
 import { silentLogger } from '@wherry/daemon';
 import { expect, it } from 'vitest';
-import { onLeaseLost } from './lease-lost.ts';
+import { onLeaseLost } from './mitigations.ts';
 
 it.each([
   [[], 'exit 1: leaderelection lost'],

@@ -1,7 +1,7 @@
 // How long a leader goes on when it cannot renew its Lease.
 //
 // Upstream: renew in k8s.io/client-go/tools/leaderelection/leaderelection.go.
-import { type Clock, Countdowns, type Logger, logWait, pause, type Timer } from '@wherry/daemon';
+import { type Clock, Countdowns, declareWait, type Logger, logWait, pause, type Timer } from '@wherry/daemon';
 import { withTimeout } from '../transport/timeout.ts';
 
 /** A Lease that this process has acquired. */
@@ -16,18 +16,31 @@ export interface HeldLease {
   otherHolder(): string | undefined;
 }
 
-const NEXT_RENEWAL = {
+const NEXT_RENEWAL = declareWait({
+  id: 'lease-renewal-period',
   kind: 'silence',
   awaits: 'api',
   reason: 'until the next renewal of the Lease',
   setting: '--leader-elect-retry-period',
-} as const;
-const RENEW_DEADLINE = {
+  upstream: {
+    source: 'staging/src/k8s.io/client-go/tools/leaderelection/leaderelection.go, renew',
+    length: '2 s (--leader-elect-retry-period)',
+  },
+  standing: { kind: 'checked', experiment: 'lease-server-away' },
+});
+
+const RENEW_DEADLINE = declareWait({
+  id: 'lease-renew-deadline',
   kind: 'delay',
   reason: 'the leader tried in vain to renew its Lease',
   setting: '--leader-elect-renew-deadline',
   countdown: { beside: 'daemon', outcome: 'gives up the Lease' },
-} as const;
+  upstream: {
+    source: 'staging/src/k8s.io/client-go/tools/leaderelection/leaderelection.go, renew',
+    length: '10 s (--leader-elect-renew-deadline)',
+  },
+  standing: { kind: 'checked', experiment: 'lease-store-away' },
+});
 
 /** @returns what became of the Lease; undefined when `closed` aborted first */
 export type RenewUntilLost = (lease: HeldLease, closed: AbortSignal) => Promise<string | undefined>;

@@ -1,11 +1,10 @@
 // What a reflector does when its list fails or its watch ends: how long it waits, and whether it lists again.
 //
-// Upstream: k8s.io/client-go/tools/cache/reflector.go, and rest/request.go for the retries after a broken connection.
+// Upstream: k8s.io/client-go/tools/cache/reflector.go.
 import { isExpired, isTooManyRequests, StatusError } from '@wherry/api';
-import { jitter, type Random } from '@wherry/daemon';
+import { declareWait, jitter, type Random } from '@wherry/daemon';
 import { exponentialBackoffMs, hasCode } from '@wherry/formats';
-import { isConnectionLost, UNANSWERED_MS_MAX } from '../transport/session.ts';
-import { isBroken } from '../transport/transport.ts';
+import { isTimeout } from '../transport/transport.ts';
 
 /** How one attempt to list or to watch ended. */
 export interface Ending {
@@ -36,11 +35,21 @@ export interface Reconnect {
 /** A watch that ends sooner than this has probably not worked. */
 const SHORT_WATCH_MS = 1_000;
 
-const BACKOFF_MS_MIN = 800;
+export const REFLECTOR_BACKOFF = declareWait({
+  id: 'reflector-back-off',
+  kind: 'retry',
+  awaits: 'api',
+  reason: 'a watch backed off before it tried again',
+  ms: 800,
+  upstream: {
+    source: 'staging/src/k8s.io/client-go/tools/cache/reflector.go, NewReflectorWithOptions',
+    length: '0.8 to 1.6 s, doubling up to 30 to 60 s',
+  },
+  standing: { kind: 'checked', experiment: 'informer-back-off' },
+});
 const BACKOFF_MS_MAX = 30_000;
 /** The back-off starts from the beginning only if it has not been needed for this long. */
 const BACKOFF_RESET_MS = 120_000;
-const BROKEN_RETRY_MS = 1_000;
 
 /** client-go's rules. The jitter doubles a wait at most, so after a long outage it is 30 to 60 s. */
 export class BackedOffReconnect implements Reconnect {
@@ -59,11 +68,6 @@ export class BackedOffReconnect implements Reconnect {
     if (isTooManyRequests(error) || hasCode(error, 'ECONNREFUSED')) {
       return { lists: false, waitMs: this.#backOff(endedMs) };
     }
-    // A balancer without a backend accepts a connection and closes it. client-go's REST client retries that and a
-    // dial's timeout by itself, so the reflector's back-off does not apply.
-    if (during === 'open' && (isBroken(error) || isTimeout(error)) && !isConnectionLost(error)) {
-      return { lists: false, waitMs: BROKEN_RETRY_MS };
-    }
     // Every other error leads to a list: 410, but also 403, 500, and a server that stopped answering pings.
     const hasFailed = during === 'open' || error instanceof StatusError || isTimeout(error);
     const isVeryShort = !ending.hadEvents && endedMs - ending.startedMs < SHORT_WATCH_MS;
@@ -77,7 +81,7 @@ export class BackedOffReconnect implements Reconnect {
    */
   #backOff(nowMs: number): number {
     if (nowMs - this.#lastBackoffMs > BACKOFF_RESET_MS) this.#backoffs = 0;
-    const baseMs = exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, this.#backoffs);
+    const baseMs = exponentialBackoffMs(REFLECTOR_BACKOFF.ms, BACKOFF_MS_MAX, this.#backoffs);
     this.#backoffs++;
     this.#lastBackoffMs = nowMs;
     return jitter(this.#random, baseMs, 1);
@@ -107,13 +111,3 @@ export class QuickReconnect implements Reconnect {
     return { lists: during === 'list' || isExpired(error), waitMs: jitter(this.#random, baseMs, 0.5) };
   }
 }
-
-/** For how long a failed attempt has waited for the server. */
-export function unansweredMs({ during, error, startedMs, endedMs }: Ending): number {
-  if (during === 'stream') {
-    return isTimeout(error) ? Math.min(endedMs - startedMs, UNANSWERED_MS_MAX) : 0;
-  }
-  return error === undefined ? 0 : endedMs - startedMs;
-}
-
-const isTimeout = (error: unknown): boolean => hasCode(error, 'ETIMEDOUT', 'UND_ERR_CONNECT_TIMEOUT');
