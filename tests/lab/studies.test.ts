@@ -26,7 +26,6 @@ const files = {
 title: The store is away
 parameters: { deadline: 5s, outage: 20s }
 cluster:
-  failures: upstream
   kubeSchedulerArg: ['leader-elect-renew-deadline={{deadline}}']
 steps:
   - wait: [1s, 3s]
