@@ -43,7 +43,7 @@ test('a CPU limit outlasts a restart, and leaves no cgroup behind', async () => 
   expect([existsSync(folder), cgroupsOf('scheduler-1')]).toEqual([false, before]);
 });
 
-test('a daemon that exceeds its memory is restarted with back-off, also in a mitigated cluster', async () => {
+test('a daemon that exceeds its memory is restarted with back-off', async () => {
   await wherry('fault', 'add', 'limit-memory', 'controller-manager', '--memory=8Mi', '--for=10m');
   const lastExit = { code: 137, reason: 'OOMKilled', delayMs: 20_000 };
   await eventually('the second kill', async () => {

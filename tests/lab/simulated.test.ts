@@ -35,9 +35,7 @@ test.each(real)('%s says why it needs real processes', async (name) => {
 });
 
 test.concurrent.each(bugs)('--bug $name fails $experiment', async ({ name, experiment, invariant }) => {
-  // With upstream's failures, chance decides whether a numbered write reaches the old leader before it steps down.
-  const mode = name === 'commit-without-quorum' ? ['--failures', 'mitigated'] : [];
-  const { code, stdout, stderr } = await simulate(experiment, '--bug', name, ...mode);
+  const { code, stdout, stderr } = await simulate(experiment, '--bug', name);
   expect(code, stderr).toBe(2);
   const violated = JSON.parse(stdout).invariants.flatMap(({ id, verdict }) => (verdict === 'violated' ? id : []));
   expect(violated).toEqual(expect.arrayContaining(invariant === undefined ? [] : [invariant]));

@@ -104,7 +104,7 @@ test('a search answers with what it saw', async () => {
 
 test('a run names its mode, and its record has the file, the values and the manifests', async () => {
   const { stdout } = await type('wherry lab run apply.yaml --simulate --seed 1 --set note=x');
-  expect(stdout.split('\n', 3).join('\n')).toMatch(/failures mitigated.*add --failures upstream/s);
+  expect(stdout.split('\n', 3).join('\n')).toMatch(/failures upstream, seed 1\nValues:/);
   const { name, report } = (await printedJson('wherry lab runs')).at(-1);
   expect(name).toMatch(/^apply-note=x-seed-1-/);
   expect(JSON.parse(readFileSync(join(report, '../run.json'), 'utf8'))).toMatchObject({

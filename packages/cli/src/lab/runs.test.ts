@@ -23,7 +23,7 @@ function save(name: string, files: Record<string, string>): void {
 }
 
 test('stray files, empty folders and damaged records hide no run', () => {
-  save('good-20260101-120000', { 'run.json': '{"steps":[],"seed":7}' });
+  save('good-20260101-120000', { 'run.json': '{"steps":[],"seed":7,"command":"wherry lab run a"}' });
   save('damaged-20260101-110000', { 'run.json': '{"ste' });
   save('other-20260101-113000', { 'run.json': 'null' });
   save('interrupted-20260101-130000', {});

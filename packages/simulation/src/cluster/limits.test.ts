@@ -72,6 +72,9 @@ it('kills a daemon whose cache outgrows its memory, and restarts it with back-of
 });
 
 it('the sample webhook decides, and answers as late as its path says', async () => {
+  // The API server's restarts have ended the leaders, and the kubelet's watch backs off for up to a minute.
+  await cluster.run(cluster.up());
+  await cluster.advance(60_000);
   const labels = { app: 'hook' };
   const containers = [{ name: 'c', image: 'wherry/webhook:1' }];
   await cluster.run(

@@ -1,5 +1,6 @@
 import type { Clock } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
+import { EXITED_MESSAGE } from '@wherry/presets';
 import { levels } from '../process/log.ts';
 import type { SimulatedProcess } from '../process/process.ts';
 
@@ -28,7 +29,8 @@ export async function checkAlarm(processes: readonly SimulatedProcess[]): Promis
 /** In the words of its last error. */
 function endOf({ name, log }: SimulatedProcess): string {
   const records = log.lines().map((line) => JSON.parse(line) as LogRecord);
-  const last = records.findLast(({ level }) => level >= levels.error) ?? records.at(-1);
+  const own = records.filter(({ msg }) => msg !== EXITED_MESSAGE);
+  const last = own.findLast(({ level }) => level >= levels.error) ?? own.at(-1);
   return `${name} has ended: ${last?.err?.message ?? last?.msg}`;
 }
 

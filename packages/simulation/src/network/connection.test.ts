@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { costsOf } from '../capacity/costs.ts';
 import { SimulatedProcess } from '../process/process.ts';
 import { createWorld } from '../process/world.ts';
 
@@ -17,7 +18,7 @@ async function setUp() {
   const server = started('server', async (_, host) => void world.network.listen(host, ADDRESS, {}));
   const client = started('client', async () => undefined);
   const advance = (ms) => world.timeline.advance(ms);
-  await advance(1);
+  await advance(costsOf('server').startMs + 1);
   const seen = [];
   const note = (what) => seen.push(`${what} ${Math.floor(world.timeline.nowMs / 1000)}`);
   const connect = () => {

@@ -1,5 +1,6 @@
 import { readBody, WholeBody } from '@wherry/client';
 import { describe, expect, it } from 'vitest';
+import { costsOf } from '../capacity/costs.ts';
 import { SimulatedProcess } from '../process/process.ts';
 import { createWorld } from '../process/world.ts';
 import { ChunkQueue, WINDOW_BYTES } from './chunk-queue.ts';
@@ -28,7 +29,7 @@ async function setUp() {
     stopListening = world.network.listen(host, ADDRESS, service);
   });
   const client = started('client', async () => undefined);
-  await world.timeline.advance(1);
+  await world.timeline.advance(costsOf('server').startMs + 1);
   const transport = new HttpTransport(world.network, client.host, ADDRESS);
   const request = (path, signal) => transport.request({ method: 'GET', path, signal });
   const shared = (path, signal) => transport.request({ method: 'GET', path, signal, ...AS_CLIENT_GO });

@@ -107,6 +107,8 @@ it('keeps the rules of a dead proxy, and loses names with DNS', async () => {
 it('stops wherry/echo five seconds after SIGTERM, and kills what ignores the signal', async () => {
   const ip = await run('leaver', 'node-1');
   await run('sleeper', 'node-1', { command: ['sleep', '1h'] }, { terminationGracePeriodSeconds: 8 });
+  // A worker that has just synced its pod would first wait for the PLEG's next list.
+  await cluster.advance(2_000);
   const deletedMs = cluster.world.clock.now();
   for (const name of ['leaver', 'sleeper']) await remove(name);
   await cluster.advance(1_000);

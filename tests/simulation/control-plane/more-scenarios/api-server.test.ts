@@ -10,7 +10,7 @@ const STORES = ['store-1', 'store-2', 'store-3'];
 /** A cluster that has every mitigation but `missing`, and ways to ask its API server that never try again. */
 async function without(missing, settings = {}) {
   const mitigations = mitigationNames.filter((name) => name !== missing);
-  const started = await scenario({ nodes: 0, failures: 'upstream', mitigations, ...settings });
+  const started = await scenario({ nodes: 0, mitigations, ...settings });
   const { cluster, client } = started;
   const send = (path, identity) => cluster.transport(undefined, identity).request({ method: 'GET', path });
   return {

@@ -15,8 +15,7 @@ function addFlags({ cluster, kill, start }, name, ...flags) {
 }
 
 describe.each([false, true])('mitigated: %s', (isMitigated) => {
-  const withOr = (name, settings) =>
-    scenario({ failures: 'upstream', mitigations: isMitigated ? [name] : [], hollowNodes: 1, ...settings });
+  const withOr = (name, settings) => scenario({ mitigations: isMitigated ? [name] : [], hollowNodes: 1, ...settings });
 
   it('no-request-limit: a ReplicaSet gets 20 pods a second after the first 30', async () => {
     const { client, until, pods } = await withOr('no-request-limit', { hollowNodes: 0, nodes: 0 });
@@ -83,7 +82,7 @@ describe.each([false, true])('mitigated: %s', (isMitigated) => {
 });
 
 it('--kube-api-qps limits each controller with every mitigation on, and the wait is logged', async () => {
-  const running = await scenario({ hollowNodes: 0, nodes: 0 });
+  const running = await scenario({ hollowNodes: 0, nodes: 0, failures: 'mitigated' });
   const { cluster, client, until, advance, pods } = running;
   addFlags(running, 'controller-manager-1', '--leader-elect=false', '--kube-api-qps=2.5', '--kube-api-burst=60');
   await advance(10);
@@ -108,6 +107,8 @@ it('a policy that exempts the ServiceAccounts of kube-system stops no controller
   await deploy('web', 1);
 
   await client.delete(resources.serviceaccounts, 'replicaset-controller', { namespace: 'kube-system' });
+  // The API server has cached the token's review for 10 s. The 401 after that makes the manager create the account.
+  await advance(10);
   await deploy('second', 1);
   await until(() => stored.get('ServiceAccount', 'kube-system/replicaset-controller'));
 });

@@ -42,6 +42,8 @@ it('nodes, endpoints and load balancers have addresses of both IP families', asy
       .join();
   const both = 'IPv4 10.244.0.5,IPv6 fd00:10:244::5';
   await until(() => published() === both);
+  // Another controller writes the Endpoints.
+  await until(() => stored.get('Endpoints', 'default/web')?.subsets !== undefined, 1);
   expect(stored.get('Endpoints', 'default/web').subsets).toMatchObject([{ addresses: [{ ip: '10.244.0.5' }] }]);
   const change = (ipFamilyPolicy) => client.patch(resources.services, 'web', { spec: { ipFamilyPolicy } }, inDefault);
   expect((await change('SingleStack')).spec.clusterIPs).toHaveLength(1);

@@ -5,11 +5,12 @@ import { identityOf, inDefault, scenario } from './scenario.ts';
 const holder = (stored, kind) => stored.get('Lease', `kube-system/kube-${kind}`)?.spec.holderIdentity?.split('_')[0];
 
 it.each([
-  ['controller-manager', 'kill', 'start'],
-  ['scheduler', 'pause', 'resume'],
-])('a standby %s takes over when the Lease has expired after a %s', async (kind, begin, end) => {
+  ['controller-manager', 'kill', 'start', [0, 5]],
+  // It leads on for the renew deadline of 10 s, exits, and is started again after a back-off of 10 s.
+  ['scheduler', 'pause', 'resume', [20, 25]],
+])('a standby %s takes over when the Lease has expired after a %s', async (kind, begin, end, [least, most]) => {
   const settings = { hollowNodes: 1, schedulers: 2, controllerManagers: 2 };
-  const { cluster, client, stored, until, advance, deploy, ready, ...daemons } = await scenario(settings);
+  const { cluster, client, stored, until, deploy, ready, ...daemons } = await scenario(settings);
   await deploy('web', 1);
   const first = holder(stored, kind);
   daemons[begin](first);
@@ -22,9 +23,8 @@ it.each([
   const { log } = cluster.process(first);
   const { count } = log;
   daemons[end](first);
-  await advance(5);
+  expect(await until(() => log.lines(count).join().includes('standing by'), most)).toBeGreaterThanOrEqual(least);
   expect(holder(stored, kind)).toBe(second);
-  expect(log.lines(count).join()).toContain('standing by');
 });
 
 it('no container restarts when any one daemon is killed, and it works again when it is started', async () => {

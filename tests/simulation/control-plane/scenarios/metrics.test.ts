@@ -24,7 +24,7 @@ const mean = (samples, name, labels = '') => samples[`${name}_sum${labels}`] / s
 it('the store has the seconds of its writes, its sizes before and after a defragmentation, and failed proposals', async () => {
   const MIB = 1 << 20;
   const args = { store: [`--quota-backend-bytes=${64 * MIB}`] };
-  const { cluster, client, advance, read, rise } = await measuredScenario({ failures: 'upstream', args });
+  const { cluster, client, advance, read, rise } = await measuredScenario({ args });
   const large = { metadata: { name: 'large', ...inDefault }, data: { text: 'x'.repeat(MIB) } };
   cluster.store.slots[0].machine.diskMs = () => 250;
   const written = await rise('store', () => client.create(resources.configmaps, large));
@@ -55,7 +55,7 @@ it('the store has the seconds of its writes, its sizes before and after a defrag
 });
 
 it('a member counts changes of its leader, and tells when it has none', async () => {
-  const { cluster, advance, kill, read, rise } = await measuredScenario({ stores: 3, failures: 'upstream' });
+  const { cluster, advance, kill, read, rise } = await measuredScenario({ stores: 3 });
   const [leader, follower, last] = cluster.store.slots.toSorted(
     (a, b) => Number(cluster.store.leads(b.name)) - Number(cluster.store.leads(a.name)),
   );

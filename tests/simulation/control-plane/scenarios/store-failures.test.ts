@@ -6,7 +6,7 @@ import { inDefault, scenario } from './scenario.ts';
 const STORES = ['store-1', 'store-2', 'store-3'];
 
 async function storeScenario(stores, mitigations = []) {
-  const parts = await scenario({ stores, failures: 'upstream', mitigations });
+  const parts = await scenario({ stores, mitigations });
   const { cluster } = parts;
   const { clock } = cluster.world;
   const client = new ApiClient(cluster.transport());
