@@ -117,7 +117,7 @@ export const bugs: readonly Bug[] = [
       'await this.#extendGracePeriods(signal);': '',
       'monotonicMs: monitoredMs,': 'monotonicMs,',
     }),
-    profile: { faults: { apiOutage: 1, touch: 3 }, leaderLeaseSeconds: 45 },
+    profile: { faults: { apiOutage: 1, touch: 3 }, leaderLeaseSeconds: 45, failures: 'mitigated' },
   },
   {
     name: 'a silent node is tainted under the zone states of the pass before',

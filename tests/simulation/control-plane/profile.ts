@@ -1,4 +1,4 @@
-import type { Random } from '@wherry/daemon';
+import type { FailureMode, Random } from '@wherry/daemon';
 import type { ClusterOptions } from '@wherry/simulation';
 import type { FaultKind } from './faults.ts';
 import { GUARDED, type WorkloadName, workloads } from './load/workloads.ts';
@@ -25,9 +25,12 @@ export interface Profile {
   readonly latencyMsMax: number;
   /** How far the watch cache of the first API server is behind the store, until that server restarts. */
   readonly cacheLagMs: number;
+  readonly failures: FailureMode;
 }
 
 const LOAD = 4;
+/** The mitigations can have bugs too. */
+const MITIGATED_SHARE = 0.15;
 
 export function drawProfile(random: Random): Profile {
   const one = <T>(...values: readonly T[]): T => values[random.integer(values.length)] as T;
@@ -70,11 +73,18 @@ export function drawProfile(random: Random): Profile {
     },
     latencyMsMax: one(0.2, 5, 30),
     cacheLagMs: one(0, 25, 250),
+    failures: random.next() < MITIGATED_SHARE ? 'mitigated' : 'upstream',
   };
 }
 
 /** With upstream's grace period of 50 s and toleration of 300 s, each run would be ten times as long. */
-export function settingsOf({ stores, apiservers, nodes, leaderLeaseSeconds }: Profile): Partial<ClusterOptions> {
+export function settingsOf({
+  stores,
+  apiservers,
+  nodes,
+  leaderLeaseSeconds,
+  failures,
+}: Profile): Partial<ClusterOptions> {
   const election = [
     `--leader-elect-lease-duration=${leaderLeaseSeconds}s`,
     `--leader-elect-renew-deadline=${leaderLeaseSeconds - 5}s`,
@@ -94,5 +104,5 @@ export function settingsOf({ stores, apiservers, nodes, leaderLeaseSeconds }: Pr
     ],
     kubelet: ['--node-lease-duration-seconds=16', '--max-pods=12'],
   };
-  return { stores, apiservers, nodes, schedulers: 2, controllerManagers: 2, args };
+  return { stores, apiservers, nodes, schedulers: 2, controllerManagers: 2, failures, args };
 }

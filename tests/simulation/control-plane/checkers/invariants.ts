@@ -9,10 +9,8 @@ import { checkJobs } from './jobs.ts';
 import { checkLifetimes } from './lifetimes.ts';
 import { checkNodes } from './nodes.ts';
 import { checkPlacement } from './placement.ts';
-import { MEMORY_MS } from './recent.ts';
+import { LOOK_MS, MEMORY_MS } from './recent.ts';
 import { checkReplicas } from './replicas.ts';
-
-const LOOK_MS = 250;
 
 /** Called for each write, after `StoredObjects` has applied it. Throws if an invariant is violated. */
 export type Check = (written: Written) => void;

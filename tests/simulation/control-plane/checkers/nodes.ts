@@ -1,6 +1,7 @@
-import { getCondition, type Node, type Pod } from '@wherry/api';
+import { getCondition, type Lease, type Node, type Pod, parseApiTime, resources } from '@wherry/api';
+import { hasMitigation } from '@wherry/presets';
 import type { Check, CheckContext } from './invariants.ts';
-import { MEMORY_MS } from './recent.ts';
+import { LOOK_MS, MEMORY_MS } from './recent.ts';
 
 const UNREACHABLE = 'node.kubernetes.io/unreachable';
 
@@ -12,13 +13,16 @@ const isEvicted = (pod: Pod | undefined) =>
   getCondition(pod?.status?.conditions, 'DisruptionTarget')?.reason === 'DeletionByTaintManager';
 
 /**
- * A live node is never marked, tainted or emptied, whatever happens to the control plane. A pod is not evicted before its
- * toleration ends. When all nodes fall silent, the last one gets no NoExecute taint.
+ * A live node is not marked, tainted or emptied while its heartbeats reach the controller-manager's cache. With the mitigation
+ * `discount-outage` it never is, whatever happens to the control plane. A pod is not evicted before its toleration ends. When all
+ * nodes fall silent, the last one gets no NoExecute taint.
  */
 export function checkNodes({ cluster, stored, requests, steadyMs, onLook }: CheckContext): Check {
   const { network, timeline } = cluster.world;
   /** Until when each node may count as dead: its controller may not have seen its first heartbeat after a failure. */
   const suspectMs = new Map<string, number>();
+  /** The same for a live node, whose heartbeats have not reached a controller's cache. */
+  const unheardMs = new Map<string, number>();
   /** The earliest time at which a controller may have seen each node's current NoExecute taint, and the latest. */
   const tainted = new Map<string, { readonly sinceMs: number; untilMs: number }>();
   const kubeletOf = (node: string) => cluster.processes.get(`kubelet-${node}`) ?? cluster.processes.get('hollow-nodes');
@@ -32,14 +36,19 @@ export function checkNodes({ cluster, stored, requests, steadyMs, onLook }: Chec
     const namespace = stored.get('Namespace', 'kube-node-lease');
     return namespace !== undefined && namespace.metadata?.deletionTimestamp === undefined;
   };
+  const trustsCache = !hasMitigation(cluster.settings, 'discount-outage');
   onLook(() => {
-    for (const { metadata: { name = '' } = {} } of stored.list('Node'))
+    for (const { metadata: { name = '' } = {} } of stored.list('Node')) {
       if (!isAlive(name) || !canRenewLeases()) suspectMs.set(name, Number.POSITIVE_INFINITY);
+      if (trustsCache && hasExpiredInCache(cluster, name)) unheardMs.set(name, steadyMs() + MEMORY_MS);
+    }
   });
 
   const sawNode = (name: string, now: Node, before: Node | undefined): void => {
-    if (isUnknown(now) && !isUnknown(before) && isAlive(name) && steadyMs() >= (suspectMs.get(name) ?? 0))
+    const isSuspect = !isAlive(name) || steadyMs() < Math.max(suspectMs.get(name) ?? 0, unheardMs.get(name) ?? 0);
+    if (isUnknown(now) && !isUnknown(before) && !isSuspect) {
       throw new Error(`Node ${name} is alive, and was marked Unknown`);
+    }
     const taint = tainted.get(name);
     if (evicts(now) && !evicts(before)) {
       if (readyOf(now)?.status === 'True') throw new Error(`Node ${name} is Ready, and was tainted`);
@@ -70,6 +79,19 @@ export function checkNodes({ cluster, stored, requests, steadyMs, onLook }: Chec
     if (namespace === 'kube-node-lease' && kind === 'Lease' && suspectMs.get(name) === Number.POSITIVE_INFINITY)
       suspectMs.set(name, steadyMs() + MEMORY_MS);
   };
+}
+
+/** Whether the node's Lease has expired in a manager's cache, or will have by the next look. */
+function hasExpiredInCache({ processes, world }: CheckContext['cluster'], node: string): boolean {
+  const managers = [...processes.values()].filter(({ spec }) => spec.kind === 'controller-manager');
+  const caches = managers.flatMap(({ host }) => [...(host?.caches ?? [])]);
+  return caches.some(({ resource, cache }) => {
+    const lease =
+      resource === resources.leases ? (cache.get(`kube-node-lease/${node}`) as Lease | undefined) : undefined;
+    const renewedMs = parseApiTime(lease?.spec?.renewTime);
+    const durationMs = (lease?.spec?.leaseDurationSeconds ?? 0) * 1000;
+    return renewedMs !== undefined && renewedMs + durationMs <= world.clock.now() + LOOK_MS;
+  });
 }
 
 /** Earlier nodes were rightly tainted while this one still counted as ready. */

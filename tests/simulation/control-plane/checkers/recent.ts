@@ -3,6 +3,8 @@
  * controller may still act on any spec from this period.
  */
 export const MEMORY_MS = 20_000;
+/** How often the checkers look at state that is not in the store. */
+export const LOOK_MS = 250;
 
 /** Keeps each value until `MEMORY_MS` after it was replaced, when no controller can act on it any more. */
 export class Recent {

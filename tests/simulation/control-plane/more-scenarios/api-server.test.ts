@@ -1,15 +1,13 @@
 import { resources } from '@wherry/api';
 import { readBody } from '@wherry/client';
-import { mitigationNames } from '@wherry/daemon';
 import { describe, expect, it } from 'vitest';
 import { inDefault, scenario } from '../scenarios/scenario.ts';
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
 const STORES = ['store-1', 'store-2', 'store-3'];
 
-/** A cluster that has every mitigation but `missing`, and ways to ask its API server that never try again. */
-async function without(missing, settings = {}) {
-  const mitigations = mitigationNames.filter((name) => name !== missing);
+/** A cluster, and ways to ask its API server that never try again. */
+async function serverWith(mitigations = [], settings = {}) {
   const started = await scenario({ nodes: 0, mitigations, ...settings });
   const { cluster, client } = started;
   const send = (path, identity) => cluster.transport(undefined, identity).request({ method: 'GET', path });
@@ -35,10 +33,10 @@ async function without(missing, settings = {}) {
 }
 
 it.each([
-  ['history-at-start', '"code":410'],
-  ['nothing', '"name":"missed"'],
-])('without %s, a watch from before a restart gets %s', async (missing, expected) => {
-  const { cluster, kill, advance, create, watch } = await without(missing);
+  [[], '"code":410'],
+  [['history-at-start'], '"name":"missed"'],
+])('with the mitigations %j, a watch from before a restart gets %s', async (mitigations, expected) => {
+  const { cluster, kill, advance, create, watch } = await serverWith(mitigations);
   const { metadata } = await create('seen');
   await create('missed');
   kill('apiserver');
@@ -54,7 +52,7 @@ describe('the watch cache', () => {
   };
 
   it('ends its watches and refuses lists after 33 s without a leader, until there is one again', async () => {
-    const started = await without('cache-without-quorum', { stores: 3 });
+    const started = await serverWith([], { stores: 3 });
     const { advance, get, watch, until, start } = started;
     const open = await watch('resourceVersion=0');
     loseQuorum(started);
@@ -80,10 +78,10 @@ describe('the watch cache', () => {
   });
 
   it.each([
-    ['a lost quorum, with the mitigation', 'nothing', loseQuorum],
-    ['a store that cannot be reached at all', 'cache-without-quorum', ({ kill }) => STORES.map(kill)],
-  ])('outlasts %s', async (_, missing, fail) => {
-    const started = await without(missing, { stores: 3 });
+    ['a lost quorum, with the mitigation', ['cache-without-quorum'], loseQuorum],
+    ['a store that cannot be reached at all', [], ({ kill }) => STORES.map(kill)],
+  ])('outlasts %s', async (_, mitigations, fail) => {
+    const started = await serverWith(mitigations, { stores: 3 });
     const open = await started.watch('resourceVersion=0');
     fail(started);
     await started.advance(60);
@@ -94,7 +92,7 @@ describe('the watch cache', () => {
 
 describe('a starting API server', () => {
   it('does not listen without a store, and exits after 20 s', async () => {
-    const { cluster, kill, start, advance, get, until } = await without('wait-for-store');
+    const { cluster, kill, start, advance, get, until } = await serverWith();
     kill('store');
     kill('apiserver');
     start('apiserver');
@@ -105,7 +103,7 @@ describe('a starting API server', () => {
 
   // Upstream's cachers start when the server is built, so the clients that come back do not compete with them.
   it('has filled its caches when it listens, and has yet to read the roles', async () => {
-    const { cluster, create, kill, start, pause, advance, send, get } = await without('nothing', { mitigations: [] });
+    const { cluster, create, kill, start, pause, advance, send, get } = await serverWith();
     await create('earlier');
     kill('apiserver');
     start('apiserver');
@@ -119,7 +117,7 @@ describe('a starting API server', () => {
   });
 
   it("lets a node read its own Node at once, and its pod's ConfigMap only when the informers have synced", async () => {
-    const { cluster, client, create, kill, start, advance, send } = await without('nothing', { mitigations: [] });
+    const { cluster, client, create, kill, start, advance, send } = await serverWith();
     await create('mounted');
     await client.create(resources.nodes, { metadata: { name: 'own' } });
     const volumes = [{ name: 'data', configMap: { name: 'mounted' } }];
@@ -137,7 +135,7 @@ describe('a starting API server', () => {
   });
 
   it('answers after 5 s without a quorum, and exits a minute later', async () => {
-    const { cluster, kill, start, advance, get, until } = await without('wait-for-store', { stores: 3 });
+    const { cluster, kill, start, advance, get, until } = await serverWith([], { stores: 3 });
     for (const name of ['store-2', 'store-3', 'apiserver']) kill(name);
     start('apiserver');
     const startedMs = cluster.world.clock.now();
@@ -152,7 +150,7 @@ describe('a starting API server', () => {
   });
 
   it('waits for its store with the mitigation', async () => {
-    const { kill, start, advance, get } = await without('nothing');
+    const { kill, start, advance, get } = await serverWith(['wait-for-store']);
     kill('store');
     kill('apiserver');
     start('apiserver');
@@ -163,12 +161,12 @@ describe('a starting API server', () => {
   });
 
   it.each([
-    ['startup-gate', [403, 200]],
-    ['nothing', [200, 200]],
+    [[], [403, 200]],
+    [['startup-gate'], [200, 200]],
   ])(
-    'without %s, answers the scheduler and an administrator with %j before it has loaded',
-    async (missing, expected) => {
-      const { cluster, kill, start, pause, resume, advance, send } = await without(missing);
+    'with the mitigations %j, answers the scheduler and an administrator with %j before it has loaded',
+    async (mitigations, expected) => {
+      const { cluster, kill, start, pause, resume, advance, send } = await serverWith(mitigations);
       kill('apiserver');
       pause('store');
       start('apiserver');
@@ -189,7 +187,7 @@ describe('a starting API server', () => {
   ])(
     'with the mitigations %j, a client that comes back a second after a restart gets %i',
     async (mitigations, status) => {
-      const { cluster, kill, start, advance, send } = await without('nothing', { mitigations });
+      const { cluster, kill, start, advance, send } = await serverWith(mitigations);
       const list = () => cluster.run(send('/api/v1/pods', { name: 'system:kube-scheduler', groups: [] }));
       kill('apiserver');
       start('apiserver');
@@ -202,7 +200,7 @@ describe('a starting API server', () => {
 });
 
 it('reads from the store while the watch cache lags', async () => {
-  const { cluster, client, create, get } = await without('nothing');
+  const { cluster, client, create, get } = await serverWith();
   const { clock } = cluster.world;
   cluster.process('apiserver').host.faults.registry.add({ kind: 'cache', lagMs: 30_000 }, 'test', 60_000);
   await create('new');
@@ -218,10 +216,10 @@ it('reads from the store while the watch cache lags', async () => {
 });
 
 it.each([
-  ['patient-watchers', true],
-  ['nothing', false],
-])('without %s, a watcher that stops reading is closed: %s', async (missing, isClosed) => {
-  const { cluster, client, send, watch, advance } = await without(missing);
+  [[], true],
+  [['patient-watchers'], false],
+])('with the mitigations %j, a watcher that stops reading is closed: %s', async (mitigations, isClosed) => {
+  const { cluster, client, send, watch, advance } = await serverWith(mitigations);
   const stalled = await cluster.run(send(`${CONFIG_MAPS}?watch=true&resourceVersion=0`));
   const reading = await watch('resourceVersion=0');
   const data = { text: 'x'.repeat(100_000) };
@@ -243,35 +241,36 @@ it.each([
 });
 
 it.each([
-  ['own-writes-skip-admission', 'gone'],
-  ['nothing', 'running'],
-])('without %s, a server that a dead webhook keeps from restoring a default role is %s', async (missing, state) => {
-  const { cluster, client, kill, start, advance } = await without('nothing');
-  await client.delete(resources.clusterroles, 'system:heapster');
-  const webhook = {
-    name: 'dead.example.com',
-    clientConfig: { url: 'https://10.9.9.9/review' },
-    rules: [{ apiGroups: ['*'], apiVersions: ['*'], operations: ['CREATE'], resources: ['clusterroles'] }],
-    sideEffects: 'None',
-    admissionReviewVersions: ['v1'],
-  };
-  await client.create(resources.validatingwebhookconfigurations, { metadata: { name: 'dead' }, webhooks: [webhook] });
-  const server = cluster.process('apiserver');
-  const dropped = [`--mitigation=${missing}`, '--mitigation=wait-for-store'];
-  server.spec = { ...server.spec, args: server.spec.args.filter((arg) => !dropped.includes(arg)) };
-  kill('apiserver');
-  start('apiserver');
-  // It prepares for 2 s, and then repeats the hook for 30 s.
-  await advance(34);
-  expect(server.state).toBe(state);
-});
+  [[], 'gone'],
+  [['own-writes-skip-admission'], 'running'],
+])(
+  'with the mitigations %j, a server that a dead webhook keeps from restoring a default role is %s',
+  async (mitigations, state) => {
+    const { cluster, client, kill, start, advance } = await serverWith(mitigations);
+    await client.delete(resources.clusterroles, 'system:heapster');
+    const webhook = {
+      name: 'dead.example.com',
+      clientConfig: { url: 'https://10.9.9.9/review' },
+      rules: [{ apiGroups: ['*'], apiVersions: ['*'], operations: ['CREATE'], resources: ['clusterroles'] }],
+      sideEffects: 'None',
+      admissionReviewVersions: ['v1'],
+    };
+    await client.create(resources.validatingwebhookconfigurations, { metadata: { name: 'dead' }, webhooks: [webhook] });
+    const server = cluster.process('apiserver');
+    kill('apiserver');
+    start('apiserver');
+    // It prepares for 2 s, and then repeats the hook for 30 s.
+    await advance(34);
+    expect(server.state).toBe(state);
+  },
+);
 
 it.each([
   // Its supervisor kills it then.
-  ['quick-shutdown', 12],
-  ['nothing', 0],
-])('without %s, an open watch holds a shutdown for %i s', async (missing, seconds) => {
-  const { cluster, watch, until } = await without(missing);
+  [[], 12],
+  [['quick-shutdown'], 0],
+])('with the mitigations %j, an open watch holds a shutdown for %i s', async (mitigations, seconds) => {
+  const { cluster, watch, until } = await serverWith(mitigations);
   const open = await watch('resourceVersion=0');
   void cluster.process('apiserver').stop();
   expect(Math.round(await until(() => open.hasEnded, 70))).toBe(seconds);

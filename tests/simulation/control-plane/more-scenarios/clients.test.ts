@@ -2,7 +2,7 @@
 import { resources } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { deployment, template } from '../load/objects.ts';
-import { inDefault, scenario } from '../scenarios/scenario.ts';
+import { inDefault, readiness, scenario } from '../scenarios/scenario.ts';
 
 const holder = (stored, kind) => stored.get('Lease', `kube-system/kube-${kind}`)?.spec.holderIdentity?.split('_')[0];
 const logOf = (cluster, name) => cluster.process(name).log.lines().join('\n');
@@ -69,14 +69,16 @@ describe.each([false, true])('mitigated: %s', (isMitigated) => {
   it('discount-outage: a healthy node is NotReady while the watch of Leases backs off', async () => {
     // With another seed, the watch may happen to come back before the monitor looks.
     const running = await withOr('discount-outage', { seed: 1 });
-    const { cluster, advance, kill, start } = running;
+    const { cluster, stored, advance, kill, start } = running;
     addFlags(running, 'controller-manager-1', '--leader-elect=false');
     await advance(5);
     kill('apiserver-1');
     await advance(70);
     start('apiserver-1');
-    const violation = await advance(20).catch(({ message }) => message);
-    expect(violation).toBe(isMitigated ? undefined : 'Node hollow-node-1 is alive, and was marked Unknown');
+    const seen = new Set();
+    stored.onWrite(({ kind, now }) => kind === 'Node' && seen.add(readiness(now)));
+    await advance(20);
+    expect(seen.has('Unknown')).toBe(!isMitigated);
     expect(logOf(cluster, 'controller-manager-1')).toMatch(/"backoffMs":[3-5]\d{4}/);
   });
 });
