@@ -1,4 +1,5 @@
-import { getCondition, type Lease, type Node, type Pod, parseApiTime, resources } from '@wherry/api';
+import { getCondition, type Lease, type Node, type Pod, resources } from '@wherry/api';
+import { parseApiTime } from '@wherry/formats';
 import { hasMitigation } from '@wherry/presets';
 import type { Check, CheckContext } from './invariants.ts';
 import { LOOK_MS, MEMORY_MS } from './recent.ts';

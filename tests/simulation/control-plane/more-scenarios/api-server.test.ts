@@ -68,9 +68,9 @@ describe('the watch cache', () => {
         'storage is (re)initializing',
       ]);
     }
-    // These go to the store.
-    expect((await get(`${CONFIG_MAPS}?limit=5&resourceVersion=0`)).status).toBe(503);
-    expect((await get(`${CONFIG_MAPS}/kube-root-ca.crt?resourceVersion=0`)).status).toBe(503);
+    // These go to the store, and wait for their timeout.
+    expect((await get(`${CONFIG_MAPS}?limit=5&resourceVersion=0`)).status).toBe(504);
+    expect((await get(`${CONFIG_MAPS}/kube-root-ca.crt?resourceVersion=0`)).status).toBe(504);
     expect((await get('/readyz')).text).toMatch(/\[-]etcd failed.*\[\+]informer-sync ok/s);
     for (const name of STORES) start(name);
     await advance(15);
@@ -141,23 +141,27 @@ describe('a starting API server', () => {
     const startedMs = cluster.world.clock.now();
     await advance(4);
     // It holds its port by now.
-    await get('/readyz');
-    expect(cluster.world.clock.now() - startedMs).toBeGreaterThanOrEqual(5_000);
+    await get('/version');
+    const servedMs = cluster.world.clock.now();
+    expect(servedMs - startedMs).toBeGreaterThanOrEqual(5_000);
     await advance(45);
     expect((await get(CONFIG_MAPS)).status).toBe(429);
     expect((await get('/readyz')).text).toContain('[-]poststarthook/rbac/bootstrap-roles failed');
-    expect(await until(() => cluster.process('apiserver').state === 'gone', 10)).toBeGreaterThan(2);
+    await until(() => cluster.process('apiserver').state === 'gone');
+    expect(Math.round((cluster.world.clock.now() - servedMs) / 1000)).toBe(60);
   });
 
   it('waits for its store with the mitigation', async () => {
-    const { kill, start, advance, get } = await serverWith(['wait-for-store']);
+    const { cluster, kill, start, advance, get } = await serverWith(['wait-for-store']);
     kill('store');
     kill('apiserver');
     start('apiserver');
     await advance(60);
     start('store');
-    await advance(5);
+    // gRPC's back-off has grown by 1.6 with each attempt: after a minute it is 27 s, or 43 s, and jitter adds a fifth.
+    await advance(52);
     expect((await get('/readyz')).status).toBe(200);
+    expect(cluster.process('apiserver').restarts).toEqual({});
   });
 
   it.each([
@@ -168,9 +172,9 @@ describe('a starting API server', () => {
     async (mitigations, expected) => {
       const { cluster, kill, start, pause, resume, advance, send } = await serverWith(mitigations);
       kill('apiserver');
-      pause('store');
       start('apiserver');
       await advance(1);
+      pause('store');
       const scheduler = { name: 'system:kube-scheduler', groups: [] };
       const responses = Promise.all([send('/api/v1/pods', scheduler), send('/api/v1/pods')]);
       await advance(1);
