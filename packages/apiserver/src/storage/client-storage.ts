@@ -1,4 +1,5 @@
 // Upstream: k8s.io/apiserver/pkg/storage/etcd3/lease_manager.go and compact.go.
+
 import type { Clock } from '@wherry/daemon';
 import {
   type CallOptions,
@@ -11,6 +12,7 @@ import {
 } from '@wherry/store/client';
 import { KeyPrefix } from './key-prefix.ts';
 import { type StoreFailureParts, storeFailureParts } from './mitigations.ts';
+import { RevisionReads } from './revision-reads.ts';
 import {
   type CompactionState,
   isStorageError,
@@ -18,7 +20,6 @@ import {
   type ReadOptions,
   type Storage,
   type StorageBatch,
-  StorageError,
   type StorageStatus,
   type StorageWatch,
   type StoredList,
@@ -27,6 +28,7 @@ import {
   type WriteOptions,
   type WriteOutcome,
 } from './storage.ts';
+import { canceled } from './store-errors.ts';
 
 /** Keys written within this fraction of their TTL share a lease, to avoid one lease per Event. */
 const LEASE_SHARED_FRACTION = 0.05;
@@ -49,6 +51,7 @@ export class ClientStorage implements Storage {
   readonly #clock: Clock;
   readonly #failures: StoreFailureParts;
   readonly #leases = new Map<number, { id: Promise<number | bigint>; keys: number; grantedAtMs: number }>();
+  readonly #revisionReads = new RevisionReads((signal) => this.#readRevision(signal));
 
   /** @param prefix replaces `/registry` in the store's keys */
   constructor(client: StoreClient, clock: Clock, prefix: string = PREFIX, failures = storeFailureParts({})) {
@@ -88,7 +91,11 @@ export class ClientStorage implements Storage {
     };
   }
 
-  async currentRevision(signal?: AbortSignal): Promise<number> {
+  currentRevision(signal?: AbortSignal): Promise<number> {
+    return this.#revisionReads.current(signal);
+  }
+
+  async #readRevision(signal: AbortSignal | undefined): Promise<number> {
     const request = { key: this.#keys.inStore(REVISION_KEY), countOnly: true };
     const response = await this.#forRequest({ signal }, (call) => this.#client.range(request, call));
     return response.revision;
@@ -212,7 +219,7 @@ export class ClientStorage implements Storage {
   #forRequest<T>({ signal }: ReadOptions, call: (options?: CallOptions) => Promise<T>): Promise<T> {
     if (signal === undefined) return this.#translated(call());
     return this.#translated(call({ signal })).catch((error: unknown) => {
-      throw error === signal.reason ? new StorageError('unknownOutcome', 'context canceled', error) : error;
+      throw error === signal.reason ? canceled(error) : error;
     });
   }
 

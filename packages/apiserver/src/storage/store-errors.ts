@@ -18,6 +18,11 @@ export const etcdErrors: TranslateError = (error) => {
   return new StorageError(knownKinds[error.kind] ?? 'uninterpreted', goMessage(error), error);
 };
 
+/** The error of a call whose request has ended. */
+export function canceled(reason: unknown): StorageError {
+  return new StorageError('unknownOutcome', 'context canceled', reason);
+}
+
 /** Whether the error is that of a write that may have been applied. */
 export function isUnknownOutcome(error: unknown): boolean {
   return error instanceof StorageError && error.cause instanceof StoreError && error.cause.outcome === 'unknown';
