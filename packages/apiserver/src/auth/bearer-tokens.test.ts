@@ -76,11 +76,13 @@ describe('the token of a Secret', () => {
     return token;
   }
 
-  it('is valid as long as the Secret holds it', async () => {
+  it('is valid as long as the Secret holds it, and for 10 s after it was last accepted', async () => {
     await using api = await startTestServer();
     const token = await secretToken(api, 'robot');
     expect(await ask(api, token)).toMatchObject({ username: 'system:serviceaccount:default:robot' });
     await api.request('DELETE', `${secrets}/robot`);
+    expect(await ask(api, token)).toMatchObject({ username: 'system:serviceaccount:default:robot' });
+    api.skip(10_000);
     expect(await ask(api, token)).toBe(401);
   });
 

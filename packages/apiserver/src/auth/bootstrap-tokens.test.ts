@@ -29,7 +29,11 @@ async function store(stringData: Readonly<Record<string, string>>, type = 'boots
   expect((await api.request('POST', secrets, { body })).status).toBe(201);
 }
 
-const remove = () => api.request('DELETE', `${secrets}/bootstrap-token-${ID}`);
+/** Also waits out the 10 s for which an accepted token is cached. */
+async function remove() {
+  await api.request('DELETE', `${secrets}/bootstrap-token-${ID}`);
+  api.skip(10_000);
+}
 
 const ask = (token: string) =>
   api.request('POST', who, { user: null, headers: { authorization: `Bearer ${token}` }, body: {} });

@@ -3,7 +3,7 @@ import { silentLogger, systemClock } from '@wherry/daemon';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { runCrdController } from '../controllers/crd-controller.ts';
 import { encodeContinue } from '../registry/continue-token.ts';
-import { startTestServer } from '../testing/test-server.ts';
+import { allApis, startTestServer } from '../testing/test-server.ts';
 
 const RBAC = 'rbac.authorization.k8s.io';
 const core = '/api/v1/namespaces/default';
@@ -19,7 +19,7 @@ async function create(api, path, body) {
 
 /** A server on which `user` holds the rules, by default only in the namespace `default`. */
 async function serverWith(rules, { bindings = 'namespaces/default/rolebindings', ...options } = {}) {
-  const api = await startTestServer(options);
+  const api = await startTestServer({ ...allApis, ...options });
   const metadata = { name: 'ann' };
   const roleRef = { apiGroup: RBAC, kind: 'ClusterRole', name: 'ann' };
   await create(api, `${rbac}/clusterroles`, { metadata, rules });
@@ -209,7 +209,7 @@ describe('a PodCertificateRequest', () => {
   });
 
   it('is not created by a node, whatever its roles', async () => {
-    await using api = await startTestServer();
+    await using api = await startTestServer(allApis);
     const node = { name: 'system:node:n', groups: ['system:nodes', 'system:masters'] };
     expect((await api.request('POST', path, { user: node, body })).status).toBe(403);
   });

@@ -31,11 +31,10 @@ it('refuses the tokens of another key', async () => {
 });
 
 it('verifies nothing with an RSA key that Go refuses', async () => {
-  const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048, publicExponent: 2 ** 31 + 1 });
-  const [key] = pemTokenKeys(
-    { path: 'sa.key', text: privateKey.export({ type: 'pkcs8', format: 'pem' }) },
-    [],
-  ).verifying;
+  const { privateKey, publicKey } = generateKeyPairSync('rsa', { modulusLength: 2048, publicExponent: 2 ** 31 + 1 });
+  const [key] = pemTokenKeys({ path: 'sa.key', text: privateKey.export({ type: 'pkcs8', format: 'pem' }) }, [
+    { path: 'sa.pub', text: publicKey.export({ type: 'spki', format: 'pem' }) },
+  ]).verifying;
   await expect(key.verify(signToken(claims, privateKey))).rejects.toThrow('crypto/rsa: public exponent too large');
 });
 

@@ -1,5 +1,5 @@
 // The messages are those of pkg/serviceaccount/claims.go and legacy.go.
-import { newPrivateKey, seededRandom } from '@wherry/daemon';
+import { newPrivateKey, seededRandom, upstreamLengths } from '@wherry/daemon';
 import { describe, expect, it } from 'vitest';
 import { BearerTokens } from './bearer-tokens.ts';
 import { pemTokenKeys } from './pem-token-keys.ts';
@@ -118,7 +118,13 @@ describe('beside an external authenticator', () => {
       kept.push(ttlMsOf(result));
       return result;
     }
-    const tokens = new BearerTokens({ ...server(), file: new Map(), external: async () => external, cache: { get } });
+    const tokens = new BearerTokens({
+      ...server(),
+      file: new Map(),
+      external: async () => external,
+      cache: { get },
+      lengthOf: upstreamLengths,
+    });
     expect([answerOf(await tokens.authenticate(token, ['api'])), kept]).toEqual([answer, [ttlMs]]);
   });
 });

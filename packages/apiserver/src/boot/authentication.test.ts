@@ -141,7 +141,11 @@ describe('--oidc-*', () => {
     serve = second.serve;
     expect((await review(api, rotated)).authenticated).toBe(true);
     keyFetches = 0;
-    const answers = await Promise.all(Array.from({ length: 20 }, () => whoami(api, old)));
+    // Each token is another, since the server checks equal ones together.
+    const ofOldKey = await Promise.all(
+      Array.from({ length: 20 }, (_, jti) => first.issue({ ...claims, jti: `${jti}` })),
+    );
+    const answers = await Promise.all(ofOldKey.map((token) => whoami(api, token)));
     expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([401]));
     expect(keyFetches).toBe(1);
   });
@@ -259,6 +263,7 @@ test('the token webhook is asked once for each answer until that expires, and er
   expect(seen.map(([, , token]) => token)).toEqual(['good', 'bad', 's3cret', 's3cret']);
   expect(api.logs.join()).toContain('what is [token]?');
   await clock.advance(120_000);
+  api.skip(120_000);
   await whoami(api, 'good');
   expect(seen).toHaveLength(5);
   expect((await review(api, 'good', ['vault'])).authenticated).toBeUndefined();

@@ -1,12 +1,12 @@
 // Damaged values, written straight into the store.
 import { groupVersion, resources } from '@wherry/api';
-import { seededRandom, silentLogger, systemClock } from '@wherry/daemon';
+import { mitigationNames, seededRandom, silentLogger, systemClock } from '@wherry/daemon';
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { runCrdController } from '../controllers/crd-controller.ts';
-import { unsyncedInformers } from '../startup/informer-sync.ts';
+import { whenWhole } from '../startup/informer-sync.ts';
 import { damages } from '../testing/damage.ts';
-import { startTestServer } from '../testing/test-server.ts';
+import { allApis, startTestServer } from '../testing/test-server.ts';
 
 const CORE = '/api/v1/namespaces/default';
 const CRDS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
@@ -19,7 +19,7 @@ const pod = (name, cpu = '1') =>
   named(name, { spec: { containers: [{ name: 'c', image: 'i', resources: { limits: { cpu } } }] } });
 
 async function start(options = {}) {
-  const api = await startTestServer(options);
+  const api = await startTestServer({ ...allApis, ...options });
   onTestFinished(() => api[Symbol.asyncDispose]());
   const { storage, server } = api;
   /** Deletes the key if there is no value. */
@@ -52,7 +52,7 @@ async function start(options = {}) {
 }
 
 describe.each([
-  ['mitigated', undefined],
+  ['mitigated', new Set(mitigationNames)],
   ['upstream', UPSTREAM],
 ])('with %s failures', (_, mitigations) => {
   it('each damage to each kind harms only its resource, until the key is deleted', async () => {
@@ -117,17 +117,19 @@ describe.each([
   });
 });
 
-it('with upstream failures, a Secret that is unreadable at the start stops all Secrets and readiness', async () => {
+it('a Secret that is unreadable at the start stops all Secrets and readiness', async () => {
   const first = await start();
   await first.put('/registry/secrets/kube-public/a', GARBAGE);
-  const { server, status, put } = await start({ storage: first.storage, mitigations: UPSTREAM });
+  const { server, status, put } = await start({ storage: first.storage });
   const codes = () => Promise.all(['', '?limit=1', '/b'].map((rest) => status('GET', `${CORE}/secrets${rest}`)));
   expect(await codes()).toEqual([429, 200, 404]);
   expect(await status('GET', `${CORE}/secrets?watch=1`)).toBe(429);
-  expect(unsyncedInformers(server.registry.reader)).toBe('1 informers not started yet: [*v1.Secret]');
+  expect(whenWhole.unsynced(server.watchCache, server.registry.reader)).toBe(
+    '1 informers not started yet: [*v1.Secret]',
+  );
   await put('/registry/secrets/kube-public/a', undefined);
   expect(await codes()).toEqual([200, 200, 404]);
-  expect(unsyncedInformers(server.registry.reader)).toBeUndefined();
+  expect(whenWhole.unsynced(server.watchCache, server.registry.reader)).toBeUndefined();
 });
 
 describe('an object that is overwritten', () => {
@@ -160,7 +162,7 @@ describe('an object that is overwritten', () => {
     const spec = { type: 'NodePort', ports: [{ port: 80, nodePort: 30080 }] };
     await first.create(`${CORE}/services`, named('a', { spec }));
     await first.put('/registry/services/specs/default/a', GARBAGE);
-    const { server, status } = await start({ storage: first.storage, mitigations: UPSTREAM });
+    const { server, status } = await start({ storage: first.storage });
     await expect(server.registry.allocation.repair()).rejects.toThrow('services/specs/default/a');
     await expect(server.registry.allocation.repair()).rejects.toThrow('services/specs/default/a');
     expect(await status('POST', `${CORE}/services`, named('b', { spec }))).toBe(422);
@@ -171,7 +173,7 @@ describe('an object that is overwritten', () => {
     await defineToys();
     await put('/registry/apiextensions.k8s.io/customresourcedefinitions/toys.shop.example', GARBAGE);
     expect(await status('GET', TOYS)).toBe(200);
-    const restarted = await start({ storage, mitigations: UPSTREAM });
+    const restarted = await start({ storage });
     expect(await restarted.status('GET', TOYS)).toBe(500);
   });
 });

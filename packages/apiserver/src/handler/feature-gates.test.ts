@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { startTestServer } from '../testing/test-server.ts';
 
-const serverWith = (gates: object) => startTestServer({ gates: new Map(Object.entries(gates)) });
+const serverWith = (gates: object) =>
+  startTestServer({ runtimeConfig: ['api/all=true'], gates: new Map(Object.entries(gates)) });
 
 it.each([
   [{}, 'gzip'],
@@ -58,16 +59,16 @@ it('a StatefulSet that is stored with maxUnavailable keeps the field while its f
 });
 
 it.each([
-  [{}, 200],
-  [{ ClusterTrustBundle: false }, 404],
+  [{}, 404],
+  [{ ClusterTrustBundle: true }, 200],
 ])('ClusterTrustBundles are served with %j: %i', async (gates, status) => {
   await using api = await serverWith(gates);
   expect((await api.request('GET', '/apis/certificates.k8s.io/v1beta1/clustertrustbundles')).status).toBe(status);
 });
 
 it.each([
-  [{}, { a: 'b' }],
-  [{ MutatingAdmissionPolicy: false }, undefined],
+  [{}, undefined],
+  [{ MutatingAdmissionPolicy: true }, { a: 'b' }],
 ])('with %j, a MutatingAdmissionPolicy sets %j', async (gates, data) => {
   await using api = await serverWith(gates);
   const create = (path: string, more: object) =>
@@ -77,7 +78,7 @@ it.each([
     { patchType: 'ApplyConfiguration', applyConfiguration: { expression: 'Object{data: {"a": "b"}}' } },
   ];
   const spec = { matchConstraints: { resourceRules }, reinvocationPolicy: 'Never', mutations };
-  const prefix = '/apis/admissionregistration.k8s.io/v1/mutatingadmission';
+  const prefix = '/apis/admissionregistration.k8s.io/v1beta1/mutatingadmission';
   await create(`${prefix}policies`, { spec });
   await create(`${prefix}policybindings`, { spec: { policyName: 'p' } });
   await api.server.registry.objects.fresh();
@@ -93,4 +94,20 @@ it.each([
   const body = { metadata: { name: 'worn' }, spec: { taint: { key: 'worn', effect: 'NoSchedule' } } };
   const { status, headers } = await api.request('POST', '/apis/resource.k8s.io/v1alpha3/devicetaintrules', { body });
   expect([status, /Wherry lacks[^"]*/.exec(String(headers['warning']))?.[0]]).toEqual([201, warning]);
+});
+
+it('by default only stable versions are served, and the objects of the others stay in the store', async () => {
+  const rules = '/apis/resource.k8s.io/v1alpha3/devicetaintrules';
+  await using asked = await serverWith({});
+  const body = { metadata: { name: 'worn' }, spec: { taint: { key: 'worn', effect: 'NoSchedule' } } };
+  const created = await asked.request('POST', rules, { body });
+  await using byDefault = await startTestServer({ storage: asked.storage });
+  expect((await byDefault.request('GET', rules)).status).toBe(404);
+  for (const path of ['/apis', '/openapi/v3', '/apis/admissionregistration.k8s.io/v1']) {
+    const { status, text } = await byDefault.request('GET', path);
+    expect(status).toBe(200);
+    expect(text).not.toMatch(/v1alpha|v1beta|mutatingadmissionpolic/);
+  }
+  await using askedAgain = await startTestServer({ storage: asked.storage, runtimeConfig: ['api/alpha=true'] });
+  expect((await askedAgain.request('GET', `${rules}/worn`)).json).toEqual(created.json);
 });

@@ -33,7 +33,7 @@ async function start(stack, mitigations) {
 
 it.each([
   ['sees them', new Set(), ['CREATE', 'UPDATE', 'DELETE']],
-  ['sees none with the mitigation', undefined, []],
+  ['sees none with the mitigation', new Set(['own-writes-skip-admission']), []],
 ])("of the server's own writes, a webhook %s", async (_, mitigations, operations) => {
   await using stack = new AsyncDisposableStack();
   const { webhooks, create, update, remove } = await start(stack, mitigations);

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { startTestServer } from '../testing/test-server.ts';
+import { allApis, startTestServer } from '../testing/test-server.ts';
 
 const migrations = (version: string) => `/apis/storagemigration.k8s.io/${version}/storageversionmigrations`;
 const requests = (version: string) => `/apis/certificates.k8s.io/${version}/namespaces/default/podcertificaterequests`;
 const metadata = { name: 'one' };
 
 it('a StorageVersionMigration of v1alpha1 loses nothing to writes through v1beta1', async () => {
-  await using api = await startTestServer();
+  await using api = await startTestServer(allApis);
   const spec = { resource: { group: 'batch', version: 'v1', resource: 'jobs' }, continueToken: 'next' };
   await api.request('POST', migrations('v1alpha1'), { body: { metadata, spec } });
   const path = `${migrations('v1beta1')}/one`;
@@ -23,13 +23,13 @@ it('a StorageVersionMigration of v1alpha1 loses nothing to writes through v1beta
 });
 
 it('a StorageVersionMigration of v1beta1 names no version', async () => {
-  await using api = await startTestServer();
+  await using api = await startTestServer(allApis);
   const spec = { resource: { group: '', resource: 'secrets' } };
   expect((await api.request('POST', migrations('v1beta1'), { body: { metadata, spec } })).json.spec).toEqual(spec);
 });
 
 it('a PodCertificateRequest of v1beta1 has annotations with a domain, and is served as v1alpha1 too', async () => {
-  await using api = await startTestServer();
+  await using api = await startTestServer(allApis);
   const create = (unverifiedUserAnnotations: object) =>
     api.request('POST', requests('v1beta1'), { body: { metadata, spec: { unverifiedUserAnnotations } } });
   expect((await create({ team: 'a' })).json.message).toContain('must be a domain-prefixed key');
@@ -38,7 +38,7 @@ it('a PodCertificateRequest of v1beta1 has annotations with a domain, and is ser
 });
 
 it('a DeviceTaintRule has a status, and keeps the selectors of 1.34', async () => {
-  await using api = await startTestServer();
+  await using api = await startTestServer(allApis);
   const rules = '/apis/resource.k8s.io/v1alpha3/devicetaintrules';
   const deviceSelector = { deviceClassName: 'gpu', selectors: [{ cel: { expression: 'true' } }] };
   const body = { metadata, spec: { deviceSelector, taint: { key: 'worn', effect: 'NoSchedule' } } };
@@ -49,7 +49,7 @@ it('a DeviceTaintRule has a status, and keeps the selectors of 1.34', async () =
 });
 
 it('a field whose feature gate is off passes strict validation, and is dropped', async () => {
-  await using api = await startTestServer();
+  await using api = await startTestServer(allApis);
   const spec = { containers: [{ name: 'web', image: 'web' }], workloadRef: { name: 'train', podGroup: 'workers' } };
   const path = '/api/v1/namespaces/default/podtemplates?fieldValidation=Strict';
   const { status, json } = await api.request('POST', path, { body: { metadata, template: { spec } } });
@@ -61,7 +61,7 @@ it.each([
   ['coordination.k8s.io/v1alpha2', 'leasecandidates', 'LeaseCandidate'],
   ['admissionregistration.k8s.io/v1alpha1', 'mutatingadmissionpolicies', 'MutatingAdmissionPolicy'],
 ])('%s warns that v1.35 deprecates it', async (version, resource, kind) => {
-  await using api = await startTestServer();
+  await using api = await startTestServer(allApis);
   const { headers } = await api.request('GET', `/apis/${version}/${resource}`);
   expect(String(headers.warning)).toBe(`299 - "${version} ${kind} is deprecated in v1.35+, unavailable in v1.38+"`);
 });

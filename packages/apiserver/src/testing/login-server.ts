@@ -11,7 +11,7 @@ import { startAudit } from '../boot/audit.ts';
 import { type ApiserverFlags, flags } from '../boot/flags.ts';
 import { loginFromFlags } from '../boot/login.ts';
 import { nodePlatform } from '../boot/node-platform.ts';
-import { startTestServer } from './test-server.ts';
+import { allApis, startTestServer } from './test-server.ts';
 
 /** A folder, an HTTPS server on loopback in the role of issuer or webhook, and API servers that are given flags. */
 export async function startLoginSite(listener: RequestListener) {
@@ -51,6 +51,7 @@ export async function startLoginSite(listener: RequestListener) {
     const platform = nodePlatform({});
     const auditor = await startAudit(values, host, platform);
     const started = await startTestServer({
+      ...allApis,
       logger,
       login: await loginFromFlags(values, host, platform),
       ...(auditor && { auditor }),

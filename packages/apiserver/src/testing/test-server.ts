@@ -35,6 +35,8 @@ export interface TestServer extends AsyncDisposable {
   request(method: string, target: string, options?: RequestOptions): Promise<TestResponse>;
   /** Starts a watch; events are read one by one. */
   watch(target: string, options?: RequestOptions): Promise<TestWatch>;
+  /** Moves the server's monotonic clock forward, so that what it has cached expires. Timers are not affected. */
+  skip(ms: number): void;
   /** Returns the handler's raw response. */
   handle(method: string, target: string, options?: RequestOptions): Promise<ApiResponse>;
 }
@@ -107,20 +109,35 @@ export interface TestServerOptions {
   readonly mediaType?: StorageMediaType;
 }
 
+/** The options with which a server has every version and kind that Wherry implements. */
+export const allApis: TestServerOptions = {
+  runtimeConfig: [
+    'api/all=true',
+    'admissionregistration.k8s.io/v1/mutatingadmissionpolicies=true',
+    'admissionregistration.k8s.io/v1/mutatingadmissionpolicybindings=true',
+  ],
+  gates: new Map([
+    ['ClusterTrustBundle', true],
+    ['MutatingAdmissionPolicy', true],
+  ]),
+};
+
 export async function startTestServer(options: TestServerOptions = {}): Promise<TestServer> {
   const { serviceRange = '10.96.0.0/12' } = options;
   const scope = new Scope('test', silentLogger);
   const storage = options.storage ?? new ClientStorage(createMemoryStore({ clock: stallFreeClock }), stallFreeClock);
+  let skippedMs = 0;
+  const clock = { ...stallFreeClock, monotonicMs: () => stallFreeClock.monotonicMs() + skippedMs };
   const server = assemble({
     storage,
     mediaType: options.mediaType,
-    clock: stallFreeClock,
+    clock,
     random: seededRandom(1),
     logger: options.logger ?? silentLogger,
     metrics: createMetrics(),
     health: new Health(),
     faults: options.faults,
-    parts: failurePartsOf({ clock: stallFreeClock, mitigations: options.mitigations }),
+    parts: failurePartsOf({ clock, mitigations: options.mitigations }),
     gates: options.gates,
     isServed: readRuntimeConfig(options.runtimeConfig ?? []).isServed,
     tokens: {
@@ -172,6 +189,9 @@ export async function startTestServer(options: TestServerOptions = {}): Promise<
   return {
     server,
     storage,
+    skip: (ms) => {
+      skippedMs += ms;
+    },
     request: async (method, target, about = {}) => {
       const response = await server.handle(makeRequest(method, target, about), scope.signal);
       return collect(response);

@@ -212,13 +212,15 @@ describe('a field selector', () => {
   it('deletes nothing while the webhook fails', async () => {
     await add('a', 'x');
     hooks.answers.set('/convert', () => ({ result: { status: 'Failure', message: 'down' } }));
-    expect((await api.request('DELETE', selected('!=x:1'))).status).toBe(500);
+    expect((await api.request('DELETE', selected('!=x:1'))).status).toBe(429);
     expect(await names(path('v1'))).toEqual(['a']);
   });
 });
 
-it('with upstream failures, one object that cannot be converted stops the lists of every namespace', async () => {
-  await using other = await startTestServer({ storage: api.storage, mitigations: new Set() });
+it('one object that cannot be converted stops the lists of every namespace', async () => {
+  await using other = await startTestServer({ storage: api.storage });
+  const mitigations = new Set(['cache-without-quorum']);
+  await using mitigated = await startTestServer({ storage: api.storage, mitigations });
   const value = place('kept', 'v1', { host: 'a', port: '1' });
   const stored = { ...value, metadata: { name: 'kept', namespace: 'default', uid: 'u' } };
   await api.storage.create('/registry/net.example/places/default/kept', Buffer.from(JSON.stringify(stored)));
@@ -233,7 +235,9 @@ it('with upstream failures, one object that cannot be converted stops the lists 
     message: expect.stringContaining('conversion webhook for'),
   });
   expect((await other.request('GET', `${empty}?limit=1`)).status).toBe(200);
-  expect((await api.request('GET', empty)).status).toBe(200);
+  await mitigated.server.registry.objects.fresh();
+  await mitigated.server.customKinds.settled();
+  expect((await mitigated.request('GET', empty)).status).toBe(200);
 });
 
 it('an object is unreadable while the definition lacks its stored version', async () => {

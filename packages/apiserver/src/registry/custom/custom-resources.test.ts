@@ -229,11 +229,11 @@ describe('a custom resource', () => {
   });
 });
 
-it('a watch resumes at a server that started later', async () => {
+it('with history-at-start, a watch resumes at a server that started later', async () => {
   await define(definition('pens'));
   const { json } = await api.request('POST', path('pens'), { body: object('Pen', 'a') });
   await api.request('POST', path('pens'), { body: object('Pen', 'b') });
-  await using successor = await startTestServer({ storage: api.storage });
+  await using successor = await startTestServer({ storage: api.storage, mitigations: new Set(['history-at-start']) });
   const watch = await successor.watch(`${path('pens')}?watch=1&resourceVersion=${json.metadata?.resourceVersion}`);
   expect(await watch.next()).toMatchObject({ type: 'ADDED', object: { metadata: { name: 'b' } } });
   watch.close();

@@ -304,6 +304,8 @@ describe('tokens', () => {
     });
     expect(review.json.status).toMatchObject({ authenticated: true });
     await api.request('DELETE', `${core}/serviceaccounts/bob`);
+    // An accepted token is cached this long.
+    api.skip(10_000);
     const dead = await api.request('GET', '/version', { user: null, headers });
     expect(dead.status).toBe(401);
     const short = await api.request('POST', `${core}/serviceaccounts/default/token`, {

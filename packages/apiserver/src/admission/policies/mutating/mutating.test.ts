@@ -2,14 +2,14 @@ import type { MutatingAdmissionPolicySpec, Mutation } from '@wherry/api';
 import { silentLogger, systemClock } from '@wherry/daemon';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { runCrdController } from '../../../controllers/crd-controller.ts';
-import { startTestServer, type TestResponse, type TestServer } from '../../../testing/test-server.ts';
+import { allApis, startTestServer, type TestResponse, type TestServer } from '../../../testing/test-server.ts';
 
 const ending = new AbortController();
 let api: TestServer;
 const registration = '/apis/admissionregistration.k8s.io/v1';
 
 beforeAll(async () => {
-  api = await startTestServer();
+  api = await startTestServer(allApis);
   void runCrdController(api.server, systemClock, silentLogger, ending.signal);
 });
 afterAll(async () => {
