@@ -1,4 +1,4 @@
-# A whole cluster in containers: `docker compose up -d`, then `export KUBECONFIG=deploy/compose/kubeconfig`.
+# A whole cluster in containers: `docker compose up -d --wait`, then `export KUBECONFIG=deploy/compose/kubeconfig`.
 # Every service runs the image of deploy/Dockerfile; this file sets its privileges and mounts. See deploy/README.md.
 
 x-image: &image
@@ -8,7 +8,7 @@ x-image: &image
 
 # How the daemons fail; see docs/learn/lab/mitigations.md.
 x-failures: &failures
-  WHERRY_FAILURES: ${WHERRY_FAILURES:-mitigated}
+  WHERRY_FAILURES: ${WHERRY_FAILURES:-upstream}
   WHERRY_MITIGATION: ${WHERRY_MITIGATION:-}
 
 # Docker's snap starts no container with this option: set WHERRY_NO_NEW_PRIVILEGES=false there.
@@ -147,11 +147,16 @@ services:
     hostname: metrics-server
     volumes: ["credentials-metrics-server:/credentials:ro"]
 
-  # Runs once: creates the add-on objects.
+  # Creates the add-on objects, and becomes healthy when the cluster has run a pod on each worker. It stays, since
+  # `up --wait` fails if a service ends. No daemon has a check: one that exits and is restarted would count as unhealthy.
   addons:
     <<: *control-plane
     command: [addons]
-    restart: on-failure
+    tmpfs: [/tmp]
+    healthcheck:
+      test: [CMD, test, -e, /tmp/cluster-works]
+      interval: 2s
+      retries: 300
     volumes: ["credentials-admin:/credentials:ro"]
 
   worker-1:

@@ -146,10 +146,52 @@ metrics_server() {
     "$@"
 }
 
-# Waits for the API, and creates what every cluster has beyond the API server's own objects.
-# Docker gives containers the proxy of ~/.docker/config.json, which cannot reach the compose network.
+startup_check() {
+  cat <<END
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: { name: startup-check, namespace: kube-system }
+spec:
+  selector: { matchLabels: { app: startup-check } }
+  template:
+    metadata: { labels: { app: startup-check } }
+    spec:
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [$(joined '' '' $workers)] }]
+      tolerations: [{ operator: Exists }]
+      terminationGracePeriodSeconds: 0
+      containers: [{ name: echo, image: wherry/echo:1 }]
+END
+}
+
+# Waits until the cluster has run a pod on each worker. That shows that the API serves through the balancer, and that the
+# controllers, the scheduler and the kubelets act. After a restart, the stored conditions and Leases would not show it.
+try_pods() {
+  nodes=$(joined node/ '' $workers | tr , ' ')
+  probe='daemonset/startup-check --namespace kube-system'
+  for node in $nodes; do wherry wait "$node" --for create --timeout 1m || return; done
+  wherry wait $nodes --for condition=Ready --timeout 1m &&
+    wherry delete $probe --ignore-not-found &&
+    startup_check | wherry create --filename - &&
+    wherry wait $probe --for "jsonpath={.status.numberReady}=$(echo "$workers" | wc -w)" --timeout 2m &&
+    wherry delete $probe --cascade foreground --timeout 1m
+}
+
+# Creates what every cluster has beyond the API server's own objects, and tells the health check when the cluster works.
 addons() {
-  until NO_PROXY='*' KUBECONFIG=$credentials/kubeconfig wherry addons apply --metrics; do sleep 1; done
+  # Docker gives containers the proxy of ~/.docker/config.json, which cannot reach the compose network.
+  export NO_PROXY='*' KUBECONFIG=$credentials/kubeconfig
+  trap exit TERM INT
+  {
+    until wherry addons apply --metrics; do sleep 1; done
+    until try_pods; do sleep 1; done
+    : >/tmp/cluster-works
+    exec busybox sleep 2147483647
+  } &
+  wait
 }
 
 # give NAME OWNER FILE…: copies one service's credentials into its own volume

@@ -36,9 +36,8 @@ jobs:
         run: wherry up --kubeadm --addons --publish 30080 && wherry doctor
       - if: matrix.way == 'compose'
         run: |
-          docker compose up --detach
+          docker compose up -d --wait
           echo "KUBECONFIG=$PWD/deploy/compose/kubeconfig" >>"$GITHUB_ENV"
-          KUBECONFIG=deploy/compose/kubeconfig wherry wait node/worker-1 --for create --timeout 5m
       - if: matrix.way == 'compose-machines'
         env:
           COMPOSE_FILE: deploy/kubeadm/compose.yaml

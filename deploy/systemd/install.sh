@@ -4,7 +4,7 @@
 #   HOSTS='host-1=192.0.2.11 host-2=192.0.2.12 host-3=192.0.2.13' sh deploy/systemd/install.sh host-2 store kubelet proxy
 # HOSTS are all hosts with a store. With two addresses each (192.0.2.11,2001:db8::11) the cluster has both IP families.
 # POD_NETWORK=vxlan tunnels the pods' traffic, for networks that drop packets with pod addresses.
-# FAILURES=upstream makes the daemons fail as those of Kubernetes do, and MITIGATIONS=a,b then switches on single mitigations.
+# The daemons fail as those of Kubernetes do. MITIGATIONS=a,b switches on single mitigations, and FAILURES=mitigated all.
 # Environment files that are there already are kept: they may have been changed by hand. The unit is always written.
 # On a host without a store ADDRESS is enough, and JOINED=1 says that "wherry join --out" has let it in:
 #   JOINED=1 ADDRESS=192.0.2.14 sh deploy/systemd/install.sh host-4 kubelet proxy
@@ -14,7 +14,7 @@ ETC=${ETC:-/etc/wherry}
 STATE=${STATE:-/var/lib/wherry}
 UNITS=${UNITS:-/etc/systemd/system}
 POD_NETWORK=${POD_NETWORK:-auto}
-FAILURES=${FAILURES:-mitigated}
+FAILURES=${FAILURES:-upstream}
 MITIGATIONS=${MITIGATIONS:-}
 
 fail() {
@@ -85,15 +85,10 @@ for daemon in "$@"; do
     -e "s|@PODS@|$pods|g" -e "s|@SERVICES@|$services|g" -e "s|@POD_NETWORK@|$POD_NETWORK|g" \
     -e "s|@MEMBERS@|$members|g" -e "s|@STORE_URLS@|$store_urls|g" -e "s|@ETC@|$ETC|g" -e "s|@STATE@|$STATE|g" \
     "$template" >"$ETC/$daemon.env.new"
-  if [ "$FAILURES" = upstream ]; then
-    printf 'WHERRY_FAILURES=upstream\nWHERRY_MITIGATION=%s\n' "$MITIGATIONS" >>"$ETC/$daemon.env.new"
-  fi
+  printf 'WHERRY_FAILURES=%s\nWHERRY_MITIGATION=%s\n' "$FAILURES" "$MITIGATIONS" >>"$ETC/$daemon.env.new"
   mv "$ETC/$daemon.env.new" "$ETC/$daemon.env"
   echo "$ETC/$daemon.env: written"
 done
-# A crash loop shows only if a daemon stays away for a while, as a static pod does.
-restart=2
-if grep -qsx 'WHERRY_FAILURES=upstream' "$ETC"/*.env; then restart=10; fi
-sed -e "s|/opt/wherry|$root|" -e "s|^RestartSec=2\$|RestartSec=$restart|" "$here/wherry@.service" >"$UNITS/wherry@.service.new"
+sed -e "s|/opt/wherry|$root|" "$here/wherry@.service" >"$UNITS/wherry@.service.new"
 mv "$UNITS/wherry@.service.new" "$UNITS/wherry@.service"
 echo "$UNITS/wherry@.service: runs $root/wherry"

@@ -2,7 +2,6 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Node, type Pod, resources } from '@wherry/api';
-import { DockerComposeEnvironment, type StartedDockerComposeEnvironment, Wait } from 'testcontainers';
 import { expect } from 'vitest';
 import { condaPrograms } from '../../harness/conda-programs.ts';
 import { ENGINE_IS_DOWN, logsOfPrefixedLines, reportDaemonLogs } from '../../harness/daemon-logs.ts';
@@ -31,7 +30,6 @@ export class ComposeCluster extends KubectlUser {
   /** The node port of examples/echo.yaml on this host. */
   readonly echoUrl = `http://127.0.0.1:${ECHO_PORT}`;
   #images: BaseImages | undefined;
-  #started: StartedDockerComposeEnvironment | undefined;
   readonly #program: string;
   readonly #flags: Readonly<Record<string, readonly string[]>>;
 
@@ -45,7 +43,7 @@ export class ComposeCluster extends KubectlUser {
     this.#flags = flags;
   }
 
-  /** Builds the image, starts a new cluster and waits for its nodes. */
+  /** Builds the image, and starts a new cluster. */
   async start(): Promise<void> {
     await succeed('sh', [join(repository, 'wherry'), 'engine', 'start'], {
       ...SLOW,
@@ -58,26 +56,17 @@ export class ComposeCluster extends KubectlUser {
     // Removes old untagged images. Recent layers stay, to speed up the next build.
     await succeed('docker', ['image', 'prune', '-f', '--filter', 'label=io.wherry.image', '--filter', 'until=1h']);
     await this.up();
-    await this.nodesReady();
   }
 
-  /** @param variables further ones for docker-compose.yml */
-  async up(variables: Readonly<Record<string, string>> = {}): Promise<void> {
-    this.#started = await new DockerComposeEnvironment(repository, [FILE, await this.#overrides()])
-      .withProjectName(PROJECT)
-      .withEnvironment({ ...this.#variables(), ...variables })
-      .withClientOptions({ executable: { standalone: true, executablePath: this.#program } })
-      // The default waits for every published port, but the node port answers only when a Service has it.
-      .withDefaultWaitStrategy(Wait.forAll([]))
-      .up();
+  /** Returns when the cluster works. */
+  async up(): Promise<void> {
+    await this.compose(['-f', await this.#overrides(), 'up', '-d', '--wait']);
   }
 
   /** Ends the cluster and keeps its volumes. */
   async down(): Promise<void> {
-    if (this.#started === undefined) throw new Error('The cluster is not up');
     await this.reportLogs();
-    await this.#started.down({ removeVolumes: false });
-    this.#started = undefined;
+    await this.compose(['down']);
   }
 
   async reportLogs(): Promise<void> {
@@ -110,7 +99,6 @@ export class ComposeCluster extends KubectlUser {
     rmSync(this.home, { recursive: true, force: true });
   }
 
-  /** For the commands that testcontainers does not offer. */
   compose(args: readonly string[]): Promise<string> {
     const options = { ...SLOW, cwd: repository, environment: this.#variables() };
     return succeed(this.#program, ['-p', PROJECT, '-f', FILE, ...args], options);

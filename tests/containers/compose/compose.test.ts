@@ -164,10 +164,7 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
     });
   });
 
-  it('with WHERRY_FAILURES=upstream, a leader exits when the store stalls, and Docker starts it again', async () => {
-    await cluster.down();
-    await cluster.up({ WHERRY_FAILURES: 'upstream' });
-    await cluster.nodesReady();
+  it('a leader exits when the store stalls, and Docker starts it again', async () => {
     // A new pod shows that a scheduler leads.
     await cluster.kubectlOk(['scale', 'deployment/echo', '--replicas=7']);
     await cluster.serves(7);

@@ -11,6 +11,12 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
   beforeAll(() => cluster.start());
   afterAll(() => cluster.close());
 
+  it('works as soon as `up -d --wait` has returned', async () => {
+    expect([...(await cluster.readyNodes()).keys()].sort()).toEqual(workers);
+    expect(await cluster.kubectlOk(['get', 'serviceaccount/default', '-o', 'name'])).toContain('default');
+    expect(await cluster.kubectlOk(['get', 'pods,daemonsets', '--all-namespaces', '-o', 'name'])).toBe('');
+  });
+
   it.each(['store-1', 'apiserver-1', 'balancer', 'scheduler-1', 'controller-manager-2', 'dns'])(
     'lets %s be nobody, who may do nothing and write nowhere but to its volume',
     async (service) => {

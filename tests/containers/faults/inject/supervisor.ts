@@ -3,7 +3,7 @@ import type { Cluster } from '../../../harness/cluster.ts';
 import type { Engine } from '../engine.ts';
 import type { Daemons } from './daemons.ts';
 
-/** As RestartSec in deploy/systemd. */
+/** Shorter than RestartSec in deploy/systemd, so that more faults fit into a run. */
 const RESTART_MS = 2_000;
 const LOOK_MS = 200;
 

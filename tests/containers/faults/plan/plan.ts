@@ -8,7 +8,7 @@ export interface RandomPlanOptions {
   readonly targets: readonly FaultTarget[];
 }
 
-/** How long a killed process stays down. For comparison, RestartSec in deploy/ is 2 s. */
+/** How long a killed process stays down. For comparison, RestartSec in deploy/ is 10 s. */
 const KILL_MS = { min: 500, max: 8_000 };
 const GAP_MS = { min: 500, max: 6_000 };
 
