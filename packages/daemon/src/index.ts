@@ -1,7 +1,6 @@
 export { type Clock, type Loaded, pause, routineClock, sleepOn, type Timer } from './clock/clock.ts';
 export { TokenBucket, type TokenRate } from './clock/token-bucket.ts';
 export { VirtualClock } from './clock/virtual-clock.ts';
-export * from './deprecated.ts';
 export { bugFlag, bugParts } from './faults/bugs.ts';
 export { DelayLine } from './faults/delay-line.ts';
 export { DelayQueue } from './faults/delay-queue.ts';
@@ -57,7 +56,7 @@ export {
   parseFlags,
   type StringFlag,
 } from './flags/flags.ts';
-export { type StandIn, standInOption, withOptionsOfHost } from './flags/stand-in.ts';
+export { type StandIn, standInOption } from './flags/stand-in.ts';
 export { parseBoolean, UsageError } from './flags/upstream-syntax.ts';
 export { isClosedByPeer, isReplayable } from './host/closed-connection.ts';
 export type { CommandLine } from './host/command-line.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { readSettings } from '../host/command-line.ts';
-import { standInOption, withOptionsOfHost } from './stand-in.ts';
+import { standInOption } from './stand-in.ts';
 
 const flags = { adopt: standInOption('adopts'), other: { kind: 'boolean', default: false, help: '' } };
 const daemon = { name: 'kubelet', standIn: { program: 'kubelet' }, flags };
@@ -13,13 +13,5 @@ it.each([
 ])('with %j, an option of the stand-in is %s', async (argv, adopt) => {
   const standIn = argv.includes('--stand-in') ? daemon.standIn : undefined;
   const settings = await readSettings(daemon, standIn, argv);
-  const host = { standsIn: standIn !== undefined };
-  expect(withOptionsOfHost(flags, settings.flags, host)).toMatchObject({ adopt, other: false });
-});
-
-it.each([true, false])("a program's own host with standsIn %s chooses the options, as in 0.5.0", (standsIn) => {
-  expect(withOptionsOfHost(flags, { adopt: false, other: false }, { standsIn })).toEqual({
-    adopt: standsIn,
-    other: false,
-  });
+  expect(settings.flags).toMatchObject({ adopt, other: false });
 });

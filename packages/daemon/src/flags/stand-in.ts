@@ -38,15 +38,6 @@ function standInOptionsOf(spec: FlagSpec): Readonly<Record<string, true>> {
   return Object.fromEntries(options.map(([name]) => [name, true]));
 }
 
-/** For a program that starts a daemon with the deprecated `Host.standsIn`, and so not from a command line. */
-export function withOptionsOfHost<Values extends object>(
-  spec: FlagSpec,
-  values: Values,
-  host: { readonly standsIn?: boolean | undefined },
-): Values {
-  return host.standsIn && !('stand-in' in values) ? { ...values, ...standInOptionsOf(spec) } : values;
-}
-
 export const asksForStandIn = (given: GivenFlags): boolean => given.texts.get('stand-in')?.at(-1) === 'true';
 
 /** The same flags with the defaults of upstream's program. Files and the command line still override them. */

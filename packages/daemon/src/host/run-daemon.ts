@@ -38,8 +38,6 @@ export interface Host extends Mitigated, Gated {
   readonly faults?: FaultInjector | undefined;
   /** `/flagz` and `/statusz`. Undefined for a daemon that is no component of Kubernetes. */
   readonly zPages?: ZPages | undefined;
-  /** @deprecated Use flags of `standInOption`. It runs with `--stand-in`, in the place of upstream's program. */
-  readonly standsIn?: boolean | undefined;
   /** Undefined in a simulation. */
   readonly backoffEnds?: BackoffEnds | undefined;
   /** Closes on the first signal. A failure of work started directly in it ends the process. */
@@ -63,9 +61,6 @@ export interface Daemon<S extends FlagSpec> extends CommandLine<S> {
   logLevel?(flags: FlagValues<S>): LogLevel;
   start(flags: FlagValues<S>, host: Host): Promise<void>;
 }
-
-/** The host of this process. Only the functions of deprecated.ts read it; all other code is given its `Host`. */
-export let runningHost: Host | undefined;
 
 /**
  * Runs a daemon as this process, with flags from argv, the environment and its configuration files. The first SIGTERM
@@ -141,12 +136,10 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
     zPages: isComponent ? new ZPages({ name: daemon.name, flags: flagTexts, gates, version, clock }) : undefined,
     mitigations,
     backoffEnds,
-    standsIn: flags['stand-in'] === true,
     scope,
     exit,
     restart,
   };
-  runningHost = host;
   leaveWebAssemblyUnoptimized();
   collectWhenIdle(collectGarbage, daemon.cachesPods === true);
   if (daemon.cachesPods !== undefined) limitHeapGrowth();
