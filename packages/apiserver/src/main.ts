@@ -32,7 +32,7 @@ runDaemon({
     return readRuntimeConfig(values['runtime-config']).warnings;
   },
   start: async (values, host) => {
-    if (values['strict-flags']) checkHttp2Suites(values);
+    checkHttp2Suites(values);
     await ensureCertificate(values, host);
     await startApiserver(values, host, nodePlatform(host));
   },

@@ -1,5 +1,5 @@
 import { leaderElectionFlags, requestLimitFlags, securePortFlags } from '@wherry/client';
-import { bugFlag, type FlagSpec, type FlagValues } from '@wherry/daemon';
+import { bugFlag, type FlagSpec, type FlagValues, standInOption } from '@wherry/daemon';
 import { type Gated, isGateOn } from '@wherry/formats';
 import { nodeMaskSizes } from './controllers/node-ipam/mask-sizes.ts';
 import { descriptors, disablesAbsentController, findController } from './controllers.ts';
@@ -51,6 +51,7 @@ export const flags = {
   },
   'secure-port': { kind: 'integer', default: 10257, min: 0, max: 65535, help: 'port for health checks and metrics' },
   ...securePortFlags,
+  'strict-flags': standInOption('refuse a signing certificate that is a bundle, as during the rotation of a CA'),
   'leader-elect': { kind: 'boolean', default: true, help: 'run controllers only while holding the leader lease' },
   ...leaderElectionFlags('kube-controller-manager'),
   controllers: {

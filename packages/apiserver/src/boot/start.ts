@@ -224,8 +224,9 @@ async function admissionFromFlags(
 ): Promise<AdmissionOptions> {
   const { 'enable-admission-plugins': enable, 'disable-admission-plugins': disable } = flags;
   const both = enable.filter((name) => disable.includes(name));
-  if (flags['strict-flags'] && both.length > 0)
+  if (both.length > 0) {
     throw new Error(`[${both.join(' ')}] in enable-admission-plugins and disable-admission-plugins overlapped`);
+  }
   const offUpstream =
     flags['optional-node-restriction'] && !enable.includes('NodeRestriction') ? ['NodeRestriction'] : [];
   const imagePolicy = enable.includes('ImagePolicyWebhook') ? await platform.load.imagePolicy?.() : undefined;

@@ -12,7 +12,6 @@ import { checkRequestHeaderFlags } from '../access/request-header-flags.ts';
 
 /** The API server has these too. */
 export const serverOptions = {
-  'strict-flags': standInOption("also refuse the flags that only upstream's program cannot run with"),
   'withhold-health-reasons': standInOption("show why a health check fails only at that check's own path"),
 } as const satisfies FlagSpec;
 
