@@ -1,5 +1,5 @@
 import { Command, Help } from 'commander';
-import { explainName, takesClusterName } from './clusters/choosing-a-cluster.ts';
+import { explainName, fillInName, takesClusterName } from './clusters/choosing-a-cluster.ts';
 import { warnAboutHollowNodes } from './clusters/open.ts';
 import type { ClusterFlag } from './commands/options.ts';
 import { commands, commandsByUse } from './commands/registry.ts';
@@ -36,6 +36,7 @@ export function createProgram(context: Context): Command {
     // Defining all takes 15 ms, and only "completion" reads the other commands.
     if (words[0] !== 'completion' && program.commands.some((command) => command.name() === words[0])) break;
   }
+  program.hook('preAction', (_, action) => (takesClusterName(action) ? fillInName(context, action) : undefined));
   return program.hook('preAction', (_, action) => {
     // The other commands check the format when they read the kubeconfig.
     if (takesClusterName(action)) checkFormat(clusterLayout(context.home, action.opts<ClusterFlag>().name).folder);

@@ -2,7 +2,7 @@ import { nodeMachine } from '@wherry/kubectl';
 import { commandFor } from '@wherry/presets';
 import { expect, test } from 'vitest';
 import { createProgram } from '../program.ts';
-import { explainName, takesClusterName } from './choosing-a-cluster.ts';
+import { explainName, fillInName, takesClusterName } from './choosing-a-cluster.ts';
 
 const context = { home: '/my home', words: [], environment: {}, machine: nodeMachine };
 const program = createProgram(context);
@@ -30,4 +30,28 @@ test.each([
 ])('%s', (line, environment, advice) => {
   const text = "error: unknown option '--name'\n";
   expect(explainName(text, program, { ...context, words: line.split(' '), environment })).toContain(advice);
+});
+
+const differing = { ...context, environment: { WHERRY_CLUSTER: 'a', KUBECONFIG: '/my home/b/kubeconfig' } };
+
+test('every command with --name is refused while the two variables differ', async () => {
+  const commands = leavesOf(createProgram(differing), []).filter(({ command }) => takesClusterName(command));
+  expect(commands.length).toBeGreaterThan(30);
+  for (const { command, words } of commands) {
+    await expect(fillInName(differing, command), words).rejects.toThrow('Two clusters could be meant');
+  }
+  await expect(createProgram(differing).parseAsync(['status'], { from: 'user' })).rejects.toThrow('Two clusters');
+});
+
+test.each([
+  ['status', [], 'b'],
+  ['status', ['--name', 'c'], 'c'],
+  ['down', ['--name', 'default'], 'default'],
+  ['fault list', ['--compose'], 'default'],
+])('with the KUBECONFIG of "b", %s %j means %s', async (path, flags, name) => {
+  const shell = { ...context, environment: { KUBECONFIG: '/my home/b/kubeconfig' } };
+  const { command } = leavesOf(createProgram(shell), []).find(({ words }) => words === path);
+  command.parseOptions(flags);
+  await fillInName(shell, command);
+  expect(command.opts().name).toBe(name);
 });

@@ -9,6 +9,28 @@ export function takesClusterName(command: Command): boolean {
   return command.options.some(({ flags }) => flags === '--name <cluster>');
 }
 
+/** With one of these, a command works on something other than a cluster of this computer. */
+const otherTargets = ['out', 'endpoints', 'dataDir', 'compose', 'host'];
+
+/** The commands that make or remove a cluster or a node. */
+const lifeCommands = ['up', 'down', 'join', 'reset'];
+
+/**
+ * Gives a command that lacks its `--name` the cluster of the rule that all commands share.
+ * @throws CommandError if two clusters could be meant
+ */
+export async function fillInName(context: Context, command: Command): Promise<void> {
+  const flags = command.opts();
+  if (command.getOptionValueSource('name') === 'cli' || otherTargets.some((flag) => flags[flag] !== undefined)) {
+    return;
+  }
+  const { chooseCluster } = await import('@wherry/kubectl/lazy');
+  const { name } = chooseCluster(context, {}, lifeCommands.includes(command.name()) ? 'life' : 'daemons');
+  if (name !== flags['name']) {
+    command.setOptionValueWithSource('name', name, 'env');
+  }
+}
+
 /** Adds to commander's error for an unknown `--name` how that command chooses its cluster. Other errors stay as they are. */
 export function explainName(text: string, program: Command, { words, home, environment }: Context): string {
   if (!/unknown option '--name[=']/.test(text)) {

@@ -57,7 +57,7 @@ let calls: string[];
 const context = {
   home: '',
   words: [],
-  environment: {},
+  environment: { WHERRY_CLUSTER: 'c' },
   terminal: { out() {}, err: (text) => calls.push(text) },
   machine: nodeMachine,
   checkClusterFormat() {},

@@ -27,7 +27,9 @@ export async function writeAssets(context: Context, binDir: string | undefined):
       : resolve(binDir, 'k8s', 'wherry');
   for (const [name, args] of Object.entries(programs)) {
     const command = [join(context.root, 'wherry'), ...args].map(shellWord).join(' ');
-    const script = `#!/bin/sh\n# Written by "wherry envtest".\nexec ${command} "$@"\n`;
+    // Like kubectl, this one knows no local clusters: the folder has none.
+    const settings = name === 'kubectl' ? `export WHERRY_HOME=${shellWord(folder)} WHERRY_CLUSTER=\n` : '';
+    const script = `#!/bin/sh\n# Written by "wherry envtest".\n${settings}exec ${command} "$@"\n`;
     await writeAtomically(join(folder, name), script, 0o755).catch((cause: unknown) => {
       throw new Failure('Cannot make the folder for envtest (name another place with --bin-dir)', { cause });
     });

@@ -42,7 +42,7 @@ export function foreignCluster(context: Context, kubeconfig: string): LabCluster
     plug: unsupported,
     inject: unsupported,
     withdraw: unsupported,
-    command: (words) => runWherry(context, words, { KUBECONFIG: kubeconfig, WHERRY_CLUSTER: undefined }),
+    command: (words) => runWherry(context, [`--kubeconfig=${kubeconfig}`, ...words], {}),
     readSource: (source, recursive) => nodeMachine.readSource(source, recursive, context.environment),
     connection: async () => readConnection(kubeconfig),
     logs: async () => [],

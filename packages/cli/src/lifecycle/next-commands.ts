@@ -16,15 +16,15 @@ export function objectCommand(
   words: string,
 ): string {
   const { KUBECONFIG: listed, WHERRY_CLUSTER: named, SUDO_UID: caller } = environment;
-  const isOverruled = Boolean(listed) && listed !== kubeconfig;
+  const isOtherListed = Boolean(listed) && listed !== kubeconfig;
   const isOtherNamed = cluster.name === DEFAULT_CLUSTER.name && Boolean(named) && named !== cluster.name;
   // sudo hides the variables of the user's shell.
-  if (isOverruled || isOtherNamed || caller !== undefined) {
+  if (isOtherListed || isOtherNamed || caller !== undefined) {
     return `${wherry} ${words} --kubeconfig ${shellWord(kubeconfig)}`;
   }
   return commandFor(cluster, words, wherry);
 }
 
-/** It names the file by a flag, since an exported KUBECONFIG would overrule the name of every later cluster. */
+/** It names the file by a flag, since an exported KUBECONFIG would contradict the name of every later cluster. */
 export const kubectlCommand = (kubeconfig: string): string =>
   `kubectl --kubeconfig ${shellWord(kubeconfig)} get pods -A`;

@@ -60,7 +60,7 @@ export function withConnectionFlags(command: Command): Command {
     .option('-n, --namespace <name>', 'namespace of the request')
     .option(
       '--kubeconfig <file>',
-      'kubeconfig to use (default: $KUBECONFIG, else that of the local cluster $WHERRY_CLUSTER or "default")',
+      'kubeconfig to use (default: that of the cluster that $WHERRY_CLUSTER and $KUBECONFIG agree on, else of "default")',
     )
     .option('--context <name>', 'kubeconfig context to use')
     .option('-s, --server <url>', 'address of the API server')

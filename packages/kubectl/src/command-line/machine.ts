@@ -20,8 +20,6 @@ export interface Connection {
   readonly transport: Transport;
   /** The server and the current credentials, for requests that `transport` does not send. May run an exec plugin. */
   readonly authenticate: () => Promise<ServerConnection>;
-  /** Called once, before the first request that may change something. */
-  readonly beforeWrite?: () => void;
   /** That of the kubeconfig's context. */
   readonly namespace: string | undefined;
   /** Gives the phrase of an HTTP status, for the log of requests. */

@@ -71,6 +71,7 @@ async function run(line: string): Promise<typeof requests> {
   errors = '';
   // Without `machine`, as a program for 0.1 builds it.
   const context = {
+    home: folder,
     environment: { KUBECONFIG: join(folder, 'kubeconfig') },
     terminal: {
       out() {},

@@ -5,13 +5,11 @@ import type { ConnectionFlags } from '../command-line/flags.ts';
 import type { Connection } from '../command-line/machine.ts';
 import type { ExecPluginTransport } from '../session/exec-plugin.ts';
 import { impersonation } from '../session/impersonation.ts';
-import { resolveKubeconfig } from '../session/kubeconfig.ts';
-import { warnIfFallenBack, warnIfOverruled } from '../session/other-cluster.ts';
+import { resolveKubeconfig } from '../session/resolve-kubeconfig.ts';
 
 /** Connects to the server of the kubeconfig. */
 export async function connect(context: Context, flags: ConnectionFlags): Promise<Connection> {
   const configured = resolveKubeconfig(context, flags);
-  warnIfOverruled(context, flags);
   const { token } = flags;
   const { server, proxyUrl } = configured.connection;
   const connection = {
@@ -30,7 +28,6 @@ export async function connect(context: Context, flags: ConnectionFlags): Promise
   return {
     connection,
     transport: plugin ?? commandTransport(connection),
-    beforeWrite: () => warnIfFallenBack(context, flags),
     authenticate: async () => plugin?.authenticate() ?? connection,
     namespace: configured.namespace,
     statusText: (code) => STATUS_CODES[code],

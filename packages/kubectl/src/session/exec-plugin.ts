@@ -7,7 +7,7 @@ import { findProgram, readAtMost } from '@wherry/daemon';
 import { withoutUndefined } from '@wherry/formats';
 import type { Context } from '../command-line/context.ts';
 import { CommandError } from '../errors/command-error.ts';
-import type { ResolvedKubeconfig } from './kubeconfig.ts';
+import type { ResolvedKubeconfig } from './resolve-kubeconfig.ts';
 
 const API_VERSIONS = ['client.authentication.k8s.io/v1', 'client.authentication.k8s.io/v1beta1'];
 const OUTPUT_BYTES_MAX = 1024 * 1024;

@@ -8,7 +8,8 @@ import { systemClock } from '@wherry/daemon';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { renameContext, setContext } from '../commands/config/config.ts';
 import { nodeMachine } from '../machine/node-machine.ts';
-import { readKubeconfigFile, resolveKubeconfig } from './kubeconfig.ts';
+import { readKubeconfigFile } from './kubeconfig.ts';
+import { resolveKubeconfig } from './resolve-kubeconfig.ts';
 import { withSession } from './session.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'wherry-kubeconfig-'));
@@ -32,6 +33,7 @@ function write(name, content) {
 
 const logged = [];
 const contextOf = (...paths) => ({
+  home: folder,
   environment: { KUBECONFIG: paths.join(':'), PATH: process.env.PATH },
   machine: nodeMachine,
   terminal: { out() {}, err: (line) => logged.push(line) },

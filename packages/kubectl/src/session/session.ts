@@ -36,17 +36,7 @@ export async function withSession<T>(
   if (needsFiles(flags.output)) parseOutput(flags.output, context.machine);
   if (flags.local === true) return work(localSession(context, flags));
   const connected = await context.machine.connect(context, flags);
-  const { connection } = connected;
-  let hasWritten = false;
-  const beforeWrite = (): void => {
-    if (!hasWritten) connected.beforeWrite?.();
-    hasWritten = true;
-  };
-  // The requests of exec, cp, port-forward and proxy do not pass the client, and may change anything.
-  const authenticate = (): Promise<ServerConnection> => {
-    beforeWrite();
-    return connected.authenticate();
-  };
+  const { connection, authenticate } = connected;
   let transport = withRetries(connected.transport, context.clock);
   if (flags.v !== undefined || flags.requestTimeout !== undefined) {
     const { withRequestLog, withRequestTimeout } = await import('./request-flags.ts');
@@ -58,7 +48,6 @@ export async function withSession<T>(
     context.terminal.err(`Warning: ${warning}`);
     if (flags.warningsAsErrors === true) outcomeOf(context).exitCode = 1;
   };
-  transport = withWriteHook(transport, beforeWrite);
   const client = new ApiClient(withWarnings(withDefaultSignal(transport, context.signal), warn));
   try {
     return await work({
@@ -97,21 +86,6 @@ function localSession(context: Context, { namespace }: ConnectionFlags): Session
 function withDefaultSignal(inner: Transport, signal: AbortSignal): Transport {
   return {
     request: (request) => inner.request({ ...request, signal: request.signal ?? signal }),
-    close: () => inner.close(),
-  };
-}
-
-/** Dry runs and reviews are sent like writes, and store nothing. */
-const STORES_NOTHING = /[?&]dryRun=All|^\/apis\/(authentication|authorization)\.k8s\.io\//;
-
-function withWriteHook(inner: Transport, beforeWrite: () => void): Transport {
-  return {
-    request(request) {
-      if (request.method !== 'GET' && !STORES_NOTHING.test(request.path)) {
-        beforeWrite();
-      }
-      return inner.request(request);
-    },
     close: () => inner.close(),
   };
 }

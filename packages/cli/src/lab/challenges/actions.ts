@@ -19,7 +19,7 @@ export function playOptions(context: Context, layout: ClusterLayout): PlayOption
   return { cluster: labCluster(context, layout), clock, random, signal };
 }
 
-/** Commands such as `status` follow WHERRY_CLUSTER; kubectl and commands such as `get` follow KUBECONFIG. */
+/** kubectl follows KUBECONFIG, and wherry needs the two to agree. */
 export const exportLine = ({ name, kubeconfig }: ClusterLayout): string =>
   `export WHERRY_CLUSTER=${name} KUBECONFIG=${shellWord(kubeconfig)}`;
 

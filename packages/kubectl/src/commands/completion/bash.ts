@@ -34,7 +34,9 @@ __wherry_complete() {
   COMPREPLY=()
   for ((at = 1; at < COMP_CWORD; at++)); do
     word=\${COMP_WORDS[at]}
-    if [[ -n $skip ]]; then
+    # bash splits --flag=value into three words.
+    if [[ -n $skip && $word == = ]]; then continue
+    elif [[ -n $skip ]]; then
       case $skip in
         -n|--namespace|--kubeconfig|--context) scope+=("$skip" "$word") ;;
       esac
@@ -48,7 +50,7 @@ __wherry_complete() {
   if [[ $current == -* ]]; then options=$(__wherry_flags "$subcommand")
   elif [[ -n $skip ]]; then
     case $skip in
-      -n|--namespace) options=$("$program" get namespaces -o jsonpath='{.items[*].metadata.name}' 2>/dev/null) ;;
+      -n|--namespace) options=$("$program" get namespaces "\${scope[@]}" -o jsonpath='{.items[*].metadata.name}' 2>/dev/null) ;;
       -o|--output) options='json yaml name wide jsonpath= custom-columns=' ;;
       *) compopt -o default 2>/dev/null; return ;;
     esac

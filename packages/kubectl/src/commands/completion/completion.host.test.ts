@@ -21,7 +21,12 @@ const options = {
 
 function program(): Command {
   const root = new Command('wherry');
-  root.command('get').argument('[type]').option('-n, --namespace <name>').option('-w, --watch');
+  root
+    .command('get')
+    .argument('[type]')
+    .option('-n, --namespace <name>')
+    .option('-w, --watch')
+    .option('--kubeconfig <file>');
   root.command('logs').argument('[target]');
   root.command('rollout').command('status').argument('[type]');
   return root;
@@ -49,6 +54,7 @@ describe.each(['bash', 'fish'] as const)('completion in %s', (shell) => {
     ['wherry rollout ', ['status']],
     ['wherry get --w', ['--watch']],
     ['wherry get -n ', ['get_namespaces']],
+    ['wherry get --kubeconfig k -n ', ['get_namespaces_--kubeconfig_k']],
     ['wherry get -w -n x ', ['api-resources_-n_x']],
     ['wherry rollout status deploy ', ['get_deploy']],
     ['wherry logs ', ['get_pods']],

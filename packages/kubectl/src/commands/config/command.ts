@@ -49,7 +49,7 @@ export const configCommand: CommandDefinition = (parent, context) => {
       .description(description)
       .option(
         '--kubeconfig <file>',
-        'kubeconfig to use (default: $KUBECONFIG, else that of the local cluster $WHERRY_CLUSTER or "default")',
+        'kubeconfig to use (default: that of the cluster that $WHERRY_CLUSTER and $KUBECONFIG agree on, else of "default")',
       );
   define('view', 'Print the kubeconfig, with credentials redacted')
     .option('--minify', 'only the current context, its cluster and its user')

@@ -11,25 +11,18 @@ import { printDocument } from '../../printers/printer.ts';
 import type { Fields, SECTIONS } from '../../session/kubeconfig.ts';
 import {
   type KubeconfigFile,
-  kubeconfigsToLock,
   type MergedKubeconfig,
-  mergeKubeconfigs,
   readKubeconfigFile,
   withPathsFrom,
 } from '../../session/kubeconfig.ts';
 import { withKubeconfigLocks } from '../../session/kubeconfig-lock.ts';
-import { warnIfFallenBack, warnIfOverruled } from '../../session/other-cluster.ts';
+import { kubeconfigsToEdit, kubeconfigsToLock } from '../../session/resolve-kubeconfig.ts';
 import type { ConfigFlags, GetContextsFlags, SetContextFlags, ViewFlags } from './command.ts';
 import { canonical, embedded, minified, redacted, writeKubeconfigFile } from './kubeconfig-file.ts';
 
 /** Runs a command that changes the kubeconfig. The lock covers its reading too, so that no other's change is lost. */
 export function locked(context: Context, flags: ConfigFlags, change: () => Promise<void>): Promise<void> {
-  const warnAndChange = (): Promise<void> => {
-    warnIfOverruled(context, flags);
-    warnIfFallenBack(context, flags);
-    return change();
-  };
-  return withKubeconfigLocks(kubeconfigsToLock(context, flags), warnAndChange, context.clock);
+  return withKubeconfigLocks(kubeconfigsToLock(context, flags), change, context.clock);
 }
 
 /** Rewrites one of the merged files. The caller holds the lock. */
@@ -39,8 +32,7 @@ export async function update(path: string, change: (file: KubeconfigFile) => Par
 }
 
 export async function view(context: Context, flags: ViewFlags): Promise<void> {
-  warnIfOverruled(context, flags);
-  const { file, pathOf } = mergeKubeconfigs(context, flags, true);
+  const { file, pathOf } = kubeconfigsToEdit(context, flags);
   let shown = file;
   if (flags.minify === true) {
     shown = minified({ ...file, 'current-context': flags.context || file['current-context'] || '' });
@@ -66,15 +58,13 @@ function flattened(file: KubeconfigFile, pathOf: MergedKubeconfig['pathOf']): Ku
 }
 
 export function currentContext(context: Context, flags: ConfigFlags): void {
-  warnIfOverruled(context, flags);
-  const name = mergeKubeconfigs(context, flags, true).file['current-context'] ?? '';
+  const name = kubeconfigsToEdit(context, flags).file['current-context'] ?? '';
   if (name === '') throw new CommandError('current-context is not set');
   context.terminal.out(name);
 }
 
 export function getContexts(context: Context, names: readonly string[], flags: GetContextsFlags): void {
-  warnIfOverruled(context, flags);
-  const { file } = mergeKubeconfigs(context, flags, true);
+  const { file } = kubeconfigsToEdit(context, flags);
   const all = file.contexts ?? [];
   const missing = names.find((name) => !all.some((entry) => entry.name === name));
   if (missing !== undefined) {
@@ -101,14 +91,13 @@ export function getContexts(context: Context, names: readonly string[], flags: G
 }
 
 export function getNames(context: Context, section: 'clusters' | 'users', flags: ConfigFlags): void {
-  warnIfOverruled(context, flags);
-  const entries = mergeKubeconfigs(context, flags, true).file[section] ?? [];
+  const entries = kubeconfigsToEdit(context, flags).file[section] ?? [];
   context.terminal.out('NAME');
   for (const { name } of [...entries].sort((a, b) => byBytes(a.name, b.name))) context.terminal.out(name);
 }
 
 export async function useContext(context: Context, name: string, flags: ConfigFlags): Promise<void> {
-  const { firstPath, file } = mergeKubeconfigs(context, flags, true);
+  const { firstPath, file } = kubeconfigsToEdit(context, flags);
   if (file.contexts?.some((entry) => entry.name === name) !== true) {
     throw new CommandError(`no context exists with the name: "${name}"`);
   }
@@ -117,7 +106,7 @@ export async function useContext(context: Context, name: string, flags: ConfigFl
 }
 
 export async function setContext(context: Context, nameArg: string | undefined, flags: SetContextFlags): Promise<void> {
-  const { file } = mergeKubeconfigs(context, flags, true);
+  const { file } = kubeconfigsToEdit(context, flags);
   if (flags.current === true && nameArg !== undefined)
     throw new CommandError('you cannot specify both a context name and --current');
   const name = flags.current === true ? file['current-context'] : nameArg;
@@ -140,7 +129,7 @@ export async function renameContext(
   newName: string,
   flags: ConfigFlags,
 ): Promise<void> {
-  const { firstPath, pathOf, file } = mergeKubeconfigs(context, flags, true);
+  const { firstPath, pathOf, file } = kubeconfigsToEdit(context, flags);
   const path = pathOf('contexts', name);
   const all = file.contexts ?? [];
   if (!all.some((entry) => entry.name === name)) {
@@ -157,7 +146,7 @@ export async function renameContext(
 }
 
 export async function deleteEntry(context: Context, section: Section, name: string, flags: ConfigFlags): Promise<void> {
-  const { pathOf, file } = mergeKubeconfigs(context, flags, true);
+  const { pathOf, file } = kubeconfigsToEdit(context, flags);
   const path = pathOf(section, name);
   const kind = section.slice(0, -1);
   if (!file[section]?.some((entry) => entry.name === name))
@@ -185,7 +174,7 @@ export async function changeEntry(
   name: string,
   change: (fields: Fields, folder: string) => Fields | undefined,
 ): Promise<boolean> {
-  const { pathOf, file } = mergeKubeconfigs(context, flags, true);
+  const { pathOf, file } = kubeconfigsToEdit(context, flags);
   const path = pathOf(section, name);
   const key = section.slice(0, -1);
   const entry = file[section]?.find((one) => one.name === name) as Fields | undefined;

@@ -5,7 +5,8 @@ import type { Context } from '../../command-line/context.ts';
 import { splitPair } from '../../command-line/label-pairs.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import type { Fields } from '../../session/kubeconfig.ts';
-import { mergeKubeconfigs, pemFile, SECTIONS } from '../../session/kubeconfig.ts';
+import { pemFile, SECTIONS } from '../../session/kubeconfig.ts';
+import { kubeconfigsToEdit } from '../../session/resolve-kubeconfig.ts';
 import type { ConfigFlags, SetEntryFlags } from './command.ts';
 import type { Section } from './config.ts';
 import { changeEntry, update } from './config.ts';
@@ -97,7 +98,7 @@ export async function setProperty(
   value: string | undefined,
   flags: ConfigFlags,
 ): Promise<void> {
-  const { file, firstPath } = mergeKubeconfigs(context, flags, true);
+  const { file, firstPath } = kubeconfigsToEdit(context, flags);
   const section = SECTIONS.find((one) => property.startsWith(`${one}.`));
   const field = section && PROPERTIES[section].find((one) => property.endsWith(`.${one}`));
   if (property === 'current-context') {

@@ -30,6 +30,7 @@ beforeAll(async () => {
   const line = await new Promise((out, reject) => {
     const program = new Command();
     proxyCommand(program, {
+      home: folder,
       environment: { KUBECONFIG },
       machine: nodeMachine,
       terminal: { out },
