@@ -29,11 +29,11 @@ jobs:
       - run: npm pack && npm install --global ./wherry-*.tgz
 
       - if: matrix.way == 'up'
-        run: wherry up --publish 30080 && wherry doctor
+        run: wherry up --yes --publish 30080 && wherry doctor
       - if: matrix.way == 'official'
-        run: wherry up --official all --nodes 0 --hollow-nodes 2
+        run: wherry up --yes --official all --nodes 0 --hollow-nodes 2
       - if: matrix.way == 'kubeadm'
-        run: wherry up --kubeadm --addons --publish 30080 && wherry doctor
+        run: wherry up --yes --kubeadm --addons --publish 30080 && wherry doctor
       - if: matrix.way == 'compose'
         run: |
           docker compose up -d --wait
@@ -42,7 +42,7 @@ jobs:
         env:
           COMPOSE_FILE: deploy/kubeadm/compose.yaml
         run: |
-          wherry node image
+          wherry node image --yes
           docker compose up --wait
           docker compose exec -T control-plane-1 cat /etc/kubernetes/admin.conf |
             sed 's|server: .*|server: https://127.0.0.1:6443|' >kubeconfig

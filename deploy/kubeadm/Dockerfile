@@ -17,4 +17,4 @@ COPY release /usr/local/lib/wherry
 ENV KUBECONFIG=/root/.kube/config:/etc/kubernetes/admin.conf
 ARG OFFICIAL=none
 ARG UPGRADABLE=
-RUN PATH=/usr/local/lib/wherry-programs:$PATH /usr/local/lib/wherry/wherry node install --for-image --official "$OFFICIAL" ${UPGRADABLE:+--upgradable}
+RUN PATH=/usr/local/lib/wherry-programs:$PATH /usr/local/lib/wherry/wherry node install --yes --for-image --official "$OFFICIAL" ${UPGRADABLE:+--upgradable}

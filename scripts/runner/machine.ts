@@ -70,7 +70,7 @@ async function installPackages(names: readonly string[]): Promise<readonly strin
 
 function engine(verb: 'start' | 'stop'): Promise<string> {
   const options = { environment: { WHERRY_HOME: engineHome }, timeoutMs: 300_000 };
-  return succeed('sh', [join(repository, 'wherry'), 'engine', verb], options);
+  return succeed('sh', [join(repository, 'wherry'), 'engine', verb, ...(verb === 'start' ? ['--yes'] : [])], options);
 }
 
 /** Otherwise each of the suites that start together would build them. */

@@ -45,7 +45,7 @@ async function firstPod(): Promise<readonly Row[]> {
   // The engine is started from a home of its own, because each run removes that of its cluster.
   const engine = benchCluster('engine');
   try {
-    await engine.wherryOk(['engine', 'start']);
+    await engine.wherryOk(['engine', 'start', '--yes']);
     return await firstPodOnRunningEngine();
   } finally {
     await remove(engine);

@@ -79,7 +79,7 @@ export class Cluster extends KubectlUser {
     const { nodes, port, signal } = this.#options;
     const flags = await this.#flags();
     if (nodes > 0 && !flags.includes('hollow')) await ensureBusybox();
-    return this.wherryOk(['up', '--nodes', String(nodes), '--port', String(port), ...flags], {
+    return this.wherryOk(['up', '--yes', '--nodes', String(nodes), '--port', String(port), ...flags], {
       timeoutMs: 300_000,
       signal,
     });

@@ -6,7 +6,7 @@ const [name, ...script] = process.argv.slice(2);
 const machine = new OwnMachine(`${name}-machine`);
 await machine.start();
 try {
-  await machine.wherry('engine', 'start');
+  await machine.wherry('engine', 'start', '--yes');
   process.exitCode = await machine.runAttached(process.execPath, ...script);
 } finally {
   await machine.remove();

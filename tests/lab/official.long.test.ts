@@ -31,7 +31,7 @@ const stories = [
 
 test.each(someOf(stories, 2))('%s has a story from both control planes', async (name, story) => {
   const ours = await lab('run', name, '--profile=fast');
-  const official = await lab('run', name, '--profile=fast', '--official=all');
+  const official = await lab('run', name, '--profile=fast', '--official=all', '--yes');
   expect([...ours.steps, ...official.steps].flatMap(({ problem }) => problem ?? [])).toEqual([]);
   const { timeline, invariants, page } = await lab('compare', ours.run, official.run);
   expect(invariants[0].verdicts).toEqual(['held', 'held']);
@@ -41,7 +41,7 @@ test.each(someOf(stories, 2))('%s has a story from both control planes', async (
 });
 
 test('the CA is rotated under the official programs, and every invariant holds', async () => {
-  const { steps, invariants } = await lab('run', 'certificate-ends', '--profile=fast', '--official=all');
+  const { steps, invariants } = await lab('run', 'certificate-ends', '--profile=fast', '--official=all', '--yes');
   expect(steps.flatMap(({ problem }) => problem ?? [])).toEqual([]);
   expect(invariants.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
 });

@@ -45,7 +45,7 @@ export class ComposeCluster extends KubectlUser {
 
   /** Builds the image, and starts a new cluster. */
   async start(): Promise<void> {
-    await succeed('sh', [join(repository, 'wherry'), 'engine', 'start'], {
+    await succeed('sh', [join(repository, 'wherry'), 'engine', 'start', '--yes'], {
       ...SLOW,
       environment: { WHERRY_HOME: this.home },
     });

@@ -22,7 +22,7 @@ async function removePlace(): Promise<void> {
 
 async function makePlace(): Promise<void> {
   // Sets up missing prerequisites (cgroups, kubectl). The engine that this starts is not used.
-  await succeed('sh', [join(repository, 'wherry'), 'engine', 'start'], { timeoutMs: 300_000 });
+  await succeed('sh', [join(repository, 'wherry'), 'engine', 'start', '--yes'], { timeoutMs: 300_000 });
   await officialKubectl();
   await removePlace();
   await succeed('ip', ['netns', 'add', place.namespace]);

@@ -104,7 +104,7 @@ export class HostsCluster extends KubectlUser {
   async build(tarball?: string): Promise<void> {
     await ensureBusybox();
     // Sets up missing prerequisites (Docker, cgroups). The engine that this starts is not used.
-    await this.#wherry(['engine', 'start'], repository);
+    await this.#wherry(['engine', 'start', '--yes'], repository);
     await removeEverything(folder);
     mkdirSync(folder, { recursive: true });
     await buildLan();

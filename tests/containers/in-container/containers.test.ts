@@ -48,7 +48,7 @@ async function removeClusters(): Promise<void> {
 
 beforeAll(async () => {
   installed = await installPackage('containers');
-  await succeed(installed.command, ['engine', 'start'], {
+  await succeed(installed.command, ['engine', 'start', '--yes'], {
     environment: { WHERRY_HOME: join(installed.folder, 'root') },
   });
   member = new DockerMember(installed);

@@ -29,7 +29,7 @@ beforeAll(async () => {
   try {
     await docker('save', '--output', archive, ...JSON.parse(await docker('inspect', tag))[0].RepoTags);
     await host.start();
-    await host.wherry('engine', 'start');
+    await host.wherry('engine', 'start', '--yes');
     await host.run('sh', '-ec', RESTART_ENGINE);
     await host.run('docker', 'load', '--input', archive);
   } finally {

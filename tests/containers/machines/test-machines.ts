@@ -54,7 +54,8 @@ export class TestMachines {
     if (words[0] !== 'down') this.#isOurs = true;
     else if (this.#isOurs) await this.#reportLogs();
     const environment = { ...this.environment, ...options.environment };
-    const finished = await this.launch(words, { timeoutMs: COMMAND_MS_MAX, ...options, environment });
+    const consent = /^(up|node image|lab challenge start)( |$)/.test(words.join(' ')) ? ['--yes'] : [];
+    const finished = await this.launch([...words, ...consent], { timeoutMs: COMMAND_MS_MAX, ...options, environment });
     expect(finished.stderr).not.toMatch(/^ {4}at /m);
     return finished;
   }

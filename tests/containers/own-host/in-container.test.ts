@@ -17,7 +17,7 @@ beforeAll(async () => {
     `ip link add tun0 type veth peer name far; ip link set tun0 up; ip link set far up
     for range in 172.18.0.0/16 10.96.0.0/16; do ip route add $range dev tun0 table 77; done; ip rule add lookup 77`,
   );
-  await machine.wherry('engine', 'start');
+  await machine.wherry('engine', 'start', '--yes');
   await machine.wherry('up', '--in-container', '--nodes=0');
   await machine.wherry('create', 'namespace', 'kept');
 }, 600_000);

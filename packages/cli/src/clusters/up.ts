@@ -93,9 +93,11 @@ export async function runUpInside(context: Context, name: string, flags: UpFlags
   const layout = clusterLayout(context.home, name);
   const progress = new Progress(context.terminal, context.clock);
   const findEngine = engineFinder(context, progress, true);
+  // The container is Wherry's own, so its packages need no consent.
+  const consented = { ...flags, yes: true };
   // A cluster that has moved in from the host still has its hollow nodes.
   const hasMovedIn = unlessDamaged(() => readConfig(layout))?.hollowReason !== undefined;
-  const wanted: UpFlags = hasMovedIn ? { runtime: 'docker', ...flags } : flags;
+  const wanted: UpFlags = hasMovedIn ? { runtime: 'docker', ...consented } : consented;
   const summary = await withLockInTurn(context, layout, () => upOnHost(context, layout, wanted, progress, findEngine));
   context.terminal.out(JSON.stringify(summary));
 }

@@ -6,7 +6,7 @@ export const engineCommands: CommandDefinition = (parent, context) => {
   group
     .command('start')
     .description('find a Docker engine, or install and start one')
-    .option('-y, --yes', 'install missing packages without asking, as is done anyway without a terminal')
+    .option('-y, --yes', 'install missing packages without asking')
     .action(async ({ yes }: { readonly yes?: true }) =>
       (await import('../operations/engine.ts')).provideEngine(context, yes),
     );

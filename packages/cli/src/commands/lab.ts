@@ -85,7 +85,7 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .optionsGroup('The official programs:')
     .addOption(official.conflicts(['cluster', 'kubeconfig']))
     .addOption(officialDir)
-    .option('-y, --yes', 'install missing programs without asking, as is done anyway without a terminal')
+    .option('-y, --yes', 'install missing programs without asking')
     .optionsGroup('The cluster:')
     .option('--cluster <name>', 'use this running cluster instead of creating one')
     .addOption(

@@ -41,7 +41,7 @@ export const upCommand: CommandDefinition = (parent, context) => {
     .addOption(
       new Option('--profile <name>', 'timing profile, see below (default: upstream)').choices(['upstream', 'fast']),
     )
-    .option('-y, --yes', 'install missing packages without asking, as is done anyway without a terminal')
+    .option('-y, --yes', 'install missing packages without asking')
     .option(
       '--timeout <duration>',
       'time limit for each step (default: wait while there is progress, up to 10m; env: WHERRY_TIMEOUT)',

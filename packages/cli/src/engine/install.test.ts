@@ -28,18 +28,21 @@ async function install(packages, { canAsk = false, answer = undefined, yes = fal
 }
 
 test('it announces the packages first, and never removes or upgrades one', async () => {
-  expect(await install(['nftables'])).toEqual([
-    'installing nftables with apt-get (without asking, since there is no terminal), after: ',
-  ]);
+  expect(await install(['nftables'], { yes: true })).toEqual(['installing nftables with apt-get, after: ']);
   expect(calls()).toMatch(/--no-remove --no-upgrade install nftables\n$/);
 });
 
 test('the docker command is installed with the engine where it is a separate package', async () => {
-  await install(['docker.io']);
+  await install(['docker.io'], { yes: true });
   expect(calls()).toMatch(/install docker.io docker-cli\n$/);
   program('docker', '');
-  await install(['docker.io']);
+  await install(['docker.io'], { yes: true });
   expect(calls()).toMatch(/install docker.io\n$/);
+});
+
+test('without a terminal it installs nothing, and names the flag and the command', async () => {
+  await expect(install(['nftables'])).rejects.toThrow('allow it with --yes, or run "apt-get install nftables"');
+  expect(calls()).toBe('');
 });
 
 test.each(['', 'n', undefined])('on a terminal the answer %j installs nothing', async (answer) => {

@@ -6,13 +6,13 @@ import { runProgram } from '../host/run-program.ts';
 export interface InstallOptions {
   /** Reports each action before it starts. */
   readonly say: (what: string) => void;
-  /** Skip the confirmation. Without a terminal it is skipped anyway. */
+  /** The user has consented, so nothing is asked. */
   readonly yes?: boolean | undefined;
 }
 
 /**
  * Installs Debian packages. apt-get fails instead of removing or replacing an installed package.
- * @throws Failure if the user declines or apt-get fails
+ * @throws Failure without the user's consent, or if apt-get fails
  */
 export async function installPackages(
   context: Context,
@@ -28,7 +28,7 @@ export async function installPackages(
   const packages = [...wanted, ...(lacks('busybox') ? ['busybox-static'] : [])];
   const wantsCommand = wanted.includes('docker.io') && lacks('docker');
   const list = `${packages.join(', ')}${wantsCommand ? ' (with docker-cli where that is a package of its own)' : ''}`;
-  await confirmInstall(context, list, 'apt-get', options);
+  await confirmInstall(context, list, 'apt-get', options, `run "apt-get install ${packages.join(' ')}"`);
   try {
     await run('apt-get', '-qq', 'update');
     if (wantsCommand && (await run('apt-cache', '--names-only', 'search', '^docker-cli$')) !== '')
@@ -40,20 +40,24 @@ export async function installPackages(
 }
 
 /**
- * Asks on a terminal, then says what is installed.
- * @throws Failure if the user declines
+ * Gets the user's consent, by `--yes` or on a terminal, and then says what is installed.
+ * @param byHand what the user can do instead
+ * @throws Failure without consent
  */
 export async function confirmInstall(
   { terminal }: Context,
   list: string,
   tool: string,
   { say, yes }: InstallOptions,
+  byHand?: string,
 ): Promise<void> {
-  if (yes !== true && terminal.canAsk) {
-    const answer = await terminal.ask(`Install ${list} with ${tool}? [y/N] `);
-    if (!/^y(es)?$/i.test(answer?.trim() ?? ''))
-      throw new Failure(`Did not install ${list}: install them yourself, or allow it with --yes`);
+  if (yes !== true) {
+    const answer = terminal.canAsk ? await terminal.ask(`Install ${list} with ${tool}? [y/N] `) : undefined;
+    if (!/^y(es)?$/i.test(answer?.trim() ?? '')) {
+      const reason = terminal.canAsk ? '' : ', since there is no terminal to ask on';
+      const other = byHand === undefined ? '' : `, or ${byHand}`;
+      throw new Failure(`Did not install ${list}${reason}: allow it with --yes${other}`);
+    }
   }
-  const unasked = yes !== true && !terminal.canAsk ? ' (without asking, since there is no terminal)' : '';
-  say(`installing ${list} with ${tool}${unasked}`);
+  say(`installing ${list} with ${tool}`);
 }

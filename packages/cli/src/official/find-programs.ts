@@ -85,7 +85,13 @@ async function install(
   const packages = [...new Set(missing.map((component) => officialComponents[component].conda))];
   const what = micromamba === undefined ? programs : `${packages.join(', ')} from conda-forge`;
   const cache = join(userCache(context.environment), 'official');
-  await confirmInstall(context, `${what} into ${cache}`, micromamba === undefined ? 'curl' : 'micromamba', options);
+  await confirmInstall(
+    context,
+    `${what} into ${cache}`,
+    micromamba === undefined ? 'curl' : 'micromamba',
+    options,
+    `put ${programs} ${advice}`,
+  );
 
   const architecture = canDownload ? architectureOf(process.arch) : undefined;
   for (const component of missing) {

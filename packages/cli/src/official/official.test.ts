@@ -41,6 +41,7 @@ test('micromamba installs from conda-forge alone, once, and only after a yes', a
   const copy = `"${process.execPath}" -e "fs.cpSync(process.argv[1], process.argv[2], { recursive: true })"`;
   const path = folderWith('micromamba', `${expected} && ${copy} "${etcd('3.4.16')}" "$5/bin"`);
   await expect(find({ official: 'etcd' }, path, { cache, answer: 'n' })).rejects.toThrow('Did not install etcd=3.4.16');
+  await expect(find({ official: 'etcd' }, path, { cache })).rejects.toThrow('no terminal to ask on');
   expect((await find({ official: 'etcd' }, path, { cache, answer: 'y' })).etcd.version).toBe('3.4.16');
   expect(readdirSync(join(cache, 'wherry/official'))).toEqual(['etcd-3.4.16']);
   expect(await find({ official: 'etcd' }, '', { cache })).toHaveProperty('etcd');
@@ -53,7 +54,9 @@ test.each([
   [{ official: 'etcd' }, etcd('3.3.9'), '3.4 or newer'],
   [{ official: 'etcd' }, folderWith('etcd', 'echo hello'), 'is not etcd'],
   [{ official: 'etcd' }, folderWith('micromamba', 'exit 1'), 'Cannot install etcd=3.4.16'],
-])('%j is refused, case %#', (flags, path, message) => expect(find(flags, path)).rejects.toThrow(message));
+])('%j is refused, case %#', (flags, path, message) =>
+  expect(find(flags, path, { answer: 'y' })).rejects.toThrow(message),
+);
 
 test.each([
   [{ official: 'all', bug: ['forget-vote'] }, undefined, 'which --official replaces with etcd'],

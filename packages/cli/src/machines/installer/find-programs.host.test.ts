@@ -67,7 +67,7 @@ function contextOn(platform: string, laterMs = 0) {
 
 async function findPaths(platform: string, search: object, laterMs = 0): Promise<string[]> {
   const context = contextOn(platform, laterMs);
-  const whole = { controlPlane: 'wherry', wanted: [], accepted: [], ...search };
+  const whole = { controlPlane: 'wherry', wanted: [], accepted: [], yes: true, ...search };
   const found = await findOutsidePrograms(context, whole, new Progress(context.terminal, systemClock));
   return [...found.values()];
 }
