@@ -232,6 +232,11 @@ export const flags = {
     default: 0,
     help: 'each controller starts after this time, and a random part of as much again',
   },
+  'max-startup-wait': {
+    kind: 'duration',
+    optional: true,
+    help: "longest time for which a manager that leads from its start prepares its controllers' accounts at upstream's pace; 0s for one that nobody watches yet",
+  },
   bug: bugFlag,
 } as const satisfies FlagSpec;
 

@@ -16,6 +16,7 @@ import { startControllers } from './manager.ts';
 import { failureChoices } from './mitigations.ts';
 import type { ControllerContext } from './runtime/context.ts';
 import { ControllerClients, USER_AGENT } from './runtime/controller-clients.ts';
+import type { ControllerDescriptor } from './runtime/descriptor.ts';
 import { readSigningFiles } from './signing-files.ts';
 import { startChecked } from './start-checks.ts';
 
@@ -54,8 +55,8 @@ export async function runControllerManager(values: Flags, host: Host, platform: 
   const options = parseOptions(values, files, host);
   const controllers = chosenControllers(values.controllers, host);
   if (!values['enable-garbage-collector']) controllers.delete('garbage-collector-controller');
-  const start = async (): Promise<void> => {
-    await clients.prepareAccounts(controllers.values(), host.scope.signal).catch((error: unknown) => {
+  const start = async (waitMsMax: number | undefined): Promise<void> => {
+    await prepareAccounts(clients, [...controllers.values()], host, waitMsMax).catch((error: unknown) => {
       host.scope.signal.throwIfAborted();
       host.logger.warn({ err: error }, 'cannot prepare the accounts, starting without them');
     });
@@ -73,9 +74,13 @@ export async function runControllerManager(values: Flags, host: Host, platform: 
       listMachines,
     });
   };
+  const secondAttemptMs = host.clock.monotonicMs() + values['leader-elect-retry-period'];
   const lead = (): void => {
     leading.set({ name: NAME }, 1);
-    host.scope.run('start', () => startChecked({ clients, options, controllers, checkFiles }, host, start));
+    // A standby that takes over later must be as slow as upstream's.
+    const waitMsMax = host.clock.monotonicMs() < secondAttemptMs ? values['max-startup-wait'] : undefined;
+    const manager = { clients, options, controllers, checkFiles };
+    host.scope.run('start', () => startChecked(manager, host, () => start(waitMsMax)));
   };
   if (!values['leader-elect']) {
     lead();
@@ -96,6 +101,27 @@ export async function runControllerManager(values: Flags, host: Host, platform: 
   });
   health.addReady('leaderElection', () => elector.problem);
   elector.run(host.scope, lead, onLeaseLost(host));
+}
+
+/** @param waitMsMax after this time, the remaining accounts are created at once */
+async function prepareAccounts(
+  clients: ControllerClients,
+  descriptors: readonly ControllerDescriptor[],
+  { clock, scope }: Host,
+  waitMsMax: number | undefined,
+): Promise<void> {
+  const overdue = new AbortController();
+  const timer = waitMsMax === undefined ? undefined : clock.setTimer(waitMsMax, () => overdue.abort());
+  try {
+    await clients.prepareAccounts(descriptors, AbortSignal.any([scope.signal, overdue.signal]));
+  } catch (error) {
+    if (!overdue.signal.aborted) {
+      throw error;
+    }
+    await clients.createAccounts(descriptors, scope.signal);
+  } finally {
+    timer?.cancel();
+  }
 }
 
 function readFiles(values: Flags, host: Host, platform: ManagerPlatform): Files & { checkFiles(): void } {

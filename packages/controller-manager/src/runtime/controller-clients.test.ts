@@ -11,7 +11,10 @@ const refusal = (code, reason) => answer(code, { kind: 'Status', code, reason, m
 function setUp(limit = undefined) {
   const clock = new VirtualClock();
   const server = { accounts: new Set(), issued: 0, refusesTokens: false, revoked: undefined, log: [], reads: [] };
-  const request = async ({ path, body, headers }) => {
+  const request = async ({ path, body, headers, method }) => {
+    if (method === 'GET' && path.endsWith('/serviceaccounts')) {
+      return answer(200, { items: [...server.accounts].map((name) => ({ metadata: { name } })) });
+    }
     const account = /serviceaccounts\/(.*)\/token/.exec(path)?.[1];
     if (account !== undefined) {
       if (server.refusesTokens || !server.accounts.has(account)) return refusal(404, 'NotFound');
@@ -101,6 +104,14 @@ describe('ControllerClients', () => {
     expect([...server.accounts]).toEqual([]);
     await clock.advance(200);
     expect([...server.accounts]).toEqual(['job-controller']);
+  });
+
+  it('creates the missing accounts without the limit, for a start that must not wait', async () => {
+    const { server, clients } = setUp({ qps: 1, burst: 1 });
+    server.accounts.add('job-controller');
+    const names = ['serviceaccount-token-controller', 'job-controller', 'node-ipam-controller', 'ttl-controller'];
+    await clients.createAccounts(names.map(findController), new AbortController().signal);
+    expect([...server.accounts]).toEqual(['job-controller', 'node-controller', 'ttl-controller']);
   });
 
   it('does not limit the lists of the informers', async () => {

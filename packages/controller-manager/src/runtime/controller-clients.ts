@@ -2,6 +2,7 @@
 
 import { ignoreErrors, isNotFound, resources } from '@wherry/api';
 import type { ApiClient, ClientThrottle, RequestLimit } from '@wherry/client';
+import { allSettledOrThrow } from '@wherry/daemon';
 import { getOrInsert } from '@wherry/formats';
 import { ACCOUNTS_NAMESPACE, AccountToken, type AccountTokenOptions } from './account-token.ts';
 import { AS_MANAGER, type ControllerDescriptor } from './descriptor.ts';
@@ -72,6 +73,18 @@ export class ControllerClients {
         await this.#tokenOf(account).get();
       }
     }
+  }
+
+  /** Creates the missing accounts side by side, and without the limit. */
+  async createAccounts(descriptors: Iterable<ControllerDescriptor>, signal: AbortSignal): Promise<void> {
+    if (this.#options.anonymous === undefined) return;
+    const { items } = await this.#options.client.list(resources.serviceaccounts, {
+      namespace: ACCOUNTS_NAMESPACE,
+      signal,
+    });
+    const wanted = new Set([...descriptors].flatMap(({ account }) => (account === AS_MANAGER ? [] : [account])));
+    const missing = wanted.difference(new Set(items.map(({ metadata }) => metadata.name)));
+    await allSettledOrThrow(Array.from(missing, (account) => new AccountToken(account, this.#options).createAccount()));
   }
 
   #tokenOf(account: string): AccountToken {
