@@ -103,7 +103,7 @@ export async function runControllerManager(values: Flags, host: Host, platform: 
   elector.run(host.scope, lead, onLeaseLost(host));
 }
 
-/** @param waitMsMax after this time, the remaining accounts are created at once */
+/** After `waitMsMax`, or when an administrator ends the back-offs, the remaining accounts are created at once. */
 async function prepareAccounts(
   clients: ControllerClients,
   descriptors: readonly ControllerDescriptor[],
@@ -112,10 +112,11 @@ async function prepareAccounts(
 ): Promise<void> {
   const overdue = new AbortController();
   const timer = waitMsMax === undefined ? undefined : clock.setTimer(waitMsMax, () => overdue.abort());
+  const ended = AbortSignal.any([overdue.signal, clock.nextBackoffEnd?.() ?? overdue.signal]);
   try {
-    await clients.prepareAccounts(descriptors, AbortSignal.any([scope.signal, overdue.signal]));
+    await clients.prepareAccounts(descriptors, AbortSignal.any([scope.signal, ended]));
   } catch (error) {
-    if (!overdue.signal.aborted) {
+    if (!ended.aborted) {
       throw error;
     }
     await clients.createAccounts(descriptors, scope.signal);

@@ -1,3 +1,4 @@
+export { backOff, END_BACKOFFS_SIGNAL, withBackoffEnds } from './clock/back-off.ts';
 export { type Clock, type Loaded, pause, routineClock, sleepOn, type Timer } from './clock/clock.ts';
 export { TokenBucket, type TokenRate } from './clock/token-bucket.ts';
 export { VirtualClock } from './clock/virtual-clock.ts';
@@ -152,7 +153,6 @@ export { type ZPage, ZPages } from './ops/z-pages.ts';
 export { startProgram } from './programs/start-program.ts';
 export { jitter, type Random, randomSuffix, seededRandom, shuffled } from './random/random.ts';
 export { allSettledOrThrow } from './scope/all-settled.ts';
-export { BackoffEnds, END_BACKOFFS_SIGNAL } from './scope/backoff-ends.ts';
 export { keepReloading } from './scope/keep-reloading.ts';
 export { KeyedMutex } from './scope/keyed-mutex.ts';
 export { type OnFailure, Scope, ScopeClosed, SHUTDOWN_MS_MAX } from './scope/scope.ts';

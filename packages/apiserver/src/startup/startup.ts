@@ -1,7 +1,7 @@
 // What a starting server does when the store does not answer, or refuses its writes.
 // Upstream: k8s.io/apiserver/pkg/server/hooks.go, and the dial in pkg/storage/storagebackend/factory/etcd3.go.
 
-import { type Host, logWait, logWaitFromNow, pause, type Wait } from '@wherry/daemon';
+import { backOff, type Host, logWait, logWaitFromNow, pause, type Wait } from '@wherry/daemon';
 import { HEAD_START_MS } from '../handler/while-loading.ts';
 import type { Storage } from '../storage/storage.ts';
 import type { BootstrapHook } from './post-start-hooks.ts';
@@ -71,7 +71,8 @@ export const exitOnFailure = (waitMsMax: number): Startup => ({
     const ms = Math.min(PREPARE.ms, waitMsMax);
     logWaitFromNow(host.logger, { ...PREPARE, ms });
     // Once the server listens, all clients come back and compete with the load for the processor.
-    await Promise.all([waitAtMost(load.run(), HEAD_START_MS, host), host.clock.sleep(ms, host.scope.signal)]);
+    await Promise.all([waitAtMost(load.run(), HEAD_START_MS, host), backOff(host.clock, ms, host.scope.signal)]);
+    host.scope.signal.throwIfAborted();
   },
 
   async afterListening(work, host) {
@@ -86,7 +87,8 @@ export const exitOnFailure = (waitMsMax: number): Startup => ({
     const pauseAndRun = async (hook: BootstrapHook): Promise<void> => {
       if (hook.pausesFirst) {
         const leftMs = startedMs + Math.min(hook.retryMs, waitMsMax) - host.clock.monotonicMs();
-        await host.clock.sleep(Math.max(0, leftMs), host.scope.signal);
+        await backOff(host.clock, Math.max(0, leftMs), host.scope.signal);
+        host.scope.signal.throwIfAborted();
       }
       await runHook(hook, startedMs, work, host);
     };

@@ -1,5 +1,5 @@
 import { type Pod, resources } from '@wherry/api';
-import { Scope, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
+import { Scope, seededRandom, silentLogger, VirtualClock, withBackoffEnds } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ApiClient } from '../api/api-client.ts';
 import { FedStream, json, ScriptedTransport } from '../testing/scripted-transport.ts';
@@ -25,10 +25,10 @@ describe('Informer', () => {
   let changes: string[];
 
   const paths = () => transport.requests.map(({ path }) => path.replace(/&timeoutSeconds=\d+/, ''));
-  const start = (options = {}) => {
+  const start = (options = {}, ownClock = clock) => {
     informer = new InformerFactory({
       client: new ApiClient(transport),
-      clock,
+      clock: ownClock,
       random: seededRandom(1),
       logger: silentLogger,
       scope,
@@ -49,6 +49,18 @@ describe('Informer', () => {
     });
   });
   afterEach(() => scope.close());
+
+  it('lists at once when an administrator ends its back-off', async () => {
+    const administered = withBackoffEnds(clock);
+    lists = [() => podList('10'), () => podList('20', pod('a', '15'))];
+    watches = [json({ kind: 'Status', code: 429, reason: 'TooManyRequests' }, 429), new FedStream()];
+    start({}, administered.clock);
+    await clock.advance(100);
+    expect(changes).toEqual([]);
+    administered.endBackoffs();
+    await clock.advance(1);
+    expect(changes).toEqual(['added default/a 15']);
+  });
 
   it('lists, then follows the watch, with indexes and without managedFields', async () => {
     const stream = new FedStream();

@@ -18,6 +18,7 @@
 
 import { type ApiObject, isExpired, isNotFound, objectKey, type Resource, StatusError, type Stored } from '@wherry/api';
 import {
+  backOff,
   type Clock,
   declareWait,
   inGoWording,
@@ -25,7 +26,6 @@ import {
   type Logger,
   logWait,
   logWaitFromNow,
-  pause,
   type Random,
 } from '@wherry/daemon';
 import { describeError, hasCode, rethrowBrokenInvariant, withoutUndefined } from '@wherry/formats';
@@ -121,7 +121,18 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
     }
 
     logWaits(options, { ...attempt, endedMs }, waitMs);
-    if (waitMs > 0) await pause(clock, waitMs, signal);
+    if (waitMs > 0 && (await backOff(clock, waitMs, signal))) {
+      logWait(logger, {
+        ...REFLECTOR_BACKOFF,
+        ms: waitMs,
+        leftMs: endedMs + waitMs - clock.monotonicMs(),
+        watches: resource.resource,
+        isCancelled: true,
+      });
+      // As after a restart. A server that has just started would end a resumed watch with 410, and so cause another back-off.
+      reconnect.reset();
+      needsList = true;
+    }
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { isAlreadyExists, isConflict, isNotFound, type Lease, resources } from '@wherry/api';
 import {
+  backOff,
   type Clock,
   declareWait,
   jitter,
@@ -9,7 +10,6 @@ import {
   logWait,
   type Metrics,
   type Mitigated,
-  pause,
   type Random,
   routineClock,
   type Scope,
@@ -169,7 +169,7 @@ export class LeaderElector {
       const hold =
         holder && this.#observed ? { fromMs: this.#observed.atMs, durationMs: this.#durationMs() } : undefined;
       waits.missed(hold, this.#hasFailed, pauseMs);
-      if (!(await pause(clock, pauseMs, signal))) return false;
+      await backOff(clock, pauseMs, signal);
     }
     return false;
   }

@@ -30,6 +30,8 @@ export interface Reconnect {
   /** The page size of the first list, and of a later one. Undefined asks for everything at once. */
   readonly pageLimits: { readonly first: number; readonly later: number | undefined };
   after(ending: Ending): NextAttempt;
+  /** The next back-off is the shortest. */
+  reset(): void;
 }
 
 /** A watch that ends sooner than this has probably not worked. */
@@ -60,6 +62,10 @@ export class BackedOffReconnect implements Reconnect {
 
   constructor(random: Random) {
     this.#random = random;
+  }
+
+  reset(): void {
+    this.#backoffs = 0;
   }
 
   after(ending: Ending): NextAttempt {
@@ -99,6 +105,10 @@ export class QuickReconnect implements Reconnect {
 
   constructor(random: Random) {
     this.#random = random;
+  }
+
+  reset(): void {
+    this.#backoffs = 0;
   }
 
   after({ during, error, hasListed, startedMs, endedMs }: Ending): NextAttempt {

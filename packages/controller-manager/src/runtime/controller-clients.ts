@@ -83,8 +83,8 @@ export class ControllerClients {
       signal,
     });
     const wanted = new Set([...descriptors].flatMap(({ account }) => (account === AS_MANAGER ? [] : [account])));
-    const missing = wanted.difference(new Set(items.map(({ metadata }) => metadata.name)));
-    await allSettledOrThrow(Array.from(missing, (account) => new AccountToken(account, this.#options).createAccount()));
+    const missing = [...wanted].filter((account) => !items.some(({ metadata }) => metadata.name === account));
+    await allSettledOrThrow(missing.map((account) => new AccountToken(account, this.#options).createAccount()));
   }
 
   #tokenOf(account: string): AccountToken {

@@ -18,6 +18,8 @@ export interface Clock {
   sleep(ms: number, signal?: AbortSignal): Promise<void>;
   /** See `routineClock`. */
   readonly routine?: Clock;
+  /** Aborts when an administrator next ends the back-offs; see `backOff`. Absent in a simulation. */
+  nextBackoffEnd?(): AbortSignal;
 }
 
 /**

@@ -1,5 +1,6 @@
 import dns from 'node:dns';
 import type { Gated } from '@wherry/formats';
+import { END_BACKOFFS_SIGNAL, withBackoffEnds } from '../clock/back-off.ts';
 import type { Clock } from '../clock/clock.ts';
 import { sharedLookup } from '../dns/shared-lookup.ts';
 import type { FaultKind } from '../faults/fault.ts';
@@ -15,7 +16,6 @@ import { createMetrics, type Metrics } from '../ops/metrics.ts';
 import { KUBERNETES_VERSION, registerBuildInfo, versionInfo } from '../ops/version.ts';
 import { ZPages } from '../ops/z-pages.ts';
 import type { Random } from '../random/random.ts';
-import { BackoffEnds, END_BACKOFFS_SIGNAL } from '../scope/backoff-ends.ts';
 import { Scope } from '../scope/scope.ts';
 import { type CommandLine, readCommandLine, type Settings } from './command-line.ts';
 import { collectWhenIdle } from './idle-heap.ts';
@@ -38,8 +38,6 @@ export interface Host extends Mitigated, Gated {
   readonly faults?: FaultInjector | undefined;
   /** `/flagz` and `/statusz`. Undefined for a daemon that is no component of Kubernetes. */
   readonly zPages?: ZPages | undefined;
-  /** Undefined in a simulation. */
-  readonly backoffEnds?: BackoffEnds | undefined;
   /** Closes on the first signal. A failure of work started directly in it ends the process. */
   readonly scope: Scope;
   /** Shuts down gracefully and exits with `code`. */
@@ -112,8 +110,6 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
   for (const name of ['SIGTERM', 'SIGINT'] as const) {
     process.on(name, () => (ending ? process.exit(130) : exit(0, name)));
   }
-  const backoffEnds = new BackoffEnds();
-  process.on(END_BACKOFFS_SIGNAL, () => backoffEnds.end());
   process.on('uncaughtException', (error) => crash(error, 'uncaught exception'));
   process.on('unhandledRejection', (error) => crash(error, 'unhandled rejection'));
   const metrics = createMetrics();
@@ -124,7 +120,10 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
   if (isComponent) registerFeatureGates(metrics, daemon.name, flags['feature-gates'] as string[]);
   const faultSocket = flags['enable-fault-injection'] as string | undefined;
   const faults = faultSocket === undefined ? undefined : enableFaultInjection(daemon, faultSocket, logger, scope);
-  const clock = faults === undefined ? systemClock : faultyClock(systemClock, faults.registry);
+  const { clock, endBackoffs } = withBackoffEnds(
+    faults === undefined ? systemClock : faultyClock(systemClock, faults.registry),
+  );
+  process.on(END_BACKOFFS_SIGNAL, endBackoffs);
   const host: Host = {
     clock,
     random: systemRandom,
@@ -135,7 +134,6 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
     disabledGates,
     zPages: isComponent ? new ZPages({ name: daemon.name, flags: flagTexts, gates, version, clock }) : undefined,
     mitigations,
-    backoffEnds,
     scope,
     exit,
     restart,
