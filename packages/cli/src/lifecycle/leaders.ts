@@ -130,8 +130,7 @@ async function freeLease(
     if (!isHolderGone) {
       await clock.sleep(untilSilentMs(lease, clock.now()), signal);
     }
-    // A renewal in the meantime makes this a conflict.
-    await client.update(resources.leases, { ...lease, spec: omit(lease.spec ?? {}, 'holderIdentity') }, { signal });
+    await releaseLease(client, lease, signal);
     return false;
   } catch (error) {
     if (isConflict(error)) {
@@ -145,6 +144,11 @@ async function freeLease(
     progress.note(`cannot release the Lease ${name}: ${error.message}`);
     return false;
   }
+}
+
+/** @throws StatusError with a conflict if the Lease has been renewed since it was read */
+export async function releaseLease(client: ApiClient, lease: Lease, signal: AbortSignal): Promise<void> {
+  await client.update(resources.leases, { ...lease, spec: omit(lease.spec ?? {}, 'holderIdentity') }, { signal });
 }
 
 /** How long the holder still has to show that it is alive. The clock of another host may differ. */

@@ -31,6 +31,7 @@ import { applyAddons, describeAbsentAddons, readWorkloads } from './addons.ts';
 import { createMachine, ensureBalancer, ensureMachineNetwork, hasMachineData, machinesPrefix } from './containers.ts';
 import { checkInotifyOn } from './doctor.ts';
 import { deleteCluster, rejectCopiedFolder } from './down.ts';
+import { withoutBackoffs } from './end-backoffs.ts';
 import { machineEngine } from './engine.ts';
 import { KUBEADM_CONFIG } from './installer/paths.ts';
 import { shareSshKey } from './installer/ssh-keys.ts';
@@ -214,6 +215,11 @@ async function warnOfInotify(cluster: MachineCluster, progress: Progress): Promi
 /** @returns whether there is a kubeconfig */
 async function finishCluster(cluster: MachineCluster, hasStarted: boolean, progress: Progress): Promise<boolean> {
   if (cluster.record.bare) return copyAdminKubeconfig(cluster);
+  const finish = (): Promise<boolean> => installAndWait(cluster, hasStarted, progress);
+  return hasStarted ? withoutBackoffs(cluster, finish) : finish();
+}
+
+async function installAndWait(cluster: MachineCluster, hasStarted: boolean, progress: Progress): Promise<boolean> {
   const hasInstalled = await installCluster(cluster, progress);
   const hasKubeconfig = await copyAdminKubeconfig(cluster);
   // Machines that were running may have been broken on purpose, and `up --publish` must work on them too.

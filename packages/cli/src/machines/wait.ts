@@ -1,9 +1,10 @@
 import { type Node, resources } from '@wherry/api';
-import { withTimeout } from '@wherry/client';
+import { type ApiClient, withTimeout } from '@wherry/client';
 import { formatDuration } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { waitLimitMs } from '../context/wait-limit.ts';
+import { releaseLease } from '../lifecycle/leaders.ts';
 import { notReadyReason, withAdminClient } from '../lifecycle/wait.ts';
 import { ADMIN_KUBECONFIG } from './installer/paths.ts';
 import type { Machine } from './machine.ts';
@@ -14,7 +15,7 @@ import { observeMachine, problemsOf } from './observe.ts';
 const WAIT_MS_MAX = 360_000;
 const ATTEMPT_MS_MAX = 15_000;
 const CONSOLE_LINES = 8;
-const POLL_MS = 400;
+const POLL_MS = 200;
 
 /**
  * Polls until nothing is in the way. An error is such an obstacle, since the servers may still be starting.
@@ -66,12 +67,15 @@ export function waitForApiOn(cluster: MachineCluster, machine: Machine, progress
 }
 
 /**
- * Waits until every Node is Ready, every program is healthy and DNS answers. Without a pod network, the Nodes need only
+ * Waits until a scheduler and a manager lead, every Node is Ready, every program is healthy and DNS answers. Without a pod network, the Nodes need only
  * be registered.
  */
 export async function waitForCluster(cluster: MachineCluster, progress: Progress): Promise<void> {
   const hasNetwork = cluster.record.cni !== 'none';
   await withAdminClient(cluster.layout, async (client) => {
+    for (const name of LEADERS_LEASES) {
+      await waitFor(cluster, progress, (signal) => leaderObstacle(cluster, client, name, signal));
+    }
     for (const machine of cluster.machines) {
       const bootId = (await machine.run(['cat', '/proc/sys/kernel/random/boot_id'])).trim();
       await waitFor(cluster, progress, async (signal) =>
@@ -89,6 +93,26 @@ export async function waitForCluster(cluster: MachineCluster, progress: Progress
       return code === 0 ? undefined : `the Service kube-dns does not answer ${machine.name}`;
     });
   }
+}
+
+const LEADERS_LEASES = ['kube-controller-manager', 'kube-scheduler'];
+
+/** Also releases a Lease whose holder's machine has booted since the last renewal. */
+async function leaderObstacle(
+  cluster: MachineCluster,
+  client: ApiClient,
+  name: string,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const lease = await client.get(resources.leases, name, { namespace: 'kube-system', signal });
+  const { holderIdentity, renewTime = '' } = lease.spec ?? {};
+  const machine = cluster.controlPlanes.find((each) => holderIdentity?.startsWith(`${each.name}_`));
+  const bootedAt = (await machine?.container.inspect())?.State.StartedAt;
+  const isGone = bootedAt !== undefined && Date.parse(renewTime) < Date.parse(bootedAt);
+  if (isGone) {
+    await releaseLease(client, lease, signal);
+  }
+  return holderIdentity && !isGone ? undefined : `no ${name} leads`;
 }
 
 /** Without endpoints the query is rejected, and nslookup would still wait for five seconds. */
