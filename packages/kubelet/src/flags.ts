@@ -1,10 +1,13 @@
 // The kubelet's flags. They have upstream's names where upstream has them; the others serve virtual nodes.
+
 import { type FlagSpec, standInOption } from '@wherry/daemon';
 import { apiLimitFlags, eventLimitFlags } from './apiclient/request-limits.ts';
 import { healthzFlags } from './config/healthz.ts';
 import { pullFlags } from './config/pull-flags.ts';
 import { cniFlags, criFlags } from './config/runtime-flags.ts';
+import { PRESSURE_TRANSITION } from './eviction/waits.ts';
 import { defaultVerification, verificationPolicies } from './images/plan/pull-verification.ts';
+import { MANIFEST_FILE_CHECK, MANIFEST_URL_CHECK } from './pods/waits/syncs.ts';
 import { accessFlags } from './server/access-flags.ts';
 
 export const kubeletFlags = {
@@ -212,10 +215,14 @@ export const kubeletFlags = {
   'manifest-url': { kind: 'string', optional: true, help: 'URL of a Pod or PodList of further static pods' },
   'file-check-frequency': {
     kind: 'duration',
-    default: 20_000,
+    default: MANIFEST_FILE_CHECK.ms,
     help: 'how often the manifests of static pods are read, besides after each change that inotify reports',
   },
-  'http-check-frequency': { kind: 'duration', default: 20_000, help: 'how often --manifest-url is read' },
+  'http-check-frequency': {
+    kind: 'duration',
+    default: MANIFEST_URL_CHECK.ms,
+    help: 'how often --manifest-url is read',
+  },
   'suggest-image-load': {
     kind: 'boolean',
     default: false,
@@ -227,18 +234,10 @@ export const kubeletFlags = {
     help: 'with --runtime hollow: the node was meant to be real, so no pod succeeds, and each gets an event that says why',
   },
   ...pullFlags,
-  'strict-flags': standInOption(
-    'refuse labels that a node may not give itself, and use no --node-ip that the host lacks',
-  ),
   'adopt-pods': standInOption("manage the official kubelet's pods too, and keep the files with which it can take over"),
   'set-kernel-tunables': standInOption("set upstream's sysctls of the host, unless --protect-kernel-defaults is given"),
   'require-runtime': standInOption('exit if the container runtime does not answer at the start, instead of waiting'),
-  'probe-on-sync': standInOption(
-    'at each sync of a pod, run the readiness probes of its containers that are not ready',
-  ),
-  'kubeadm-bootstrap': standInOption(
-    "be healthy before the first certificate, replace the kubeconfig's certificate at once, and exit when it has expired",
-  ),
+  'kubeadm-bootstrap': standInOption('be healthy before the first certificate, as kubeadm expects'),
   'image-gc-high-threshold': {
     kind: 'integer',
     default: 100,
@@ -303,7 +302,7 @@ export const kubeletFlags = {
   },
   'eviction-pressure-transition-period': {
     kind: 'duration',
-    default: 300_000,
+    default: PRESSURE_TRANSITION.ms,
     help: 'how long a pressure condition stays after its threshold was last met',
   },
   'shutdown-grace-period': {

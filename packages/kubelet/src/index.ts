@@ -9,6 +9,7 @@ export {
 export type { PodEvents } from './apiclient/pod-events.ts';
 export { kubeletClients } from './apiclient/request-limits.ts';
 export type { KubeletAdapters } from './assembly/adapters.ts';
+export { failureChoices } from './assembly/mitigations.ts';
 export { processServices } from './assembly/process-services.ts';
 export { kubeletFlags } from './flags.ts';
 export { hollowAdapters, hollowNetworkPlugin, hollowVolumes } from './hollow/adapters.ts';

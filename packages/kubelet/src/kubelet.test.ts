@@ -78,7 +78,7 @@ describe('kubelet', () => {
       expect.arrayContaining([
         'kubelet_node_name{node="n1"} 1',
         'kubelet_pod_worker_duration_seconds_count{operation_type="create"} 1',
-        'kubelet_pleg_relist_duration_seconds_count 1',
+        expect.stringMatching(/^kubelet_pleg_relist_duration_seconds_count [1-9]/),
         'kubelet_runtime_operations_total{operation_type="create_container"} 2',
         'kubelet_runtime_operations_errors_total{operation_type="create_container"} 1',
       ]),
@@ -293,7 +293,8 @@ describe('kubelet', () => {
   it('runs init containers to completion before the others', async () => {
     const runtime = newRuntime();
     const { api } = await start({ runtime });
-    putPod(api, { name: 'a', spec: { initContainers: [{ name: 'i', image: 'x:1' }] } });
+    const annotations = { 'hollow.wherry.io/run-time.i': 'never' };
+    putPod(api, { name: 'a', annotations, spec: { initContainers: [{ name: 'i', image: 'x:1' }] } });
     await until('the init container runs', () => statusOf(api, 'a').initContainerStatuses?.[0]?.state?.running);
     expect(containerOf(api, 'a')?.state?.waiting?.reason).toBe('PodInitializing');
     runtime.exit((await onlyContainer(runtime)).id, 0);

@@ -4,7 +4,7 @@
 
 import { type BoundPod, podCidrsOf, resources } from '@wherry/api';
 import { EventRecorder, InformerFactory } from '@wherry/client';
-import { Health, logWaitFromNow } from '@wherry/daemon';
+import { declareWait, Health, logWaitFromNow } from '@wherry/daemon';
 import { nodeReference } from './apiclient/pod-events.ts';
 import { boundPods } from './apiclient/pod-source.ts';
 import type { KubeletAdapters } from './assembly/adapters.ts';
@@ -19,6 +19,7 @@ import { syncRoutes } from './network/sync-routes.ts';
 import { heartbeatTimeoutMs, keepLeaseUnregistered, keepNodeLease } from './node/node-lease.ts';
 import { NodeStatusManager } from './node/node-status-manager.ts';
 import { newNode, nodeResources } from './node/plan/node-object.ts';
+import { RUNTIME_CALL } from './node/waits.ts';
 import { MergedPodSource } from './pods/merged-pod-source.ts';
 import { keepMirrorPods } from './pods/mirror-pods.ts';
 import { RunningCounts } from './pods/pleg/running-counts.ts';
@@ -34,8 +35,16 @@ export interface Kubelet {
   readonly stats: NodeStats;
 }
 
-/** Upstream looks this often whether it has its Node, and only then reads its pods: pkg/kubelet/config/apiserver.go. */
-const NODE_SYNC_POLL_MS = 1_000;
+/** Upstream looks this often whether it has its Node, and only then reads its pods. */
+const FIRST_PODS = declareWait({
+  id: 'kubelet-first-pods',
+  kind: 'delay',
+  reason: 'the kubelet had not begun to read its pods',
+  ms: 1_000,
+  promptMs: 0,
+  upstream: { source: 'pkg/kubelet/config/apiserver.go, WaitForAPIServerSyncPeriod', length: '1 s' },
+  standing: { kind: 'checked', experiment: 'kubelet-restart' },
+});
 
 /** Returns without waiting for the API server, which may come up later. */
 export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapters): Promise<Kubelet> {
@@ -84,16 +93,15 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     pods,
     statics,
     Pleg: choices.Pleg,
-    isPrompt: choices.isPrompt,
+    lengthOf: choices.lengthOf,
     // Service environment variables need the list of Services, and admission needs the Node.
     async apiReady(signal: AbortSignal) {
       logger.info({}, 'Waiting for node sync before watching apiserver pods');
       await informers.nodes.synced(signal);
-      if (!choices.isPrompt) {
-        const ms = NODE_SYNC_POLL_MS - ((clock.monotonicMs() - startedAtMs) % NODE_SYNC_POLL_MS);
-        logWaitFromNow(logger, { kind: 'delay', reason: 'the kubelet had not begun to read its pods', ms });
-        await clock.sleep(ms, signal);
-      }
+      const sincePollMs = (clock.monotonicMs() - startedAtMs) % FIRST_PODS.ms;
+      const ms = choices.lengthOf(FIRST_PODS, FIRST_PODS.ms - sincePollMs);
+      logWaitFromNow(logger, { ...FIRST_PODS, ms });
+      await clock.sleep(ms, signal);
       logger.info({}, 'Watching apiserver');
       await informers.services.synced(signal);
     },
@@ -108,7 +116,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
       freshNode: () => client.get(resources.nodes, config.nodeName),
       allowedUnsafeSysctls: config.allowedUnsafeSysctls,
       hasAppArmor: machine.hasAppArmor,
-      admitsAgain: choices.admitsAgain,
+      keepsRoom: choices.keepsRoom,
       pressures: () => pressures(),
       isShuttingDown: () => isShuttingDown(),
     }),
@@ -119,7 +127,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     client: heartbeatClient,
     timeoutMs: heartbeatTimeoutMs(config.statusCheckMs, config.leaseSeconds),
     onRepeatedFailure: adapters.closeIdleConnections,
-    jitterFrom: choices.jittersHeartbeats ? adapters.random : undefined,
+    random: adapters.random,
   };
   const nodeStatus = new NodeStatusManager({
     ...heartbeat,
@@ -130,9 +138,9 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     events,
     description,
     retryClock,
-    runtimeWaitMs: choices.statusAsksRuntime ? config.runtimeTimeoutMs : undefined,
+    runtimeWaitMs: Math.min(config.runtimeTimeoutMs ?? RUNTIME_CALL.ms, choices.runtimeWaitMsMax),
     register: config.register,
-    registersAgain: choices.registersAgain,
+    onMissingNode: choices.onMissingNode,
     checkMs: config.statusCheckMs,
     systemInfo: async () => machine.systemInfo(await runtime.version()),
     volumesInUse: () => volumes.inUse,
@@ -156,7 +164,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   });
   const onConditions = () => nodeStatus.checkNow();
   const nodeProblem = () => nodeStatus.nodeProblem;
-  const evicting = { workers, cache, events, onConditions, scope, ...(!choices.registersAgain && { nodeProblem }) };
+  const evicting = { workers, cache, events, onConditions, scope, nodeProblem };
   pressures = adapters.startEviction?.(evicting) ?? pressures;
   if (adapters.inhibitor !== undefined) {
     const shutdown = new GracefulShutdown({

@@ -15,6 +15,7 @@ import {
 import { messageOf } from '@wherry/formats';
 import { kubeletClients } from './apiclient/request-limits.ts';
 import type { KubeletAdapters } from './assembly/adapters.ts';
+import { failureChoices } from './assembly/mitigations.ts';
 import { realMachine } from './assembly/real-machine.ts';
 import { followClientCa } from './certificates/client-authority.ts';
 import { type ApiConnection, connectToApi } from './certificates/client-credentials.ts';
@@ -123,7 +124,7 @@ async function createAdapters(
   const { clock, random, logger, metrics, scope } = host;
   const { client: unlimited, closeIdleConnections, retryClock = clock } = connection;
   const machine = await machineInfo(config.rootDirectory);
-  const api = { ...kubeletClients(unlimited, flags, host), closeIdleConnections, retryClock };
+  const api = { ...kubeletClients(unlimited, flags, failureChoices(host).qps, host), closeIdleConnections, retryClock };
   const common = { ...api, mitigations: host.mitigations, machine, clock, random, logger, metrics, scope };
   if (flags.runtime === 'hollow') {
     const Simulated = flags['engine-missing'] ? RuntimeWithoutEngine : HollowRuntime;
@@ -193,11 +194,10 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const rootDirectory = resolve(flags['root-dir']);
   const { podLogsDirectory, logLimits, logCheckMs } = criOptions(flags);
   const given = configOf(flags, host);
-  if (flags['strict-flags']) checkOwnLabels(given.labels);
-  const givenIps = flags['strict-flags'] ? withoutForeignAddresses(given.nodeIps, host.logger) : given.nodeIps;
+  checkOwnLabels(given.labels);
+  const givenIps = withoutForeignAddresses(given.nodeIps, host.logger);
   const config: KubeletConfig = {
     ...given,
-    probesOnSync: flags['probe-on-sync'],
     hasUpstreamFiles: flags['adopt-pods'],
     nodeIps: await Promise.all(givenIps.map((ip) => nodeAddress(ip, given.nodeName))),
     rootDirectory,
@@ -223,8 +223,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     bootstrapKubeconfig: flags['bootstrap-kubeconfig'],
     certificateDirectory: certificateDirectory(flags),
     rotate: flags['rotate-certificates'],
-    isForKubeadm: flags['kubeadm-bootstrap'],
-    onLockedOut: flags['kubeadm-bootstrap'] ? () => host.exit(1, LOCKED_OUT) : undefined,
+    onLockedOut: () => host.exit(1, LOCKED_OUT),
     hasStaticPods: statics && (() => statics.list().length > 0),
   });
   const adapters = await createAdapters(flags, config, connection, host);

@@ -40,7 +40,8 @@ export async function runKubelet(
   const { client, runtime, clock, logger, metrics } = adapters;
   const { nodeName } = config;
   const { directory, stats, health } = await startKubelet(config, adapters);
-  const inForce = { ...withPullDefaults(flags, failureChoices(adapters).pulls), ...ratesInForce(flags, adapters) };
+  const { pulls, qps } = failureChoices(adapters);
+  const inForce = { ...withPullDefaults(flags, pulls), ...ratesInForce(flags, qps) };
   const configuration = { ...configz(config), ...configurationOf(kubeletConfigFormat, kubeletFlags, inForce) };
   const isHollow = flags.runtime === 'hollow';
   const logFolder = isHollow ? undefined : flags['node-log-dir'];

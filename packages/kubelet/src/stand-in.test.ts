@@ -86,23 +86,3 @@ it('logs and counts why a container does not start', async () => {
     'kubelet_started_containers_errors_total{code="ErrImageNeverPull",container_type="container"}',
   );
 });
-
-it('probes a container that is not ready again when its pod is synced', async () => {
-  let result = { kind: 'failure', message: 'not yet' };
-  let hasProbed = false;
-  const prober = async () => {
-    hasProbed = true;
-    return result;
-  };
-  await using node = await startTestKubelet({
-    runtime: newRuntime(),
-    config: { probesOnSync: true },
-    adapters: { prober },
-  });
-  putPod(node.api, { name: 'a', container: { readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 3_600 } } });
-  await until('it was probed', () => hasProbed);
-  result = { kind: 'success' };
-  const pod = podOf(node.api, 'a');
-  node.api.put('pods', { ...pod, metadata: { ...pod.metadata, labels: { changed: 'yes' } } });
-  await until('it is ready', () => isReady(node.api, 'a'));
-});

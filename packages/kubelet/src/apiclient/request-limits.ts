@@ -2,9 +2,9 @@
 // Heartbeats are never limited, so a busy kubelet delays its pods but keeps its node.
 // Upstream: cmd/kubelet/app/server.go, run.
 import { type ApiClient, ClientThrottle, type RequestLimit, requestLimit } from '@wherry/client';
-import { type FlagSpec, type FlagValues, type Host, isMitigated, type Mitigated } from '@wherry/daemon';
+import type { FlagSpec, FlagValues, Host } from '@wherry/daemon';
 
-const upstreamLimit: RequestLimit = { qps: 50, burst: 100 };
+export const upstreamLimit: RequestLimit = { qps: 50, burst: 100 };
 
 export const apiLimitFlags = {
   'kube-api-qps': {
@@ -42,30 +42,38 @@ export interface KubeletClients {
   readonly heartbeatClient: ApiClient;
 }
 
-function limitOf(qps: number | undefined, burst: number, host: Mitigated): RequestLimit | undefined {
-  return requestLimit({ qps, burst }, upstreamLimit, isMitigated(host, 'no-request-limit'));
+/** @param qpsDefault undefined for no limit */
+function limitOf(given: number | undefined, burst: number, qpsDefault: number | undefined): RequestLimit | undefined {
+  const qps = given ?? qpsDefault;
+  return qps === undefined ? undefined : requestLimit({ qps, burst }, upstreamLimit, false);
 }
 
 /** @returns undefined for no limit */
-export function apiLimitOf(flags: FlagValues<typeof apiLimitFlags>, host: Mitigated): RequestLimit | undefined {
-  return limitOf(flags['kube-api-qps'], flags['kube-api-burst'], host);
+export function apiLimitOf(
+  flags: FlagValues<typeof apiLimitFlags>,
+  qpsDefault: number | undefined,
+): RequestLimit | undefined {
+  return limitOf(flags['kube-api-qps'], flags['kube-api-burst'], qpsDefault);
 }
 
 export function kubeletClients(
   unlimited: ApiClient,
   flags: FlagValues<typeof apiLimitFlags & typeof eventLimitFlags>,
-  host: Pick<Host, 'clock' | 'logger' | 'metrics' | 'mitigations'>,
+  qpsDefault: number | undefined,
+  host: Pick<Host, 'clock' | 'logger' | 'metrics'>,
 ): KubeletClients {
   const throttle = new ClientThrottle(host);
   return {
-    client: throttle.limited(unlimited, apiLimitOf(flags, host)),
-    eventClient: throttle.limited(unlimited, limitOf(flags['event-qps'], flags['event-burst'], host)),
+    client: throttle.limited(unlimited, apiLimitOf(flags, qpsDefault)),
+    eventClient: throttle.limited(unlimited, limitOf(flags['event-qps'], flags['event-burst'], qpsDefault)),
     heartbeatClient: unlimited,
   };
 }
 
 /** The rates in force, for /configz. They are undefined where there is no limit. */
-export function ratesInForce(flags: FlagValues<typeof apiLimitFlags & typeof eventLimitFlags>, host: Mitigated) {
-  const fallback = isMitigated(host, 'no-request-limit') ? undefined : upstreamLimit.qps;
-  return { 'kube-api-qps': flags['kube-api-qps'] ?? fallback, 'event-qps': flags['event-qps'] ?? fallback };
+export function ratesInForce(
+  flags: FlagValues<typeof apiLimitFlags & typeof eventLimitFlags>,
+  qpsDefault: number | undefined,
+) {
+  return { 'kube-api-qps': flags['kube-api-qps'] ?? qpsDefault, 'event-qps': flags['event-qps'] ?? qpsDefault };
 }

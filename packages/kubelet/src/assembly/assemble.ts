@@ -1,7 +1,7 @@
 // Builds the components that run the pods of one node, and connects them. Real and hollow nodes both start here.
 
 import type { Service } from '@wherry/api';
-import { routineClock, type Scope } from '@wherry/daemon';
+import { routineClock, type Scope, type WaitLengths } from '@wherry/daemon';
 import { type EventSink, podEvents } from '../apiclient/pod-events.ts';
 import type { PodSource } from '../apiclient/pod-source.ts';
 import type { KubeletConfig } from '../config/kubelet-config.ts';
@@ -27,7 +27,7 @@ import type { FailureChoices } from './mitigations.ts';
 /** Dependencies that all nodes of one process share. */
 export interface SharedDependencies {
   readonly Pleg: FailureChoices['Pleg'];
-  readonly isPrompt: boolean;
+  readonly lengthOf: WaitLengths;
   readonly pods: PodSource;
   readonly services: () => readonly Service[];
   readonly events: EventSink;
@@ -61,7 +61,7 @@ export async function assemble(
   scope: Scope,
 ): Promise<Parts> {
   const { runtime, clock, random, logger, networkPlugin, cni } = adapters;
-  const { services, pods, status, counts, timings, isPrompt } = shared;
+  const { services, pods, status, counts, timings, lengthOf } = shared;
   const events = podEvents(shared.events);
   const isOver = (podUid: string): boolean => workers.isOver(podUid) && cache.get(podUid) === undefined;
   const wake = (uid: string): void => workers.wake(uid);
@@ -101,8 +101,7 @@ export async function assemble(
     random,
     logger,
     scope,
-    isPrompt,
-    probesOnSync: config.probesOnSync,
+    lengthOf,
     onStatusChange: (uid) => workers.probeChanged(uid),
   });
   const environment: PodEnvironment = {
@@ -118,7 +117,8 @@ export async function assemble(
     clock,
     logger,
     dns: { nameservers: config.clusterDns, domain: config.clusterDomain },
-    pacing: new SyncPacing({ isPrompt, clock, random }),
+    pacing: new SyncPacing({ lengthOf, clock, random }),
+    lengthOf,
     drainMs: config.drainMs,
     restartBackoffMsMax: config.restartBackoffMsMax,
     admission: shared.admission,

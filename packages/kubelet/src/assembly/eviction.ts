@@ -36,7 +36,7 @@ export interface EvictionDependencies {
   /** Called when the node's pressure conditions change. */
   readonly onConditions: () => void;
   /** Why the kubelet has no Node. Upstream's measures nothing without it, and so evicts no pod. */
-  readonly nodeProblem?: (() => string | undefined) | undefined;
+  readonly nodeProblem: () => string | undefined;
   readonly scope: Scope;
 }
 
@@ -76,7 +76,7 @@ export function startEviction(
   const manager = new EvictionManager({
     ...eviction,
     async observe() {
-      const problem = parts.nodeProblem?.();
+      const problem = parts.nodeProblem();
       if (problem !== undefined) {
         throw new Error(`failed to get node info: ${problem}`);
       }

@@ -6,7 +6,7 @@ import { claimedDevices } from '../claims/cdi.ts';
 import { claimCheckpoint } from '../claims/checkpoint.ts';
 import { ClaimManager } from '../claims/claim-manager.ts';
 import { DraDrivers } from '../claims/dra-drivers.ts';
-import { type KubeletConfig, SYNC_FREQUENCY_MS_DEFAULT } from '../config/kubelet-config.ts';
+import type { KubeletConfig } from '../config/kubelet-config.ts';
 import { DeviceManager } from '../devices/device-manager.ts';
 import type { RunCommand } from '../host/commands.ts';
 import { stateFile } from '../host/files.ts';
@@ -15,6 +15,7 @@ import { realLogPath } from '../logs/plan/log-layout.ts';
 import { PodLogs } from '../logs/pod-logs.ts';
 import { AllocationCheckpoints } from '../pods/allocation/checkpoints.ts';
 import { diskContainerFiles, diskPodFiles } from '../pods/disk-files.ts';
+import { SYNC_FREQUENCY } from '../pods/waits/syncs.ts';
 import { nodeSockets } from '../probes/node-sockets.ts';
 import { realProber } from '../probes/prober.ts';
 import { diskStats } from '../stats/disk-stats.ts';
@@ -99,7 +100,7 @@ async function startServices(config: KubeletConfig, base: Base, parts: ServicePa
     files: diskPodFiles(rootDirectory, config.resolvConf),
     lastAddress: stateFile(join(rootDirectory, 'last-pod-address'), (path, text) => writeFile(path, text)),
     httpGet: nodeSockets.httpGet,
-    resyncMs: config.syncFrequencyMs ?? SYNC_FREQUENCY_MS_DEFAULT,
+    resyncMs: config.syncFrequencyMs ?? SYNC_FREQUENCY.ms,
     relistMs: RELIST_MS,
   };
 }

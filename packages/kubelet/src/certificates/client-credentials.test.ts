@@ -133,7 +133,8 @@ it('rotates the certificate of a kubeconfig, and prefers the rotated one', async
   );
   await connect({ bootstrapKubeconfig: undefined });
   const stored = () => readFile(join(folder, 'pki', 'kubelet-client-current.pem'), 'utf8').catch(() => '');
-  await expect.poll(stored).toContain('BEGIN CERTIFICATE');
+  // The kubeconfig's own certificate is stored first.
+  await expect.poll(stored).toSatisfy((text) => text.includes('BEGIN CERTIFICATE') && !text.includes(cert.trim()));
   expect(calls[0]?.who).toBe('system:node:n1');
   // After a restart, though the kubeconfig still holds the old one.
   await asNode(await connect({ bootstrapKubeconfig: undefined }));
@@ -155,7 +156,7 @@ it('returns before the API server is up, which may be a static pod of this node'
 it("stores the kubeconfig's certificate for kubeadm, and requests another", async () => {
   await asNode(await connect({ rotate: false }));
   const certificateDirectory = join(folder, 'other');
-  await connect({ certificateDirectory, isForKubeadm: true });
+  await connect({ certificateDirectory });
   expect(await readFile(join(certificateDirectory, 'kubelet-client-current.pem'), 'utf8')).toContain('PRIVATE KEY');
   await expect.poll(() => calls.findLast(({ method }) => method === 'POST')?.who).toBe('system:node:n1');
 });
@@ -186,6 +187,6 @@ it('without rotation, follows the certificate that its kubeconfig names', async 
   };
   expect(await caller()).toBe('first');
   await write('second');
-  await clock.advance(2_000);
+  await clock.advance(300_000);
   expect(await caller()).toBe('second');
 });

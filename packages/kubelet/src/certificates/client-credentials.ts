@@ -21,7 +21,6 @@ import {
 import {
   type Clock,
   type FaultInjector,
-  failsAsUpstream,
   inGoWording,
   type Logger,
   type Metrics,
@@ -48,8 +47,6 @@ export interface ClientCredentialsOptions extends Mitigated {
   readonly bootstrapKubeconfig: string | undefined;
   readonly certificateDirectory: string;
   readonly rotate: boolean;
-  /** --kubeadm-bootstrap */
-  readonly isForKubeadm?: boolean | undefined;
   readonly onLockedOut?: CertificateManagerOptions['onLockedOut'];
   readonly hasStaticPods?: (() => boolean) | undefined;
   readonly clock: Clock;
@@ -92,7 +89,7 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
   const { connection, pair } = found;
   // As upstream, rotation begins by storing the kubeconfig's certificate and requesting another. kubeadm looks for the
   // stored one, and then refers to it in the kubeconfig.
-  const isFirst = options.isForKubeadm === true && pair !== undefined && !existsSync(store.path);
+  const isFirst = pair !== undefined && !existsSync(store.path);
   if (isFirst) await store.update(pair);
   const transport = new SwitchingTransport({ ...connection, faults }, clock);
   const { hasStaticPods } = options;
@@ -136,7 +133,7 @@ async function initialCredentials(
 ): Promise<InitialCredentials> {
   const { kubeconfig, bootstrapKubeconfig, logger } = options;
   if (bootstrapKubeconfig === undefined) return ownCredentials(options, store);
-  const problem = await problemOfKubeconfig(options, store);
+  const problem = problemOfKubeconfig(options);
   if (problem === undefined) return ownCredentials(options, store);
   if (existsSync(kubeconfig)) logger.warn({ err: inGoWording(problem) }, 'Unhandled Error');
   try {
@@ -154,17 +151,11 @@ async function initialCredentials(
  * Why a kubelet that can bootstrap does not use its kubeconfig. Upstream: isClientConfigStillValid.
  * @returns undefined if it does
  */
-async function problemOfKubeconfig(
-  options: ClientCredentialsOptions,
-  store: CertificateStore,
-): Promise<string | undefined> {
-  const { kubeconfig, rotate, clock } = options;
+function problemOfKubeconfig({ kubeconfig, clock }: ClientCredentialsOptions): string | undefined {
   const failure = `unable to read existing bootstrap client config from ${kubeconfig}`;
   try {
-    const named = namedCertificate(kubeconfig);
     // Upstream judges the kubeconfig's certificate, even if a valid one is stored.
-    const renewed = rotate && !options.isForKubeadm ? await store.current() : undefined;
-    const notAfterMs = Math.max(named?.notAfterMs ?? Number.POSITIVE_INFINITY, renewed?.info.notAfterMs ?? 0);
+    const notAfterMs = namedCertificate(kubeconfig)?.notAfterMs ?? Number.POSITIVE_INFINITY;
     if (notAfterMs > clock.now()) return undefined;
     return `part of the existing bootstrap client certificate in ${kubeconfig} is expired: ${rfc3339(notAfterMs)}`;
   } catch (error) {
@@ -207,16 +198,14 @@ function newCertificateManager(
   metrics: CertificateMetrics,
   onChange: (pair: ParsedKeyPair) => void,
 ): CertificateManager {
-  const { nodeName, bootstrapKubeconfig, clock, random, logger } = options;
+  const { nodeName, clock, random, logger } = options;
   const template = nodeTemplate(nodeName, []);
-  /** Uses the current certificate, or the bootstrap token if there is no valid one. */
-  const connectionFor = (current: ParsedKeyPair | undefined): ServerConnection => {
-    if (current !== undefined) return withPair(found.connection, current);
-    // Upstream's kubelet reads the bootstrap kubeconfig only at its start, so a new token there takes a restart.
-    const readsAgain =
-      !failsAsUpstream(options) && bootstrapKubeconfig !== undefined && existsSync(bootstrapKubeconfig);
-    return readsAgain ? kubeletConnection(bootstrapKubeconfig) : found.connection;
-  };
+  /**
+   * Uses the current certificate, or the bootstrap token if there is no valid one. As upstream, that is the token of the
+   * kubelet's start, so a new one takes a restart.
+   */
+  const connectionFor = (current: ParsedKeyPair | undefined): ServerConnection =>
+    current === undefined ? found.connection : withPair(found.connection, current);
   const withClient: CertificateManagerOptions['withClient'] = async (current, work) => {
     const client = createClient({ ...connectionFor(current), faults: options.faults });
     return work(client).finally(() => client.close());

@@ -86,19 +86,18 @@ it.each([
   expect(certificate.checkHost('n1')).toBe('n1');
 });
 
-it('replaces a damaged self-signed pair, but exits with the failures of upstream', async () => {
+it('exits if its self-signed pair is damaged', async () => {
   const api = new SigningApi(await testAuthority(), systemClock);
-  const { pair } = await serve(api);
+  await serve(api);
   await writeFile(join(folder, 'pki/kubelet.crt'), '');
-  await expect(serve(api, { mitigations: new Set() })).rejects.toThrow('missing content for serving cert');
-  expect((await serve(api)).pair.key).not.toBe(pair.key);
+  await expect(serve(api)).rejects.toThrow('missing content for serving cert');
 });
 
 it('makes a new self-signed pair after it was killed between the two files', async () => {
   const api = new SigningApi(await testAuthority(), systemClock);
   await serve(api);
   await rename(join(folder, 'pki/kubelet.crt'), join(folder, 'pki/kubelet.crt.new'));
-  const { pair } = await serve(api, { mitigations: new Set() });
+  const { pair } = await serve(api);
   expect(await readFile(join(folder, 'pki/kubelet.crt'), 'utf8')).toBe(pair.cert);
 });
 

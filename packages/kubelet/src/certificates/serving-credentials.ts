@@ -6,10 +6,8 @@ import { join } from 'node:path';
 import type { ApiClient } from '@wherry/client';
 import {
   type Clock,
-  failsAsUpstream,
   type Logger,
   type Metrics,
-  type Mitigated,
   newPrivateKey,
   openKeyPair,
   type Random,
@@ -31,7 +29,7 @@ interface PairFiles {
   readonly key: string;
 }
 
-export interface ServingCredentialsOptions extends Mitigated {
+export interface ServingCredentialsOptions {
   readonly nodeName: string;
   readonly nodeIps: readonly string[];
   readonly certificateDirectory: string;
@@ -142,7 +140,7 @@ function storedPair(options: ServingCredentialsOptions): ParsedKeyPair | undefin
     return readPair(fromFiles(files, options).pair);
   } catch (error) {
     // With rotation upstream's kubelet does not read these files.
-    if (failsAsUpstream(options) && !options.rotate) throw error;
+    if (!options.rotate) throw error;
     options.logger.warn({ err: error }, 'replacing the damaged serving certificate with a self-signed one');
     return undefined;
   }

@@ -2,7 +2,7 @@
 // Upstream: pkg/kubelet/cm/dra/plugin/dra_plugin_manager.go.
 
 import type { ApiClient } from '@wherry/client';
-import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
+import { type Clock, declareWait, type Logger, pause, type Scope } from '@wherry/daemon';
 import { deleteSlices } from './delete-slices.ts';
 import type { DraPlugin } from './dra-plugin.ts';
 
@@ -15,7 +15,12 @@ export interface DraDriversOptions {
 }
 
 /** A driver may be gone for this long, as during its update, before its ResourceSlices are deleted. */
-const WIPE_AFTER_MS = 30_000;
+const WIPE = declareWait({
+  id: 'dra-driver-wipe',
+  ms: 30_000,
+  upstream: { source: 'pkg/kubelet/cm/dra/manager.go, defaultWipingDelay', length: '30 s' },
+  standing: { kind: 'unchecked', why: 'The simulation has no DRA drivers that stop, so no experiment compares it.' },
+});
 const CHECK_MS = 5_000;
 
 /** Pods that were given the devices of an absent driver could not start, so such devices are withdrawn. */
@@ -71,7 +76,7 @@ export class DraDrivers {
       if (this.find(name)?.isConnected()) {
         seenMs = clock.monotonicMs();
         isWiped = false;
-      } else if (!isWiped && clock.monotonicMs() - seenMs > WIPE_AFTER_MS) {
+      } else if (!isWiped && clock.monotonicMs() - seenMs > WIPE.ms) {
         isWiped = await this.#wipe(signal, name);
       }
       if (isWiped && plugins.size === 0) break;

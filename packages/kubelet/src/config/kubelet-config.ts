@@ -13,8 +13,6 @@ import type { NodeDescription } from '../node/plan/node-object.ts';
 import type { ShutdownGrace } from '../shutdown/plan/shutdown-order.ts';
 import { allocatableOf, type ReservedAmounts } from './reservation.ts';
 
-export const SYNC_FREQUENCY_MS_DEFAULT = 60_000;
-
 export interface KubeletConfig extends Pick<NodeDescription, 'hasCloudProvider' | 'providerId'> {
   readonly nodeName: string;
   /** One address, or one for each IP family with the primary first. */
@@ -62,12 +60,8 @@ export interface KubeletConfig extends Pick<NodeDescription, 'hasCloudProvider' 
   readonly syncFrequencyMs?: number;
   /** The longest crash back-off; by default upstream's. */
   readonly restartBackoffMsMax?: number;
-  /** See `ProbeManagerOptions`. */
-  readonly probesOnSync?: boolean | undefined;
   /** Whether it also keeps the files and mounts that only the official kubelet needs, so that this one can take over. */
   readonly hasUpstreamFiles?: boolean | undefined;
-  /** @deprecated It has no effect here, since the adapters mount the volumes. See `hasUpstreamFiles`. */
-  readonly mountsEachSecret?: boolean | undefined;
   readonly hasSeccompDefault?: boolean;
   /** The feature gate ContainerStopSignals is off. */
   readonly ignoresStopSignals?: boolean;

@@ -1,11 +1,13 @@
 // The flags for a CRI runtime and for CNI plugins. Those for CNI are the ones that upstream's kubelet had until v1.23.
+
 import type { FlagSpec } from '@wherry/daemon';
+import { RUNTIME_CALL } from '../node/waits.ts';
 import { LOG_CHECK_MS } from '../runtime/runtime.ts';
 
 export const criFlags = {
   'runtime-request-timeout': {
     kind: 'duration',
-    default: 120_000,
+    default: RUNTIME_CALL.ms,
     help: 'timeout of CRI calls other than pulls, logs, exec and attach',
   },
   'cgroup-driver': {

@@ -4,7 +4,7 @@
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type BoundPod, type Container, isSidecar, quantityToNumber } from '@wherry/api';
-import { type Clock, KeyedMutex, type Logger, makeFolders, pause, type Scope } from '@wherry/daemon';
+import { type Clock, declareWait, KeyedMutex, type Logger, makeFolders, pause, type Scope } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { realPath } from '../plugins/node-paths.ts';
 import { ContainerConfigError } from '../podspec/environment.ts';
@@ -38,8 +38,13 @@ export interface DeviceManagerOptions {
 }
 
 const SUPPORTED_VERSION = 'v1beta1';
-/** Upstream's endpointStopGracePeriod: the time a plugin has to come back, for example after an upgrade. */
-const STOP_GRACE_MS = 300_000;
+/** The time a plugin has to come back, for example after an upgrade. */
+const STOP_GRACE = declareWait({
+  id: 'device-plugin-grace',
+  ms: 300_000,
+  upstream: { source: 'pkg/kubelet/cm/devicemanager/types.go, endpointStopGracePeriod', length: '5 min' },
+  standing: { kind: 'unchecked', why: 'The simulation has no device plugins, so no experiment compares it.' },
+});
 
 export class DeviceManager {
   readonly #options: DeviceManagerOptions;
@@ -198,7 +203,7 @@ export class DeviceManager {
     if (signal.aborted || this.#plugins.get(resource) !== plugin) return;
     logger.warn({ resource, reason }, 'a device plugin has disconnected: its devices count as unhealthy');
     this.onChange();
-    if (!(await pause(clock, STOP_GRACE_MS, signal)) || this.#plugins.get(resource) !== plugin) return;
+    if (!(await pause(clock, STOP_GRACE.ms, signal)) || this.#plugins.get(resource) !== plugin) return;
     plugin.forget();
     this.onChange();
   }

@@ -1,6 +1,7 @@
 // Monitors the node's resources and sets its pressure conditions. Evicts pods that exceed their local storage limits
 // and, under pressure, one pod at a time by rank.
 // Upstream: pkg/kubelet/eviction/eviction_manager.go.
+
 import { type BoundPod, objectKey } from '@wherry/api';
 import { type Clock, type Logger, type Metrics, pause } from '@wherry/daemon';
 import { type EventSink, nodeReference } from '../apiclient/pod-events.ts';
@@ -20,6 +21,7 @@ import {
   resourceOf,
   type Threshold,
 } from './plan/eviction.ts';
+import { CLEANUP, MONITORING } from './waits.ts';
 
 export interface EvictionOptions {
   readonly thresholds: readonly Threshold[];
@@ -44,11 +46,7 @@ export interface EvictionOptions {
   readonly metrics: Metrics;
 }
 
-/** Upstream's monitoring interval. */
-const MONITORING_INTERVAL_MS = 10_000;
 const HARD_GRACE_MS = 1_000;
-/** Upstream's podCleanupTimeout: how long past its grace period an evicted pod delays the next eviction. */
-const CLEANUP_MS_MAX = 30_000;
 const signalName = ({ alias, signal }: Threshold): string => alias ?? signal;
 
 export class EvictionManager {
@@ -85,7 +83,7 @@ export class EvictionManager {
       } catch (error) {
         logger.warn({ err: error }, 'Eviction manager: failed to get summary stats');
       }
-    } while (await pause(clock, MONITORING_INTERVAL_MS, signal));
+    } while (await pause(clock, MONITORING.ms, signal));
   }
 
   async synchronize(): Promise<void> {
@@ -116,7 +114,7 @@ export class EvictionManager {
     this.#evictions.labels(signal).inc();
     const uid = metadata.uid;
     const pod = objectKey({ metadata });
-    this.#evicted.set(uid, { pod, untilMs: this.#options.clock.monotonicMs() + graceMs + CLEANUP_MS_MAX });
+    this.#evicted.set(uid, { pod, untilMs: this.#options.clock.monotonicMs() + graceMs + CLEANUP.ms });
     this.#options.evict(uid, termination, graceMs);
     this.#options.logger.info({ pods: [pod] }, 'Eviction manager: pods evicted, waiting for pod to be cleaned up');
   }

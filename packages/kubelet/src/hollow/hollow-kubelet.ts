@@ -3,23 +3,15 @@
 
 import { isConditionTrue, type Node, type NodeSystemInfo, podCidrsOf, quantityToNumber } from '@wherry/api';
 import type { ApiClient, Informer } from '@wherry/client';
-import {
-  type Clock,
-  isMitigated,
-  jitter,
-  type Logger,
-  type Metrics,
-  type Mitigated,
-  type Random,
-  type Scope,
-} from '@wherry/daemon';
+import { type Clock, jitter, type Logger, type Metrics, type Random, type Scope } from '@wherry/daemon';
 import { assemble, type SharedDependencies } from '../assembly/assemble.ts';
-import { failureChoices } from '../assembly/mitigations.ts';
 import type { Semaphore } from '../concurrency/semaphore.ts';
 import { describeNode, type KubeletConfig } from '../config/kubelet-config.ts';
 import { configz } from '../config/plan/configz.ts';
-import { keepNodeLease, upstreamLeaseRetry } from '../node/node-lease.ts';
+import type { OnMissingNode } from '../node/missing-node.ts';
+import { keepNodeLease, type LeaseRetry, leasePeriodMs } from '../node/node-lease.ts';
 import { NodeStatusManager } from '../node/node-status-manager.ts';
+import { STATUS_REPORT } from '../node/waits.ts';
 import type { ServedNode } from '../server/routes.ts';
 import { nodeStats } from '../stats/node-stats.ts';
 import { hollowAdapters } from './adapters.ts';
@@ -27,7 +19,7 @@ import type { HollowDefaults } from './plan/behaviour.ts';
 import { HollowRuntime } from './runtime/hollow-runtime.ts';
 import { simulateDevices } from './simulated-devices.ts';
 
-export interface HollowKubeletOptions extends Mitigated {
+export interface HollowKubeletOptions {
   readonly config: KubeletConfig;
   readonly defaults: HollowDefaults;
   /** Impersonates this node. */
@@ -39,7 +31,8 @@ export interface HollowKubeletOptions extends Mitigated {
   readonly shared: SharedDependencies;
   /** Limits concurrent writes of Node objects, across all nodes. */
   readonly nodeWrites: Semaphore;
-  readonly registersAgain: boolean;
+  readonly onMissingNode: OnMissingNode;
+  readonly leaseRetry: LeaseRetry;
   readonly architecture: string;
   readonly systemInfo: () => Promise<NodeSystemInfo>;
   readonly clock: Clock;
@@ -57,9 +50,6 @@ export interface HollowKubelet {
   nodeChanged(node: Node | undefined): void;
 }
 
-const REPORT_MS = 300_000;
-/** With `quick-reconnect`. Long, because thousands of nodes that retry every second would overload a recovering API server. */
-const RETRY_MS = 5_000;
 /**
  * The nodes renew their leases in this many groups, whose writes share fsyncs and wake-ups. An idle cluster of 5,000 nodes
  * with three stores then takes 0.7 cores instead of 1.5.
@@ -71,7 +61,7 @@ const REPORT_SHARE_MIN = 0.8;
 export async function startHollowKubelet(options: HollowKubeletOptions): Promise<HollowKubelet> {
   const { config, client, nodes, shared, architecture, clock, random, logger, metrics, scope } = options;
   const { nodeName } = config;
-  const ownReportMs = jitter(random, REPORT_MS * REPORT_SHARE_MIN, 1 / REPORT_SHARE_MIN - 1);
+  const ownReportMs = jitter(random, STATUS_REPORT.ms * REPORT_SHARE_MIN, 1 / REPORT_SHARE_MIN - 1);
   // A hollow node has no machine. Its disk is as large as its memory.
   const memoryBytes = quantityToNumber(config.memory ?? '1Gi');
   const description = describeNode(config, { cpuMillis: 1_000, memoryBytes, diskBytes: memoryBytes, architecture });
@@ -87,7 +77,9 @@ export async function startHollowKubelet(options: HollowKubeletOptions): Promise
     events: discardEvents,
     description,
     register: true,
-    registersAgain: options.registersAgain,
+    onMissingNode: options.onMissingNode,
+    random,
+    runtimeWaitMs: 0,
     // Every change on a hollow node triggers `checkNow`, so there is no need to poll.
     checkMs: ownReportMs + 1_000,
     reportMs: ownReportMs,
@@ -98,13 +90,16 @@ export async function startHollowKubelet(options: HollowKubeletOptions): Promise
   });
   await network?.start();
   scope.run('node status', (signal) => nodeStatus.run(signal));
-  const periodMs = config.leaseSeconds * 250;
+  const periodMs = leasePeriodMs(config.leaseSeconds);
   const lease = { nodeName, durationSeconds: config.leaseSeconds, node: () => nodeStatus.node };
   scope.run('node lease', async (signal) => {
     await nodeStatus.registered;
-    const retry = isMitigated(options, 'quick-reconnect') ? () => Math.min(periodMs, RETRY_MS) : upstreamLeaseRetry;
-    const jitterFrom = failureChoices(options).jittersHeartbeats ? random : undefined;
-    const timing = { firstWaitMs: random.next() * periodMs, retry, jitterFrom, alignMs: periodMs / LEASE_GROUPS };
+    const timing = {
+      firstWaitMs: random.next() * periodMs,
+      retry: options.leaseRetry,
+      random,
+      alignMs: periodMs / LEASE_GROUPS,
+    };
     await keepNodeLease({ client: options.heartbeatClient, clock, logger, ...lease, ...timing }, signal);
   });
   cache.start();

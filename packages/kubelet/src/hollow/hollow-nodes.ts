@@ -123,8 +123,8 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
   });
   const nodes = factory.informer(resources.nodes, { project: nodeProjection(isOurs), interned: true });
   const recorder = new EventRecorder({ client: own, clock, random, logger, scope, component: 'kubelet' });
-  const { status: statusChoices, registersAgain } = failureChoices(adapters);
-  const writing = { ...statusChoices, writers: config.statusWriters };
+  const choices = failureChoices(adapters);
+  const writing = { ...choices.status, writers: config.statusWriters };
   const status = new StatusManager({ client: statusClientOf, pods, clock, logger, scope, ...writing });
   status.start();
   let info: Promise<NodeSystemInfo> | undefined;
@@ -138,8 +138,8 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
   const common = {
     nodes,
     nodeWrites,
-    registersAgain,
-    mitigations: adapters.mitigations,
+    onMissingNode: choices.onMissingNode,
+    leaseRetry: choices.hollowLeaseRetry,
     defaults,
     architecture,
     systemInfo,
@@ -151,7 +151,7 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
   const shared = {
     // A hollow runtime is in this process. Polling it would only cost a timer for each idle node.
     Pleg: EventedPleg,
-    isPrompt: true,
+    lengthOf: choices.lengthOf,
     services: () => [],
     status,
     counts: new RunningCounts(metrics),

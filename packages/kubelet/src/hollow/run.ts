@@ -25,7 +25,8 @@ export async function runHollowNodes(flags: Flags, host: Host, platform: HollowN
   const { clock, logger, metrics } = host;
   const problems = pullProblems(flags);
   if (problems.length > 0) throw new FlagError(problems);
-  const config = configOf(withPullDefaults(flags, failureChoices(host).pulls), host);
+  const { pulls, qps } = failureChoices(host);
+  const config = configOf(withPullDefaults(flags, pulls), qps);
   const { servedAt, health } = startHollowNodes(config, { ...host, ...platform });
   const access = kubeletAccess(new ApiClient(platform.transport), clock);
   const count = flags['listen-on-node-addresses'] ? config.count : 0;
@@ -34,7 +35,7 @@ export async function runHollowNodes(flags: Flags, host: Host, platform: HollowN
   logger.info({ nodes: config.count, port: flags.port }, 'hollow nodes started');
 }
 
-function configOf(flags: Flags, host: Host): HollowNodesConfig {
+function configOf(flags: Flags, qpsDefault: number | undefined): HollowNodesConfig {
   return {
     count: flags['hollow-nodes'],
     prefix: flags['hollow-node-prefix'],
@@ -52,7 +53,7 @@ function configOf(flags: Flags, host: Host): HollowNodesConfig {
       stopMs: flags['container-stop-time'],
     },
     pulls: pullLimitsOf(flags),
-    requestLimit: apiLimitOf(flags, host),
+    requestLimit: apiLimitOf(flags, qpsDefault),
     statusWriters: flags['status-writers'],
     events: { perSecond: flags['event-qps'], burst: flags['event-burst'] },
   };

@@ -2,7 +2,7 @@
 // --image-gc-high-threshold or --image-maximum-gc-age enables it.
 // Upstream: pkg/kubelet/images/image_gc_manager.go.
 
-import { type Clock, type Logger, pause } from '@wherry/daemon';
+import { type Clock, declareWait, type Logger, pause } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { type EventSink, nodeReference } from '../apiclient/pod-events.ts';
 import { type ImageInfo, type Runtime, RuntimeError } from '../runtime/runtime.ts';
@@ -19,8 +19,12 @@ export interface ImageGcManagerOptions {
   readonly logger: Logger;
 }
 
-/** Upstream's ImageGCPeriod. */
-const COLLECT_MS = 300_000;
+const COLLECTION = declareWait({
+  id: 'image-gc',
+  ms: 300_000,
+  upstream: { source: 'pkg/kubelet/kubelet.go, ImageGCPeriod', length: '5 min' },
+  standing: { kind: 'unchecked', why: 'The simulation has no collection of images, so no experiment compares it.' },
+});
 
 const OVER_THRESHOLD =
   'Disk usage on image filesystem is over the high threshold, trying to free bytes down to the low threshold';
@@ -50,7 +54,7 @@ export class ImageGcManager {
     // At once, as upstream: an image's age counts from the first pass that sees it.
     do {
       await this.collect().catch((error: unknown) => this.#failed(messageOf(error)));
-    } while (await pause(clock, COLLECT_MS, signal));
+    } while (await pause(clock, COLLECTION.ms, signal));
   }
 
   async collect(): Promise<void> {

@@ -25,16 +25,11 @@ export interface ImageRequest {
   readonly container: string | undefined;
   /** The container has run with this image before, so it may restart even when its pull secrets cannot be read. */
   readonly hasRun?: boolean;
-  /**
-   * Whether a failed pull is reported as such for a moment, before its back-off is.
-   * @default true
-   */
-  readonly showsFailure?: boolean;
 }
 
 export type ImageOutcome =
   | { readonly kind: 'present'; readonly image: ImageInfo; readonly reference: string }
-  | { readonly kind: 'failed'; readonly failure: StartFailure; readonly retryAfterMs: number };
+  | { readonly kind: 'failed'; readonly failure: StartFailure };
 
 interface Credentials {
   readonly auth: RegistryAuth;
@@ -58,10 +53,6 @@ export interface ImagePullerOptions {
 }
 
 const defaultLimits: PullLimits = { concurrentMax: 4, perSecond: 0, burst: 0 };
-/** How long ErrImagePull stays in the status before ImagePullBackOff replaces it, however often the pod is synced. */
-const FAILURE_SHOWN_MS = 2_000;
-/** Retry interval for an image that cannot be pulled because of its name or its pull policy. */
-const NEVER_PULL_RETRY_MS = 10_000;
 const ENTRIES_MAX = 2_000;
 
 export class ImagePuller {
@@ -84,7 +75,7 @@ export class ImagePuller {
     if (reference === undefined) {
       const message = `Failed to apply default image tag "${name}": couldn't parse image name "${name}": ${imageNameProblem(name)}`;
       this.#recordEvent(pod, request, 'Warning', 'InspectFailed', message);
-      return { kind: 'failed', failure: { reason: 'InvalidImageName', message }, retryAfterMs: NEVER_PULL_RETRY_MS };
+      return { kind: 'failed', failure: { reason: 'InvalidImageName', message } };
     }
     const policy = pullPolicy(name, request.pullPolicy);
     let present: ImageInfo | undefined;
@@ -93,7 +84,7 @@ export class ImagePuller {
     } catch (error) {
       const message = `Failed to inspect image "${name}": ${inGoWording(messageOf(error))}`;
       this.#recordEvent(pod, request, 'Warning', 'InspectFailed', message);
-      return { kind: 'failed', failure: { reason: 'ImageInspectError', message }, retryAfterMs: FAILURE_SHOWN_MS };
+      return { kind: 'failed', failure: { reason: 'ImageInspectError', message } };
     }
     if (present !== undefined && (request.hasRun === true || (await this.#mayUse(pod, present, reference)))) {
       const text = `Container image "${name}" already present on machine and can be accessed by the pod`;
@@ -104,7 +95,7 @@ export class ImagePuller {
       const message = `Container image "${name}" is not present with pull policy of Never`;
       this.#recordEvent(pod, request, 'Warning', 'ErrImageNeverPull', message);
       await this.#advise(pod, request, reference);
-      return { kind: 'failed', failure: { reason: 'ErrImageNeverPull', message }, retryAfterMs: NEVER_PULL_RETRY_MS };
+      return { kind: 'failed', failure: { reason: 'ErrImageNeverPull', message } };
     }
     return this.#pull(pod, request, reference, signal);
   }
@@ -126,18 +117,14 @@ export class ImagePuller {
     signal: AbortSignal,
   ): Promise<ImageOutcome> {
     const { runtime, clock } = this.#options;
-    const { image: name, container, showsFailure = true } = request;
+    const { image: name, container } = request;
     const key = `${pod.metadata.uid} ${reference.text}`;
     const failed = this.#failures.get(key);
     const leftMs = failed === undefined ? 0 : backoffLeftMs(failed.entry, failed.failedAtMs, clock.now());
-    const shownMs = failed === undefined ? 0 : FAILURE_SHOWN_MS - (clock.now() - failed.failedAtMs);
-    if (failed !== undefined && showsFailure && shownMs > 0) {
-      return { kind: 'failed', failure: { reason: 'ErrImagePull', message: failed.message }, retryAfterMs: shownMs };
-    }
     if (failed !== undefined && leftMs > 0) {
       this.#recordEvent(pod, request, 'Normal', 'BackOff', `Back-off pulling image "${name}"`);
       const message = `Back-off pulling image "${name}": ErrImagePull: ${failed.message}`;
-      return { kind: 'failed', failure: { reason: 'ImagePullBackOff', message }, retryAfterMs: leftMs };
+      return { kind: 'failed', failure: { reason: 'ImagePullBackOff', message } };
     }
     this.#recordEvent(pod, request, 'Normal', 'Pulling', `Pulling image "${name}"`);
     const askedAtMs = clock.monotonicMs();
@@ -199,7 +186,7 @@ export class ImagePuller {
     setNewest(this.#failures, key, { entry, failedAtMs: nowMs, message }, ENTRIES_MAX);
     this.#options.logger?.warn({ err: text, image: request.image }, 'Failed to pull image');
     this.#recordEvent(pod, request, 'Warning', 'Failed', `Failed to pull image "${request.image}": ${text}`);
-    return { kind: 'failed', failure: { reason: 'ErrImagePull', message }, retryAfterMs: FAILURE_SHOWN_MS };
+    return { kind: 'failed', failure: { reason: 'ErrImagePull', message } };
   }
 
   #recordEvent(pod: BoundPod, { container }: ImageRequest, type: EventType, reason: string, message: string): void {

@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { FakeApi } from '../testing/fake-api.ts';
 import { keepNodeLease, upstreamLeaseRetry } from './node-lease.ts';
 
+const random = { next: () => 0 };
 const registered = { metadata: { uid: 'uid' } };
 
 it('creates no lease while its node is missing', async () => {
@@ -12,7 +13,7 @@ it('creates no lease while its node is missing', async () => {
   const clock = new VirtualClock();
   const stop = new AbortController();
   const nodes = [];
-  const lease = { nodeName: 'a', durationSeconds: 40, node: () => nodes[0] };
+  const lease = { nodeName: 'a', random, durationSeconds: 40, node: () => nodes[0] };
   const running = keepNodeLease({ client, clock, logger: silentLogger, ...lease }, stop.signal);
   const read = () => client.get(resources.leases, 'a', { namespace: 'kube-node-lease' });
   await clock.advance(25_000);
@@ -40,7 +41,7 @@ it.each([
       return api.request(request);
     },
   });
-  const lease = { nodeName: 'a', durationSeconds: 40, node: () => registered, firstWaitMs: 1_100, alignMs };
+  const lease = { nodeName: 'a', random, durationSeconds: 40, node: () => registered, firstWaitMs: 1_100, alignMs };
   const running = keepNodeLease({ client, clock, logger: silentLogger, ...lease }, stop.signal);
   await clock.advance(25_000);
   stop.abort();
@@ -49,8 +50,8 @@ it.each([
 });
 
 it.each([
-  [40, [10_000, 21_000]],
-  [4, [1_000, 6_000]],
+  [40, [10_000, 20_000]],
+  [4, [1_000, 5_000]],
 ])(
   'with a lease of %i s, gives up a renewal that gets no answer and sends the next: %j',
   async (durationSeconds, expected) => {
@@ -66,7 +67,7 @@ it.each([
         return api.request(request);
       },
     });
-    const lease = { nodeName: 'a', durationSeconds, node: () => registered };
+    const lease = { nodeName: 'a', random, durationSeconds, node: () => registered };
     const running = keepNodeLease({ client, clock, logger: silentLogger, ...lease }, stop.signal);
     await clock.advance(80_000);
     stop.abort();
@@ -87,7 +88,7 @@ it('as upstream, tries five times at once, then backs off, and reports each fail
       throw new Error('connection refused');
     },
   });
-  const lease = { nodeName: 'a', durationSeconds: 40, node: () => registered };
+  const lease = { nodeName: 'a', random, durationSeconds: 40, node: () => registered };
   const failing = { retry: upstreamLeaseRetry, onRepeatedFailure: () => reports++ };
   const running = keepNodeLease({ client, clock, logger: silentLogger, ...lease, ...failing }, stop.signal);
   await clock.advance(27_000);
@@ -112,7 +113,7 @@ async function requestsWithin(ms, options, isRefused = (_method, _nowMs) => fals
       return api.request(request);
     },
   });
-  const lease = { nodeName: 'a', durationSeconds: 40, node: () => registered, retry: upstreamLeaseRetry };
+  const lease = { nodeName: 'a', random, durationSeconds: 40, node: () => registered, retry: upstreamLeaseRetry };
   const running = keepNodeLease({ client, clock, logger: silentLogger, ...lease, ...options }, stop.signal);
   await clock.advance(ms);
   stop.abort();
@@ -121,7 +122,7 @@ async function requestsWithin(ms, options, isRefused = (_method, _nowMs) => fals
 }
 
 it('with jitter, makes each period up to 4 % longer', async () => {
-  expect(await requestsWithin(25_000, { jitterFrom: { next: () => 0.5 } })).toEqual(['PUT 10200', 'PUT 20400']);
+  expect(await requestsWithin(25_000, { random: { next: () => 0.5 } })).toEqual(['PUT 10200', 'PUT 20400']);
 });
 
 it('as upstream, reads after five failed updates, and renews when a read succeeds', async () => {

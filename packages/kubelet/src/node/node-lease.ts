@@ -14,27 +14,16 @@ import {
   routineClock,
 } from '@wherry/daemon';
 import { exponentialBackoffMs, messageOf, rfc3339Micro } from '@wherry/formats';
+import { HEARTBEAT_TIMEOUT, LEASE_BACKOFF, LEASE_PERIOD, STATUS_CHECK } from './waits.ts';
 
 const NAMESPACE = 'kube-node-lease';
-const RENEWALS_PER_DURATION = 4;
-/** The default of --node-status-update-frequency. */
-export const STATUS_CHECK_MS_DEFAULT = 10_000;
 const ATTEMPTS_WITHOUT_BACKOFF = 5;
-const BACKOFF_MS_MIN = 200;
 const BACKOFF_MS_MAX = 7_000;
-const QUICK_RETRY_MS = 1_000;
 const JITTER_FACTOR = 0.04;
 
-const UNANSWERED = {
-  kind: 'timeout',
-  reason: "a renewal of the node's Lease had no answer",
-  setting: 'nodeStatusUpdateFrequency',
-} as const;
-const BACKED_OFF = {
-  kind: 'retry',
-  awaits: 'api',
-  reason: "the kubelet backed off before it renewed the node's Lease",
-} as const;
+const UNANSWERED = { ...HEARTBEAT_TIMEOUT, reason: "a renewal of the node's Lease had no answer" };
+
+export const leasePeriodMs = (durationSeconds: number): number => durationSeconds * 1000 * LEASE_PERIOD.share;
 
 /** A write of the lease or of the node's status is given up after this time, so that one lost request costs no node. */
 export const heartbeatTimeoutMs = (statusCheckMs: number, leaseSeconds: number): number =>
@@ -51,11 +40,13 @@ export const upstreamLeaseRetry: LeaseRetry = (failures, periodMs, isGivenUp) =>
     return periodMs;
   }
   const backoffs = failures - ATTEMPTS_WITHOUT_BACKOFF - 1;
-  return backoffs < 0 ? 0 : exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, backoffs);
+  return backoffs < 0 ? 0 : exponentialBackoffMs(LEASE_BACKOFF.ms, BACKOFF_MS_MAX, backoffs);
 };
 
-/** With the mitigation `quick-reconnect`. */
-export const quickLeaseRetry: LeaseRetry = (_failures, periodMs) => Math.min(periodMs, QUICK_RETRY_MS);
+/** The mitigation `quick-reconnect`. */
+export function steadyLeaseRetry(retryMs: number): LeaseRetry {
+  return (_failures, periodMs) => Math.min(periodMs, retryMs);
+}
 
 /** How the lease and the node's status are written. */
 export interface Heartbeat {
@@ -63,12 +54,12 @@ export interface Heartbeat {
   readonly timeoutMs?: number;
   /** Called at each failure that follows another. */
   readonly onRepeatedFailure?: (() => void) | undefined;
-  /** If given, each period is up to 4 % longer, so that nodes which started together drift apart. */
-  readonly jitterFrom?: Random | undefined;
+  /** Each period is up to 4 % longer, so that nodes which started together drift apart. */
+  readonly random: Random;
 }
 
-export function jitteredPeriodMs({ jitterFrom }: Heartbeat, periodMs: number): number {
-  return jitterFrom === undefined ? periodMs : jitter(jitterFrom, periodMs, JITTER_FACTOR);
+export function jitteredPeriodMs({ random }: Heartbeat, periodMs: number): number {
+  return jitter(random, periodMs, JITTER_FACTOR);
 }
 
 export interface NodeLeaseOptions extends Heartbeat {
@@ -84,7 +75,7 @@ export interface NodeLeaseOptions extends Heartbeat {
    * @default the period
    */
   readonly firstWaitMs?: number;
-  /** @default quickLeaseRetry */
+  /** @default upstreamLeaseRetry */
   readonly retry?: LeaseRetry;
   /** Renewals are brought forward to a multiple of this time, so that those of one process are sent together. */
   readonly alignMs?: number;
@@ -164,7 +155,7 @@ export async function keepNodeLease(options: NodeLeaseOptions, signal: AbortSign
  */
 export async function keepLeaseUnregistered(options: NodeLeaseOptions, registered: Promise<void>): Promise<void> {
   const ended = new AbortController();
-  const retry: LeaseRetry = (failures) => exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, failures - 1);
+  const retry: LeaseRetry = (failures) => exponentialBackoffMs(LEASE_BACKOFF.ms, BACKOFF_MS_MAX, failures - 1);
   const attempts = keepNodeLease({ ...options, retry, onRepeatedFailure: undefined }, ended.signal);
   await Promise.all([attempts, registered.then(() => ended.abort())]);
 }
@@ -182,8 +173,8 @@ class LeaseKeeper {
 
   constructor(options: NodeLeaseOptions) {
     this.#options = options;
-    this.#periodMs = (options.durationSeconds * 1000) / RENEWALS_PER_DURATION;
-    this.#timeoutMs = options.timeoutMs ?? heartbeatTimeoutMs(STATUS_CHECK_MS_DEFAULT, options.durationSeconds);
+    this.#periodMs = leasePeriodMs(options.durationSeconds);
+    this.#timeoutMs = options.timeoutMs ?? heartbeatTimeoutMs(STATUS_CHECK.ms, options.durationSeconds);
   }
 
   /** @returns the wait until the next attempt */
@@ -210,7 +201,7 @@ class LeaseKeeper {
       const waitMs = this.#failed(error);
       const subject = { controller: 'node-lease', key: `${NAMESPACE}/${nodeName}` };
       logWait(logger, { ...UNANSWERED, ...subject, ms: clock.monotonicMs() - startedMs });
-      logWaitFromNow(logger, { ...BACKED_OFF, ...subject, ms: waitMs });
+      logWaitFromNow(logger, { ...LEASE_BACKOFF, ...subject, ms: waitMs });
       return waitMs;
     }
   }
@@ -227,7 +218,7 @@ class LeaseKeeper {
 
   /** @returns the wait until the next attempt */
   #failed(error: unknown): number {
-    const { logger, retry = quickLeaseRetry, onRepeatedFailure } = this.#options;
+    const { logger, retry = upstreamLeaseRetry, onRepeatedFailure } = this.#options;
     const failures = ++this.#failures;
     const isUpdate = this.#lease !== undefined && failures <= ATTEMPTS_WITHOUT_BACKOFF;
     const isLastUpdate = isUpdate && failures === ATTEMPTS_WITHOUT_BACKOFF;

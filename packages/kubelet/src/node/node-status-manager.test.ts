@@ -1,3 +1,4 @@
+import { stayUnregistered } from './missing-node.ts';
 import type { Node, NodeSystemInfo } from '@wherry/api';
 import { ApiClient } from '@wherry/client';
 import { Scope, silentLogger, VirtualClock } from '@wherry/daemon';
@@ -46,6 +47,9 @@ it('NodeStatusManager reports that the engine is down, although listing images f
     },
     register: true,
     checkMs: 10_000,
+    random: { next: () => 0 },
+    runtimeWaitMs: 0,
+    onMissingNode: stayUnregistered,
     systemInfo: () => Promise.resolve({} as NodeSystemInfo),
     health: () => Promise.resolve({ pressures: [], problems }),
   });
@@ -101,7 +105,9 @@ it('with jitter, checks up to 4 % later, and moves the first unchanged report af
     },
     register: true,
     checkMs: 10_000,
-    jitterFrom: { next: () => 0.25 },
+    random: { next: () => 0.25 },
+    runtimeWaitMs: 0,
+    onMissingNode: stayUnregistered,
     systemInfo: async () => ({}),
     health: async () => ({ pressures: [], problems }),
   });

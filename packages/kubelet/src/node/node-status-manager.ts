@@ -23,7 +23,8 @@ import { waitAtMost } from '../concurrency/deadline.ts';
 import type { Semaphore } from '../concurrency/semaphore.ts';
 import type { DeviceAmounts } from '../devices/device-manager.ts';
 import type { ImageInfo, Runtime } from '../runtime/runtime.ts';
-import { type Heartbeat, jitteredPeriodMs, STATUS_CHECK_MS_DEFAULT } from './node-lease.ts';
+import type { OnMissingNode } from './missing-node.ts';
+import { type Heartbeat, jitteredPeriodMs } from './node-lease.ts';
 import { withExtendedResources } from './plan/extended-resources.ts';
 import { conditionEvents, type NodeHealth, nodeConditions, sameConditions } from './plan/node-conditions.ts';
 import {
@@ -35,6 +36,14 @@ import {
   providedIps,
   withDevices,
 } from './plan/node-object.ts';
+import {
+  HEARTBEAT_TIMEOUT,
+  IMAGE_LIST,
+  REGISTRATION_BACKOFF,
+  RUNTIME_CALL,
+  STATUS_CHECK,
+  STATUS_REPORT,
+} from './waits.ts';
 
 export interface NodeStatusManagerOptions extends Heartbeat {
   readonly client: ApiClient;
@@ -47,11 +56,7 @@ export interface NodeStatusManagerOptions extends Heartbeat {
   readonly events: EventSink;
   readonly description: NodeDescription;
   readonly register: boolean;
-  /**
-   * Whether a Node that is deleted is created again. Upstream's kubelet must be restarted for that.
-   * @default true
-   */
-  readonly registersAgain?: boolean;
+  readonly onMissingNode: OnMissingNode;
   /** Devices that plugins advertise, by resource name. */
   readonly devices?: () => DeviceAmounts;
   /** How often the status is computed. */
@@ -66,10 +71,10 @@ export interface NodeStatusManagerOptions extends Heartbeat {
   /** @throws when the runtime does not answer */
   readonly systemInfo: () => Promise<NodeSystemInfo>;
   /**
-   * If set, each status first asks the runtime for its version, and waits this long. So upstream reports a runtime that
+   * How long each status waits for the runtime's version; with 0 it does not ask. So upstream reports a runtime that
    * hangs only when that call has timed out, and one that refuses at once.
    */
-  readonly runtimeWaitMs?: number | undefined;
+  readonly runtimeWaitMs: number;
   readonly health: () => Promise<NodeHealth>;
   /**
    * Attachable volumes that must not be detached.
@@ -78,34 +83,15 @@ export interface NodeStatusManagerOptions extends Heartbeat {
   readonly volumesInUse?: () => readonly string[];
 }
 
-const REPORT_MS_DEFAULT = 300_000;
 const REPORT_RETRY_MS = 10_000;
 /** Upstream's nodeStatusUpdateRetry: so many attempts follow each other without a wait. */
 const REPORT_ATTEMPTS = 5;
-const REGISTER_RETRY_MS_MIN = 100;
 const REGISTER_RETRY_MS_MAX = 7_000;
 /** The default of --node-status-max-images. */
 const IMAGES_MAX = 50;
-const IMAGES_WAIT_MS_MAX = 5_000;
 const IMAGES_READ_MS = 60_000;
 
-const NEXT_CHECK = {
-  kind: 'period',
-  reason: "until the kubelet's next check of the node's status",
-  setting: 'nodeStatusUpdateFrequency',
-} as const;
-const UNANSWERED = { ...NEXT_CHECK, kind: 'timeout', reason: "a write of the node's status had no answer" } as const;
-const RUNTIME_CALL = {
-  kind: 'timeout',
-  reason: "the node's status waited for the runtime",
-  setting: 'runtimeRequestTimeout',
-} as const;
-const IMAGE_LIST = { kind: 'timeout', reason: "the node's status waited for the list of images" } as const;
-const NEXT_REGISTRATION = {
-  kind: 'retry',
-  awaits: 'api',
-  reason: 'the kubelet backed off before it registered again',
-} as const;
+const UNANSWERED = { ...HEARTBEAT_TIMEOUT, reason: "a write of the node's status had no answer" };
 
 class ExistingNodeError extends Error {}
 
@@ -196,12 +182,12 @@ export class NodeStatusManager {
         const ready = getCondition(this.#conditions, 'Ready');
         if (ready?.status !== readyBefore?.status || ready?.message !== readyBefore?.message) {
           const awaits = failures > 0 ? 'api' : 'runtime';
-          this.#logWait({ ...NEXT_CHECK, awaits, ms: startedMs - endedMs, leftMs: startedMs - clock.monotonicMs() });
+          this.#logWait({ ...STATUS_CHECK, awaits, ms: startedMs - endedMs, leftMs: startedMs - clock.monotonicMs() });
         }
         failures = 0;
       } catch (error) {
         logger.warn({ err: error, node: this.#options.description.name }, 'Error updating node status, will retry');
-        this.#logWait({ ...NEXT_CHECK, ms: startedMs - endedMs, leftMs: startedMs - clock.monotonicMs() });
+        this.#logWait({ ...STATUS_CHECK, ms: startedMs - endedMs, leftMs: startedMs - clock.monotonicMs() });
         this.#logWait({ ...UNANSWERED, ms: clock.monotonicMs() - startedMs });
         failures++;
         if (failures > 1) this.#options.onRepeatedFailure?.();
@@ -224,7 +210,11 @@ export class NodeStatusManager {
 
   async #register(signal: AbortSignal): Promise<void> {
     const { clock, retryClock = clock, logger, register } = this.#options;
-    for (let waitMs = REGISTER_RETRY_MS_MIN; !signal.aborted; waitMs = Math.min(waitMs * 2, REGISTER_RETRY_MS_MAX)) {
+    for (
+      let waitMs: number = REGISTRATION_BACKOFF.ms;
+      !signal.aborted;
+      waitMs = Math.min(waitMs * 2, REGISTER_RETRY_MS_MAX)
+    ) {
       logger.info({ node: this.#options.description.name }, 'Attempting to register node');
       try {
         this.#registered = await this.#limited(() => this.#tryRegister(register));
@@ -239,7 +229,7 @@ export class NodeStatusManager {
         if (this.nodeProblem !== undefined) {
           logger.warn({ err: this.nodeProblem }, 'Error getting the current node from lister');
         }
-        this.#logWait({ ...NEXT_REGISTRATION, ms: waitMs, leftMs: waitMs });
+        this.#logWait({ ...REGISTRATION_BACKOFF, ms: waitMs, leftMs: waitMs });
         await pause(retryClock, waitMs, signal);
       }
     }
@@ -297,7 +287,7 @@ export class NodeStatusManager {
   async #status(): Promise<NodeStatus> {
     const { description, clock, runtime, runtimeWaitMs, health } = this.#options;
     // A failure is reported by the conditions.
-    if (runtimeWaitMs !== undefined) {
+    if (runtimeWaitMs > 0) {
       const askedMs = clock.monotonicMs();
       await waitAtMost(clock, runtimeWaitMs, Promise.allSettled([runtime.version()]));
       this.#logWait({ ...RUNTIME_CALL, ms: clock.monotonicMs() - askedMs });
@@ -330,7 +320,7 @@ export class NodeStatusManager {
     const asked = runtime.images().catch((error: unknown) => {
       logger.warn({ err: error }, 'cannot list the images of this node');
     });
-    const list = (await waitAtMost(clock, IMAGES_WAIT_MS_MAX, asked)) ?? this.#images?.list ?? [];
+    const list = (await waitAtMost(clock, IMAGE_LIST.ms, asked)) ?? this.#images?.list ?? [];
     this.#logWait({ ...IMAGE_LIST, ms: clock.monotonicMs() - askedMs });
     this.#images = { list, atMs: clock.monotonicMs() };
     return list;
@@ -344,8 +334,8 @@ export class NodeStatusManager {
   }
 
   async #report(): Promise<void> {
-    const { client, clock, description, reportMs = REPORT_MS_DEFAULT } = this.#options;
-    const { timeoutMs = STATUS_CHECK_MS_DEFAULT, register, registersAgain = true } = this.#options;
+    const { client, clock, description, reportMs = STATUS_REPORT.ms } = this.#options;
+    const { timeoutMs = STATUS_CHECK.ms, register, onMissingNode, random } = this.#options;
     const known = this.node;
     const { status: next, patch } = withExtendedResources(await this.#status(), known?.status);
     this.#recordChanges(known, next);
@@ -373,8 +363,7 @@ export class NodeStatusManager {
       jsonEqual(known?.status?.nodeInfo, next.nodeInfo) &&
       jsonEqual(known?.status?.features, next.features);
     if (unchanged && !due) return;
-    const random = unchanged && this.hasReported ? undefined : this.#options.jitterFrom;
-    this.#reportDelayMs = random === undefined ? 0 : reportMs * (random.next() - 0.5);
+    this.#reportDelayMs = unchanged && this.hasReported ? 0 : reportMs * (random.next() - 0.5);
     // A strategic merge would merge addresses by type, and a node may have two of one type.
     const addresses = [...(next.addresses ?? []), { $patch: 'replace' }];
     try {
@@ -386,9 +375,8 @@ export class NodeStatusManager {
         client.patch(resources.nodes, description.name, body, { ...options, signal });
       this.#registered = await this.#limited(() => withTimeout(clock, timeoutMs, write));
     } catch (error) {
-      if (!isNotFound(error) || !register || !registersAgain) throw error;
-      // The Node was deleted while its kubelet runs, so it registers again.
-      this.#registered = await client.create(resources.nodes, newNode(description, next));
+      if (!isNotFound(error) || !register) throw error;
+      this.#registered = await onMissingNode(error, () => client.create(resources.nodes, newNode(description, next)));
     }
     this.#reported(next);
   }

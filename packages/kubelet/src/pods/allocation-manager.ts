@@ -50,7 +50,7 @@ export class AllocationManager {
 
   /** A pod that was started before the kubelet restarted keeps its room, unless it has to be admitted again. */
   adopt(state: PodState, pod: BoundPod): void {
-    if (this.#environment.admission?.admitsAgain === true && isPodActive(pod)) return;
+    if (this.#environment.admission?.keepsRoom(pod) === false) return;
     const runtime = this.#environment.cache.get(state.identity.uid);
     if (pod.status?.startTime !== undefined || runtime !== undefined) state.reservation = this.#reservationOf(pod);
   }

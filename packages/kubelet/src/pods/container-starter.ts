@@ -23,10 +23,11 @@ import { runHook } from './lifecycle-hooks.ts';
 import { podGraceSeconds } from './plan/termination.ts';
 import { orAborted, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { killContainer } from './pod-termination.ts';
-import { awaitedByPod, logPodWait, STARTING, startPodWait } from './pod-waits.ts';
-import { ERROR_BACKOFF_MS } from './queue/sync-pacing.ts';
+import { awaitedByPod, logPodWait, startPodWait } from './pod-waits.ts';
 import { ensureResolvConf, writeHostsFile } from './sandbox.ts';
 import { logSyncError } from './sync-error.ts';
+import { CRASH_BACKOFF, POST_START, PULL_BACKOFF, PULLING, STARTING, SYNC_AFTER_CRASH } from './waits/containers.ts';
+import { FAILED_SYNC } from './waits/syncs.ts';
 
 export interface StartInputs {
   readonly pod: BoundPod;
@@ -43,25 +44,11 @@ export interface StartInputs {
 
 export type StartOutcome = { readonly kind: 'started' } | { readonly kind: 'failed'; readonly retryAfterMs: number };
 
-/** A failed start counts as a crash, so the crash back-off takes over at the next sync. */
-const START_RETRY_MS = 1_000;
 /** Upstream gives a postStart hook no limit of its own. */
 const POST_START_MS_MAX = 3_600_000;
 
-const CRASH_BACKOFF = {
-  kind: 'delay',
-  reason: 'the kubelet backed off before it restarted the container',
-  countdown: { beside: 'pod', outcome: 'restarts' },
-} as const;
 /** It is only a limit. Nothing sets the first back-off, or its doubling. */
 const CRASH_BACKOFF_LIMIT = 'crashLoopBackOff.maxContainerRestartPeriod';
-const PULL_BACKOFF = {
-  kind: 'retry',
-  reason: 'the kubelet backed off before it pulled the image again',
-  countdown: { beside: 'pod', outcome: 'pulls again' },
-} as const;
-const NEXT_SYNC = { kind: 'period', reason: "until the kubelet's next sync of the pod" } as const;
-const NEXT_CREATION = { kind: 'retry', reason: 'until the next attempt to create the container' } as const;
 
 /** The back-off of the last run. A changed spec resets it, and so does the repair of its resolv.conf. */
 function crashEntry(state: PodState, previous: RuntimeContainer, container: Container): BackoffEntry | undefined {
@@ -122,17 +109,17 @@ export async function startContainer(
     const setting = entry.backoffMs === restartBackoffMsMax ? CRASH_BACKOFF_LIMIT : undefined;
     logPodWait(state, environment, { ...CRASH_BACKOFF, setting, ms: entry.backoffMs, leftMs });
     // A limit below the back-off of a failed sync shortens that too.
-    const retryMs = pacing.afterError(leftMs, Math.min(ERROR_BACKOFF_MS, entry.backoffMs));
+    const retryMs = pacing.afterError(Math.min(FAILED_SYNC.ms, entry.backoffMs));
     return fail(state, name, { reason: 'CrashLoopBackOff', message }, retryMs);
   }
   if (entry !== undefined && state.startFailures.get(name)?.reason === 'CrashLoopBackOff') {
-    logPodWait(state, environment, { ...NEXT_SYNC, ms: nowMs - failedAtMs - entry.backoffMs });
+    logPodWait(state, environment, { ...SYNC_AFTER_CRASH, ms: nowMs - failedAtMs - entry.backoffMs });
   }
-  const imageFailed = ({ failure, retryAfterMs }: Extract<ImageOutcome, { kind: 'failed' }>): StartOutcome => {
+  const imageFailed = ({ failure }: Extract<ImageOutcome, { kind: 'failed' }>): StartOutcome => {
     if (state.startFailures.get(name)?.reason !== failure.reason) {
       events.container(pod, name, 'Warning', 'Failed', `Error: ${failure.reason}`);
     }
-    const retryMs = pacing.afterError(retryAfterMs);
+    const retryMs = pacing.afterError();
     logPodWait(state, environment, { ...PULL_BACKOFF, ms: retryMs, leftMs: retryMs });
     return fail(state, name, failure, retryMs);
   };
@@ -146,8 +133,8 @@ export async function startContainer(
   const hasRun = isHashOf(previous?.specHash, container);
   const request = { image: container.image ?? '', pullPolicy: container.imagePullPolicy, container: name, hasRun };
   const pulled = startPodWait(state, environment);
-  const image = await puller.ensure(pod, { ...request, showsFailure: pacing.isPrompt }, signal);
-  pulled({ kind: 'delay', reason: 'the image was pulled, or waited for the pulls before it', setting: 'image' });
+  const image = await puller.ensure(pod, request, signal);
+  pulled(PULLING);
   if (image.kind === 'failed') return imageFailed(image);
   const backoffMs = exited === undefined ? 0 : nextBackoff(entry, failedAtMs, nowMs, restartBackoffMsMax).backoffMs;
   const attempt = previous === undefined ? await firstAttempt(pod, name, environment) : previous.attempt + 1;
@@ -171,7 +158,7 @@ export async function startContainer(
   }
   if (!(await inputs.sandboxRuns)) {
     await environment.runtime.remove(created);
-    return { kind: 'failed', retryAfterMs: pacing.afterError(START_RETRY_MS) };
+    return { kind: 'failed', retryAfterMs: pacing.afterError() };
   }
   events.container(pod, name, 'Normal', 'Created', 'Container created');
   try {
@@ -180,12 +167,7 @@ export async function startContainer(
     if (signal.aborted) await environment.runtime.remove(created);
     if (!(error instanceof RuntimeError)) throw error;
     events.container(pod, name, 'Warning', 'Failed', `Error: ${error.message.replaceAll(created, name)}`);
-    return fail(
-      state,
-      name,
-      { reason: 'RunContainerError', message: error.message },
-      pacing.afterError(START_RETRY_MS),
-    );
+    return fail(state, name, { reason: 'RunContainerError', message: error.message }, pacing.afterError());
   }
   started(STARTING);
   events.container(pod, name, 'Normal', 'Started', 'Container started');
@@ -223,9 +205,10 @@ function creationFailed(
   environment.events.container(pod, container.name, 'Warning', 'Failed', `Error: ${message}`);
   const refused = error instanceof RuntimeError;
   const reason = refused ? 'CreateContainerError' : 'CreateContainerConfigError';
-  const retryMs = environment.pacing.afterError(ERROR_BACKOFF_MS);
+  const retryMs = environment.pacing.afterError();
   const awaits = refused ? 'runtime' : awaitedByPod(state, error);
-  logPodWait(state, environment, { ...NEXT_CREATION, awaits, ms: retryMs, leftMs: retryMs });
+  const wait = { ...FAILED_SYNC, reason: 'until the next attempt to create the container' };
+  logPodWait(state, environment, { ...wait, awaits, ms: retryMs, leftMs: retryMs });
   return fail(state, container.name, { reason, message }, retryMs);
 }
 
@@ -243,7 +226,7 @@ async function postStart(
     const target = { pod, container, containerId: id, podIp: podIps[0] ?? '' };
     const hookEnded = startPodWait(state, environment);
     await orAborted(runHook(hook, target, { timeoutMs: POST_START_MS_MAX, signal }, environment), signal);
-    hookEnded({ kind: 'delay', reason: 'the postStart hook ran', setting: 'lifecycle.postStart' });
+    hookEnded(POST_START);
     return { kind: 'started' };
   } catch (error) {
     if (signal.aborted) throw error;
@@ -259,7 +242,7 @@ async function postStart(
     // The preStop hook needs the address of a sandbox that may be newer than the cache.
     await environment.cache.refresh(state.identity);
     await killContainer(state, pod, kill, environment, signal);
-    const retryMs = environment.pacing.afterError(START_RETRY_MS);
+    const retryMs = environment.pacing.afterError();
     return fail(state, container.name, { reason: 'PostStartHookError', message }, retryMs);
   }
 }

@@ -1,6 +1,14 @@
 // Runs the admission checks of plan/admission.ts against the node's current state.
-import type { Node, Pod } from '@wherry/api';
+import { isPodActive, type Node, type Pod } from '@wherry/api';
 import { admissionRejection, type Rejection, type Reservation, reservationOf } from './plan/admission.ts';
+
+/** Whether a pod that had started before the kubelet did keeps its room without admission. */
+export type KeepsRoom = (pod: Pod) => boolean;
+
+export const admitAgain: KeepsRoom = (pod) => !isPodActive(pod);
+
+/** The mitigation `admit-once`. */
+export const admitOnce: KeepsRoom = () => true;
 
 export interface PodAdmissionOptions {
   /** The cached Node object. */
@@ -9,8 +17,7 @@ export interface PodAdmissionOptions {
   readonly freshNode: () => Promise<Node>;
   readonly allowedUnsafeSysctls: readonly string[];
   readonly hasAppArmor: boolean;
-  /** Whether pods that ran before the kubelet started are admitted too. */
-  readonly admitsAgain: boolean;
+  readonly keepsRoom: KeepsRoom;
   /** The current pressure conditions. */
   readonly pressures: () => readonly string[];
   /** Whether a graceful node shutdown is in progress. */
@@ -41,8 +48,8 @@ export class PodAdmission {
     return this.#options.node();
   }
 
-  get admitsAgain(): boolean {
-    return this.#options.admitsAgain;
+  keepsRoom(pod: Pod): boolean {
+    return this.#options.keepsRoom(pod);
   }
 
   /**

@@ -1,7 +1,7 @@
 // The dependencies of a pod worker, and the state that it keeps between two syncs.
 
 import type { BoundPod, PodStatus, Service } from '@wherry/api';
-import type { Awaited, Clock, Logger } from '@wherry/daemon';
+import type { Awaited, Clock, Logger, WaitLengths } from '@wherry/daemon';
 import type { PodEvents } from '../apiclient/pod-events.ts';
 import type { ClaimManager } from '../claims/claim-manager.ts';
 import type { ImagePuller } from '../images/image-puller.ts';
@@ -62,6 +62,7 @@ export interface PodEnvironment {
   /** Whether a periodic sync could change anything of the pod. By default it could. */
   readonly needsResync?: (pod: BoundPod) => boolean;
   readonly pacing: SyncPacing;
+  readonly lengthOf: WaitLengths;
   /** Undefined on hollow nodes, which accept every pod that is bound to them. */
   readonly admission: PodAdmission | undefined;
   /** How long SIGTERM may be delayed for pods behind a Service. */
@@ -92,11 +93,11 @@ export interface PodState {
   knownExits?: Map<string, string>;
   /** By container name, the crash back-off of its last run. As upstream, a restart of the kubelet ends it. */
   backoffs?: Map<string, BackoffEntry>;
-  /** The PLEG's first list after the last sync, which the next sync waits for. Absent with `prompt-kubelet`. */
+  /** The PLEG's first list after the last sync, which the next sync waits for. */
   nextList?: { readonly sinceMs: number; readonly endedAtMs: Promise<number> } | undefined;
-  /** What the last sync has made the status of. Absent with `prompt-kubelet`. */
+  /** What the last sync has made the status of. */
   reported?: { readonly pod: BoundPod; readonly runtime: RuntimePod };
-  /** When the volumes that have failed may be tried again, on the monotonic clock. Absent with `prompt-kubelet`. */
+  /** When the volumes that have failed may be tried again, on the monotonic clock. */
   volumeRetryAtMs?: number;
   /** What the pod occupies on the node; undefined until it is admitted. */
   reservation: Reservation | undefined;

@@ -83,8 +83,8 @@ it('back-off after a failed liveness probe counts from the end of the run before
     container: { livenessProbe: { exec: { command: ['x'] }, periodSeconds: 1, failureThreshold: 1 } },
   });
   await advanceUntil(() => containerOf(api, 'a')?.state?.waiting?.reason === 'CrashLoopBackOff');
-  // Runs of 15 s outlast the back-off of 10 s, not that of 20 s.
-  expect(timeline()).toEqual(['0s stop c', '15s stop c', '30s stop c', '45s stop c']);
+  // Runs of 16 s, until the probe's next tick, outlast the back-off of 10 s, not that of 20 s.
+  expect(timeline()).toEqual(['0s stop c', '16s stop c', '32s stop c', '48s stop c']);
   expect(containerOf(api, 'a')?.state?.waiting?.message).toMatch(/^back-off 20s /);
 });
 
@@ -174,6 +174,8 @@ it.each([
     spec: { terminationGracePeriodSeconds: 60, initContainers: [{ name: 's', image: 'x:1', restartPolicy: 'Always' }] },
   });
   await advanceUntil(() => containerOf(api, 'a')?.ready);
+  // Otherwise the worker would wait for a list, and see only the second deletion.
+  await clock.advance(3_000);
   for (const seconds of [60, 10]) {
     api.delete('pods', 'default', 'a', seconds);
     await clock.advance(200);

@@ -21,13 +21,7 @@ import {
 import { computeStatus, orAborted, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { logExits, logPodWait, noteExit, startPodWait } from './pod-waits.ts';
 import { withTerminationMessages } from './termination-messages.ts';
-
-const GRACE_PERIOD = {
-  kind: 'delay',
-  reason: 'the container did not exit within its grace period',
-  setting: 'terminationGracePeriodSeconds',
-} as const;
-const EXITING = { kind: 'delay', reason: 'the container went on after SIGTERM until it exited' } as const;
+import { DRAINING, EXITING, GRACE_PERIOD, PRE_STOP } from './waits/containers.ts';
 
 export interface ContainerKillRequest {
   readonly id: string;
@@ -77,11 +71,11 @@ export async function killContainer(
         logger.warn({ err: error, pod: state.identity, container: kill.name }, 'PreStop hook failed');
       }
     }
-    hookEnded({ kind: 'delay', reason: 'the preStop hook ran', setting: 'lifecycle.preStop' });
+    hookEnded(PRE_STOP);
   }
   const drainEnded = startPodWait(state, environment);
   await drained;
-  drainEnded({ kind: 'delay', reason: 'SIGTERM was delayed for the proxies', setting: '--service-drain-period' });
+  drainEnded(DRAINING);
   if (kill.predecessors !== undefined) {
     const leftMs = Math.max(0, startedAtMs + kill.graceMs - clock.monotonicMs());
     await waitAtMost(clock, leftMs, kill.predecessors, interrupted);

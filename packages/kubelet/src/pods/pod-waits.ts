@@ -1,15 +1,17 @@
 // The log's record of what a pod has waited for on this node, and its wait for the PLEG.
+
 import { awaitedAfter } from '@wherry/client';
-import { type Awaited, logWait, type Wait, type WaitName } from '@wherry/daemon';
+import { type Awaited, type DeclaredWait, logWait, type Wait, type WaitName } from '@wherry/daemon';
+import { waitAtMost } from '../concurrency/deadline.ts';
 import { ContainerConfigError } from '../podspec/container-config-error.ts';
 import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
 import { VolumeError } from '../volumes/plan/volume-payload.ts';
 import { orAborted, type PodEnvironment, type PodState } from './pod-environment.ts';
+import { RUNNING } from './waits/containers.ts';
+import { RELIST } from './waits/syncs.ts';
 
 type Host = Pick<PodEnvironment, 'clock' | 'logger'>;
 
-export const STARTING: WaitName = { kind: 'delay', reason: 'the runtime started the container' };
-export const NEXT_RELIST: WaitName = { kind: 'period', reason: "until the kubelet's next list of its containers" };
 /** The PLEG's period, and some time for its list. */
 const RELIST_MS_MAX = 1_500;
 /** A list that ended longer ago has not held up the sync. */
@@ -50,9 +52,8 @@ export function logExits(state: PodState, host: Host, { containers }: RuntimePod
     }
     noteExit(state, name, id);
     const leftMs = finishedAtMs - host.clock.now();
-    const reason = 'the container ran until it exited';
-    logPodWait(state, host, { kind: 'delay', reason, setting: 'command', ms: finishedAtMs - startedAtMs, leftMs });
-    logPodWait(state, host, { ...NEXT_RELIST, ms: Math.min(-leftMs, RELIST_MS_MAX) });
+    logPodWait(state, host, { ...RUNNING, ms: finishedAtMs - startedAtMs, leftMs });
+    logPodWait(state, host, { ...RELIST, ms: Math.min(-leftMs, RELIST_MS_MAX) });
   }
 }
 
@@ -66,21 +67,27 @@ export function noteExit(state: PodState, name: string, id: string): void {
  * for a list that has begun since, which shows what this one has done.
  * Upstream: pkg/kubelet/pod_workers.go, podWorkerLoop; pkg/kubelet/container/cache.go, GetNewerThan.
  */
-export function expectNextList(state: PodState, { cache, clock, pacing }: PodEnvironment): void {
-  if (!pacing.isPrompt) {
-    state.nextList = { sinceMs: clock.monotonicMs(), endedAtMs: cache.noticed().then(() => clock.monotonicMs()) };
-  }
+export function expectNextList(state: PodState, { cache, clock }: PodEnvironment): void {
+  state.nextList = { sinceMs: clock.monotonicMs(), endedAtMs: cache.noticed().then(() => clock.monotonicMs()) };
 }
 
 /** @throws the signal's reason */
-export async function waitForNextList(state: PodState, environment: PodEnvironment, stop: AbortSignal): Promise<void> {
+export async function waitForNextList(
+  state: PodState,
+  wait: DeclaredWait & WaitName,
+  environment: PodEnvironment,
+  stop: AbortSignal,
+): Promise<void> {
+  const { clock, lengthOf } = environment;
   const { nextList } = state;
   if (nextList === undefined) {
     return;
   }
-  const endedAtMs = await orAborted(nextList.endedAtMs, stop);
+  const limitMs = lengthOf(wait, Number.POSITIVE_INFINITY);
+  const listed = Number.isFinite(limitMs) ? waitAtMost(clock, limitMs, nextList.endedAtMs) : nextList.endedAtMs;
+  const endedAtMs = await orAborted(listed, stop);
   state.nextList = undefined;
-  if (environment.clock.monotonicMs() - endedAtMs < JUST_LISTED_MS) {
-    logPodWait(state, environment, { ...NEXT_RELIST, kind: 'delay', ms: endedAtMs - nextList.sinceMs });
+  if (endedAtMs !== undefined && clock.monotonicMs() - endedAtMs < JUST_LISTED_MS) {
+    logPodWait(state, environment, { ...wait, ms: endedAtMs - nextList.sinceMs });
   }
 }

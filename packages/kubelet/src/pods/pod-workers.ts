@@ -41,6 +41,13 @@ import { SyncQueue } from './queue/sync-queue.ts';
 import type { StaticPods } from './static-pods.ts';
 import { SyncFailure } from './sync-error.ts';
 import { reportProbes, syncPod } from './sync-pod.ts';
+import {
+  LIST_BEFORE_REMOVAL,
+  LIST_BEFORE_SYNC,
+  LIST_BEFORE_TERMINATION,
+  STATIC_PREDECESSOR,
+  UNHEALTHY_RUNTIME,
+} from './waits/syncs.ts';
 
 export interface PodWorkersOptions {
   readonly pods: PodSource;
@@ -57,8 +64,6 @@ export interface PodWorkersOptions {
 const LIST_RETRY_MS = 500;
 const REPORT_DELAY_MS = 100;
 const PREEMPTION_CHECK_MS = 500;
-const PREDECESSOR_CHECK_MS = 500;
-const RUNTIME_CHECK_MS = 1_000;
 /** The grace period of a terminating pod once its object is gone from the API. */
 const REMOVED_GRACE_MS = 1_000;
 
@@ -89,7 +94,7 @@ export class PodWorkers {
       logger,
       scope: options.scope,
       concurrencyMax: options.podsMax * 2,
-      retryMs: (backoffMs) => environment.pacing.afterError(backoffMs),
+      retryMs: () => environment.pacing.afterError(),
       sync: (uid, stop) => this.#sync(uid, stop),
     });
   }
@@ -283,11 +288,11 @@ export class PodWorkers {
   }
 
   async #sync(uid: string, stop: AbortSignal): Promise<number | undefined> {
-    if (this.#environment.cache.holdsSyncs) return RUNTIME_CHECK_MS;
+    if (this.#environment.cache.holdsSyncs) return UNHEALTHY_RUNTIME.ms;
     const state = this.#states.get(uid) ?? this.#orphan(uid);
     if (state === undefined) return undefined;
     if (state.phase === 'running') {
-      if (state.nextList !== undefined) await waitForNextList(state, this.#environment, stop);
+      await waitForNextList(state, LIST_BEFORE_SYNC, this.#environment, stop);
       const outcome = await this.#run(state, stop);
       if (outcome !== undefined && outcome !== 'rejected') return outcome;
       state.phase = outcome === 'rejected' ? 'terminated' : 'terminating';
@@ -295,12 +300,12 @@ export class PodWorkers {
     if (state.phase === 'terminating') {
       // Reports the new observedGeneration, unless the final status comes first.
       if (!state.isReporting) this.#report(state);
-      if (state.nextList !== undefined) await waitForNextList(state, this.#environment, stop);
+      await waitForNextList(state, LIST_BEFORE_TERMINATION, this.#environment, stop);
       await syncTerminatingPod(state, this.#environment, stop);
       state.phase = 'terminated';
       expectNextList(state, this.#environment);
     }
-    if (state.nextList !== undefined) await waitForNextList(state, this.#environment, stop);
+    await waitForNextList(state, LIST_BEFORE_REMOVAL, this.#environment, stop);
     await this.#syncTerminatedPod(state);
     return undefined;
   }
@@ -320,7 +325,7 @@ export class PodWorkers {
   async #run(state: PodState, stop: AbortSignal): Promise<number | 'rejected' | undefined> {
     const { pod } = state;
     if (pod === undefined || state.removed || state.termination !== undefined || !isPodActive(pod)) return undefined;
-    if (this.#hasPredecessor(state)) return PREDECESSOR_CHECK_MS;
+    if (this.#hasPredecessor(state)) return STATIC_PREDECESSOR.ms;
 
     const admitted = await this.#allocations.admit(state, pod);
     if (admitted === 'stopping') return undefined;

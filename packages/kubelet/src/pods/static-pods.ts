@@ -12,6 +12,7 @@ import { unlessMissing } from '../host/errors.ts';
 import { fetchManifests, MANIFEST_BYTES_MAX } from './manifest-url.ts';
 import { notAPod } from './plan/pod-manifest.ts';
 import { staticPod } from './plan/static-pod.ts';
+import { MANIFEST_FILE_CHECK, MANIFEST_URL_CHECK } from './waits/syncs.ts';
 
 export interface StaticPodsOptions {
   /** Need not exist yet. */
@@ -31,7 +32,6 @@ export interface StaticPodChange {
   readonly object: BoundPod;
 }
 
-const CHECK_MS = 20_000;
 const CHECK_MS_MIN = 1_000;
 const MISSING_CHECK_MS = 1_000;
 /** Editors write a file in several steps. */
@@ -88,7 +88,7 @@ export class StaticPods {
 
   /** While the URL cannot be read, or has an invalid pod, its earlier pods stay. */
   async #followUrl(url: string, signal: AbortSignal): Promise<void> {
-    const { clock, logger, nodeName, urlCheckMs = CHECK_MS } = this.#options;
+    const { clock, logger, nodeName, urlCheckMs = MANIFEST_URL_CHECK.ms } = this.#options;
     do {
       try {
         const origin = { file: url, isUrl: true, nodeName, nowMs: clock.now() };
@@ -102,7 +102,7 @@ export class StaticPods {
   }
 
   async #followPath(path: string, signal: AbortSignal): Promise<void> {
-    const { clock, logger, pathCheckMs = CHECK_MS } = this.#options;
+    const { clock, logger, pathCheckMs = MANIFEST_FILE_CHECK.ms } = this.#options;
     while (!signal.aborted) {
       const round = new AbortController();
       const either = AbortSignal.any([signal, round.signal]);

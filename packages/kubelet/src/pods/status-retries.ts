@@ -2,7 +2,7 @@
 // Upstream: pkg/kubelet/status/status_manager.go, syncBatch.
 import { StatusError } from '@wherry/api';
 import type { WorkQueue } from '@wherry/client';
-import { type Clock, type Logger, logWait } from '@wherry/daemon';
+import { type Clock, declareWait, type Logger, logWait } from '@wherry/daemon';
 import { getOrInsert, rethrowBrokenInvariant } from '@wherry/formats';
 
 export interface StatusRetries {
@@ -16,7 +16,15 @@ export interface StatusRetries {
 
 export type StatusRetriesClass = new (queue: WorkQueue, clock: Clock, logger: Logger) => StatusRetries;
 
-const SYNC_PERIOD_MS = 10_000;
+const STATUS_SYNC = declareWait({
+  id: 'pod-status-sync',
+  kind: 'period',
+  awaits: 'api',
+  reason: "until the kubelet's next sync of its pods' statuses",
+  ms: 10_000,
+  upstream: { source: 'pkg/kubelet/status/status_manager.go, syncPeriod', length: '10 s' },
+  standing: { kind: 'unchecked', why: 'The phase of this timer is left to chance, and no experiment measures it.' },
+});
 
 /** A status waits for the sync of all statuses, every ten seconds. One that failed also goes out with any new one. */
 export class PeriodicRetries implements StatusRetries {
@@ -60,13 +68,12 @@ export class PeriodicRetries implements StatusRetries {
 
   #addAtNextSync(uid: string): void {
     const nowMs = this.#clock.monotonicMs();
-    const sinceSyncMs = (nowMs - this.#startedAtMs) % SYNC_PERIOD_MS;
-    const leftMs = SYNC_PERIOD_MS - sinceSyncMs;
+    const sinceSyncMs = (nowMs - this.#startedAtMs) % STATUS_SYNC.ms;
+    const leftMs = STATUS_SYNC.ms - sinceSyncMs;
     this.#queue.addAfter(uid, leftMs);
     if (nowMs > this.#nextSyncMs) {
       this.#nextSyncMs = nowMs + leftMs;
-      const reason = "until the kubelet's next sync of its pods' statuses";
-      logWait(this.#logger, { kind: 'period', awaits: 'api', reason, ms: SYNC_PERIOD_MS, leftMs });
+      logWait(this.#logger, { ...STATUS_SYNC, leftMs });
     }
   }
 }

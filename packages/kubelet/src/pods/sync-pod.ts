@@ -32,9 +32,11 @@ import { allocatedPod, memoryLimitError, resizeMessage } from './plan/resize.ts'
 import { podGraceSeconds, probeGraceSeconds } from './plan/termination.ts';
 import { computeStatus, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { killContainer, readRuntimeState, stopAllContainers } from './pod-termination.ts';
-import { logPodWait, NEXT_RELIST, STARTING, startPodWait } from './pod-waits.ts';
+import { logPodWait, startPodWait } from './pod-waits.ts';
 import { beginSandbox, networkProblemOf, type SandboxInUse } from './sandbox.ts';
 import { syncVolumes, volumeRetryMs } from './sync-volumes.ts';
+import { STARTING } from './waits/containers.ts';
+import { ACTIVE_DEADLINE, CLAIM_RETRY, FAILED_SYNC, NETWORK_RETRY } from './waits/syncs.ts';
 
 export type SyncOutcome =
   /** The pod has reached a terminal phase, exceeded its deadline, or has no room for its volumes. */
@@ -42,25 +44,9 @@ export type SyncOutcome =
 
 /** Nothing is left for a later sync to do. */
 const NEVER = Number.POSITIVE_INFINITY;
-const SANDBOX_RETRY_MS = 2_000;
-/** Upstream's backOffOnTransientErrorPeriod. */
-const NETWORK_RETRY_MS = 1_000;
-const CLAIM_RETRY_MS_MIN = 1_000;
 const CLAIM_RETRY_MS_MAX = 30_000;
-const RESIZE_RETRY_MS = 10_000;
 /** Exited containers kept for each name: the newest for its status, and one more for `logs --previous`. */
 const KEPT_PER_NAME = 2;
-
-const ACTIVE_DEADLINE = {
-  kind: 'delay',
-  reason: 'the pod was active until its deadline',
-  setting: 'activeDeadlineSeconds',
-} as const;
-const NEXT_SANDBOX = {
-  kind: 'retry',
-  awaits: 'runtime',
-  reason: "until the next attempt to create the pod's sandbox",
-} as const;
 
 export async function syncPod(
   state: PodState,
@@ -125,12 +111,6 @@ function reportStatus(
 ): string | undefined {
   const { startFailures, pendingResize, resizeInProgress } = state;
   const next = computeStatus(pod, runtime, environment, { startFailures, pendingResize, resizeInProgress });
-  // A terminal phase releases the pod's claims, so it is reported only after they are unprepared.
-  const holdsClaims = pod.spec?.resourceClaims !== undefined && isPodTerminal({ status: next });
-  if (environment.pacing.isPrompt) {
-    if (!holdsClaims) environment.status.set(pod, next);
-    return next.phase;
-  }
   // Upstream keeps the previous phase until the pod's worker has stopped the sandbox: mergePodStatus.
   const { phase: previous = 'Pending' } = environment.status.get(state.identity.uid) ?? pod.status ?? {};
   environment.status.set(pod, isPodTerminal({ status: next }) ? { ...next, phase: previous } : next);
@@ -251,7 +231,7 @@ async function executeActions(
   // background while the containers are created.
   const needsClaims = actions.createSandbox && pod.spec?.resourceClaims !== undefined;
   if (needsClaims && !(await prepareClaims(state, pod, environment, signal))) {
-    const retryMs = exponentialBackoffMs(CLAIM_RETRY_MS_MIN, CLAIM_RETRY_MS_MAX, state.claimFailures);
+    const retryMs = exponentialBackoffMs(CLAIM_RETRY.ms, CLAIM_RETRY_MS_MAX, state.claimFailures);
     state.claimFailures++;
     return retryMs;
   }
@@ -270,21 +250,10 @@ async function executeActions(
     const inputs = { runtime: now, planned: runtime, volumes, sandbox };
     const waitMs = await startContainers(state, pod, actions, inputs, environment, signal);
     if (!(await sandbox.runs)) return sandboxRetryMs(state, pod, environment);
-    if (!environment.pacing.isPrompt) {
-      // Upstream leaves the new state, and the reason of a failed start, to the next sync.
-      await pruneContainers(now, environment);
-      return Math.min(waitMs, resizeWaitMs);
-    }
 
-    // Step 9: Once the PLEG has seen the new state, report it and remove old containers.
-    const noticed = startPodWait(state, environment);
-    await environment.cache.noticed(signal);
-    noticed({ ...NEXT_RELIST, kind: 'delay' });
-    const after = await readRuntimeState(state, environment);
-    environment.probes.sync(pod, after, sandbox.podIps[0] ?? '');
-    const phase = reportStatus(state, pod, after, environment);
-    await pruneContainers(after, environment);
-    return phase === 'Succeeded' || phase === 'Failed' ? 0 : Math.min(waitMs, resizeWaitMs);
+    // Step 9: Remove old containers. The new state, and the reason of a failed start, are left to the next sync.
+    await pruneContainers(now, environment);
+    return Math.min(waitMs, resizeWaitMs);
   } finally {
     // Awaited even if the sync is cancelled, so that termination never meets a sandbox that is still starting.
     if (!(await sandbox.runs)) await environment.runtime.remove(sandbox.id);
@@ -292,9 +261,10 @@ async function executeActions(
 }
 
 function sandboxRetryMs(state: PodState, pod: BoundPod, environment: PodEnvironment): number {
-  const backoffMs = networkProblemOf(pod, environment) === undefined ? undefined : NETWORK_RETRY_MS;
-  const ms = environment.pacing.afterError(SANDBOX_RETRY_MS, backoffMs);
-  logPodWait(state, environment, { ...NEXT_SANDBOX, ms, leftMs: ms });
+  const wait = networkProblemOf(pod, environment) === undefined ? FAILED_SYNC : NETWORK_RETRY;
+  const ms = environment.pacing.afterError(wait.ms);
+  const reason = "until the next attempt to create the pod's sandbox";
+  logPodWait(state, environment, { ...wait, awaits: 'runtime', reason, ms, leftMs: ms });
   return ms;
 }
 
@@ -330,11 +300,8 @@ async function startContainers(
     reportStart(state, pod, name, environment);
     if (outcome.kind === 'failed') {
       waits.push(outcome.retryAfterMs);
-    } else if (actions.startInit.includes(name) && environment.pacing.isPrompt) {
-      // Sync again at once, to plan what follows the init container.
-      waits.push(0);
+      if (actions.startInit.includes(name) && !isSidecar(container)) break;
     }
-    if (outcome.kind === 'failed' && actions.startInit.includes(name) && !isSidecar(container)) break;
   }
   return Math.min(...waits);
 }
@@ -389,7 +356,7 @@ async function resize(
     if (known?.error !== error.message) {
       events.pod(pod, 'Warning', 'ResizeError', resizeMessage('error', pod, state.resizeInProgress));
     }
-    return pacing.afterError(RESIZE_RETRY_MS);
+    return pacing.afterError();
   }
 
   if (state.resizeInProgress !== undefined && isCurrent()) {

@@ -6,26 +6,20 @@ import { exponentialBackoffMs } from '@wherry/formats';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import { AttachLimitExceeded, VolumeInProgress, VolumePending } from '../volumes/plan/volume-payload.ts';
 import { volumeUse } from '../volumes/plan/volume-use.ts';
+import { VOLUME_BACKOFF, VOLUME_BACKOFF_MS_MAX, VOLUME_PENDING } from '../volumes/waits.ts';
 import type { PodEnvironment, PodState } from './pod-environment.ts';
 import { awaitedByPod, logPodWait } from './pod-waits.ts';
 import { logUnmountedVolumes, logVolumeFailure, SyncFailure } from './sync-error.ts';
+import { MOUNT_POLL } from './waits/syncs.ts';
 
 export type VolumesSync =
   | { readonly kind: 'ready'; readonly volumes: HostVolumes }
   | { readonly kind: 'waiting'; readonly retryAfterMs: number };
 
-const VOLUME_RETRY_MS_MIN = 500;
-const VOLUME_RETRY_MS_MAX = 122_000;
-/** A pending volume is retried more often, and causes an event only after several attempts. */
-const VOLUME_PENDING_MS_MAX = 2_000;
+/** A pending volume causes an event only after several attempts. */
 const SILENT_PENDING_ATTEMPTS = 8;
 /** Pods that refresh their volumes together may share API responses up to this age. */
 const SHARE_MS = 5_000;
-/** Upstream's podAttachAndMountRetryInterval. Its first look is always too early, since another loop mounts the volumes. */
-const MOUNT_POLL_MS = 300;
-
-const VOLUME_BACKOFF = { kind: 'retry', reason: 'the kubelet backed off before it mounted the volumes again' } as const;
-const MOUNT_POLL = { kind: 'delay', reason: "until the kubelet's next check of the pod's volumes" } as const;
 
 export async function syncVolumes(
   state: PodState,
@@ -33,7 +27,7 @@ export async function syncVolumes(
   environment: PodEnvironment,
   signal: AbortSignal,
 ): Promise<VolumesSync> {
-  const { clock, pacing } = environment;
+  const { clock, lengthOf } = environment;
   const startedAtMs = clock.monotonicMs();
   // Upstream's back-off belongs to the volume, so no change of the pod ends it.
   if (state.volumeRetryAtMs !== undefined && startedAtMs < state.volumeRetryAtMs) {
@@ -44,15 +38,16 @@ export async function syncVolumes(
   const volumes = await setUpVolumes(state, pod, environment);
   if (volumes === undefined) {
     const ms = volumeRetryMs(state);
-    logPodWait(state, environment, { ...VOLUME_BACKOFF, awaits: state.volumesAwait, ms, leftMs: ms });
-    if (!pacing.isPrompt && !state.volumesPending) {
+    const wait = state.volumesPending ? VOLUME_PENDING : VOLUME_BACKOFF;
+    logPodWait(state, environment, { ...wait, awaits: state.volumesAwait, ms, leftMs: ms });
+    if (!state.volumesPending) {
       state.volumeRetryAtMs = clock.monotonicMs() + ms;
     }
     return { kind: 'waiting', retryAfterMs: ms };
   }
 
-  if (isFirst && !pacing.isPrompt && usesVolumes(pod)) {
-    const ms = MOUNT_POLL_MS - ((clock.monotonicMs() - startedAtMs) % MOUNT_POLL_MS);
+  if (isFirst && usesVolumes(pod)) {
+    const ms = lengthOf(MOUNT_POLL, MOUNT_POLL.ms - ((clock.monotonicMs() - startedAtMs) % MOUNT_POLL.ms));
     logPodWait(state, environment, { ...MOUNT_POLL, ms, leftMs: ms });
     await clock.sleep(ms, signal);
   }
@@ -108,11 +103,11 @@ async function setUpVolumes(
 
 /** True about every two minutes, which is how long upstream's sync waits for volumes before it fails. */
 function hasWaitedForVolumes(state: PodState): boolean {
-  const attempts = Math.ceil(VOLUME_RETRY_MS_MAX / volumeRetryMs(state));
+  const attempts = Math.ceil(VOLUME_BACKOFF_MS_MAX / volumeRetryMs(state));
   return state.volumeFailures > SILENT_PENDING_ATTEMPTS && state.volumeFailures % attempts === 0;
 }
 
 export function volumeRetryMs(state: PodState): number {
-  const maxMs = state.volumesPending ? VOLUME_PENDING_MS_MAX : VOLUME_RETRY_MS_MAX;
-  return exponentialBackoffMs(VOLUME_RETRY_MS_MIN, maxMs, state.volumeFailures - 1);
+  const maxMs = state.volumesPending ? VOLUME_PENDING.ms : VOLUME_BACKOFF_MS_MAX;
+  return exponentialBackoffMs(VOLUME_BACKOFF.ms, maxMs, state.volumeFailures - 1);
 }

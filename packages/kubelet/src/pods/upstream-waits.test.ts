@@ -1,13 +1,11 @@
 // A kubelet without mitigations, on a virtual clock.
-import { seededRandom, VirtualClock } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
-import { expect, onTestFinished, test } from 'vitest';
-import { hollowAdapters, hollowVolumes } from '../hollow/adapters.ts';
-import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
+import { expect, test } from 'vitest';
+import { hollowVolumes } from '../hollow/adapters.ts';
 import { FakeApi } from '../testing/fake-api.ts';
-import { containerOf, isReady, podOf, putPod, startTestKubelet, statusOf } from '../testing/test-kubelet.ts';
+import { containerOf, isReady, podOf, putPod, statusOf } from '../testing/test-kubelet.ts';
+import { startVirtualNode } from '../testing/virtual-node.ts';
 
-const STEP_MS = 50;
 const hollow = (settings) =>
   Object.fromEntries(Object.entries(settings).map(([name, value]) => [`hollow.wherry.io/${name}`, value]));
 const probe = (fields = {}) => ({ tcpSocket: { port: 80 }, ...fields });
@@ -17,38 +15,8 @@ const withVolume = {
 };
 
 /** The PLEG lists at whole seconds, and the node is ready 100 ms after one. */
-async function startNode({ mitigations = [], services = {}, ageMs = 20_100 } = {}) {
-  const clock = new VirtualClock();
-  const runtime = new HollowRuntime({ clock, random: seededRandom(1) });
-  const startServices = async (parts) => ({
-    ...(await hollowAdapters(runtime, { clock }).startServices(parts)),
-    ...services,
-  });
-  const node = await startTestKubelet({
-    runtime,
-    adapters: { clock, mitigations: new Set(mitigations), startServices },
-  });
-  const pass = async (ms) => {
-    for (let passedMs = 0; passedMs < ms; passedMs += STEP_MS) {
-      await clock.advance(STEP_MS);
-      await new Promise(setImmediate);
-    }
-  };
-  onTestFinished(async () => {
-    // The kubelet's end waits for timers that no signal cancels.
-    await Promise.all([node[Symbol.asyncDispose](), pass(1_000)]);
-  });
-  const secondsUntil = async (holds) => {
-    const startMs = clock.monotonicMs();
-    while (!holds()) {
-      expect(clock.monotonicMs() - startMs).toBeLessThan(200_000);
-      await pass(STEP_MS);
-    }
-    return Math.round((clock.monotonicMs() - startMs) / 1000);
-  };
-  await pass(ageMs);
-  return { api: node.api, clock, pass, secondsUntil };
-}
+const startNode = ({ mitigations = [], ...options } = {}) =>
+  startVirtualNode({ ...options, adapters: { mitigations: new Set(mitigations) } });
 
 const bothModes = (upstream, prompt) => [
   { mitigations: [], seconds: upstream },
@@ -162,4 +130,16 @@ test('a kubelet reads its pods a second after its start', async () => {
   expect(statusOf(api, 'a').startTime).toBeUndefined();
   await pass(200);
   expect(statusOf(api, 'a').startTime).toBeDefined();
+});
+
+test('a change of the pod runs the probe of a container that is not ready', async () => {
+  const { api, clock, pass, secondsUntil } = await startNode();
+  const container = { readinessProbe: probe({ periodSeconds: 3_600 }) };
+  const pod = putPod(new FakeApi(), { name: 'a', container, annotations: hollow({ 'ready-after': '10s' }) });
+  api.put('pods', { ...pod, metadata: { ...pod.metadata, creationTimestamp: rfc3339(clock.now()) } });
+  await pass(20_000);
+  expect(isReady(api, 'a')).toBe(false);
+  const running = podOf(api, 'a');
+  api.put('pods', { ...running, metadata: { ...running.metadata, labels: { changed: 'yes' } } });
+  expect(await secondsUntil(() => isReady(api, 'a'))).toBe(0);
 });

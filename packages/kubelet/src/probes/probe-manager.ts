@@ -1,324 +1,190 @@
-// Runs one worker for each probe of each running container, and keeps their statuses.
+// Keeps one worker for each probe of each pod, tells it which container runs, and answers for the probes' statuses.
 // Upstream: pkg/kubelet/prober/prober_manager.go.
 
-import { allContainers, type BoundPod, type Container, isConditionTrue, objectKey, type Probe } from '@wherry/api';
-import { type Clock, type Logger, logWait, type Random, type Scope } from '@wherry/daemon';
-import type { PodEvents } from '../apiclient/pod-events.ts';
-import { everyStatus } from '../podspec/pod-containers.ts';
+import { allContainers, type BoundPod } from '@wherry/api';
+import type { Random, Scope } from '@wherry/daemon';
+import { getOrInsert, parseApiTime } from '@wherry/formats';
 import type { Family } from '../prometheus/exposition.ts';
-import { latestContainer, type RuntimeContainer, type RuntimePod } from '../runtime/plan/runtime-state.ts';
-import {
-  firstProbeDelayMs,
-  initialProbeState,
-  nextProbeDelayMs,
-  nextProbeState,
-  type ProbeResult,
-  type ProbeState,
-  type ProbeTiming,
-  probeOf,
-  probeTiming,
-} from './plan/probe-state.ts';
+import { latestContainer, type RuntimePod } from '../runtime/plan/runtime-state.ts';
+import { type ProbeResult, probeOf, probeTiming } from './plan/probe-state.ts';
 import { type ProbeKind, type ProbeStatus, type ProbeStatuses, probeKinds } from './plan/probe-status.ts';
-import { type ProbeTimes, probeWaits, withRun } from './plan/probe-waits.ts';
-import { ProbeSchedule } from './probe-schedule.ts';
-import { ProbeTickers } from './probe-tickers.ts';
-import type { RunProbe } from './prober.ts';
+import { type ProbeServices, type ProbeSubject, ProbeWorker, probeLabels } from './probe-worker.ts';
 
-export interface ProbeManagerOptions {
-  readonly run: RunProbe;
-  readonly events: PodEvents;
-  readonly clock: Clock;
+export interface ProbeManagerOptions extends ProbeServices {
   readonly random: Random;
-  readonly logger: Logger;
   readonly scope: Scope;
-  /** The mitigation `prompt-kubelet`: a container's first probe runs as soon as its initial delay is over. */
-  readonly isPrompt: boolean;
-  /** Each sync of a pod also runs the readiness probes of its containers that are not ready. Without `isPrompt` it always does. */
-  readonly probesOnSync?: boolean | undefined;
   /** Called when a probe's status changes, so that the pod is synced. */
   readonly onStatusChange: (podUid: string) => void;
 }
 
-interface Worker {
-  readonly podUid: string;
-  readonly kind: ProbeKind;
-  readonly probe: Probe;
-  readonly containerId: string;
-  readonly container: Container;
-  pod: BoundPod;
-  podIp: string;
-  state: ProbeState;
-  times: ProbeTimes;
-  readonly schedule: ProbeSchedule;
-  /** Number of results, by upstream's `result` label. */
-  readonly resultCounts: Map<string, number>;
-  /** Stops the worker's loop. Undefined while no loop runs, because the result cannot change. */
-  controller: AbortController | undefined;
-}
-
-const labels: Readonly<Record<ProbeKind, string>> = {
-  startup: 'Startup',
-  readiness: 'Readiness',
-  liveness: 'Liveness',
-};
 const resultLabels: Readonly<Record<ProbeResult['kind'], string>> = {
   success: 'successful',
   failure: 'failed',
   error: 'unknown',
 };
-/** A kubelet younger than this may have adopted running containers, and spreads their first probes. */
-const FRESH_KUBELET_MS = 10_000;
-/** With `isPrompt`, how often a probe looks whether the startup probe of its container has passed. */
-const STARTUP_CHECK_MS = 200;
+/** The API's times have whole seconds. */
+const TIMESTAMP_MS = 1_000;
 
 export class ProbeManager implements ProbeStatuses {
   readonly #options: ProbeManagerOptions;
   readonly #bornAtMs: number;
-  readonly #tickers: ProbeTickers | undefined;
-  readonly #workers = new Map<string, Worker>();
-  readonly #byPod = new Map<string, Set<string>>();
+  /** By the pod's UID, and then by the probe's kind and the container's name. */
+  readonly #byPod = new Map<string, Map<string, ProbeWorker>>();
+  /** Those whose container runs, by the probe's kind and the container's ID. */
+  readonly #attached = new Map<string, ProbeWorker>();
 
   constructor(options: ProbeManagerOptions) {
     this.#options = options;
     this.#bornAtMs = options.clock.now();
-    this.#tickers = options.isPrompt ? undefined : new ProbeTickers(options.clock, options.random);
     options.scope.signal.addEventListener('abort', () => {
-      for (const { controller } of this.#workers.values()) controller?.abort(options.scope.signal.reason);
+      for (const worker of this.#allWorkers()) worker.stop();
     });
   }
 
   startup(containerId: string): ProbeStatus | undefined {
-    return this.#status('startup', containerId);
+    return this.#attached.get(keyOf('startup', containerId))?.status;
   }
 
   readiness(containerId: string): ProbeStatus | undefined {
-    return this.#status('readiness', containerId);
+    return this.#attached.get(keyOf('readiness', containerId))?.status;
   }
 
   liveness(containerId: string): ProbeStatus | undefined {
-    return this.#status('liveness', containerId);
+    return this.#attached.get(keyOf('liveness', containerId))?.status;
   }
 
-  #status(kind: ProbeKind, containerId: string): ProbeStatus | undefined {
-    return this.#workers.get(`${kind} ${containerId}`)?.state.status;
-  }
-
-  /** For `/metrics/probes`. Covers running containers only. */
+  /** For `/metrics/probes`. */
   families(): readonly Family[] {
-    const samples = [...this.#workers.values()].flatMap(({ pod, podUid, container, kind, resultCounts }) =>
+    const samples = this.#allWorkers().flatMap(({ subject: { pod, container, kind }, resultCounts }) =>
       [...resultCounts].map(([result, value]) => {
-        const { name, namespace } = pod.metadata;
-        const series = { container: container.name, namespace, pod: name, pod_uid: podUid, probe_type: labels[kind] };
-        return { labels: { ...series, result }, value };
+        const { name, namespace, uid } = pod.metadata;
+        const series = { container: container.name, namespace, pod: name, pod_uid: uid, probe_type: probeLabels[kind] };
+        return { labels: { ...series, result: resultLabels[result] }, value };
       }),
     );
     const help = '[BETA] Cumulative number of a liveness, readiness or startup probe for a container by result.';
     return [{ name: 'prober_probe_total', help, type: 'counter', samples }];
   }
 
-  /** Starts the timers of the pod's probes. */
+  /** Starts the tickers of the pod's probes. */
   addPod(pod: BoundPod): void {
-    this.#tickers?.add(pod);
+    const nowMs = this.#options.clock.monotonicMs();
+    for (const subject of subjectsOf(pod)) this.#workerOf(subject, nowMs);
   }
 
-  /** Stops the pod's probes and their timers. */
   removePod(podUid: string): void {
-    this.stop(podUid);
-    this.#tickers?.remove(podUid);
+    for (const worker of this.#workersOf(podUid)) {
+      this.#detach(worker);
+      worker.stop();
+    }
+    this.#byPod.delete(podUid);
   }
 
-  /** Starts workers for running containers and stops all others. */
+  /** Gives each probe the container that runs. Upstream: UpdatePodStatus. */
   sync(pod: BoundPod, runtime: RuntimePod, podIp: string): void {
-    const uid = runtime.uid;
-    const wanted = new Set<string>();
-    for (const container of allContainers(pod.spec)) {
+    const nowMs = this.#options.clock.monotonicMs();
+    for (const subject of subjectsOf(pod)) {
+      const { kind, container } = subject;
       const latest = latestContainer(runtime, container.name);
-      if (latest?.phase !== 'running') continue;
-      for (const kind of probeKinds) {
-        const probe = probeOf(container, kind);
-        if (probe === undefined) continue;
-        const key = `${kind} ${latest.id}`;
-        wanted.add(key);
-        const known = this.#workers.get(key);
-        if (known === undefined) this.#begin(key, { kind, probe, pod, container, podIp }, latest);
-        else this.#continue(known, pod, podIp);
+      if (latest?.phase !== 'running') {
+        this.#detach(this.#byPod.get(pod.metadata.uid)?.get(keyOf(kind, container.name)));
+        continue;
+      }
+
+      const worker = this.#workerOf(subject, nowMs);
+      if (worker.containerId !== latest.id) {
+        this.#detach(worker);
+        worker.attach(pod, latest, nowMs);
+        this.#attached.set(keyOf(kind, latest.id), worker);
+      }
+      worker.update(subject, podIp, nowMs);
+      if (this.#mayRun(worker)) {
+        worker.resume(nowMs);
+        if (kind === 'readiness' && worker.status !== 'success') worker.trigger(nowMs);
       }
     }
-    for (const key of this.#byPod.get(uid) ?? []) if (!wanted.has(key)) this.#end(key);
   }
 
   /** Stops the probes that could kill a container. Readiness probes continue during termination. */
   stopLiveness(podUid: string): void {
-    for (const key of this.#byPod.get(podUid) ?? []) {
-      const worker = this.#workers.get(key);
+    for (const worker of this.#workersOf(podUid)) {
+      const { kind } = worker.subject;
       // A successful startup status is kept, because readiness depends on it.
-      const isNeeded =
-        worker?.kind === 'readiness' || (worker?.kind === 'startup' && worker.state.status === 'success');
-      if (!isNeeded) this.#end(key);
+      const isNeeded = kind === 'readiness' || (kind === 'startup' && worker.status === 'success');
+      if (!isNeeded) this.#detach(worker);
     }
   }
 
+  /** Stops the pod's probes until its next sync. Their tickers go on. */
   stop(podUid: string): void {
-    for (const key of this.#byPod.get(podUid) ?? []) this.#end(key);
+    for (const worker of this.#workersOf(podUid)) this.#detach(worker);
   }
 
-  #begin(
-    key: string,
-    target: Pick<Worker, 'kind' | 'probe' | 'pod' | 'container' | 'podIp'>,
-    latest: RuntimeContainer,
-  ): void {
-    const { kind, probe, pod } = target;
-    const { clock, random, isPrompt } = this.#options;
-    const startedAtMs = latest.startedAtMs ?? latest.createdAtMs;
-    const runningForMs = clock.now() - startedAtMs;
-    const timing = probeTiming(probe);
-    const isAdopted = isPrompt && clock.now() - this.#bornAtMs < FRESH_KUBELET_MS && runningForMs > FRESH_KUBELET_MS;
-    // Upstream reads the start from the pod's status, which has whole seconds.
-    const roundedOffMs = isPrompt ? 0 : startedAtMs % 1000;
-    const firstDelayMs = firstProbeDelayMs(timing, runningForMs + roundedOffMs, isAdopted, random.next());
-    const ticker = this.#tickers?.of(pod, kind, target.container.name, timing.periodMs);
-    const schedule = new ProbeSchedule({
-      clock,
-      periodMs: timing.periodMs,
-      firstAtMs: clock.monotonicMs() + firstDelayMs,
-      ticker,
-      hasTriggers: this.#runsOnSync(kind),
-    });
-    const worker: Worker = {
-      ...target,
-      podUid: latest.podUid,
-      containerId: latest.id,
-      state: initialProbeState(kind, reportedStatus(pod, kind, latest.id)),
-      times: { containerStartedMs: clock.monotonicMs() - runningForMs, firstTickFromMs: ticker && clock.monotonicMs() },
-      schedule,
-      resultCounts: new Map(),
-      controller: undefined,
-    };
-    this.#workers.set(key, worker);
-    const keys = this.#byPod.get(latest.podUid) ?? new Set<string>();
-    this.#byPod.set(latest.podUid, keys.add(key));
-    this.#run(worker, firstDelayMs);
-    if (ticker !== undefined) {
-      this.#runOnSync(worker);
-    }
+  #workersOf(podUid: string): Iterable<ProbeWorker> {
+    return this.#byPod.get(podUid)?.values() ?? [];
   }
 
-  /** The pod's annotations may have changed a simulated result, so an idle worker probes again. */
-  #continue(worker: Worker, pod: BoundPod, podIp: string): void {
-    const changed = worker.pod !== pod;
-    Object.assign(worker, { pod, podIp });
-    this.#runOnSync(worker);
-    if (changed && worker.controller === undefined && !worker.state.stopped) this.#run(worker, 0);
+  #allWorkers(): readonly ProbeWorker[] {
+    return [...this.#byPod.values()].flatMap((workers) => [...workers.values()]);
   }
 
-  #run(worker: Worker, firstDelayMs: number): void {
-    const controller = new AbortController();
-    worker.controller = controller;
-    this.#options.scope.run('probe', async () => {
-      await this.#loop(worker, firstDelayMs, controller.signal);
-      worker.controller = undefined;
+  #workerOf(subject: ProbeSubject, nowMs: number): ProbeWorker {
+    const { scope } = this.#options;
+    const { uid } = subject.pod.metadata;
+    const workers = getOrInsert(this.#byPod, uid, () => new Map<string, ProbeWorker>());
+    return getOrInsert(workers, keyOf(subject.kind, subject.container.name), () => {
+      const firstTickMs = nowMs + this.#startJitterMs(subject);
+      const worker = new ProbeWorker(subject, firstTickMs, this.#options, () => this.#statusChanged(uid));
+      // A sync can still be under way when the kubelet stops.
+      if (!scope.signal.aborted) scope.run('probe', () => worker.run());
+      return worker;
     });
   }
 
-  #end(key: string): void {
-    const worker = this.#workers.get(key);
-    if (worker === undefined) return;
-    worker.controller?.abort();
-    this.#workers.delete(key);
-    const keys = this.#byPod.get(worker.podUid);
-    keys?.delete(key);
-    if (keys?.size === 0) this.#byPod.delete(worker.podUid);
+  /**
+   * A kubelet that is younger than the period spreads the first ticks over it, since it may have found many pods. Upstream
+   * does that for new pods too. Then the first times of a new cluster, and so of most experiments, would be left to chance.
+   */
+  #startJitterMs({ pod, probe }: ProbeSubject): number {
+    const { clock, random } = this.#options;
+    const { periodMs } = probeTiming(probe);
+    const isYoung = clock.now() - this.#bornAtMs < periodMs;
+    const createdAtMs = parseApiTime(pod.metadata.creationTimestamp ?? '') ?? 0;
+    const wasFound = createdAtMs + TIMESTAMP_MS <= this.#bornAtMs;
+    return isYoung && wasFound ? random.next() * periodMs : 0;
   }
 
-  async #loop(worker: Worker, firstDelayMs: number, signal: AbortSignal): Promise<void> {
-    const timing = probeTiming(worker.probe);
-    const heldMs = this.#options.isPrompt ? Math.min(timing.periodMs, STARTUP_CHECK_MS) : timing.periodMs;
-    let waitMs = firstDelayMs;
-    while (!worker.state.stopped && Number.isFinite(waitMs) && (await worker.schedule.turn(waitMs, signal))) {
-      const held = worker.kind !== 'startup' && !this.#hasStarted(worker);
-      waitMs = held ? heldMs : await this.#probeOnce(timing, worker, signal);
+  /** A container's other probes wait until its startup probe has passed. */
+  #mayRun({ subject: { kind, container }, containerId = '' }: ProbeWorker): boolean {
+    return kind === 'startup' || container.startupProbe === undefined || this.startup(containerId) === 'success';
+  }
+
+  #statusChanged(podUid: string): void {
+    const nowMs = this.#options.clock.monotonicMs();
+    for (const worker of this.#workersOf(podUid)) {
+      if (this.#mayRun(worker)) worker.resume(nowMs);
     }
+    this.#options.onStatusChange(podUid);
   }
 
-  #runsOnSync(kind: ProbeKind): boolean {
-    const { isPrompt, probesOnSync } = this.#options;
-    return kind === 'readiness' && (!isPrompt || probesOnSync === true);
-  }
-
-  /** Upstream: UpdatePodStatus. */
-  #runOnSync(worker: Worker): void {
-    if (this.#runsOnSync(worker.kind) && worker.state.status !== 'success' && this.#hasStarted(worker)) {
-      worker.schedule.trigger();
-    }
-  }
-
-  #hasStarted(worker: Worker): boolean {
-    return worker.container.startupProbe === undefined || this.startup(worker.containerId) === 'success';
-  }
-
-  /** @returns milliseconds until the next run */
-  async #probeOnce(timing: ProbeTiming, worker: Worker, signal: AbortSignal): Promise<number> {
-    const startedAtMs = this.#options.clock.monotonicMs();
-    let result: ProbeResult;
-    try {
-      result = await this.#options.run(worker.probe, worker, signal);
-    } catch (error) {
-      if (signal.aborted) return Number.POSITIVE_INFINITY;
-      throw error;
-    }
-    if (signal.aborted) return Number.POSITIVE_INFINITY;
-    const label = resultLabels[result.kind];
-    worker.resultCounts.set(label, (worker.resultCounts.get(label) ?? 0) + 1);
-    this.#report(worker, result);
-    const before = worker.state.status;
-    if (result.kind !== 'error')
-      worker.times = withRun(worker.times, startedAtMs, result.kind === worker.state.lastKind);
-    worker.state = nextProbeState(worker.kind, timing, worker.state, result);
-    if (worker.state.status !== before || worker.state.stopped) {
-      const { podUid, kind, containerId } = worker;
-      this.#logWaits(worker, timing);
-      this.#options.logger.info(
-        { podUid, container: worker.container.name, containerId, kind, verdict: worker.state.status },
-        'probe status changed',
-      );
-      this.#options.onStatusChange(podUid);
-    }
-    const tookMs = this.#options.clock.monotonicMs() - startedAtMs;
-    return Math.max(0, nextProbeDelayMs(timing, worker.state, result) - tookMs);
-  }
-
-  #logWaits(worker: Worker, timing: ProbeTiming): void {
-    const { clock, logger } = this.#options;
-    const { kind, state, times, pod } = worker;
-    const nowMs = clock.monotonicMs();
-    for (const wait of probeWaits(kind, timing, state.lastKind ?? 'success', times, nowMs)) {
-      logWait(logger, { ...wait, controller: 'kubelet', key: objectKey(pod) });
-    }
-    worker.times = { sinceMs: nowMs, latestMs: nowMs };
-  }
-
-  #report({ pod, container, kind }: Worker, result: ProbeResult): void {
-    const warn = (reason: string, what: string) =>
-      this.#options.events.container(pod, container.name, 'Warning', reason, `${labels[kind]} probe ${what}`);
-    switch (result.kind) {
-      case 'success':
-        if (result.warning !== undefined) warn('ProbeWarning', `warning: ${result.warning}`);
-        break;
-      case 'failure':
-        warn('Unhealthy', `failed: ${result.output}`);
-        break;
-      case 'error':
-        warn('Unhealthy', `errored and resulted in ${result.state ?? 'unknown'} state: ${result.message}`);
+  #detach(worker: ProbeWorker | undefined): void {
+    if (worker?.containerId !== undefined) {
+      this.#attached.delete(keyOf(worker.subject.kind, worker.containerId));
+      worker.detach();
     }
   }
 }
 
-/** The status that the API shows for this container. A restarted kubelet keeps it until the probe has run. */
-function reportedStatus(pod: BoundPod, kind: ProbeKind, containerId: string): ProbeStatus | undefined {
-  const status = everyStatus(pod).find((candidate) => candidate.containerID?.endsWith(`://${containerId}`) === true);
-  // The node controller marks only the pod as not ready while its kubelet is silent.
-  const isReady = status?.ready === true && isConditionTrue(pod.status?.conditions, 'Ready');
-  if (kind === 'readiness' && isReady) return 'success';
-  if (kind === 'startup' && status?.started === true) return 'success';
-  return undefined;
+function keyOf(kind: ProbeKind, container: string): string {
+  return `${kind} ${container}`;
+}
+
+/** A container's startup probe comes before its others. */
+function subjectsOf(pod: BoundPod): readonly ProbeSubject[] {
+  return allContainers(pod.spec).flatMap((container) =>
+    probeKinds.flatMap((kind) => {
+      const probe = probeOf(container, kind);
+      return probe === undefined ? [] : [{ pod, container, kind, probe }];
+    }),
+  );
 }

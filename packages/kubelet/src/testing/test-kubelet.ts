@@ -29,9 +29,18 @@ import { StaticPods } from '../pods/static-pods.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { FakeApi } from './fake-api.ts';
 
-const startMs = stallFreeClock.now() - stallFreeClock.monotonicMs();
+/** A kubelet waits a second at each step of a pod, and ten after a failure. Tests on real timers let that pass faster. */
+const SPEED = 5;
+const originMs = stallFreeClock.monotonicMs();
+const startMs = stallFreeClock.now();
+const elapsedMs = (): number => (stallFreeClock.monotonicMs() - originMs) * SPEED;
 /** For hollow runtimes and their kubelets. Back-offs are measured in wall time, so that leaves out stalls too. */
-export const hollowClock: Clock = { ...stallFreeClock, now: () => Math.floor(startMs + stallFreeClock.monotonicMs()) };
+export const hollowClock: Clock = {
+  now: () => Math.floor(startMs + elapsedMs()),
+  monotonicMs: elapsedMs,
+  setTimer: (ms, callback) => stallFreeClock.setTimer(ms / SPEED, callback),
+  sleep: (ms, signal) => stallFreeClock.sleep(ms / SPEED, signal),
+};
 
 export interface TestKubelet extends AsyncDisposable {
   readonly api: FakeApi;

@@ -1,6 +1,6 @@
 // A kubelet with a hollow runtime on a virtual clock. Its PLEG lists at whole seconds.
 import { ApiClient } from '@wherry/client';
-import { seededRandom, VirtualClock } from '@wherry/daemon';
+import { seededRandom, systemClock, VirtualClock } from '@wherry/daemon';
 import { onTestFinished } from 'vitest';
 import type { ContainerServices, KubeletAdapters, NodeAdapters } from '../assembly/adapters.ts';
 import { hollowAdapters } from '../hollow/adapters.ts';
@@ -34,7 +34,7 @@ export async function startVirtualNode(options: VirtualNodeOptions = {}) {
   const pass = async (ms: number) => {
     for (let passedMs = 0; passedMs < ms; passedMs += STEP_MS) {
       await clock.advance(STEP_MS);
-      await new Promise(setImmediate);
+      await systemClock.sleep(0);
     }
   };
   // The kubelet's end waits for timers that no signal cancels.

@@ -1,16 +1,7 @@
-import { podWaits } from './kubelet-pods.ts';
 import type { UpstreamWait } from './upstream-wait.ts';
 
-/** The kubelet, and the proxy beside it. */
+/** The waits of upstream's kubelet that Wherry does not have. */
 export const kubeletWaits: readonly UpstreamWait[] = [
-  ...podWaits,
-  {
-    name: 'volume-mount-poll',
-    source: 'pkg/kubelet/volumemanager/volume_manager.go, podAttachAndMountRetryInterval',
-    length: '300 ms',
-    reasons: ["until the kubelet's next check of the pod's volumes"],
-    check: { kind: 'short' },
-  },
   {
     name: 'volume-loops',
     source: 'pkg/kubelet/volumemanager/volume_manager.go, reconcilerLoopSleepPeriod',
@@ -20,13 +11,6 @@ export const kubeletWaits: readonly UpstreamWait[] = [
       kind: 'differs',
       why: 'Wherry has no such loops, so each attempt to mount or unmount a volume comes up to 0.2 s sooner.',
     },
-  },
-  {
-    name: 'volume-back-off',
-    source: 'pkg/util/goroutinemap/exponentialbackoff/exponential_backoff.go',
-    length: '0.5 s, doubling up to 122 s',
-    reasons: ['the kubelet backed off before it mounted the volumes again'],
-    check: { kind: 'checked', experiment: 'kubelet-termination' },
   },
   {
     name: 'volume-mount-timeout',
@@ -39,130 +23,11 @@ export const kubeletWaits: readonly UpstreamWait[] = [
     },
   },
   {
-    name: 'volume-attachment',
-    source: 'pkg/volume/csi/csi_attacher.go, WaitForAttach',
-    length: "the volume's back-off, until the Node shows the attachment",
-    reasons: [],
-    check: {
-      kind: 'differs',
-      why: 'Wherry looks for an attachment at least every 2 s, and simulated nodes attach nothing.',
-    },
-  },
-  {
-    name: 'token-renewal',
-    source: 'pkg/kubelet/token/token_manager.go, requiresRefresh',
-    length: "80 % of a token's life or 24 h, less up to 10 s",
-    reasons: [],
-    check: { kind: 'unchecked', why: 'It is too long for an experiment.' },
-  },
-  {
-    name: 'kubelet-registration',
-    source: 'pkg/kubelet/kubelet_node_status.go, registerWithAPIServer',
-    length: '0.1 s, doubling up to 7 s',
-    reasons: ['the kubelet backed off before it registered again'],
-    check: { kind: 'unchecked', why: 'No experiment starts a kubelet while its API server is away.' },
-  },
-  {
     name: 'kubelet-first-ready',
     source: 'pkg/kubelet/kubelet.go, fastStatusUpdateOnce',
     length: 'up to 0.1 s, in the first 2 min',
     reasons: [],
     check: { kind: 'checked', experiment: 'kubelet-restart' },
-  },
-  {
-    name: 'kubelet-first-pods',
-    source: 'pkg/kubelet/config/apiserver.go, WaitForAPIServerSyncPeriod',
-    length: '1 s',
-    reasons: ['the kubelet had not begun to read its pods'],
-    check: { kind: 'checked', experiment: 'kubelet-restart' },
-  },
-  {
-    name: 'runtime-check',
-    source: 'pkg/kubelet/kubelet.go, maxWaitForContainerRuntime',
-    length: 'a check every 5 s, and NotReady after 30 s',
-    reasons: [],
-    check: {
-      kind: 'unchecked',
-      why: 'The lab cannot make the same runtime fail under the official kubelet and in the simulation.',
-    },
-  },
-  {
-    name: 'runtime-request-timeout',
-    source: 'pkg/kubelet/apis/config/v1beta1/defaults.go, RuntimeRequestTimeout',
-    length: '2 min (--runtime-request-timeout)',
-    reasons: ["the node's status waited for the runtime"],
-    check: {
-      kind: 'unchecked',
-      why: 'The lab cannot make the same runtime fail under the official kubelet and in the simulation.',
-    },
-  },
-  {
-    name: 'pleg-threshold',
-    source: 'pkg/kubelet/kubelet.go, genericPlegRelistThreshold',
-    length: '3 min',
-    reasons: [],
-    check: {
-      kind: 'unchecked',
-      why: 'The lab cannot make the same runtime fail under the official kubelet and in the simulation.',
-    },
-  },
-  {
-    name: 'sync-loop-back-off',
-    source: 'pkg/kubelet/kubelet.go, syncLoop',
-    length: '0.1 s, doubling up to 5 s, while the runtime is unhealthy',
-    reasons: [],
-    check: {
-      kind: 'differs',
-      why: 'Wherry looks every second whether the runtime is healthy again, so its pods are synced up to 4 s sooner.',
-    },
-  },
-  {
-    name: 'static-pod-file-check',
-    source: 'pkg/kubelet/config/file_linux.go, startWatch',
-    length: 'at once after a change, and every 20 s (--file-check-frequency)',
-    reasons: [],
-    check: { kind: 'unchecked', why: 'The simulation has no static pods, so no experiment compares it.' },
-  },
-  {
-    name: 'static-pod-url-check',
-    source: 'pkg/kubelet/config/http.go, NewSourceURL',
-    length: '20 s (--http-check-frequency)',
-    reasons: [],
-    check: { kind: 'unchecked', why: 'The simulation has no static pods, so no experiment compares it.' },
-  },
-  {
-    name: 'static-pod-predecessor',
-    source: 'pkg/kubelet/pod_workers.go, allowPodStart',
-    length: '10 to 15 s',
-    reasons: [],
-    check: {
-      kind: 'differs',
-      why: 'The next version of a static pod starts as soon as the last one has ended. Upstream looks only every 10 to 15 s.',
-    },
-  },
-  {
-    name: 'eviction-period',
-    source: 'pkg/kubelet/kubelet.go, evictionMonitoringPeriod',
-    length: '10 s',
-    reasons: [],
-    check: { kind: 'unchecked', why: 'The simulation has no eviction under pressure, so no experiment compares it.' },
-  },
-  {
-    name: 'eviction-clean-up',
-    source: 'pkg/kubelet/eviction/eviction_manager.go, waitForPodsCleanup',
-    length: 'a check every second, for up to 30 s',
-    reasons: [],
-    check: {
-      kind: 'differs',
-      why: 'Wherry evicts the next pod at its next check of the node, up to 10 s after the last one has ended. Upstream does so within a second.',
-    },
-  },
-  {
-    name: 'eviction-pressure-transition',
-    source: 'pkg/kubelet/apis/config/v1beta1/defaults.go, EvictionPressureTransitionPeriod',
-    length: '5 min (--eviction-pressure-transition-period)',
-    reasons: [],
-    check: { kind: 'unchecked', why: 'The simulation has no eviction under pressure, so no experiment compares it.' },
   },
   {
     name: 'container-gc',
@@ -173,27 +38,6 @@ export const kubeletWaits: readonly UpstreamWait[] = [
       kind: 'differs',
       why: "Wherry removes a pod's old containers in that pod's syncs, and has no periodic collection.",
     },
-  },
-  {
-    name: 'image-gc',
-    source: 'pkg/kubelet/kubelet.go, ImageGCPeriod',
-    length: '5 min',
-    reasons: [],
-    check: { kind: 'unchecked', why: 'The simulation has no collection of images, so no experiment compares it.' },
-  },
-  {
-    name: 'device-plugin-grace',
-    source: 'pkg/kubelet/cm/devicemanager/types.go, endpointStopGracePeriod',
-    length: '5 min',
-    reasons: [],
-    check: { kind: 'unchecked', why: 'The simulation has no device plugins, so no experiment compares it.' },
-  },
-  {
-    name: 'dra-driver-wipe',
-    source: 'pkg/kubelet/cm/dra/manager.go, defaultWipingDelay',
-    length: '30 s',
-    reasons: [],
-    check: { kind: 'unchecked', why: 'The simulation has no DRA drivers that stop, so no experiment compares it.' },
   },
   {
     name: 'proxy-min-sync-period',
@@ -210,6 +54,26 @@ export const kubeletWaits: readonly UpstreamWait[] = [
     check: {
       kind: 'differs',
       why: "Wherry's proxy notices within 10 s that its rules were flushed, and repeats a failed sync after 0.1 to 5 s. Upstream's takes up to 30 s for both.",
+    },
+  },
+  {
+    name: 'pod-housekeeping',
+    source: 'pkg/kubelet/kubelet.go, housekeepingPeriod',
+    length: '2 s',
+    reasons: [],
+    check: {
+      kind: 'differs',
+      why: 'Wherry stops the containers of a pod that it does not know as soon as it sees them, which is up to 2 s sooner.',
+    },
+  },
+  {
+    name: 'resize-retry',
+    source: 'pkg/kubelet/allocation/allocation_manager.go, retryDelay',
+    length: '30 s at first, and then 3 min',
+    reasons: [],
+    check: {
+      kind: 'differs',
+      why: 'Wherry tries a deferred resize again only when a pod ends or is resized. Upstream also does so every 3 minutes.',
     },
   },
 ];

@@ -4,6 +4,7 @@ import { parseFlags } from '@wherry/daemon';
 import {
   checkFlags,
   configOf,
+  failureChoices,
   hollowFlags,
   kubeletClients,
   kubeletFlags,
@@ -43,7 +44,10 @@ export function kubeletSpec(settings: ClusterSettings, node: SimulatedNode, rout
       if (config.manifestPath !== undefined) throw new Error('A simulated kubelet has no files, and so no static pods');
       const transport = simulatedTransport(host, apiAddress(settings), identity, 'kubelet');
       const closeIdleConnections = () => transport.closeIdleConnections?.();
-      const clients = { ...kubeletClients(new ApiClient(transport), flags, host), closeIdleConnections };
+      const clients = {
+        ...kubeletClients(new ApiClient(transport), flags, failureChoices(host).qps, host),
+        closeIdleConnections,
+      };
       const adapters = { ...machineAdapters(host, clients.client, node, routes, flags['sync-frequency']), ...clients };
       await runKubelet(flags, config, adapters, async (serving) =>
         serveKubeletPort(host, serving, [node.ip], flags.port),

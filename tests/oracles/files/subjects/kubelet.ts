@@ -63,8 +63,8 @@ async function configuration(output: string, folder: string) {
 }
 
 function start(flags: Flags): Flags {
-  const host = { mitigations: new Set<never>() };
-  return { ...withPullDefaults(flags, failureChoices(host).pulls), ...ratesInForce(flags, host) };
+  const { pulls, qps } = failureChoices({});
+  return { ...withPullDefaults(flags, pulls), ...ratesInForce(flags, qps) };
 }
 
 const common = {

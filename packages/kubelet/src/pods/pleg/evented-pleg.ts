@@ -1,12 +1,12 @@
-// The PLEG of the mitigation `runtime-events`. The runtime's events are hints that a pod must be read again, and an
-// occasional relist finds what they missed. Any answer of the runtime counts as a sign of health.
+// The PLEG of hollow nodes and of the mitigation `runtime-events`. The runtime's events are hints that a pod must be read
+// again, and an occasional relist finds what they missed. Any answer of the runtime counts as a sign of health.
 // Upstream has something similar behind a feature gate that is off: pkg/kubelet/pleg/evented.go.
 
 import { pause } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import { emptyRuntimePod } from '../../runtime/plan/runtime-state.ts';
 import type { Runtime, RuntimeHint } from '../../runtime/runtime.ts';
-import { DOWN_MS_MAX, PodCache, type PodCacheOptions, RELIST_AGE_MS_MAX, RUNTIME_DOWN } from './pod-cache.ts';
+import { PodCache, type PodCacheOptions, RELIST_THRESHOLD, RUNTIME_DOWN, RUNTIME_SILENCE } from './pod-cache.ts';
 
 export class EventedPleg extends PodCache {
   readonly holdsSyncs = false;
@@ -24,11 +24,11 @@ export class EventedPleg extends PodCache {
   get problems(): readonly string[] {
     if (this.#relistMs === undefined) return [];
     const nowMs = this.options.clock.monotonicMs();
-    if (this.#askedAtMs !== undefined && nowMs - this.#askedAtMs > DOWN_MS_MAX) return [RUNTIME_DOWN];
+    if (this.#askedAtMs !== undefined && nowMs - this.#askedAtMs > RUNTIME_SILENCE.ms) return [RUNTIME_DOWN];
     const silentMs = nowMs - this.#answeredAtMs;
-    if (silentMs < RELIST_AGE_MS_MAX) return [];
+    if (silentMs < RELIST_THRESHOLD.ms) return [];
     const seconds = Math.round(silentMs / 1000);
-    const threshold = formatDuration(RELIST_AGE_MS_MAX);
+    const threshold = formatDuration(RELIST_THRESHOLD.ms);
     return [`PLEG is not healthy: pleg was last seen active ${seconds}s ago; threshold is ${threshold}`];
   }
 

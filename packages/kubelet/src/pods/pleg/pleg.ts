@@ -9,10 +9,9 @@
 import { pause } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import type { RuntimePod } from '../../runtime/plan/runtime-state.ts';
-import { DOWN_MS_MAX, fingerprint, PodCache, RELIST_AGE_MS_MAX, RUNTIME_DOWN } from './pod-cache.ts';
+import { RELIST } from '../waits/syncs.ts';
+import { fingerprint, PodCache, RELIST_THRESHOLD, RUNTIME_DOWN, RUNTIME_SILENCE } from './pod-cache.ts';
 
-/** The pause between the end of one relist and the start of the next. */
-const RELIST_PAUSE_MS = 1_000;
 const RUNTIME_CHECK_MS = 5_000;
 
 export class Pleg extends PodCache {
@@ -27,10 +26,10 @@ export class Pleg extends PodCache {
   get problems(): readonly string[] {
     const nowMs = this.options.clock.monotonicMs();
     const problems: string[] = [];
-    if (nowMs - this.#answeredAtMs >= DOWN_MS_MAX) problems.push(RUNTIME_DOWN);
+    if (nowMs - this.#answeredAtMs >= RUNTIME_SILENCE.ms) problems.push(RUNTIME_DOWN);
     const ageMs = Math.round(nowMs - this.#listedAtMs);
-    if (ageMs > RELIST_AGE_MS_MAX) {
-      const threshold = formatDuration(RELIST_AGE_MS_MAX);
+    if (ageMs > RELIST_THRESHOLD.ms) {
+      const threshold = formatDuration(RELIST_THRESHOLD.ms);
       problems.push(
         `PLEG is not healthy: pleg was last seen active ${formatDuration(ageMs)} ago; threshold is ${threshold}`,
       );
@@ -47,7 +46,7 @@ export class Pleg extends PodCache {
     // The adapter of a runtime needs the events for itself, to tell an OOM kill for example. They wake no pod.
     scope.run('runtime events', (signal) => runtime.maintain?.(signal) ?? runtime.watch(() => undefined, signal));
     scope.run('runtime relist', async (signal) => {
-      while (await pause(clock, RELIST_PAUSE_MS, signal)) {
+      while (await pause(clock, RELIST.ms, signal)) {
         try {
           await this.measureRelist(() => this.#relist());
         } catch (error) {
@@ -64,16 +63,13 @@ export class Pleg extends PodCache {
   }
 
   /** Waits for the end of a relist that begins after this call. */
-  noticed(signal?: AbortSignal): Promise<void> {
+  noticed(): Promise<void> {
     return new Promise((resolve) => {
       const proceed = () => {
         this.#waiting.delete(proceed);
-        signal?.removeEventListener('abort', proceed);
         resolve();
       };
       this.#waiting.add(proceed);
-      signal?.addEventListener('abort', proceed);
-      if (signal?.aborted) proceed();
     });
   }
 

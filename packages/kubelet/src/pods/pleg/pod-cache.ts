@@ -1,17 +1,34 @@
 // The kubelet's cache of the runtime's state. Its two subclasses differ in how they learn that a pod has changed.
 // Upstream: pkg/kubelet/container/cache.go.
 
-import type { Clock, Logger, Scope } from '@wherry/daemon';
+import { type Clock, declareWait, type Logger, type Scope } from '@wherry/daemon';
 import type { PodTimings } from '../../metrics/pod-timings.ts';
 import { timed } from '../../metrics/timed.ts';
 import type { RuntimePod } from '../../runtime/plan/runtime-state.ts';
 import type { PodIdentity, Runtime } from '../../runtime/runtime.ts';
 import type { RunningCounts } from './running-counts.ts';
 
-/** Upstream's relist threshold. */
-export const RELIST_AGE_MS_MAX = 180_000;
-/** Upstream's maxWaitForContainerRuntime. */
-export const DOWN_MS_MAX = 30_000;
+export const RELIST_THRESHOLD = declareWait({
+  id: 'pleg-threshold',
+  ms: 180_000,
+  upstream: { source: 'pkg/kubelet/kubelet.go, genericPlegRelistThreshold', length: '3 min' },
+  standing: {
+    kind: 'unchecked',
+    why: 'The lab cannot make the same runtime fail under the official kubelet and in the simulation.',
+  },
+});
+export const RUNTIME_SILENCE = declareWait({
+  id: 'runtime-check',
+  ms: 30_000,
+  upstream: {
+    source: 'pkg/kubelet/kubelet.go, maxWaitForContainerRuntime',
+    length: 'a check every 5 s, and NotReady after 30 s',
+  },
+  standing: {
+    kind: 'unchecked',
+    why: 'The lab cannot make the same runtime fail under the official kubelet and in the simulation.',
+  },
+});
 export const RUNTIME_DOWN = 'container runtime is down';
 
 export interface PodCacheOptions {
@@ -43,7 +60,7 @@ export abstract class PodCache {
   /** Follows the runtime until the scope closes. */
   abstract start(): void;
   /** Resolves when the kubelet may know of what it has just done in the runtime. */
-  abstract noticed(signal?: AbortSignal): Promise<void>;
+  abstract noticed(): Promise<void>;
 
   get(uid: string): RuntimePod | undefined {
     return this.#pods.get(uid);

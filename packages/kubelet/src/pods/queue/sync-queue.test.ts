@@ -14,6 +14,7 @@ describe('SyncQueue', () => {
       scope,
       logger: silentLogger,
       concurrencyMax,
+      retryMs: () => 10_000,
       sync: (uid) => {
         looks.push(uid);
         return (answers.shift() ?? (() => Promise.resolve(undefined)))();
@@ -62,15 +63,15 @@ describe('SyncQueue', () => {
     expect(looks).toHaveLength(3);
   });
 
-  it('retries after a failure, with back-off', async () => {
+  it('retries after a failure', async () => {
     const fail = () => Promise.reject(new Error('no'));
     answers = [fail, fail, fail];
     open().wake('a');
-    await clock.advance(499);
+    await clock.advance(9_999);
     expect(looks).toHaveLength(1);
     await clock.advance(1);
     expect(looks).toHaveLength(2);
-    await clock.advance(999);
+    await clock.advance(9_999);
     expect(looks).toHaveLength(2);
     await clock.advance(1);
     expect(looks).toHaveLength(3);

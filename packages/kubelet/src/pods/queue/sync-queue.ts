@@ -1,7 +1,9 @@
 // The work queue of the pod workers. `wake` marks a pod as needing a sync. A pod is never synced twice at once: a wake
 // during a sync causes one more. Idle pods take no memory here, since a process may have many thousands.
+
 import { type Clock, type Logger, logWaitFromNow, type Scope, type Timer } from '@wherry/daemon';
-import { assert, exponentialBackoffMs, Fifo, rethrowBrokenInvariant } from '@wherry/formats';
+import { assert, Fifo, rethrowBrokenInvariant } from '@wherry/formats';
+import { FAILED_SYNC } from '../waits/syncs.ts';
 
 export interface SyncQueueOptions {
   readonly clock: Clock;
@@ -9,10 +11,10 @@ export interface SyncQueueOptions {
   readonly scope: Scope;
   /** Maximum of concurrent syncs; further pods wait in order. */
   readonly concurrencyMax: number;
-  /** The delay after a sync that has thrown. By default it is `backoffMs`, which grows from 0.5 to 10 s. */
-  readonly retryMs?: (backoffMs: number) => number;
+  /** The delay after a sync that has thrown. */
+  readonly retryMs: () => number;
   /**
-   * Syncs a pod, and is retried with back-off if it throws.
+   * Syncs a pod, and is retried if it throws.
    * @returns milliseconds until the next sync; undefined or Infinity to wait for a wake
    */
   readonly sync: (podUid: string, signal: AbortSignal) => Promise<number | undefined>;
@@ -22,12 +24,8 @@ interface QueueEntry {
   state: 'idle' | 'queued' | 'syncing';
   /** The pod was woken during its sync. */
   dirty: boolean;
-  failures: number;
   timer: Timer | undefined;
 }
-
-const BACKOFF_MS_MIN = 500;
-const BACKOFF_MS_MAX = 10_000;
 
 export class SyncQueue {
   readonly #options: SyncQueueOptions;
@@ -49,7 +47,7 @@ export class SyncQueue {
 
   wake(podUid: string): void {
     if (this.#options.scope.signal.aborted) return;
-    const entry = this.#entries.get(podUid) ?? { state: 'idle', dirty: false, failures: 0, timer: undefined };
+    const entry = this.#entries.get(podUid) ?? { state: 'idle', dirty: false, timer: undefined };
     this.#entries.set(podUid, entry);
     if (entry.state === 'syncing') entry.dirty = true;
     if (entry.state !== 'idle') return;
@@ -80,17 +78,13 @@ export class SyncQueue {
       // Yields to the caller of `wake`, which may be in the middle of a state change.
       await Promise.resolve();
       afterMs = await this.#options.sync(uid, signal);
-      entry.failures = 0;
     } catch (error) {
       rethrowBrokenInvariant(error);
-      const backoffMs = exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, entry.failures);
-      afterMs = this.#options.retryMs?.(backoffMs) ?? backoffMs;
-      entry.failures++;
+      afterMs = this.#options.retryMs();
       if (!signal.aborted) {
         const { logger } = this.#options;
         logger.warn({ podUid: uid, err: error, waitMs: afterMs }, 'Error syncing pod, skipping');
-        const reason = 'the kubelet backed off after a failed sync';
-        logWaitFromNow(logger, { kind: 'retry', awaits: 'runtime', reason, ms: afterMs });
+        logWaitFromNow(logger, { ...FAILED_SYNC, awaits: 'runtime', ms: afterMs });
       }
     } finally {
       this.#running--;
@@ -113,7 +107,9 @@ export class SyncQueue {
         entry.timer = undefined;
         this.wake(uid);
       });
-    } else if (entry.failures === 0) this.#entries.delete(uid);
+    } else {
+      this.#entries.delete(uid);
+    }
   }
 
   #stop(): void {

@@ -1,12 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  firstProbeDelayMs,
-  initialProbeState,
-  nextProbeDelayMs,
-  nextProbeState,
-  type ProbeResult,
-  probeTiming,
-} from './probe-state.ts';
+import { initialProbeState, nextProbeState, type ProbeResult, probeTiming, settledForMs } from './probe-state.ts';
 import type { ProbeKind, ProbeStatus } from './probe-status.ts';
 
 const results: Readonly<Record<string, ProbeResult>> = {
@@ -53,28 +46,16 @@ describe('nextProbeState', () => {
   });
 });
 
-describe('nextProbeDelayMs', () => {
-  const timing = probeTiming({ periodSeconds: 4 });
+describe('settledForMs', () => {
   const ready = { ...initialProbeState('readiness'), status: 'success' } as const;
   const success = (sameForMs?: number) =>
     ({ kind: 'success', output: '', ...(sameForMs !== undefined && { sameForMs }) }) as const;
-  it('waits one period, or longer while the result cannot change', () => {
-    expect(nextProbeDelayMs(timing, ready, success())).toBe(4_000);
-    expect(nextProbeDelayMs(timing, ready, success(9_000))).toBe(12_000);
-    expect(nextProbeDelayMs(timing, ready, success(Number.POSITIVE_INFINITY))).toBe(Number.POSITIVE_INFINITY);
+  it('is the time for which the result cannot change', () => {
+    expect(settledForMs(ready, success())).toBe(0);
+    expect(settledForMs(ready, success(9_000))).toBe(9_000);
   });
-  it('keeps probing until the status has followed the result', () => {
-    expect(nextProbeDelayMs(timing, initialProbeState('readiness'), success(9_000))).toBe(4_000);
-    expect(nextProbeDelayMs(timing, ready, { kind: 'failure', output: '' })).toBe(4_000);
-  });
-});
-
-describe('firstProbeDelayMs', () => {
-  const timing = probeTiming({ initialDelaySeconds: 10, periodSeconds: 4 });
-  it('waits for the rest of the initial delay', () => {
-    expect([0, 3_000, 60_000].map((ranMs) => firstProbeDelayMs(timing, ranMs, false, 0.5))).toEqual([10_000, 7_000, 0]);
-  });
-  it('spreads the probes of a fresh kubelet over a period', () => {
-    expect(firstProbeDelayMs(timing, 60_000, true, 0.5)).toBe(2_000);
+  it('is 0 until the status has followed the result', () => {
+    expect(settledForMs(initialProbeState('readiness'), success(9_000))).toBe(0);
+    expect(settledForMs(ready, { kind: 'failure', output: '' })).toBe(0);
   });
 });

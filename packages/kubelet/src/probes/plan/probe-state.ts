@@ -1,4 +1,4 @@
-// The state machine of one probe: thresholds and timing. probe-manager.ts runs the probe and waits.
+// The state machine of one probe: thresholds and timing. probe-worker.ts runs the probe and waits.
 // Upstream: pkg/kubelet/prober/worker.go, doProbe.
 import type { Container, Probe } from '@wherry/api';
 import type { ProbeKind, ProbeStatus } from './probe-status.ts';
@@ -75,26 +75,7 @@ export function nextProbeState(
   return { status: result.kind, lastKind: result.kind, run, stopped: final };
 }
 
-/**
- * Milliseconds to wait before the first run. After a kubelet restart probes spread over one period, so that they do
- * not all run at once.
- */
-export function firstProbeDelayMs(
-  timing: ProbeTiming,
-  runningForMs: number,
-  freshKubelet: boolean,
-  random: number,
-): number {
-  const initial = Math.max(0, timing.initialDelayMs - runningForMs);
-  return freshKubelet ? initial + random * timing.periodMs : initial;
-}
-
-/**
- * Milliseconds from the start of one run to the next: one period, or more while the result cannot change. Infinity if
- * it never will.
- */
-export function nextProbeDelayMs(timing: ProbeTiming, state: ProbeState, result: ProbeResult): number {
-  const settled = result.kind === 'success' && state.status === 'success';
-  if (!settled || result.sameForMs === undefined) return timing.periodMs;
-  return Math.max(1, Math.ceil(result.sameForMs / timing.periodMs)) * timing.periodMs;
+/** For how long further runs could change nothing. Only a simulated container can tell. */
+export function settledForMs(state: ProbeState, result: ProbeResult): number {
+  return result.kind === 'success' && state.status === 'success' ? (result.sameForMs ?? 0) : 0;
 }

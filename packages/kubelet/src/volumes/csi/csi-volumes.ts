@@ -21,6 +21,7 @@ import {
   uniqueName,
 } from '../plan/csi-state.ts';
 import { isExpectedWait, VolumeError, VolumeInProgress } from '../plan/volume-payload.ts';
+import { VOLUME_BACKOFF, VOLUME_BACKOFF_MS_MAX, VOLUME_PENDING } from '../waits.ts';
 import {
   blockStagingPath,
   blockTargetPath,
@@ -39,11 +40,6 @@ export interface CsiVolumesOptions extends MounterOptions {
   readonly scope: Scope;
 }
 
-/** Upstream's back-off for volume operations. */
-const RETRY_MS_MIN = 500;
-const RETRY_MS_MAX = 122_000;
-/** While a volume waits for its attachment or its driver. */
-const PENDING_MS_MAX = 2_000;
 /** After a restart, pods have this long to ask for a volume that is only staged. */
 const FIRST_UNSTAGE_MS = 5_000;
 const UNPUBLISH_WAIT_MS_MAX = 10_000;
@@ -206,9 +202,13 @@ export class CsiVolumes {
     const { logger, wake } = this.#options;
     const isWait = isExpectedWait(error);
     const failures = point.backoff?.kind === kind ? point.backoff.failures : 0;
-    const waitMs = exponentialBackoffMs(RETRY_MS_MIN, isWait ? PENDING_MS_MAX : RETRY_MS_MAX, failures);
+    const waitMs = exponentialBackoffMs(
+      VOLUME_BACKOFF.ms,
+      isWait ? VOLUME_PENDING.ms : VOLUME_BACKOFF_MS_MAX,
+      failures,
+    );
     // A long wait must not lengthen the back-off of a later failure.
-    const counts = !isWait || waitMs < PENDING_MS_MAX;
+    const counts = !isWait || waitMs < VOLUME_PENDING.ms;
     this.#delay(volume, point, kind, counts ? failures + 1 : failures, waitMs);
     const fields = { err: error, volume: uniqueName(volume), operation: kind, waitMs };
     if (counts) logger[isWait ? 'info' : 'warn'](fields, 'an operation on a CSI volume failed, will retry');

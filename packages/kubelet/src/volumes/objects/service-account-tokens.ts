@@ -3,7 +3,7 @@
 // Upstream: pkg/kubelet/token/token_manager.go.
 import { type ApiObject, type BoundPod, type Resource, resources, type TokenRequest } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import type { Clock, Random } from '@wherry/daemon';
+import { type Clock, declareWait, type Random } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import { waitAtMost } from '../../concurrency/deadline.ts';
 
@@ -20,7 +20,15 @@ interface CachedToken {
 
 const LIFE_SHARE = 0.8;
 /** However long a token lives, it is renewed daily (upstream). */
-const AGE_MS_MAX = 24 * 3_600_000;
+const RENEWAL = declareWait({
+  id: 'token-renewal',
+  ms: 24 * 3_600_000,
+  upstream: {
+    source: 'pkg/kubelet/token/token_manager.go, requiresRefresh',
+    length: "80 % of a token's life or 24 h, less up to 10 s",
+  },
+  standing: { kind: 'unchecked', why: 'It is too long for an experiment.' },
+});
 const JITTER_MS_MAX = 10_000;
 /** How long a pod that has a valid token waits for a newer one. Without one it waits as long as the request takes. */
 const RENEWAL_WAIT_MS_MAX = 5_000;
@@ -94,7 +102,7 @@ export class ServiceAccountTokens {
     const expiresAtMs = Date.parse(answer.status?.expirationTimestamp ?? '');
     const lifeMs = Number.isNaN(expiresAtMs) ? spec.expirationSeconds * 1000 : expiresAtMs - nowMs;
     const jitterMs = this.#random.next() * Math.min(JITTER_MS_MAX, lifeMs / 10);
-    const renewInMs = Math.min(lifeMs * LIFE_SHARE, AGE_MS_MAX) - jitterMs;
+    const renewInMs = Math.min(lifeMs * LIFE_SHARE, RENEWAL.ms) - jitterMs;
     return { token, renewAtMs: nowMs + renewInMs, expiresAtMs: nowMs + lifeMs };
   }
 }
