@@ -32,7 +32,7 @@ steps:
   - run: daemon kill store
     phase: fault
     note: The store is stopped and restored from the backup, while the API server keeps running.
-  - run: store snapshot restore {{folder}}/backup.db --bump-revision {{revisionBump}}
+  - run: store snapshot restore {{folder}}/backup.db --bump-revision {{etcdbump}}
   - run: daemon start store
     name: restored
   - until: { run: create deployment lab-web --image wherry/echo:1, matches: created|already exists }

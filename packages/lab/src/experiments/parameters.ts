@@ -15,7 +15,7 @@ export const PARAMETER_NAME = '[A-Za-z][\\w-]{0,39}';
 export const PARAMETERS_MAX = 50;
 
 /** What a run gives to the commands of its steps. */
-export const runVariables: readonly string[] = ['folder', 'revisionBump'];
+export const runVariables: readonly string[] = ['folder', 'etcdbump'];
 /** `seed` and `verdict` are columns of a study's table. */
 const reservedNames = [...runVariables, 'seed', 'verdict'];
 

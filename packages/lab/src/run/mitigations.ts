@@ -9,7 +9,7 @@ const MITIGATED_BUMP_REVISIONS = 1_000_000_000;
 const historyMitigations = ['history-at-start', 'cache-without-quorum', 'patient-watchers'] as const;
 
 export interface RunRules {
-  /** The value of `{{revisionBump}}`. etcd's tools have 0 as their default. */
+  /** The value of `{{etcdbump}}`. etcd's tools have 0 as their default. */
   readonly revisionBump: number;
   /** Whether the API servers have the history for every watch that the lab resumes. */
   readonly keepsHistory: boolean;

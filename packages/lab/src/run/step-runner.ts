@@ -68,7 +68,7 @@ export interface StepOptions
   /** For virtual time: the background load becomes rarer while a step lasts, and polls more so than in real time. */
   readonly slowsDown?: boolean;
   readonly pace?: Pace;
-  /** `{{revisionBump}}` in commands; 0 if absent. */
+  /** `{{etcdbump}}` in commands; 0 if absent. */
   readonly revisionBump?: number;
   /** Takes the error codes that `clients` steps get. */
   readonly observations?: Observations;
@@ -129,7 +129,7 @@ export class StepRunner {
     this.#restarted = new RestartedDaemons(this.outages, options);
     this.variables = new Map([
       ['folder', options.cluster.folder],
-      ['revisionBump', String(options.revisionBump ?? 0)],
+      ['etcdbump', String(options.revisionBump ?? 0)],
     ]);
   }
 
