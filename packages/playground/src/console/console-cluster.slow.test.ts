@@ -153,8 +153,9 @@ describe('on three store members', () => {
     await cluster.advance(60_000);
     const view = await get('view');
     expect(told(view)).toMatch(
-      /^fault: store-1, store-2 are killed.*detection: Knows no leader.*impact: The API served the console no consistent read for (49|5\d).*reaction: Wins the election.*recovery: The API serves reads again/s,
+      /^fault: store-1, store-2 are killed.*impact: The API served the console no consistent read for (49|5\d).*detection: Has not renewed its Lease in time, and exits.*reaction: Wins the election.*recovery: The API serves reads again/s,
     );
+    expect(told(view)).toContain('detection: Knows no leader');
     const retries = view.activity.filter(({ text }) => text.startsWith('Failed to watch'));
     expect(retries).toHaveLength(1);
     expect(retries[0].repeats.items.length).toBeGreaterThan(5);
@@ -173,7 +174,8 @@ describe('on three store members', () => {
     expect(before).toMatchObject({ faults: [], problems: [] });
     expect(within).toMatchObject({ past: { atMs: fromMs + 30_000 }, faults: [{ targets: ['store-1', 'store-2'] }] });
     expect(within.problems.join(' ')).toMatch(/no quorum.*Not running: store-1, store-2.*has not served a read/);
-    expect(told(within)).not.toContain('recovery');
+    // The leaders that have exited are back by then, but the store is not.
+    expect(told(within)).not.toMatch(/recovery: (?!The fault “(scheduler|controller-manager)-1 down” ends)/);
     expect(podsOn(await get(`view?revision=${within.past.revision}`))).toEqual(['web Running']);
   });
 
