@@ -109,7 +109,8 @@ export async function startContainer(
     const setting = entry.backoffMs === restartBackoffMsMax ? CRASH_BACKOFF_LIMIT : undefined;
     logPodWait(state, environment, { ...CRASH_BACKOFF, setting, ms: entry.backoffMs, leftMs });
     // A limit below the back-off of a failed sync shortens that too.
-    const retryMs = pacing.afterError(Math.min(FAILED_SYNC.ms, entry.backoffMs));
+    const nextSyncMs = pacing.afterError(Math.min(FAILED_SYNC.ms, entry.backoffMs));
+    const retryMs = Math.min(nextSyncMs, leftMs + environment.lengthOf(SYNC_AFTER_CRASH, nextSyncMs));
     return fail(state, name, { reason: 'CrashLoopBackOff', message }, retryMs);
   }
   if (entry !== undefined && state.startFailures.get(name)?.reason === 'CrashLoopBackOff') {

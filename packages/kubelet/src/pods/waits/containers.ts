@@ -76,6 +76,7 @@ export const SYNC_AFTER_CRASH = declareWait({
   id: 'crash-back-off-sync',
   kind: 'period',
   reason: "until the kubelet's next sync of the pod",
+  promptMs: 0,
   upstream: {
     source: 'pkg/kubelet/pod_workers.go, completeWork',
     length: 'what is left of the back-off, at most 60 s, and up to half as much again',
