@@ -40,23 +40,6 @@ export const kubeletWaits: readonly UpstreamWait[] = [
     },
   },
   {
-    name: 'proxy-min-sync-period',
-    source: 'pkg/proxy/runner/bounded_frequency_runner.go',
-    length: '1 s (--iptables-min-sync-period)',
-    reasons: ["until the proxy's next sync"],
-    check: { kind: 'unchecked', why: "The official kube-proxy does not run on the lab's nodes." },
-  },
-  {
-    name: 'proxy-sync-period',
-    source: 'pkg/proxy/apis/config/v1alpha1/defaults.go, SyncPeriod',
-    length: '30 s (--iptables-sync-period)',
-    reasons: ['the proxy backed off after a failure'],
-    check: {
-      kind: 'differs',
-      why: "Wherry's proxy notices within 10 s that its rules were flushed, and repeats a failed sync after 0.1 to 5 s. Upstream's takes up to 30 s for both.",
-    },
-  },
-  {
     name: 'pod-housekeeping',
     source: 'pkg/kubelet/kubelet.go, housekeepingPeriod',
     length: '2 s',
