@@ -8,7 +8,6 @@ import { type Deadline, timeoutError } from './poll.ts';
 import type { Session } from './session.ts';
 
 /** Between a watch that ended or failed and the next. */
-
 const WATCH_RETRY = declareWait({
   id: 'kubectl-watches',
   ms: 500,
