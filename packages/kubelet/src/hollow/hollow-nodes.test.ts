@@ -1,6 +1,6 @@
 import type { Lease, Node } from '@wherry/api';
 import type { Transport } from '@wherry/client';
-import { createMetrics, type Random, Scope, seededRandom, silentLogger } from '@wherry/daemon';
+import { createMetrics, type Random, Scope, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { systemInfo } from '../host/machine-info.ts';
 import { FakeApi } from '../testing/fake-api.ts';
@@ -178,4 +178,23 @@ describe('startHollowNodes', () => {
     api.put('nodes', { ...nodeOf('hollow-1'), status: { ...nodeOf('hollow-1')?.status, conditions } });
     await until('it is Ready', () => readiness('hollow-1')?.status === 'True');
   });
+});
+
+it.each([
+  [[], 10],
+  [['prompt-kubelet'], 0],
+])('with the mitigations %j, a startup probe first runs after %i s', async (mitigations, seconds) => {
+  const api = new FakeApi();
+  const clock = new VirtualClock();
+  const scope = new Scope('test', silentLogger);
+  const host = { clock, random: seededRandom(1), logger: silentLogger, metrics: createMetrics(), scope };
+  const machine = { transport: api, architecture: 'amd64', systemInfo: async () => ({}) };
+  startHollowNodes({ ...config, count: 1 }, { ...host, ...machine, mitigations: new Set(mitigations) });
+  await clock.advance(20_000);
+  const spec = { nodeName: 'hollow-1', hostNetwork: true };
+  putPod(api, { name: 'a', spec, container: { startupProbe: { tcpSocket: { port: 80 } } } });
+  let steps = 0;
+  for (; !isReady(api, 'a') && steps < 300; steps++) await clock.advance(100);
+  await Promise.all([scope.close(), clock.advance(1_000)]);
+  expect(Math.round(steps / 10)).toBe(seconds);
 });
