@@ -19,7 +19,10 @@ async function unpack(release) {
   return JSON.parse(await lab('runs', '-o', 'json'));
 }
 
-describe.each(['e2bffffb', 'cc358777'])('the runs and studies that %s saved', (release) => {
+describe.each([
+  ['e2bffffb', 20],
+  ['cc358777', 24],
+])('the runs and studies that %s saved', (release, searchRuns) => {
   let saved = [];
   beforeAll(async () => {
     const all = await unpack(release);
@@ -32,7 +35,7 @@ describe.each(['e2bffffb', 'cc358777'])('the runs and studies that %s saved', (r
       'run: passed',
       'study: passed 4/4',
       'study: passed 6/6',
-      'study: passed 20/20',
+      `study: passed ${searchRuns}/${searchRuns}`,
     ]);
     expect(saved.filter(({ report }) => !existsSync(report))).toEqual([]);
   });
