@@ -13,9 +13,9 @@ const cluster = new Cluster({
   name: 'lab-faults',
   nodes: 0,
   port: 17_571,
-  flags: ['--enable-fault-injection', '--schedulers', '2', '--profile', 'fast'],
-  // A store stops when its disk fails or its WAL is corrupt.
-  expectedErrors: ['cannot go on', 'start failed', 'discovery failed'],
+  flags: ['--enable-fault-injection', '--schedulers', '2', '--profile', 'fast', '--mitigation', 'full-disk-alarm'],
+  // A store stops when its disk fails or its WAL is corrupt, and a leader when it loses its Lease.
+  expectedErrors: ['cannot go on', 'start failed', 'discovery failed', 'exited by itself'],
 });
 const namespace = 'default';
 /** Enough to tell a fault from a busy machine. */
@@ -180,7 +180,7 @@ test.each(['failing-disk', 'torn-write'])(
   },
 );
 
-test('full-disk: the store raises its alarm, and accepts as much as before once space is freed', async () => {
+test('full-disk: with the mitigation full-disk-alarm, the store raises its alarm, and accepts as much as before once space is freed', async () => {
   const fill = async (times: number) => {
     const large = { metadata: { generateName: 'large-', namespace }, data: { text: 'x'.repeat(900_000) } };
     for (let i = 0; i < times; i++) await client.create(resources.configmaps, large);
