@@ -170,7 +170,7 @@ END
 # Waits until the cluster has run a pod on each worker. That shows that the API serves through the balancer, and that the
 # controllers, the scheduler and the kubelets act. After a restart, the stored conditions and Leases would not show it.
 try_pods() {
-  nodes=$(joined node/ '' $workers | tr , ' ')
+  nodes=$(printf 'node/%s ' $workers)
   probe='daemonset/startup-check --namespace kube-system'
   for node in $nodes; do wherry wait "$node" --for create --timeout 1m || return; done
   wherry wait $nodes --for condition=Ready --timeout 1m &&
