@@ -154,7 +154,7 @@ services:
     command: [addons]
     tmpfs: [/tmp]
     healthcheck:
-      test: [CMD, test, -e, /tmp/cluster-works]
+      test: [CMD, busybox, test, -e, /tmp/cluster-works]
       interval: 2s
       retries: 300
     volumes: ["credentials-admin:/credentials:ro"]
