@@ -45,7 +45,8 @@ function prevIndexOf(message: Message): number {
 
 /** Two candidates campaign in the same term. A member votes for one, restarts, and gets the other's RequestVote. */
 export const asksTwice: Scenario = async (seed) => {
-  const stage = new Stage(seed);
+  // Only with early elections does a candidate repeat a request that was lost.
+  const stage = new Stage(seed, { failures: 'mitigated' });
   const { leader, followers } = await stage.begin();
   const [first, second] = followers as [Member, Member];
   const voter = leader.running as Running;
