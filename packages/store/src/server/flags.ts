@@ -107,7 +107,7 @@ export const flags = {
   'listen-metrics-urls': {
     kind: 'list',
     default: [],
-    help: 'URLs that serve /metrics, /health, /livez, /readyz and /raft',
+    help: 'URLs that serve /metrics, /health, /healthz, /livez, /readyz and /raft',
   },
   metrics: {
     kind: 'string',
