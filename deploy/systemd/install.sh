@@ -5,7 +5,7 @@
 # HOSTS are all hosts with a store. With two addresses each (192.0.2.11,2001:db8::11) the cluster has both IP families.
 # POD_NETWORK=vxlan tunnels the pods' traffic, for networks that drop packets with pod addresses.
 # The daemons fail as those of Kubernetes do. MITIGATIONS=a,b switches on single mitigations, and FAILURES=mitigated all.
-# Environment files that are there already are kept: they may have been changed by hand. The unit is always written.
+# Environment files that are there already are kept: they may have been changed by hand. Of a unit that changes, a copy is kept.
 # On a host without a store ADDRESS is enough, and JOINED=1 says that "wherry join --out" has let it in:
 #   JOINED=1 ADDRESS=192.0.2.14 sh deploy/systemd/install.sh host-4 kubelet proxy
 set -eu
@@ -90,5 +90,11 @@ for daemon in "$@"; do
   echo "$ETC/$daemon.env: written"
 done
 sed -e "s|/opt/wherry|$root|" "$here/wherry@.service" >"$UNITS/wherry@.service.new"
+if [ -e "$UNITS/wherry@.service" ] && ! cmp -s "$UNITS/wherry@.service.new" "$UNITS/wherry@.service"; then
+  count=1
+  while [ -e "$ETC/wherry@.service.~$count~" ]; do count=$((count + 1)); done
+  cp "$UNITS/wherry@.service" "$ETC/wherry@.service.~$count~"
+  echo "$ETC/wherry@.service.~$count~: the former unit"
+fi
 mv "$UNITS/wherry@.service.new" "$UNITS/wherry@.service"
 echo "$UNITS/wherry@.service: runs $root/wherry"

@@ -15,7 +15,8 @@ if ! command -v keepalived >/dev/null; then
   DEBIAN_FRONTEND=noninteractive apt-get -q -y -o DPkg::Lock::Timeout=300 --no-install-recommends install keepalived
 fi
 
-cat >/etc/keepalived/keepalived.conf <<END
+config=/etc/keepalived/keepalived.conf
+cat >$config.new <<END
 global_defs {
   enable_script_security
   script_user nobody
@@ -47,4 +48,5 @@ vrrp_instance api {
   }
 }
 END
+if cmp -s $config.new $config; then rm $config.new; else mv --verbose --backup=numbered $config.new $config; fi
 systemctl reload-or-restart keepalived

@@ -75,7 +75,7 @@ fi
 [ "$ROLE" != worker ] || exit 0
 
 # 3. On each control plane, let "sudo kubectl" work.
-install -D -m 600 $KUBECONFIG /root/.kube/config
+cmp -s $KUBECONFIG /root/.kube/config || install --verbose --backup=numbered -D -m 600 $KUBECONFIG /root/.kube/config
 taint='node-role.kubernetes.io/control-plane'
 if [ "$ALLOW_PODS" = true ]; then
   node=$(uname -n | tr A-Z a-z)

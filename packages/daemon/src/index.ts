@@ -81,7 +81,7 @@ export { platformName } from './host/platform-name.ts';
 export { type ProcessInfo, psEnvironment, readProcess, readProcStat } from './host/read-process.ts';
 export { type Daemon, type Host, runDaemon } from './host/run-daemon.ts';
 export { selfSignedPair } from './host/self-signed.ts';
-export { renameDurably, writeAtomically } from './host/state-files.ts';
+export { keepCopy, renameDurably, writeAtomically } from './host/state-files.ts';
 export { systemClock } from './host/system-clock.ts';
 export { systemRandom } from './host/system-random.ts';
 export { notifySystemd } from './host/systemd.ts';

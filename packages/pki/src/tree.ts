@@ -1,6 +1,7 @@
-import { createPublicKey, type KeyObject } from 'node:crypto';
+import { createPublicKey } from 'node:crypto';
 import { join } from 'node:path';
-import { allSettledOrThrow, loadPrivateKey, writeAtomically } from '@wherry/daemon';
+import { allSettledOrThrow, keepCopy, loadPrivateKey, writeAtomically } from '@wherry/daemon';
+import { parseCertificates } from '@wherry/formats';
 import { type AuthorityName, authorities, type CertificateSpec } from './certificate-specs.ts';
 import { checkCertificate, type Pair, RENEW_BEFORE_EXPIRY_MS } from './check-certificate.ts';
 import { readIfExists, readPair, writePair } from './files.ts';
@@ -10,6 +11,8 @@ import { applyRotationPhase } from './rotation.ts';
 export interface IssuedCertificate {
   readonly name: string;
   readonly reason: string;
+  /** The copies of a certificate and a key that were the user's own. */
+  readonly copies?: readonly string[];
 }
 
 /**
@@ -65,14 +68,26 @@ async function ensureCertificates(
       const issuer = spec.signedBy === 'itself' ? undefined : issuers.get(spec.signedBy);
       if (issuer === undefined)
         throw new Error(`Cannot make certificate ${spec.name}: authority ${spec.signedBy} is unknown`);
-      const check = checkCertificate(spec, await readPair(folder, spec.name), issuer.cert, nowMs);
+      const found = await readPair(folder, spec.name);
+      const check = checkCertificate(spec, found, issuer.cert, nowMs);
       if (check.fits) return;
+      const copies = await keepIfForeign(join(folder, spec.name), found, issuer);
       const signer = loaded.get(issuer) ?? loadIssuer(issuer);
       loaded.set(issuer, signer);
       await writePair(folder, spec.name, issue(spec, signer, nowMs));
-      issued.push({ name: spec.name, reason: check.reason });
+      issued.push({ name: spec.name, reason: check.reason, ...(copies && { copies }) });
     }),
   );
+}
+
+/** A certificate whose issuer has another name than the cluster's CA was put there by the user. */
+async function keepIfForeign(path: string, found: Pair | undefined, issuer: Pair): Promise<string[] | undefined> {
+  const certificate = found && parsed(() => parseCertificates(found.cert)[0]);
+  if (!certificate || Buffer.compare(certificate.rawIssuer, parseCertificates(issuer.cert)[0].rawSubject) === 0) {
+    return undefined;
+  }
+  const files = found.key === '' ? ['crt'] : ['crt', 'key'];
+  return Promise.all(files.map((extension) => keepCopy(`${path}.${extension}`)));
 }
 
 /**
@@ -116,8 +131,8 @@ async function ensureSigningKeys(folder: string, issued: IssuedCertificate[]): P
   issued.push({ name: 'sa', reason: 'only its private key was there' });
 }
 
-/** @returns undefined if the text is not a key */
-function parsed(parse: () => KeyObject): KeyObject | undefined {
+/** @returns undefined if the text cannot be parsed */
+function parsed<T>(parse: () => T): T | undefined {
   try {
     return parse();
   } catch {

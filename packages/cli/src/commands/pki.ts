@@ -54,6 +54,7 @@ export const pkiCommands: CommandDefinition = (parent, context) => {
     .action(async (identity: string, flags: KubeconfigOptions, command) => {
       await reach(command, 'run "kubeadm kubeconfig user --client-name NAME"', {
         writes: flags.file,
+        writesKubeconfig: true,
         worksWhenDown: true,
       });
       await (await import('../pki/kubeconfig.ts')).writeKubeconfig(context, identity, flags);

@@ -32,6 +32,7 @@ export const storeCommands: CommandDefinition = (parent, context) =>
         async save(file, given) {
           // The keys must leave a container too: its volume goes with `down --delete`.
           const keysFile = given ?? keysFileOf(file);
+          await (await import('../store/backup-target.ts')).checkBackupTargets(context, file, keysFile);
           const words = given ? context.words : [...context.words, `--keys-file=${keysFile}`];
           await reach(`run "${ETCDCTL} snapshot save"`, { words, writes: file, keysFile });
           await here.save(file, given);

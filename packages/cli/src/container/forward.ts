@@ -8,6 +8,7 @@ import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { chooseApiserverPort } from '../specs/ports.ts';
+import { exportKubeconfig } from '../state/kubeconfig-file.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import { ClusterContainer } from './cluster-container.ts';
@@ -21,6 +22,8 @@ export interface Forwarded {
   /** `reads` is a host file to copy in first; `writes` is one to copy out afterwards. */
   readonly reads?: string;
   readonly writes?: string;
+  /** What it `writes` is a kubeconfig, to which the user may have added. */
+  readonly writesKubeconfig?: true;
   /** A host file of encryption keys. It is copied in, and out again if the command `writes`; either only if it exists. */
   readonly keysFile?: string;
   /** Other state to copy out afterwards. */
@@ -67,9 +70,13 @@ async function run(context: Context, container: ClusterContainer, command: Forwa
     const code = await container.wherry(words, command.onOutput);
     if (writes && code === 0) {
       if (keys && (await container.hasFile(keys))) await container.copyOut(keys, keys);
-      await container.copyOut(writes, writes);
+      if (command.writesKubeconfig) {
+        await exportKubeconfig(writes, await container.shell('cat "$1"', [writes]), context.terminal.err);
+      } else {
+        await container.copyOut(writes, writes);
+      }
     }
-    if (command.changes === 'kubeconfig') await copyKubeconfig(container);
+    if (command.changes === 'kubeconfig') await copyKubeconfig(context, container);
     if (command.changes === 'runs') await copyRuns(context, container);
     return code;
   } finally {

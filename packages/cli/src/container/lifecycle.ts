@@ -5,7 +5,6 @@ import { createReadStream } from 'node:fs';
 import { basename, join } from 'node:path';
 import { withoutUndefined } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
-import { withKubeconfigLocks } from '@wherry/kubectl';
 import { describeError, Exit, Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { killProcess } from '../daemons/stop.ts';
@@ -23,6 +22,7 @@ import { changePublished } from '../specs/published-ports.ts';
 import { checkFlags, NODES_DEFAULT, type UpFlags } from '../state/config.ts';
 import { hasRecord } from '../state/folder-contents.ts';
 import { unlessDamaged } from '../state/format-version.ts';
+import { updateKubeconfig } from '../state/kubeconfig-file.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { chosenComponents } from '../state/official.ts';
 import { ClusterContainer, PORT_LABEL } from './cluster-container.ts';
@@ -204,7 +204,7 @@ const hasTunnel = ({ tunnel }: ContainerRecord): boolean => tunnel !== undefined
 /** Copies the kubeconfig to the host, and starts a tunnel if the engine's published ports are not reachable here. */
 async function connectHost(context: Context, container: ClusterContainer, before: ContainerRecord): Promise<void> {
   const { layout, record } = container;
-  await copyKubeconfig(container);
+  await copyKubeconfig(context, container);
   if (before.tunnel !== undefined && `${hostPorts(before)}` !== `${hostPorts(record)}`)
     await killProcess(context, before.tunnel);
   await writeContainerRecord(layout, record);
@@ -212,10 +212,10 @@ async function connectHost(context: Context, container: ClusterContainer, before
     await writeContainerRecord(layout, { ...record, tunnel: await startTunnel(context, container) });
 }
 
-export const copyKubeconfig = (container: ClusterContainer): Promise<void> =>
-  withKubeconfigLocks([container.layout.kubeconfig], () =>
-    container.copyOut(join(container.folder, 'kubeconfig'), container.layout.kubeconfig),
-  );
+export async function copyKubeconfig(context: Context, container: ClusterContainer): Promise<void> {
+  const generated = await container.shell('cat "$1"', [join(container.folder, 'kubeconfig')]);
+  await updateKubeconfig(container.layout.kubeconfig, generated, context.terminal.err);
+}
 
 /** Removes the container after a failed first `up`, unless that left a cluster in it for debugging. */
 async function rollBack(context: Context, container: ClusterContainer): Promise<void> {

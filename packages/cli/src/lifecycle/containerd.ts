@@ -3,13 +3,13 @@
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { writeAtomically } from '@wherry/daemon';
 import { architectureOf, type ImageSource, sandboxImage } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import { timings } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { missingCapabilities } from '../engine/capabilities.ts';
 import { runtimeWrapper } from '../engine/runtime-wrapper.ts';
+import { type Say, writeGenerated } from '../host/generated-file.ts';
 import { runProgram } from '../host/run-program.ts';
 import { endContainers, ensureNodeImages, waitForContainerd } from '../nodes/containerd.ts';
 import { containerdConfigFiles } from '../specs/containerd.ts';
@@ -40,7 +40,7 @@ export function checkContainerdFolder({ folder }: ClusterLayout, config: Cluster
 }
 
 /** @throws Failure if the cluster's folder is too deep for a socket */
-export async function writeContainerdFiles(layout: ClusterLayout, config: ClusterConfig): Promise<void> {
+export async function writeContainerdFiles(layout: ClusterLayout, config: ClusterConfig, say: Say): Promise<void> {
   const missing = missingCapabilities(readFileSync('/proc/self/status', 'utf8'));
   const runc = missing.length === 0 ? undefined : runtimeWrapper(missing);
   const program = config.official?.kubelet?.path;
@@ -60,9 +60,8 @@ export async function writeContainerdFiles(layout: ClusterLayout, config: Cluste
     ];
     await rm(officialKubeletPaths(layout, node).dropIns, { recursive: true, force: true });
     for (const [path, text] of files) {
-      if (existsSync(path) && readFileSync(path, 'utf8') === text) continue;
       await mkdir(dirname(path), { recursive: true });
-      await writeAtomically(path, text, text.startsWith('#!') ? 0o700 : 0o600);
+      await writeGenerated(path, text, text.startsWith('#!') ? 0o700 : 0o600, say);
     }
   }
 }

@@ -1,12 +1,13 @@
 // What `up` needs besides daemons for `--runtime containerd`, `--cni` and IPVS: Debian's packages, and a CNI configuration.
 
 import { existsSync } from 'node:fs';
-import { mkdir, rm } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { findSystemProgram, writeAtomically } from '@wherry/daemon';
+import { findSystemProgram } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { type InstallOptions, installPackages } from '../engine/install.ts';
+import { removeGenerated, type Say, writeGenerated } from '../host/generated-file.ts';
 import { type ClusterConfig, nodeNetwork, type UpFlags } from '../state/config.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 
@@ -39,9 +40,10 @@ export async function setCniSample(
   layout: ClusterLayout,
   config: ClusterConfig,
   type: NonNullable<UpFlags['cni']>,
+  say: Say,
 ): Promise<void> {
   const file = join(layout.cni, '50-wherry.conflist');
-  if (type === 'none') return rm(file, { force: true });
+  if (type === 'none') return removeGenerated(file, say);
   const routes = ['0.0.0.0/0', ...(config.ipv6 === undefined ? [] : ['::/0'])].map((dst) => ({ dst }));
   const plugins = [
     {
@@ -54,9 +56,10 @@ export async function setCniSample(
     { type: 'bandwidth', capabilities: { bandwidth: true } },
   ];
   await mkdir(layout.cni, { recursive: true });
-  await writeAtomically(
+  await writeGenerated(
     file,
     `${JSON.stringify({ cniVersion: '1.0.0', name: 'pods', plugins }, undefined, 2)}\n`,
     0o600,
+    say,
   );
 }

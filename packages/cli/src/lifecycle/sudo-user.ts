@@ -1,10 +1,11 @@
 // After `sudo wherry up`, the user who called sudo needs the kubeconfig.
-import { spawnSync } from 'node:child_process';
+import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { chmod, chown } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
+import { mergeKubeconfig } from '../host/merge-kubeconfig.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 
 interface CallingUser {
@@ -30,11 +31,20 @@ export async function shareKubeconfig(context: Context, layout: ClusterLayout): 
   for (const folder of [context.home, layout.folder]) await chmod(folder, statSync(folder).mode | 0o011);
   if (asUser(user, 'test -r "$1"', layout.kubeconfig) === undefined) return layout.kubeconfig;
   const copy = copyPath(user, layout);
-  const problem =
-    copy === undefined ? 'no home folder' : asUser(user, WRITE_SCRIPT, copy, readFileSync(layout.kubeconfig));
+  const problem = copy === undefined ? 'no home folder' : updateCopy(user, copy, layout);
   if (copy !== undefined && problem === undefined) return copy;
   context.terminal.err(`  ! cannot give the kubeconfig to user ${user.uid}, so only root can read it: ${problem}`);
   return layout.kubeconfig;
+}
+
+/** @returns the error, if any */
+function updateCopy(user: CallingUser, copy: string, layout: ClusterLayout): string | undefined {
+  const read = runAsUser(user, '[ ! -e "$1" ] || cat "$1"', copy);
+  const merged = read.status === 0 ? mergeKubeconfig(read.stdout, readFileSync(layout.kubeconfig, 'utf8')) : undefined;
+  if (merged === undefined) {
+    return `${copy} cannot be read as a kubeconfig. Repair or remove it`;
+  }
+  return asUser(user, WRITE_SCRIPT, copy, Buffer.from(merged));
 }
 
 /** Removes the copy that `shareKubeconfig` made. Call it before the cluster's own kubeconfig is deleted. */
@@ -68,11 +78,10 @@ function copyPath({ uid }: CallingUser, { name, folder }: ClusterLayout): string
  * @returns the error, if any
  */
 function asUser(user: CallingUser, script: string, path: string, input?: Buffer): string | undefined {
-  const { status, stderr, error } = spawnSync('/bin/sh', ['-c', script, 'sh', path], {
-    ...user,
-    cwd: '/',
-    input,
-    encoding: 'utf8',
-  });
+  const { status, stderr, error } = runAsUser(user, script, path, input);
   return status === 0 ? undefined : (error?.message ?? stderr.trim());
+}
+
+function runAsUser(user: CallingUser, script: string, path: string, input?: Buffer): SpawnSyncReturns<string> {
+  return spawnSync('/bin/sh', ['-c', script, 'sh', path], { ...user, cwd: '/', input, encoding: 'utf8' });
 }

@@ -180,7 +180,8 @@ class Startup {
       this.#undo.add("the daemons' flags", () => this.#startAsRecorded());
     const isFirst = recorded === undefined && remains === undefined;
     await this.#record(config, recorded, isFirst);
-    if (flags.cni !== undefined) await setCniSample(this.#layout, config, flags.cni);
+    if (flags.cni !== undefined)
+      await setCniSample(this.#layout, config, flags.cni, (text) => this.#progress.note(text));
     const isNewCluster = isFirst && config.etcd === undefined;
     const warnings = new FileWarnings(this.#layout, this.#daemonsWithExtraFlags(config));
     const hasFaults = readFaults(this.#layout).length > 0;
@@ -299,7 +300,7 @@ class Startup {
     const anchors = this.#startNodes(config, host);
     const identities = this.#progress.step(
       'making certificates',
-      () => ensureIdentities(config, layout, context.clock.now()),
+      () => ensureIdentities(config, layout, context.clock.now(), (text) => this.#progress.note(text)),
       (made) =>
         made.length === 0
           ? undefined
@@ -342,7 +343,7 @@ class Startup {
     if (config.runtime !== 'containerd') return [];
     const context = this.#context;
     const layout = this.#layout;
-    await writeContainerdFiles(layout, config);
+    await writeContainerdFiles(layout, config, (text) => this.#progress.note(text));
     const own = specs.filter(({ kind }) => kind === 'containerd');
     const actions = await startDaemons(context, layout, own, pids, this.#undo);
     await allSettledOrThrow([...pids].map(([node, pid]) => prepareContainerd(context, layout, config, node, pid)));

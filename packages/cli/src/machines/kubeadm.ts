@@ -7,7 +7,7 @@ import { Failure } from '@wherry/kubectl/failure';
 import { renderMergeableKubeconfig } from '@wherry/pki';
 import { waitLimitMs } from '../context/wait-limit.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
-import { replaceKubeconfig } from '../state/kubeconfig-file.ts';
+import { updateKubeconfig } from '../state/kubeconfig-file.ts';
 import { initFile, joinFile } from './installer/kubeadm-files.ts';
 import { ADMIN_KUBECONFIG, KUBEADM_CONFIG } from './installer/paths.ts';
 import type { Machine } from './machine.ts';
@@ -49,10 +49,13 @@ export async function installCluster(cluster: MachineCluster, progress: Progress
   return true;
 }
 
+const WRITE_KUBECONFIG = `umask 077; cd .kube; cat >config.new
+if cmp -s config.new config; then rm config.new; else mv --backup=numbered config.new config; fi`;
+
 /** So that kubectl works in a worker's shell too. */
 export async function giveKubeconfig(controlPlane: Machine, worker: Machine): Promise<void> {
   const admin = Buffer.from(await controlPlane.run(['cat', ADMIN_KUBECONFIG]));
-  await worker.shell('umask 077; rm -f .kube/config; cat >.kube/config', [], { input: Readable.from([admin]) });
+  await worker.shell(WRITE_KUBECONFIG, [], { input: Readable.from([admin]) });
 }
 
 async function initialize(cluster: MachineCluster, machine: Machine, progress: Progress): Promise<void> {
@@ -91,7 +94,12 @@ async function isBare(machine: Machine): Promise<boolean> {
  * Writes the host's kubeconfig, from admin.conf of the first control plane that has one.
  * @returns false if none has
  */
-export async function copyAdminKubeconfig({ controlPlanes, layout, record }: MachineCluster): Promise<boolean> {
+export async function copyAdminKubeconfig({
+  context,
+  controlPlanes,
+  layout,
+  record,
+}: MachineCluster): Promise<boolean> {
   for (const machine of controlPlanes) {
     const text = await machine.shell('if [ -e "$1" ]; then cat "$1"; fi', [ADMIN_KUBECONFIG]);
     if (text === '') continue;
@@ -108,7 +116,7 @@ export async function copyAdminKubeconfig({ controlPlanes, layout, record }: Mac
       authority: ca,
       identity: { cert, key },
     });
-    await replaceKubeconfig(layout.kubeconfig, kubeconfig);
+    await updateKubeconfig(layout.kubeconfig, kubeconfig, context.terminal.err);
     return true;
   }
   return false;

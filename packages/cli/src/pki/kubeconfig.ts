@@ -5,7 +5,7 @@ import { Failure } from '@wherry/kubectl/failure';
 import { clientIdentities, nodeClientName, readPair, renderMergeableKubeconfig } from '@wherry/pki';
 import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
-import { replaceKubeconfig } from '../state/kubeconfig-file.ts';
+import { exportKubeconfig } from '../state/kubeconfig-file.ts';
 import { type PkiFolderOptions, requireAuthorities } from './folder.ts';
 
 export interface KubeconfigOptions extends PkiFolderOptions {
@@ -31,7 +31,7 @@ export async function writeKubeconfig(
   const authority = await readFile(join(pki, 'ca.crt'), 'utf8');
   const { name, server } = options;
   const text = renderMergeableKubeconfig({ cluster: `wherry-${name}`, user, server, authority, identity });
-  await replaceKubeconfig(options.file, text);
+  await exportKubeconfig(options.file, text, context.terminal.err);
   context.terminal.out(`${options.file}: written`);
 }
 

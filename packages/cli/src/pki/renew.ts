@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import { realpathSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
@@ -69,5 +69,5 @@ async function updateKubeconfig(path: string, before: Pair, after: Pair): Promis
   const renewed = text
     .replaceAll(base64(before.cert), () => base64(after.cert))
     .replaceAll(base64(before.key), () => base64(after.key));
-  await writeAtomically(path, renewed, 0o600);
+  await writeAtomically(realpathSync(path), renewed, 0o600);
 }

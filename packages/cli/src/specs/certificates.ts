@@ -18,6 +18,7 @@ import {
   renderKubeconfig,
   renderMergeableKubeconfig,
 } from '@wherry/pki';
+import type { Say } from '../host/generated-file.ts';
 import {
   CLUSTER_DOMAIN,
   type ClusterConfig,
@@ -26,7 +27,7 @@ import {
   nodeNetworks,
   serviceIp,
 } from '../state/config.ts';
-import { replaceKubeconfig } from '../state/kubeconfig-file.ts';
+import { replaceKubeconfig, updateKubeconfig } from '../state/kubeconfig-file.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { ALL_ADDRESSES, kubeconfigFile, LOOPBACK, localServer, nodeServer, serverAddresses } from './addresses.ts';
 import { hollowCertificates, hollowKubeconfigs } from './hollow-nodes.ts';
@@ -41,9 +42,13 @@ export async function ensureIdentities(
   config: ClusterConfig,
   layout: ClusterLayout,
   nowMs: number,
+  say: Say,
 ): Promise<readonly IssuedCertificate[]> {
   const issued = await ensureTree(layout.pki, clusterCertificates(config), nowMs);
-  await writeKubeconfigs(config, layout);
+  for (const copy of issued.flatMap(({ copies = [] }) => copies)) {
+    say(`a file of a certificate that another authority has signed is kept as ${copy}`);
+  }
+  await writeKubeconfigs(config, layout, say);
   if (config.official?.['controller-manager'] !== undefined) {
     const [first] = parseCertificates(await readFile(join(layout.pki, 'ca.crt'), 'utf8'));
     await writeAtomically(signerFile(layout), encodePem('CERTIFICATE', first.raw), 0o644);
@@ -86,7 +91,7 @@ const localClients = [
   'vertical-pod-autoscaler',
 ] as const;
 
-async function writeKubeconfigs(config: ClusterConfig, layout: ClusterLayout): Promise<void> {
+async function writeKubeconfigs(config: ClusterConfig, layout: ClusterLayout, say: Say): Promise<void> {
   const local = localServer(config);
   const remote = config.runtime !== 'hollow' ? nodeServer(config) : local;
   const files = [
@@ -110,8 +115,11 @@ async function writeKubeconfigs(config: ClusterConfig, layout: ClusterLayout): P
     files.map(async ({ path, user, identity, server }) => {
       const pair = await readPair(layout.pki, identity);
       if (pair === undefined) throw new Failure(`Cannot write ${path}: certificate ${identity} is missing`);
-      const render = path === layout.kubeconfig ? renderMergeableKubeconfig : renderKubeconfig;
-      const text = render({ cluster: `wherry-${config.name}`, user, server, authority, identity: pair });
+      const options = { cluster: `wherry-${config.name}`, user, server, authority, identity: pair };
+      if (path === layout.kubeconfig) {
+        return updateKubeconfig(path, renderMergeableKubeconfig(options), say);
+      }
+      const text = renderKubeconfig(options);
       if ((await readIfExists(path)) !== text) await replaceKubeconfig(path, text);
     }),
   );

@@ -1,5 +1,5 @@
 // The one way to write a file that a later process reads. tests/structure lists the few writes that are no state.
-import { type FileHandle, open, readdir, rename, rm, stat } from 'node:fs/promises';
+import { type FileHandle, open, readdir, readFile, rename, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { makeFolders } from './make-folders.ts';
 
@@ -34,6 +34,20 @@ export async function writeAtomically(path: string, contents: Contents, mode = 0
     const error = new Error(`Cannot write ${path}: ${message}`, { cause });
     throw code === undefined ? error : Object.assign(error, { code });
   }
+}
+
+/**
+ * Copies a file that is about to be replaced to the first free name of `<path>.~1~`, `<path>.~2~` and so on, as `cp --backup` does.
+ * @returns the copy, which only its owner can read
+ */
+export async function keepCopy(path: string): Promise<string> {
+  let count = 1;
+  while ((await stat(`${path}.~${count}~`).catch(unlessMissing)) !== undefined) {
+    count++;
+  }
+  const copy = `${path}.~${count}~`;
+  await writeAtomically(copy, await readFile(path));
+  return copy;
 }
 
 /** Renames a file or a folder within its folder, so that a power failure does not undo it. */

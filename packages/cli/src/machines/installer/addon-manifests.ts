@@ -5,8 +5,8 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type ApiObject, objectKey } from '@wherry/api';
 import { toYaml } from '@wherry/client';
-import { writeAtomically } from '@wherry/daemon';
 import { readAddon } from '../../addons/manifests.ts';
+import { type Say, writeGenerated } from '../../host/generated-file.ts';
 
 /** What `up --addons` applies. */
 export const ADDONS_FOLDER = '/etc/kubernetes/addons';
@@ -30,11 +30,11 @@ const forHostsOnly: readonly string[] = [
   'ClusterRoleBinding wherry:pod-network',
 ];
 
-export async function writeAddonManifests(root: string): Promise<void> {
+export async function writeAddonManifests(root: string, say: Say): Promise<void> {
   await mkdir(ADDONS_FOLDER, { recursive: true });
   for (const addon of optionalAddons)
-    await writeAtomically(join(ADDONS_FOLDER, `${addon}.yaml`), addonManifest(root, addon), 0o644);
-  await writeAtomically(POLICY_MANIFEST, addonManifest(root, 'network-policy'), 0o644);
+    await writeGenerated(join(ADDONS_FOLDER, `${addon}.yaml`), addonManifest(root, addon), 0o644, say);
+  await writeGenerated(POLICY_MANIFEST, addonManifest(root, 'network-policy'), 0o644, say);
 }
 
 /** The add-on's own file with its comments, and then the shared objects, whose roles are bound to its ServiceAccount. */

@@ -98,7 +98,7 @@ export async function installMachine(caller: Context, flags: InstallFlags): Prom
 
   const references = await writeKubeadmConfig(context, tags, isImage, progress);
   if (node !== undefined) await writeNodeAddress(node);
-  await writeAddonManifests(context.root);
+  await writeAddonManifests(context.root, (text) => progress.note(text));
   const next = flags.upgradable ? await nextReferences(context, programs) : [];
   if (flags.upgradable) await installPackages(context, programs);
   await progress.step(
