@@ -51,6 +51,8 @@ run_kubeadm() {
   kubeadm "$@" $KUBEADM_FLAGS || fail "kubeadm $1 has failed. Remove the cause, run \"kubeadm reset\", and run this again"
   rm $unfinished
 }
+advertised() { sed -n 's/^ *advertiseAddress: \([0-9.]*\).*/\1/p' $config; }
+# join [LINE OF THE CONFIGURATION]
 join() {
   echo "Waiting for $ENDPOINT to accept the token, for at most an hour"
   deadline=$(($(date +%s) + 3600))
@@ -60,13 +62,23 @@ join() {
     sleep 5
   done
   # The CA did not exist when these variables were set. So the token's signature on cluster-info identifies the cluster.
-  run_kubeadm join "$ENDPOINT:6443" --token "$TOKEN" --discovery-token-unsafe-skip-ca-verification "$@"
+  # Every user can read a process's arguments, so kubeadm gets the secrets in a private file.
+  join_config=$(mktemp)
+  trap 'rm -f "$join_config"' EXIT
+  cat >"$join_config" <<END
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: JoinConfiguration
+discovery:
+  bootstrapToken: { apiServerEndpoint: "$ENDPOINT:6443", token: "$TOKEN", unsafeSkipCAVerification: true }
+${1:-}
+END
+  run_kubeadm join --config "$join_config"
 }
 if [ ! -e /etc/kubernetes/kubelet.conf ]; then
-  address=$(sed -n 's/^ *advertiseAddress: \([0-9.]*\).*/\1/p' $config)
+  address=$(advertised)
   case $ROLE in
     init) run_kubeadm init --config $config --skip-token-print ;;
-    control-plane) join --control-plane --certificate-key "$CERTIFICATE_KEY" --apiserver-advertise-address="$address" ;;
+    control-plane) join "controlPlane: { certificateKey: '$CERTIFICATE_KEY', localAPIEndpoint: { advertiseAddress: '$address' } }" ;;
     worker) join ;;
   esac
 elif [ -e $unfinished ]; then
@@ -87,8 +99,17 @@ fi
 # 4. On the first, apply the add-ons. Then let workers join for a day, and control planes for two hours.
 kubectl apply --filename /etc/kubernetes/addons
 if [ -n "$CERTIFICATE_KEY" ]; then
-  sed "/^kind: InitConfiguration/a certificateKey: '$CERTIFICATE_KEY'" $config |
+  KEY="certificateKey: '$CERTIFICATE_KEY'" awk '{ print } /^kind: InitConfiguration/ { print ENVIRON["KEY"] }' $config |
     kubeadm init phase upload-certs --upload-certs --skip-certificate-key-print --config /dev/stdin
 fi
 kubectl --namespace kube-system delete secret "bootstrap-token-${TOKEN%.*}" --ignore-not-found
-kubeadm token create "$TOKEN" >/dev/null
+kubeadm token create --config /dev/stdin >/dev/null <<END
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: InitConfiguration
+bootstrapTokens: [{ token: "$TOKEN" }]
+localAPIEndpoint: { advertiseAddress: "$(advertised)" }
+---
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+$(grep '^kubernetesVersion:' $config)
+END

@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { resources, StatusError } from '@wherry/api';
@@ -146,6 +146,16 @@ test('two of three members are lost: the last one recovers under a running API s
     await follower.stop();
     await client.close();
   }
+});
+
+test('a backup replaces an earlier backup, and no other file', async () => {
+  const file = join(cluster.home, 'notes');
+  writeFileSync(file, 'mine');
+  await expect(store('snapshot', 'save', file)).rejects.toThrow('which is not a whole backup');
+  expect(readFileSync(file, 'utf8')).toBe('mine');
+  rmSync(file);
+  await store('snapshot', 'save', file);
+  expect(await store('snapshot', 'save', file)).toContain('Saved revision');
 });
 
 test('a backup brings a cluster back, at higher revisions', async () => {

@@ -6,7 +6,7 @@ import { reloadingClient } from '@wherry/lab';
 import { mitigatedNote } from '@wherry/presets';
 import { programFile } from '../bundles/programs.ts';
 import type { Context } from '../context/context.ts';
-import { openBrowser } from '../lab/open-browser.ts';
+import { openSecretLink } from '../lab/open-browser.ts';
 import { servePage } from '../lab/serve-page.ts';
 import { labCluster } from '../lab/sites/lab-cluster.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
@@ -53,5 +53,5 @@ export async function serveConsole(
 
 /** Without a browser the link is still of use. */
 export async function showLink(context: Context, link: string): Promise<void> {
-  await openBrowser(context, link).catch((error: unknown) => context.terminal.err(describeError(error)));
+  await openSecretLink(context, link).catch((error: unknown) => context.terminal.err(describeError(error)));
 }

@@ -1,5 +1,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { rmSync } from 'node:fs';
+import { mkdtemp, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { requireProgram } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
@@ -17,4 +21,18 @@ export async function openBrowser({ environment, platform }: Context, page: stri
   } catch (cause) {
     throw new Failure(`Cannot start "${browser}": open the page by hand, or name a browser in $BROWSER`, { cause });
   }
+}
+
+/**
+ * Opens a link that has a token. Every user can read a process's arguments, so the browser gets a private file that
+ * redirects to the link. The file is removed when this process ends.
+ * @throws Failure if no browser can be started
+ */
+export async function openSecretLink(context: Context, link: string): Promise<void> {
+  const folder = await mkdtemp(join(tmpdir(), 'wherry-link-'));
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  const page = join(folder, 'open.html');
+  const html = `<!doctype html>\n<meta http-equiv="refresh" content="0; url=${link}">\n<a href="${link}">Open the page</a>\n`;
+  await writeFile(page, html, { mode: 0o600 });
+  await openBrowser(context, page);
 }

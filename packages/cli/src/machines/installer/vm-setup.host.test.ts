@@ -53,6 +53,18 @@ describe.each(['init', 'control-plane', 'worker'])('setup.sh in the role %s', (R
     expect([setUp().status, setUp().status, kubeadmRuns()]).toEqual([0, 0, 2]);
   });
 
+  test("puts no secret into a program's arguments", () => {
+    mock('kubeadm', 'echo "$*" >>arguments; for word; do :; done; [ ! -e "$word" ] || cat "$word" >>read');
+    for (const name of ['sed', 'awk', 'grep']) mock(name, `echo "$*" >>arguments; PATH=/usr/bin:/bin exec ${name} "$@"`);
+    writeFileSync(join(folder, 'etc/kubernetes/kubeadm.yaml'), 'kind: InitConfiguration\n');
+    expect(setUp().status).toBe(0);
+    const secrets = [settings.TOKEN, ...(ROLE === 'worker' ? [] : [settings.CERTIFICATE_KEY])];
+    for (const secret of secrets) {
+      expect(readFileSync(join(folder, 'arguments'), 'utf8')).not.toContain(secret);
+      expect(readFileSync(join(folder, 'read'), 'utf8')).toContain(secret);
+    }
+  });
+
   test('repeats a kubeadm that has written nothing', () => {
     expect([setUp('early').status, setUp().status, kubeadmRuns()]).toEqual([1, 0, 2]);
   });
