@@ -8,7 +8,7 @@ test("the console's token reaches the browser in a private file, and not in its 
   const folder = mkdtempSync(join(tmpdir(), 'wherry-browser-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const BROWSER = join(folder, 'browser');
-  writeFileSync(BROWSER, '#!/bin/sh\nprintf %s "$*" >"$0.new"; mv "$0.new" "$0.arguments"\n', { mode: 0o755 });
+  writeFileSync(BROWSER, '#!/bin/sh\nprintf %s "$*" >"$0.new"; /bin/mv "$0.new" "$0.arguments"\n', { mode: 0o755 });
   const link = 'http://127.0.0.1:1/0123456789abcdef/';
   await showLink({ environment: { BROWSER } }, link);
   const page = await vi.waitFor(() => readFileSync(`${BROWSER}.arguments`, 'utf8'), { timeout: 30_000 });

@@ -32,7 +32,9 @@ export async function updateKubeconfig(path: string, generated: string, say: Say
 export async function exportKubeconfig(path: string, generated: string, say: Say): Promise<void> {
   const existing = (await readTextIfExists(path)) ?? '';
   if (!isGenerated(existing) && !hasIdentity(existing, generated)) {
-    throw new Failure(`Cannot replace ${path}, which holds more than wherry has written: remove it, or name another file`);
+    throw new Failure(
+      `Cannot replace ${path}, which holds more than wherry has written: remove it, or name another file`,
+    );
   }
   await updateKubeconfig(path, generated, say);
 }

@@ -17,8 +17,8 @@ function hasContents(path: string): boolean {
 export async function checkBackupTargets(context: Context, file: string, keysFile: string | undefined): Promise<void> {
   const advice = 'remove it, or name another file';
   if (hasContents(file)) {
-    await operate(context, { kind: 'snapshotStatus', file: resolve(file), skipHashCheck: false }).catch((cause) => {
-      throw new Failure(`Cannot replace ${file}, which is not a whole backup (${advice})`, { cause });
+    await operate(context, { kind: 'snapshotStatus', file: resolve(file), skipHashCheck: false }).catch(() => {
+      throw new Failure(`Cannot replace ${file}, which is not a whole backup for "store snapshot status": ${advice}`);
     });
   }
   if (keysFile === undefined || !hasContents(keysFile)) {

@@ -55,7 +55,8 @@ describe.each(['init', 'control-plane', 'worker'])('setup.sh in the role %s', (R
 
   test("puts no secret into a program's arguments", () => {
     mock('kubeadm', 'echo "$*" >>arguments; for word; do :; done; [ ! -e "$word" ] || cat "$word" >>read');
-    for (const name of ['sed', 'awk', 'grep']) mock(name, `echo "$*" >>arguments; PATH=/usr/bin:/bin exec ${name} "$@"`);
+    for (const name of ['sed', 'awk', 'grep'])
+      mock(name, `echo "$*" >>arguments; PATH=/usr/bin:/bin exec ${name} "$@"`);
     writeFileSync(join(folder, 'etc/kubernetes/kubeadm.yaml'), 'kind: InitConfiguration\n');
     expect(setUp().status).toBe(0);
     const secrets = [settings.TOKEN, ...(ROLE === 'worker' ? [] : [settings.CERTIFICATE_KEY])];
