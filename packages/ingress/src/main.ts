@@ -15,6 +15,7 @@ import { followGatewayApi } from './gateway/gateway-api.ts';
 import { Listeners } from './server/listeners.ts';
 import { createRequestMetrics, retainBackends } from './server/request-metrics.ts';
 import { RequestRouter } from './server/request-router.ts';
+import { RestrictionWarnings } from './status/restriction-warnings.ts';
 import { StatusPublisher } from './status/status-publisher.ts';
 import { Certificates, type ListenerCertificate, planCertificates } from './tls/certificates.ts';
 import { SecretWarnings } from './tls/secret-warnings.ts';
@@ -98,6 +99,7 @@ async function start(options: Flags, host: Host): Promise<void> {
   );
   const recorder = new EventRecorder({ client, clock, logger, scope, component: 'ingress-controller' });
   const warnings = new SecretWarnings(recorder, (secret) => certificates.has(secret));
+  const restrictions = new RestrictionWarnings(recorder, (ingress) => view.unenforcedRestriction(ingress));
   const connections = openConnections(options['proxy-read-timeout']);
   scope.onClose(() => connections.destroy());
   const router = new RequestRouter({
@@ -136,6 +138,7 @@ async function start(options: Flags, host: Host): Promise<void> {
   const replan = () => {
     certificates.table = planCertificates(view.ingresses, listenerCertificates);
     warnings.check(view.ingresses);
+    restrictions.check(view.ingresses);
   };
   secrets.onChange(() => warnings.check(view.ingresses));
   ingresses.onChange(replan);

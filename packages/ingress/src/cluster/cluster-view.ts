@@ -1,7 +1,8 @@
 import { type EndpointSlice, type Ingress, type IngressClass, type Service, serviceKeyOf } from '@wherry/api';
 import type { Informer } from '@wherry/client';
-import { isOurs } from '../routing/classes.ts';
+import { isOurs, namesOurClass } from '../routing/classes.ts';
 import { type Destination, destinationOf } from '../routing/endpoints.ts';
+import { type Restriction, restrictionOf } from '../routing/restrictions.ts';
 import { backendsOf, type HostClaim, planRoutes, type RoutingTable } from '../routing/routing-table.ts';
 import type { Backend } from '../routing/target.ts';
 
@@ -47,6 +48,11 @@ export class ClusterView {
     return isOurs(ingress, { classOf: (name) => classes.get(name), withoutClass, undefinedClasses });
   }
 
+  /** What the controller that the Ingress was written for would enforce, and this one does not. */
+  unenforcedRestriction(ingress: Ingress): Restriction | undefined {
+    return namesOurClass(ingress, (name) => this.#options.classes.get(name)) ? undefined : restrictionOf(ingress);
+  }
+
   get ingresses(): readonly Ingress[] {
     this.#own ??= this.#options.ingresses.list().filter((ingress) => this.isOurs(ingress));
     return this.#own;
@@ -74,10 +80,11 @@ export class ClusterView {
   }
 
   #planTables(): Readonly<Record<'http' | 'https', RoutingTable>> {
-    const http = planRoutes(this.ingresses, this.#gatewayClaims?.http);
+    const unenforced = (ingress: Ingress) => this.unenforcedRestriction(ingress);
+    const http = planRoutes(this.ingresses, this.#gatewayClaims?.http, unenforced);
     // Ingresses have the same routes for HTTP and HTTPS.
     if (this.#gatewayClaims === undefined) return { http, https: http };
-    return { http, https: planRoutes(this.ingresses, this.#gatewayClaims.https) };
+    return { http, https: planRoutes(this.ingresses, this.#gatewayClaims.https, unenforced) };
   }
 
   destinationOf(backend: Backend): Destination {

@@ -16,8 +16,18 @@ export interface ClassChoice {
 
 /** Whether the Ingress is for this controller. */
 export function isOurs(ingress: Ingress, { classOf, withoutClass, undefinedClasses = [] }: ClassChoice): boolean {
-  const name = ingress.spec?.ingressClassName ?? ingress.metadata?.annotations?.[CLASS_ANNOTATION];
+  const name = classNameOf(ingress);
   if (name === undefined) return withoutClass;
   const found = classOf(name);
   return found === undefined ? undefinedClasses.includes(name) : found.spec?.controller === CONTROLLER;
+}
+
+/** Whether the Ingress asks for this controller. Any other is served in the place of the one that it was written for. */
+export function namesOurClass(ingress: Ingress, classOf: ClassChoice['classOf']): boolean {
+  const name = classNameOf(ingress);
+  return name !== undefined && classOf(name)?.spec?.controller === CONTROLLER;
+}
+
+function classNameOf({ spec, metadata }: Ingress): string | undefined {
+  return spec?.ingressClassName ?? metadata?.annotations?.[CLASS_ANNOTATION];
 }

@@ -16,15 +16,37 @@ export interface RequestHead {
  */
 export function matchRequest(table: RoutingTable, host: string, path: string, head: RequestHead): Target | undefined {
   const { paths, fallback } = ofHost(table, host);
-  const found = paths.find(
-    (route) =>
-      matchesPath(route, path) && (route.conditions === undefined || matchesConditions(route.conditions, path, head)),
-  );
-  return found?.target ?? fallback;
+  const targetFor = (requested: string): Target | undefined => {
+    const found = paths.find(
+      (route) =>
+        matchesPath(route, requested) &&
+        (route.conditions === undefined || matchesConditions(route.conditions, requested, head)),
+    );
+    return found?.target ?? fallback;
+  };
+  // A backend may take another spelling for a restricted path.
+  const ofNormal = /%|\/[/.]/.test(path) ? targetFor(normalPath(path)) : undefined;
+  return ofNormal?.refusal === undefined ? targetFor(path) : ofNormal;
+}
+
+/** A path as nginx matches it: decoded, and without empty elements, `.` and `..`. */
+function normalPath(path: string): string {
+  const decoded = path.replace(/%([\da-f]{2})/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
+  const elements: string[] = [];
+  for (const element of decoded.split('/')) {
+    if (element === '..') {
+      elements.pop();
+    } else if (element !== '' && element !== '.') {
+      elements.push(element);
+    }
+  }
+  const end = decoded.endsWith('/') && elements.length > 0 ? '/' : '';
+  return `/${elements.join('/')}${end}`;
 }
 
 /** Prefixes are compared element by element: `/foo` matches `/foo/bar` and not `/foobar`. */
-function matchesPath({ path, isExact }: PathRoute, requested: string): boolean {
+function matchesPath({ path, isExact, isLoose }: PathRoute, requested: string): boolean {
+  if (isLoose) return requested.toLowerCase().startsWith(path);
   if (isExact) return requested === path;
   return requested.startsWith(path) && (requested.length === path.length || requested[path.length] === '/');
 }

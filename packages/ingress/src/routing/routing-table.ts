@@ -1,5 +1,6 @@
 import { type HTTPIngressPath, type Ingress, type IngressBackend, objectKey } from '@wherry/api';
 import type { ByHost } from './hosts.ts';
+import { describeRestriction, type Restriction } from './restrictions.ts';
 import type { Backend, Target } from './target.ts';
 
 /** Matches a value exactly, or by a regular expression. */
@@ -18,6 +19,8 @@ export interface Conditions {
 export interface PathRoute {
   readonly path: string;
   readonly isExact: boolean;
+  /** Whether it matches all paths that begin with these characters, in any case, and not only whole elements. */
+  readonly isLoose?: true;
   readonly conditions: Conditions | undefined;
   readonly target: Target;
 }
@@ -38,6 +41,8 @@ export interface HostClaim {
   readonly api: 'ingress' | 'gateway';
   readonly routes: readonly PathRoute[];
   readonly fallback: Target | undefined;
+  /** Takes the place of all routes that any object has for the host. */
+  readonly hostRefusal?: Target;
   /** From `ageOf`. In a conflict the older object wins. */
   readonly age: string;
 }
@@ -45,6 +50,7 @@ export interface HostClaim {
 interface Draft {
   readonly paths: PathRoute[];
   fallback: Target | undefined;
+  refusal?: Target | undefined;
   /** Whether an Ingress names the host. Only then does the default backend of an Ingress without rules apply. */
   isIngress: boolean;
 }
@@ -56,26 +62,38 @@ const DEEP = '*';
  * Merges the routes of all objects. For the same host and path the older object wins. A default backend applies to the
  * hosts of its Ingress or, if that has no rules, to all hosts that Ingresses name.
  * @param claims the routes of the Gateway API
+ * @param unenforced the restriction because of which the requests for an Ingress are refused
  */
-export function planRoutes(ingresses: readonly Ingress[], claims: readonly HostClaim[] = []): RoutingTable {
-  const all = [...ingresses.flatMap(claimsOf), ...claims].sort(({ age: left }, { age: right }) =>
+export function planRoutes(
+  ingresses: readonly Ingress[],
+  claims: readonly HostClaim[] = [],
+  unenforced?: (ingress: Ingress) => Restriction | undefined,
+): RoutingTable {
+  const ofIngresses = ingresses.flatMap((ingress) => {
+    const restriction = unenforced?.(ingress);
+    return restriction === undefined ? claimsOf(ingress) : refusingClaimsOf(ingress, restriction);
+  });
+  const all = [...ofIngresses, ...claims].sort(({ age: left }, { age: right }) =>
     left === right ? 0 : left < right ? -1 : 1,
   );
   const hosts = new Map<string, Draft>([['', { paths: [], fallback: undefined, isIngress: true }]]);
-  for (const { host, api, routes, fallback } of all) {
+  for (const { host, api, routes, fallback, hostRefusal } of all) {
     for (const name of api === 'gateway' && host.startsWith('*.') ? [host, DEEP + host] : [host]) {
-      const draft = hosts.get(name) ?? { paths: [], fallback: undefined, isIngress: false };
+      const draft: Draft = hosts.get(name) ?? { paths: [], fallback: undefined, isIngress: false };
       hosts.set(name, draft);
       draft.paths.push(...routes);
       draft.fallback ??= fallback;
+      draft.refusal ??= hostRefusal;
       draft.isIngress ||= api === 'ingress';
     }
   }
   const last = hosts.get('')?.fallback;
   // The sort is stable, so among equal routes the older object's stays first.
-  const sorted = [...hosts].map(([host, { paths, fallback, isIngress }]): [string, HostRoutes] => [
+  const sorted = [...hosts].map(([host, { paths, fallback, refusal, isIngress }]): [string, HostRoutes] => [
     host,
-    { paths: paths.sort(moreSpecificFirst), fallback: fallback ?? (isIngress ? last : undefined) },
+    refusal === undefined
+      ? { paths: paths.sort(moreSpecificFirst), fallback: fallback ?? (isIngress ? last : undefined) }
+      : { paths: [], fallback: refusal },
   ]);
   const wildcards = (mark: string) =>
     new Map(
@@ -112,6 +130,27 @@ function claimsOf(ingress: Ingress): readonly HostClaim[] {
     host: host.toLowerCase(),
     routes: (http?.paths ?? []).flatMap((path) => routeOf(path, ingress)),
   }));
+}
+
+/** The Ingress keeps its paths, or a wider route of another one would lead there without the restriction. */
+function refusingClaimsOf(ingress: Ingress, restriction: Restriction): readonly HostClaim[] {
+  const target: Target = { shares: [], handling: undefined, refusal: describeRestriction(restriction) };
+  return claimsOf(ingress).map((claim, index) => ({
+    ...claim,
+    routes: (ingress.spec?.rules?.[index]?.http?.paths ?? []).map((path) => refusingRouteOf(path, target)),
+    fallback: claim.fallback && target,
+    ...(restriction.coversHost && { hostRefusal: target }),
+  }));
+}
+
+/** ingress-nginx takes an ImplementationSpecific path as the first characters of paths, or as a regular expression. */
+function refusingRouteOf({ path = '', pathType }: HTTPIngressPath, target: Target): PathRoute {
+  const literal = path.replace(/(.[?*{]|\.\+|[([\\+|$^]).*/, '');
+  if (pathType === 'ImplementationSpecific' || literal !== path) {
+    return { path: literal.toLowerCase(), isExact: false, isLoose: true, conditions: undefined, target };
+  }
+  const isExact = pathType === 'Exact';
+  return { path: isExact ? path : prefixOf(path), isExact, conditions: undefined, target };
 }
 
 function routeOf({ path = '', pathType, backend }: HTTPIngressPath, ingress: Ingress): readonly PathRoute[] {

@@ -18,6 +18,8 @@ export interface Target {
   readonly shares: readonly Share[];
   /** Undefined when requests are forwarded unchanged. */
   readonly handling: Handling | undefined;
+  /** Why its requests get 403. It has no shares then. */
+  readonly refusal?: string;
 }
 
 export interface Handling {

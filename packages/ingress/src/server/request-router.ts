@@ -154,6 +154,7 @@ export class RequestRouter {
   /** The endpoints to try, in round-robin order, or the response to send instead. */
   #origins({ target, backend, client }: RoutedRequest, request: IncomingMessage): readonly string[] | LocalResponse {
     if (target === undefined) return { status: 404, message: 'no Ingress or HTTPRoute matches this request' };
+    if (target.refusal !== undefined) return { status: 403, message: target.refusal };
     const { redirect, path, responseHeaders: changes } = target.handling ?? {};
     if (redirect !== undefined) {
       const { scheme, port } = client;

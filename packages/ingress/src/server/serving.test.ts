@@ -6,6 +6,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import { WebSocket, WebSocketServer } from 'ws';
 import { openConnections } from '../forward/connections.ts';
 import type { Destination } from '../routing/endpoints.ts';
+import { restrictionOf } from '../routing/restrictions.ts';
 import { planRoutes } from '../routing/routing-table.ts';
 import { Listeners } from './listeners.ts';
 import { createRequestMetrics } from './request-metrics.ts';
@@ -49,7 +50,11 @@ beforeEach(async ({ task }) => {
       ],
     },
   };
-  const table = planRoutes([ingress], [limited]);
+  const guarded = {
+    metadata: { name: 'b', namespace: 'ns', annotations: { 'nginx.ingress.kubernetes.io/auth-type': 'basic' } },
+    spec: { rules: ingress.spec.rules.map((rule) => ({ ...rule, host: 'guarded.test' })) },
+  };
+  const table = planRoutes([ingress, guarded], [limited], restrictionOf);
   const router = new RequestRouter({
     table: () => table,
     destinationOf: () => destination,
@@ -311,4 +316,9 @@ it('a backend that declines the upgrade and then aborts also aborts the client',
   });
   destination = { kind: 'endpoints', origins: [origin] };
   await expect(ask('/', { headers: { connection: 'Upgrade', upgrade: 'other' } })).rejects.toThrow();
+});
+
+it('refuses a request for an Ingress that asks for a password, and names the annotation', async () => {
+  const { status, text } = await ask('/', { host: 'guarded.test' });
+  expect([status, text]).toEqual([403, expect.stringContaining('nginx.ingress.kubernetes.io/auth-type')]);
 });
