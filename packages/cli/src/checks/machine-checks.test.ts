@@ -4,6 +4,7 @@ import {
   checkCgroups,
   checkDisk,
   checkEngine,
+  checkEngineMemory,
   checkFirewall,
   checkInotify,
   checkKernel,
@@ -11,6 +12,7 @@ import {
   checkNodeJs,
   checkPacketFilters,
   checkResolver,
+  firewallFix,
 } from './machine-checks.ts';
 
 const GIB = 2 ** 30;
@@ -39,8 +41,8 @@ test.each([
   [checkInotify('EMFILE'), 'warn', /max_user_instances=512/],
   [checkInotify('ENOSPC'), 'warn', /max_user_watches=524288/],
   [checkFirewall({ hasUfw: false, dropsInput: false }), 'ok', /none/],
-  [checkFirewall({ hasUfw: true, dropsInput: undefined }), 'warn', /ufw allow from 172.30.0.0\/16/],
-  [checkFirewall({ hasUfw: false, dropsInput: true }), 'warn', /iptables -I INPUT/],
+  [checkFirewall({ hasUfw: true, dropsInput: undefined }), 'warn', /^ufw is enabled\D+$/],
+  [checkFirewall({ hasUfw: false, dropsInput: true }), 'warn', /^input is dropped\D+$/],
   [checkResolver({ servers: ['127.0.0.53'], uplinks: ['192.0.2.1'] }), 'ok', /systemd-resolved for 192.0.2.1/],
   [checkResolver({ servers: [], uplinks: [] }), 'warn', /resolv.conf/],
   [checkDisk(disk), 'ok', /50.0 GiB/],
@@ -65,4 +67,18 @@ test.each([
   ['26.1.0', 'ok'],
 ])('Node.js %s is "%s" for a release that pins 24.24.1', (version, verdict) => {
   expect(checkNodeJs(version, '24.24.1')).toMatchObject({ verdict, finding: expect.stringContaining(version) });
+});
+
+test('the firewall is opened for the ranges of the cluster, unless a VPN has one of them', () => {
+  const own = ['172.30.0.0/24', '10.244.0.0/16'];
+  const vpn = (cidr: string) => [{ cidr, owner: 'a route through tun0' }];
+  expect(firewallFix(true, own, vpn('10.8.0.0/16'))).toContain(
+    '"ufw allow from 172.30.0.0/24; ufw allow from 10.244.0.0/16"',
+  );
+  expect(firewallFix(true, own, vpn('10.0.0.0/8'))).toMatch(/^\D+ a route through tun0$/);
+});
+
+test('only an engine with little memory gets a line', () => {
+  const verdicts = [2 * GIB, 4 * GIB, undefined].map((bytes) => checkEngineMemory(bytes)?.verdict);
+  expect(verdicts).toEqual(['warn', undefined, undefined]);
 });

@@ -3,7 +3,7 @@
 import { DEFAULT_CLUSTER, hintFor } from '@wherry/presets';
 import type { DataPlane } from '../daemons/data-plane.ts';
 import { type EngineDecision, oldKernel } from '../engine/decide.ts';
-import { WIDE_CLUSTER_CIDR } from '../state/config.ts';
+import { findOverlap, type TakenRange } from '../state/ranges/ranges.ts';
 import { type Check, fail, ok, warn } from './check.ts';
 
 /** @param engine its name, version and address, if it responds */
@@ -119,19 +119,42 @@ export interface Firewall {
   readonly dropsInput: boolean | undefined;
 }
 
-/** Nodes reach the API server and DNS at their bridge's gateway, so their traffic passes the host's input chain. */
-export function firewallFix(
-  hasUfw: boolean,
-  networks: readonly string[] = ['172.30.0.0/16', WIDE_CLUSTER_CIDR],
-): string {
+/**
+ * Nodes reach the API server and DNS at their bridge's gateway, so their traffic passes the host's input chain.
+ * @param networks the ranges of the cluster's nodes and pods
+ * @param outer what the host reaches through other links. A rule for such a range would let their hosts in
+ */
+export function firewallFix(hasUfw: boolean, networks: readonly string[], outer: readonly TakenRange[]): string {
+  const inContainer = 'make the cluster with "wherry up --in-container"';
+  const clash = networks.map((cidr) => findOverlap(cidr, outer)).find((range) => range !== undefined);
+  if (clash !== undefined) {
+    return `${inContainer}, or with other ranges: a rule for its own would also open this host to ${clash.owner}`;
+  }
   const rules = networks.map((cidr) => (hasUfw ? `ufw allow from ${cidr}` : `iptables -I INPUT -s ${cidr} -j ACCEPT`));
-  return `accept input from nodes and pods ("${rules.join('; ')}"), or make the cluster with "wherry up --in-container"`;
+  return `accept input from nodes and pods ("${rules.join('; ')}"), or ${inContainer}`;
 }
 
-export function checkFirewall({ hasUfw, dropsInput }: Firewall): Check {
+/** It names no range, since only a cluster that runs is sure to have its own. */
+export function checkFirewall({ hasUfw, dropsInput }: Firewall, cluster = DEFAULT_CLUSTER): Check {
   if (!hasUfw && dropsInput !== true) return ok('firewall', 'none found that drops what nodes send to this host');
   const finding = hasUfw ? 'ufw is enabled' : 'input is dropped by default';
-  return warn('firewall', `${finding}, which may keep nodes from the API server`, firewallFix(hasUfw));
+  const cure = `run ${hintFor(cluster, 'up')}, which tries it and prints the rules that its nodes need`;
+  return warn('firewall', `${finding}, which may keep nodes from the API server`, cure);
+}
+
+/** Room for three control planes of the official programs, or for a cluster on machines. */
+const ENGINE_MEMORY_BYTES_GOOD = 3 * 2 ** 30;
+
+/** @returns undefined for an engine that has enough, or does not tell */
+export function checkEngineMemory(memoryBytes: number | undefined): Check | undefined {
+  if (!memoryBytes || memoryBytes >= ENGINE_MEMORY_BYTES_GOOD) {
+    return undefined;
+  }
+  return warn(
+    'memory',
+    `the engine has ${(memoryBytes / 2 ** 30).toFixed(1)} GiB, and one control plane takes 0.5 GiB, or 0.9 GiB with the official programs`,
+    'for several control planes or for machines, give the engine or its virtual machine 4 GiB',
+  );
 }
 
 export interface Resolver {

@@ -3,6 +3,7 @@ import { commandRunner } from '@wherry/daemon';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
+import { readOuterRanges } from '../nodes/taken-ranges.ts';
 import { type ClusterConfig, clusterCidrFlag, nodeNetwork } from '../state/config.ts';
 import { type Check, describeCheck, fail, ok } from './check.ts';
 import { connectArguments } from './connect-script.ts';
@@ -39,6 +40,6 @@ export async function checkApiReachable(context: Context, config: ClusterConfig,
   if (code !== 0 && stdout === '') throw new Failure(`Cannot enter a node's network namespace: ${stderr.trim()}`);
   const api = `the API server at ${gateway}:${config.ports.apiserver}`;
   if (code === 0) return ok('firewall', `nodes reach ${api}`);
-  const cure = firewallFix(hasUfw(), [cidr, ...clusterCidrFlag(config).split(',', 1)]);
+  const cure = firewallFix(hasUfw(), [cidr, ...clusterCidrFlag(config).split(',', 1)], await readOuterRanges(context));
   return fail('firewall', `nodes cannot reach ${api} (${stdout}): this host's firewall blocks it`, cure);
 }

@@ -131,6 +131,8 @@ export interface EngineInfo {
   readonly CgroupDriver?: string;
   readonly SecurityOptions?: readonly string[] | null;
   readonly DockerRootDir?: string;
+  /** In bytes. */
+  readonly MemTotal?: number;
   /** Of `docker version`. Only they tell Docker from Podman, which serves the same API. */
   readonly Components?: readonly { readonly Name: string }[] | undefined;
 }

@@ -38,12 +38,13 @@ export function findEndpoint({ environment }: Pick<Context, 'environment'>): End
 
 const DOCKER_SOCKET = DEFAULT_DOCKER_HOST.slice('unix://'.length);
 
-/** The socket of this user's Podman, or else of root's, unless Docker is there. */
+/** The socket of this user's Podman, of root's, or of Podman's machine on macOS, unless Docker is there. */
 function podmanHost(environment: Context['environment']): string | undefined {
   const sockets = [environment['XDG_RUNTIME_DIR'], '/run'].flatMap((folder) =>
     folder ? [join(folder, 'podman', 'podman.sock')] : [],
   );
-  const socket = sockets.find((path) => existsSync(path));
+  const ofMachine = join(environment['TMPDIR'] ?? '', 'podman', 'podman-machine-default-api.sock');
+  const socket = [...sockets, ...(environment['TMPDIR'] ? [ofMachine] : [])].find((path) => existsSync(path));
   if (socket === undefined || existsSync(DOCKER_SOCKET) || findSystemProgram('dockerd', environment) !== undefined)
     return undefined;
   return `unix://${socket}`;

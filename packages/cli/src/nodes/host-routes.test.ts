@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseIpRoutes, parseProcRoutes } from './host-routes.ts';
+import { claimedBy, parseIpRoutes, parseProcRoutes } from './host-routes.ts';
 
 test('the routes of ip, in all tables and both families', () => {
   const entries = [
@@ -27,4 +27,13 @@ test('the routes of /proc', () => {
     { cidr: '0.0.0.0/0', device: 'eth0' },
     { cidr: '172.17.0.0/16', device: 'docker0' },
   ]);
+});
+
+test.each([
+  ['100.101.102.103/32', '100.64.0.0/10'],
+  ['100.128.0.1/24', '100.128.0.1/24'],
+  ['192.0.2.7/24', '192.0.2.7/24'],
+  ['fd7a:115c:a1e0::1/128', 'fd7a:115c:a1e0::1/128'],
+])('an interface with %s claims %s', (address, range) => {
+  expect(claimedBy(address)).toBe(range);
 });

@@ -5,6 +5,7 @@ import { bitsOf, familyOf, parseCidr } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
+import { overlaps } from '../state/ranges/ranges.ts';
 
 export interface HostRoute {
   readonly cidr: string;
@@ -19,9 +20,21 @@ const CLUSTER_PROTOCOL = '88';
 /** The networks of this host's interfaces, and its routes in all tables, since WireGuard and Tailscale have their own. */
 export async function readHostRoutes(context: Context): Promise<readonly HostRoute[]> {
   const interfaces = Object.entries(networkInterfaces()).flatMap(([device, addresses = []]) =>
-    addresses.flatMap(({ cidr }) => (cidr === null ? [] : [{ cidr, device }])),
+    addresses.flatMap(({ cidr }) => (cidr === null ? [] : [{ cidr: claimedBy(cidr), device }])),
   );
   return context.platform === 'linux' ? [...(await readTables(context)), ...interfaces] : interfaces;
+}
+
+/** The shared address space of RFC 6598. */
+const SHARED_CIDR = '100.64.0.0/10';
+
+/**
+ * The range that an interface with this address uses. Tailscale has a route only for each peer, but drops whatever comes
+ * from the shared address space by another link.
+ */
+export function claimedBy(cidr: string): string {
+  const address = cidr.replace(/\d+$/, '32');
+  return overlaps(address, SHARED_CIDR) ? SHARED_CIDR : cidr;
 }
 
 async function readTables(context: Context): Promise<readonly HostRoute[]> {

@@ -78,7 +78,7 @@ async function runChecks(context: Context, layout: ClusterLayout): Promise<reado
         checks.checkPacketFilters(await facts.readPacketFilters(context), await readDataPlane(layout)),
         checks.checkCgroups(facts.readCgroups()),
         checks.checkInotify(facts.probeInotify()),
-        await checkFirewall(context, node),
+        await checkFirewall(context, layout, node),
         ...(hasRealNodes && info !== undefined ? await checkAddresses(context, layout, config, endpoint.host) : []),
         ...(network === undefined ? [] : [network]),
         checks.checkResolver(facts.readResolver()),
@@ -89,7 +89,14 @@ async function runChecks(context: Context, layout: ClusterLayout): Promise<reado
   const cluster = isRunning ? await checkCluster(context, layout, hasRealNodes) : [];
   // After the daemons: a connection to a published port that no Service has makes its balancer unready for a moment.
   const ports = await checkPorts(layout, chosenPorts(config), isRunning);
-  const machine = [engine, ...nodeChecks, ports, ...checkDiskAndNodeJs(context, layout)];
+  const memory = checks.checkEngineMemory(info?.MemTotal);
+  const machine = [
+    engine,
+    ...(memory === undefined ? [] : [memory]),
+    ...nodeChecks,
+    ports,
+    ...checkDiskAndNodeJs(context, layout),
+  ];
   if (isRunning) return [...machine, ...cluster, ...faults];
   // A joined host has no admin kubeconfig, so only its daemons can be checked.
   if (readJoined(layout) !== undefined) {
@@ -169,10 +176,10 @@ async function firstNode(config: ClusterConfig, engineHost: string): Promise<Run
 }
 
 /** Tests the connection from a node to the API if both are running; otherwise inspects the firewall rules. */
-async function checkFirewall(context: Context, node: RunningNode | undefined): Promise<Check> {
+async function checkFirewall(context: Context, layout: ClusterLayout, node: RunningNode | undefined): Promise<Check> {
   if (node !== undefined && (await accepts(node.config.ports.apiserver)))
     return checkApiReachable(context, node.config, node.anchor);
-  return checks.checkFirewall(await facts.readFirewall(context));
+  return checks.checkFirewall(await facts.readFirewall(context), layout);
 }
 
 /** The ports that `up` never changes by itself: the API port and the published ones. */
