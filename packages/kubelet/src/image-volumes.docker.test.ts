@@ -108,3 +108,23 @@ it('keeps a container waiting for an image that cannot be pulled, with the reaso
   await expect.poll(() => events(test)).toContain('Failed: Error: ErrImageNeverPull');
   await node.end(test);
 });
+
+it('keeps the files of a volume when its image is removed from the engine', async () => {
+  const docker = (...args: readonly string[]) => runCommand('docker', args, { timeoutMs: 30_000 });
+  const image = 'wherry-test/removed:1';
+  await docker('run', '--name', 'wherry-test-layer', '--network', 'none', data, 'sh', '-c', 'echo kept > /own');
+  await docker('commit', 'wherry-test-layer', image);
+  await docker('rm', 'wherry-test-layer');
+  const test = await node.kubelet();
+  putPod(test.api, {
+    name: 'reader',
+    spec: { volumes: [{ name: 'v', image: { reference: image, pullPolicy: 'Never' } }] },
+    container: { args: ['sleep', '100'], volumeMounts: [{ name: 'v', mountPath: '/v' }] },
+  });
+  await until('it runs', () => isReady(test.api, 'reader'));
+  await docker('rm', (await docker('ps', '-aq', '--filter', `ancestor=${image}`)).trim());
+  await docker('rmi', image);
+  const id = containerOf(test.api, 'reader')?.containerID?.replace('docker://', '') ?? '';
+  expect(await docker('exec', id, 'sh', '-c', 'cat /v/own /v/changed /v/removed 2>/dev/null; true')).toBe('kept\n2\n');
+  await node.end(test);
+});

@@ -1,4 +1,4 @@
-// Copies an image's files from a container export, for engines that do not expose image layers.
+// Copies an image's files from a container export, where the engine's layers cannot be linked.
 
 import { once } from 'node:events';
 import { lstat, rm, rmdir } from 'node:fs/promises';

@@ -1,8 +1,8 @@
-// Mounts an image as a volume: an overlay of the layers that the engine has already unpacked.
+// Mounts an image as a volume: an overlay of hard links to the layers that the engine has already unpacked.
 import { mkdtemp, rm, symlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { makeFolders } from '@wherry/daemon';
-import type { RunCommand } from '../host/commands.ts';
+import { CommandError, type RunCommand } from '../host/commands.ts';
 import type { HostVolume } from './mount/host-volume.ts';
 import { mountsBelow } from './mount/mounts.ts';
 
@@ -14,6 +14,35 @@ const volumeAt = (path: string): HostVolume => ({ path, kind: 'files', readOnly:
 /** @returns undefined if the volume is not mounted */
 export async function mountedImage(target: string): Promise<HostVolume | undefined> {
   return (await mountsBelow(target)).includes(target) ? volumeAt(target) : undefined;
+}
+
+/** Linking takes time for each file, and an image may have some hundred thousand. */
+const LINK_MS_MAX = 300_000;
+
+/**
+ * Gives the volume its own names for the files of the layers. The engine deletes its layers with the image, also while they
+ * are mounted.
+ * @returns the new layers; undefined if they cannot be linked, as across file systems
+ */
+export async function linkLayers(
+  run: RunCommand,
+  layers: readonly string[],
+  folder: string,
+): Promise<readonly string[] | undefined> {
+  await rm(folder, { recursive: true, force: true });
+  await makeFolders(folder, 0o750);
+  const own: string[] = [];
+  try {
+    for (const [index, layer] of layers.entries()) {
+      const copy = join(folder, String(index));
+      await run('cp', ['-a', '-l', layer, copy], { timeoutMs: LINK_MS_MAX });
+      own.push(copy);
+    }
+  } catch (error) {
+    if (error instanceof CommandError) return undefined;
+    throw error;
+  }
+  return own;
 }
 
 /** @param layers directories, topmost first */
