@@ -73,6 +73,21 @@ export const kubeletFlags = {
     default: '/var/log',
     help: 'directory that hostPath volumes and /logs show as /var/log, for nodes that share a machine',
   },
+  'own-host-paths': {
+    kind: 'boolean',
+    default: false,
+    help: 'keep hostPath and local volumes in host-paths of the root directory, for nodes that share a machine',
+  },
+  'shared-dirs': {
+    kind: 'list',
+    default: [],
+    help: 'with --own-host-paths: directories of the machine that the node has, each as directory or directory:path',
+  },
+  'cluster-dirs': {
+    kind: 'list',
+    default: [],
+    help: 'with --own-host-paths: directories, relative to the root directory, that volumes may name by their real paths',
+  },
   'resolv-conf': {
     kind: 'string',
     default: '/etc/resolv.conf',

@@ -165,6 +165,17 @@ function networkAdapters(
   };
 }
 
+function nodePlacesOf(flags: Flags, rootDirectory: string): KubeletConfig['nodePlaces'] {
+  const socket = /^unix:\/\/(.+)/.exec(flags['container-runtime-endpoint'] ?? '')?.[1];
+  return {
+    rootDirectory,
+    logDirectory: resolve(flags['node-log-dir']),
+    runtime: { kind: flags.runtime === 'cri' ? 'cri' : 'docker', socket },
+    sharedFolders: flags['shared-dirs'],
+    clusterFolders: flags['cluster-dirs'],
+  };
+}
+
 function certificateDirectory(flags: Flags): string {
   return resolve(flags['cert-dir'] ?? join(flags['root-dir'], 'pki'));
 }
@@ -202,6 +213,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     nodeIps: await Promise.all(givenIps.map((ip) => nodeAddress(ip, given.nodeName))),
     rootDirectory,
     resolvConfProblem: resolvConfProblem(given.resolvConf),
+    nodePlaces: flags['own-host-paths'] ? nodePlacesOf(flags, rootDirectory) : undefined,
     credentialPlaces: { root: rootDirectory, working: process.cwd(), homes: [homedir(), '/'] },
     logs: {
       directories: { node: resolve(flags['node-log-dir']), pods: podLogsDirectory },

@@ -13,6 +13,7 @@ import { stateFile } from '../host/files.ts';
 import { nodeCredentials } from '../images/node-credentials.ts';
 import { realLogPath } from '../logs/plan/log-layout.ts';
 import { PodLogs } from '../logs/pod-logs.ts';
+import { rootedPath } from '../plugins/node-paths.ts';
 import { AllocationCheckpoints } from '../pods/allocation/checkpoints.ts';
 import { diskContainerFiles, diskPodFiles } from '../pods/disk-files.ts';
 import { SYNC_FREQUENCY } from '../pods/waits/syncs.ts';
@@ -27,6 +28,7 @@ import { CsiVolumes } from '../volumes/csi/csi-volumes.ts';
 import { scheduleLimitUpdates } from '../volumes/csi/limit-updates.ts';
 import { PluginRegistry, type RegisteredDriver } from '../volumes/csi/plugin-registry.ts';
 import { apiStorageObjects } from '../volumes/objects/storage-objects.ts';
+import { type Locate, locateOnMachine, NodeFiles } from '../volumes/node-files.ts';
 import type { PayloadSources } from '../volumes/payloads.ts';
 import { PersistentVolumes } from '../volumes/persistent-volumes.ts';
 import { DiskVolumes, type PodVolumes } from '../volumes/pod-volumes.ts';
@@ -150,11 +152,12 @@ async function diskVolumes(
     logger,
     scope,
   });
-  const persistentVolumes = new PersistentVolumes({ rootDirectory, hasUpstreamFiles, objects, csi, run, logger });
+  const own = await locateInNode(config);
+  const persistentVolumes = new PersistentVolumes({ rootDirectory, hasUpstreamFiles, locate: own ?? locateOnMachine, objects, csi, run, logger });
   const volumes = new DiskVolumes({
     rootDirectory,
     hasUpstreamFiles,
-    logPath: (path) => (config.logs === undefined ? path : realLogPath(path, config.logs.directories)),
+    locate: own ?? ((path) => locateOnMachine(sharedPath(path, config))),
     sources,
     csi,
     persistentVolumes,
@@ -167,4 +170,20 @@ async function diskVolumes(
   await volumes.prepare();
   await registry.start();
   return volumes;
+}
+
+/** @returns undefined if the node has the files of its machine */
+async function locateInNode({ nodePlaces, nodeName }: KubeletConfig): Promise<Locate | undefined> {
+  if (nodePlaces === undefined) {
+    return undefined;
+  }
+  const files = new NodeFiles(nodePlaces);
+  await files.prepare(nodeName);
+  return (path) => files.locate(path);
+}
+
+/** Even a node with the files of its machine has a root directory and logs of its own. */
+function sharedPath(path: string, { rootDirectory, logs }: KubeletConfig): string {
+  const rooted = rootedPath(path, rootDirectory);
+  return logs === undefined ? rooted : realLogPath(rooted, logs.directories);
 }

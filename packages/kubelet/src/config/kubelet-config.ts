@@ -2,6 +2,7 @@
 
 import { milliValue, quantityToNumber, type Taint } from '@wherry/api';
 import { pick } from '@wherry/formats';
+import type { NodePlacesSettings } from '../plugins/node-places.ts';
 import type { Threshold } from '../eviction/plan/eviction.ts';
 import type { HostCapacity, MachineInfo } from '../host/plan/machine.ts';
 import type { CredentialPlaces } from '../images/node-credentials.ts';
@@ -67,6 +68,8 @@ export interface KubeletConfig extends Pick<NodeDescription, 'hasCloudProvider' 
   readonly ignoresStopSignals?: boolean;
   /** Absent on a node without a disk. */
   readonly logs?: PodLogsSettings;
+  /** Set if the node shares its machine, and has files of its own for hostPath and local volumes. */
+  readonly nodePlaces?: NodePlacesSettings | undefined;
   readonly imageGc: ImageGcPolicy;
   readonly eviction: {
     readonly thresholds: readonly Threshold[];

@@ -29,20 +29,21 @@ const requiredKinds: Readonly<Record<string, Kind>> = {
 
 /**
  * Returns the path once it has the required type.
+ * @param onMachine where the source's path is, if the node shares its machine
  * @throws VolumeError with upstream's message if it has not
  */
-export async function hostPath(source: HostPathVolumeSource): Promise<string> {
+export async function hostPath(source: HostPathVolumeSource, onMachine = source.path): Promise<string> {
   const { path, type = '' } = source;
-  if (type === '') return path;
-  const kind = await kindOf(path);
-  if (type === 'DirectoryOrCreate' && kind === 'nothing') await makeFolders(path, 0o755);
+  if (type === '') return onMachine;
+  const kind = await kindOf(onMachine);
+  if (type === 'DirectoryOrCreate' && kind === 'nothing') await makeFolders(onMachine, 0o755);
   else if (type === 'DirectoryOrCreate' && kind !== 'directory') throw mismatch(path, 'directory');
-  else if (type === 'FileOrCreate' && kind === 'nothing') await (await open(path, 'a', 0o644)).close();
+  else if (type === 'FileOrCreate' && kind === 'nothing') await (await open(onMachine, 'a', 0o644)).close();
   else if (type === 'FileOrCreate' && kind !== 'file') throw mismatch(path, 'file');
   const required = requiredKinds[type];
   if (required !== undefined && kind !== required)
     throw mismatch(path, required === 'socket' ? 'socket file' : required);
-  return path;
+  return onMachine;
 }
 
 /** Whether a container may start without the path, which the runtime then creates. */

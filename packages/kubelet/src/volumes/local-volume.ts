@@ -11,6 +11,7 @@ import { hostPath, mayBeMissing } from './host-path.ts';
 import { files, type HostVolume } from './mount/host-volume.ts';
 import { mountsBelow } from './mount/mounts.ts';
 import { podPaths, podsRoot } from './mount/paths.ts';
+import type { Located } from './node-files.ts';
 import { VolumeError } from './plan/volume-payload.ts';
 import { IN_USE_BY_ANOTHER_POD } from './plan/volume-use.ts';
 
@@ -22,25 +23,32 @@ interface Mounter {
   directory(path: string, mountOptions: readonly string[]): Promise<string>;
 }
 
-/** Undefined if the PersistentVolume is neither `local` nor `hostPath`. */
+/**
+ * Undefined if the PersistentVolume is neither `local` nor `hostPath`.
+ * @param located where its path is on this machine
+ */
 export async function localVolume(
   { metadata, spec }: Stored<PersistentVolume>,
-  readOnly: boolean,
+  asksReadOnly: boolean,
   mount: Mounter,
+  located?: Located,
 ): Promise<HostVolume | undefined> {
-  const path = spec?.local?.path ?? (spec?.hostPath === undefined ? undefined : await hostPath(spec.hostPath));
-  if (path === undefined) return undefined;
+  const named = spec?.local?.path ?? spec?.hostPath?.path;
+  if (named === undefined) return undefined;
+  const path = located?.path ?? named;
+  const readOnly = asksReadOnly || located?.readOnly === true;
+  if (spec?.hostPath !== undefined) await hostPath(spec.hostPath, path);
   // Like a pod's own hostPath, it need not exist: the runtime creates a directory.
   if (spec?.hostPath !== undefined && spec.volumeMode !== 'Block') {
-    return { ...files(path, readOnly), relabel: false, mayBeMissing: mayBeMissing(spec.hostPath) };
+    return { ...located, ...files(path, readOnly), relabel: false, mayBeMissing: mayBeMissing(spec.hostPath) };
   }
   const stats = await stat(path).catch((error: unknown) => {
     if (!hasCode(error, 'ENOENT')) throw error;
-    throw new VolumeError(`path "${path}" does not exist`, { cause: error });
+    throw new VolumeError(`path "${named}" does not exist`, { cause: error });
   });
   if (spec?.volumeMode === 'Block') {
     if (stats.isBlockDevice()) return { path, kind: 'device', readOnly };
-    throw new VolumeError(`path "${path}" is not a block device`);
+    throw new VolumeError(`path "${named}" is not a block device`);
   }
   const { mountOptions = [] } = spec ?? {};
   const isReadOnly = readOnly || mountOptions.includes('ro');

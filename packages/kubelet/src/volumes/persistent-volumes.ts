@@ -15,6 +15,7 @@ import { assertResponsive } from './mount/network-filesystem.ts';
 import { applyFsGroup } from './mount/ownership.ts';
 import { podPaths } from './mount/paths.ts';
 import { nfsVolume } from './nfs-volume.ts';
+import { type Locate, locateOnMachine } from './node-files.ts';
 import { type ClaimedVolume, claimedVolume } from './objects/claimed-volume.ts';
 import type { StorageObjects } from './objects/storage-objects.ts';
 import { inlineSource, persistentSource } from './plan/csi-request.ts';
@@ -25,6 +26,8 @@ export interface PersistentVolumesOptions {
   readonly rootDirectory: string;
   /** See `DiskVolumesOptions`. */
   readonly hasUpstreamFiles?: boolean | undefined;
+  /** Finds the path of a local or hostPath volume on this machine. */
+  readonly locate?: Locate;
   readonly objects: StorageObjects;
   readonly csi: CsiVolumes;
   readonly run: RunCommand;
@@ -106,10 +109,12 @@ export class PersistentVolumes {
   }
 
   async #local(pod: BoundPod, { volume, readOnly }: ClaimedVolume): Promise<HostVolume | undefined> {
-    const { run, rootDirectory, hasUpstreamFiles = false } = this.#options;
+    const { run, rootDirectory, hasUpstreamFiles = false, locate = locateOnMachine } = this.#options;
     const { uid } = pod.metadata;
     const place = volume.spec?.local?.path ?? volume.spec?.hostPath?.path;
-    if (place !== undefined) await assertResponsive(run, [place]);
+    if (place === undefined) return undefined;
+    const located = await locate(place);
+    await assertResponsive(run, [located.path]);
     if (volume.spec?.local !== undefined && volume.spec.accessModes?.includes('ReadWriteOncePod') === true) {
       await this.#mutex.run(RESERVATIONS, () => reserveForPod(rootDirectory, uid, volume.metadata.name));
     }
@@ -121,7 +126,7 @@ export class PersistentVolumes {
       device: (device) => this.#mutex.run(DEVICES, () => mountDevice(run, rootDirectory, uid, device)),
       directory: (path, options) => this.#mutex.run(target, () => bindWithOptions(run, path, options, target)),
       bindsAll: hasUpstreamFiles,
-    });
+    }, located);
     if (hasUpstreamFiles && found?.kind === 'device') {
       await linkDevice(found.path, paths.device('local-volume', volume.metadata.name));
     }

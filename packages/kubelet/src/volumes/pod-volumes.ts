@@ -7,7 +7,6 @@ import type { BoundPod, Volume } from '@wherry/api';
 import { type Clock, type Logger, type Metrics, makeFolders } from '@wherry/daemon';
 import { CommandError, type RunCommand } from '../host/commands.ts';
 import { unlessMissing } from '../host/errors.ts';
-import { realPath } from '../plugins/node-paths.ts';
 import { type ImageInfo, type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import { currentVersion, syncLinks, writeAtomically } from './atomic-writer.ts';
 import type { CsiVolumes } from './csi/csi-volumes.ts';
@@ -21,6 +20,7 @@ import { mountsBelow, mountTmpfs, shareMounts, unmountBelow } from './mount/moun
 import { assertResponsive } from './mount/network-filesystem.ts';
 import { podPaths, podsRoot, secretRoot } from './mount/paths.ts';
 import { MountMetrics } from './mount-metrics.ts';
+import { type Locate, locateOnMachine } from './node-files.ts';
 import { type PayloadSources, setUpFailure, volumePayload } from './payloads.ts';
 import type { OnClaimed, PersistentVolumes } from './persistent-volumes.ts';
 import { type Contents, type Payload, samePayload, type VolumeError } from './plan/volume-payload.ts';
@@ -67,8 +67,8 @@ export interface DiskVolumesOptions {
   readonly hasUpstreamFiles?: boolean | undefined;
   readonly sources: PayloadSources;
   readonly csi: CsiVolumes;
-  /** Maps a hostPath in /var/log to this node's own logs. */
-  readonly logPath?: (path: string) => string;
+  /** Finds the path of a hostPath volume on this machine. */
+  readonly locate?: Locate;
   readonly persistentVolumes: PersistentVolumes;
   readonly runtime: Pick<Runtime, 'holdImage' | 'releaseImages'>;
   readonly run: RunCommand;
@@ -160,14 +160,13 @@ export class DiskVolumes implements PodVolumes {
   }
 
   async #make(pod: BoundPod, volume: Volume, notOlderThanMs: number, onClaimed: OnClaimed): Promise<HostVolume> {
-    const { rootDirectory, run, sources, persistentVolumes } = this.#options;
+    const { rootDirectory, run, sources, persistentVolumes, locate = locateOnMachine } = this.#options;
     const { uid } = pod.metadata;
     if (volume.hostPath !== undefined) {
-      // Maps /var/lib/kubelet, which plugin manifests assume, to this node's root directory.
-      const asked = realPath(volume.hostPath.path, rootDirectory);
-      const path = this.#options.logPath?.(asked) ?? asked;
-      await assertResponsive(run, [path]);
-      return { ...files(await hostPath({ ...volume.hostPath, path })), mayBeMissing: mayBeMissing(volume.hostPath) };
+      const located = await locate(volume.hostPath.path);
+      await assertResponsive(run, [located.path]);
+      await hostPath(volume.hostPath, located.path);
+      return { ...located, kind: 'files', mayBeMissing: mayBeMissing(volume.hostPath) };
     }
     if (volume.emptyDir !== undefined) {
       const path = podPaths(rootDirectory, uid).volume('empty-dir', volume.name);

@@ -1,14 +1,15 @@
 // Converts a container's volumeMounts and volumeDevices for the runtime.
 // Upstream: pkg/kubelet/kubelet_pods.go, makeMounts.
 import { stat } from 'node:fs/promises';
-import { resolve } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import type { Container, Pod, VolumeMount } from '@wherry/api';
 import { messageOf } from '@wherry/formats';
 import type { RunCommand } from '../host/commands.ts';
 import { type MountEntry, mountAt } from '../host/plan/mount-table.ts';
+import { isBelow } from '../plugins/node-places.ts';
 import { ContainerConfigError } from '../podspec/environment.ts';
 import type { Device, Mount } from '../runtime/runtime.ts';
-import type { HostVolume, HostVolumes } from './mount/host-volume.ts';
+import type { HostVolume, HostVolumes, VolumePart } from './mount/host-volume.ts';
 import { makeMountPoints, visibleMounts } from './mount/mount-points.ts';
 import { mountTable } from './mount/mounts.ts';
 import { assertResponsive } from './mount/network-filesystem.ts';
@@ -44,7 +45,7 @@ export async function volumeMounts(inputs: MountInputs): Promise<readonly Mount[
   });
   const mounts: Mount[] = [];
   // Sequential, because subPath directories are created on the way and may be nested.
-  for (const [index, mount] of wanted.entries()) mounts.push(await volumeMount(mount, index, { ...inputs, table }));
+  for (const [index, mount] of wanted.entries()) mounts.push(...(await volumeMount(mount, index, { ...inputs, table })));
   const visible = visibleMounts(mounts);
   for (const outer of visible) {
     const isWhole = [...inputs.volumes.values()].some(({ path, hasPayload }) => hasPayload && path === outer.hostPath);
@@ -69,7 +70,8 @@ function volumeNamed(volumes: HostVolumes, name: string, container: Container): 
   throw new ContainerConfigError(`cannot find volume "${name}" to mount into container "${container.name}"`);
 }
 
-async function volumeMount(mount: VolumeMount, index: number, inputs: Prepared): Promise<Mount> {
+/** The mount of the volume, and those of its parts. */
+async function volumeMount(mount: VolumeMount, index: number, inputs: Prepared): Promise<readonly Mount[]> {
   const { container, volumes } = inputs;
   const volume = volumeNamed(volumes, mount.name, container);
   if (volume.kind === 'device') {
@@ -81,13 +83,48 @@ async function volumeMount(mount: VolumeMount, index: number, inputs: Prepared):
     throw new ContainerConfigError(`failed to resolve recursive read-only mode: ${problem}`);
   }
   await assertPresent(volume, mount);
-  return {
-    hostPath: await hostPathOf(volume, mount, index, inputs),
+  const { source, sub, parts } = narrowed(volume, subPathOf(mount, inputs.lookUp) ?? '');
+  const table = await inputs.table;
+  // The mounts of the parts would propagate to the machine, and stay there.
+  const follows = parts.length > 0 && mount.mountPropagation === 'Bidirectional';
+  const asFollower: VolumeMount = follows ? { ...mount, mountPropagation: 'HostToContainer' } : mount;
+  const whole: Mount = {
+    hostPath: await hostPathOf(source, sub, mount, index, inputs),
     containerPath: resolve('/', mount.mountPath),
-    readOnly: volume.keepsOptions !== true && (mount.readOnly === true || volume.readOnly),
-    propagation: propagationOf(mount, volume.path, await inputs.table),
+    readOnly: volume.keepsOptions !== true && (mount.readOnly === true || source.readOnly),
+    propagation: propagationOf(asFollower, source.path, table),
     relabel: volume.relabel === true,
   };
+  const taken = (container.volumeMounts ?? []).map(({ mountPath }) => resolve('/', mountPath));
+  const ofParts = parts.map(({ subPath, path, readOnly }): Mount => {
+    const isShared = !readOnly && mountAt(table, path)?.shared === true;
+    return {
+      hostPath: path,
+      containerPath: join(whole.containerPath, subPath),
+      readOnly: readOnly || whole.readOnly,
+      propagation: propagationOf(isShared ? mount : asFollower, path, table),
+      relabel: false,
+    };
+  });
+  // Another volume inside this one hides the parts below it.
+  const inner = taken.filter((path) => path !== whole.containerPath && isBelow(path, whole.containerPath));
+  return [whole, ...ofParts.filter(({ containerPath }) => !inner.some((path) => isBelow(containerPath, path)))];
+}
+
+/** What a subPath selects of a volume with parts: a path in one of them, or one that has some of them below it. */
+function narrowed(
+  volume: HostVolume,
+  sub: string,
+): { readonly source: HostVolume; readonly sub: string; readonly parts: readonly VolumePart[] } {
+  const { parts = [] } = volume;
+  const selected = resolve('/', sub);
+  const around = parts.find(({ subPath }) => isBelow(selected, `/${subPath}`));
+  if (around !== undefined) {
+    const source = { ...volume, path: around.path, readOnly: volume.readOnly || around.readOnly };
+    return { source, sub: relative(`/${around.subPath}`, selected), parts: [] };
+  }
+  const below = parts.filter(({ subPath }) => isBelow(`/${subPath}`, selected));
+  return { source: volume, sub, parts: below.map((part) => ({ ...part, subPath: relative(selected, `/${part.subPath}`) })) };
 }
 
 /**
@@ -100,9 +137,8 @@ async function assertPresent({ path, mayBeMissing }: HostVolume, { name }: Volum
   }
 }
 
-async function hostPathOf(volume: HostVolume, mount: VolumeMount, index: number, inputs: Prepared): Promise<string> {
-  const { container, paths, run, lookUp, table } = inputs;
-  const sub = subPathOf(mount, lookUp);
+async function hostPathOf(volume: HostVolume, sub: string, mount: VolumeMount, index: number, inputs: Prepared): Promise<string> {
+  const { container, paths, run, table } = inputs;
   if (!sub) return volume.path;
   try {
     const target = paths.subPath(volume.persistentName ?? mount.name, container.name, index);

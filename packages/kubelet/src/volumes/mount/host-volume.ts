@@ -18,6 +18,15 @@ export interface HostVolume {
   readonly mayBeMissing?: boolean;
   /** A supplemental group for the pod's containers. */
   readonly group?: number;
+  /** What is mounted inside it, where a node that shares its machine has its files in several places. */
+  readonly parts?: readonly VolumePart[];
+}
+
+export interface VolumePart {
+  /** Relative to the volume. */
+  readonly subPath: string;
+  readonly path: string;
+  readonly readOnly: boolean;
 }
 
 /** A pod's volumes by name. */
