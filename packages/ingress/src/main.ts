@@ -10,12 +10,12 @@ import {
   startOpsServer,
 } from '@wherry/daemon';
 import { BY_SERVICE, ClusterView } from './cluster/cluster-view.ts';
+import { RestrictionWarnings } from './cluster/restriction-warnings.ts';
 import { openConnections } from './forward/connections.ts';
 import { followGatewayApi } from './gateway/gateway-api.ts';
 import { Listeners } from './server/listeners.ts';
 import { createRequestMetrics, retainBackends } from './server/request-metrics.ts';
 import { RequestRouter } from './server/request-router.ts';
-import { RestrictionWarnings } from './status/restriction-warnings.ts';
 import { StatusPublisher } from './status/status-publisher.ts';
 import { Certificates, type ListenerCertificate, planCertificates } from './tls/certificates.ts';
 import { SecretWarnings } from './tls/secret-warnings.ts';
