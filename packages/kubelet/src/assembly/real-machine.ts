@@ -27,8 +27,8 @@ import { publishDrivers } from '../volumes/csi/csi-node.ts';
 import { CsiVolumes } from '../volumes/csi/csi-volumes.ts';
 import { scheduleLimitUpdates } from '../volumes/csi/limit-updates.ts';
 import { PluginRegistry, type RegisteredDriver } from '../volumes/csi/plugin-registry.ts';
-import { apiStorageObjects } from '../volumes/objects/storage-objects.ts';
 import { type Locate, locateOnMachine, NodeFiles } from '../volumes/node-files.ts';
+import { apiStorageObjects } from '../volumes/objects/storage-objects.ts';
 import type { PayloadSources } from '../volumes/payloads.ts';
 import { PersistentVolumes } from '../volumes/persistent-volumes.ts';
 import { DiskVolumes, type PodVolumes } from '../volumes/pod-volumes.ts';
@@ -153,7 +153,15 @@ async function diskVolumes(
     scope,
   });
   const own = await locateInNode(config);
-  const persistentVolumes = new PersistentVolumes({ rootDirectory, hasUpstreamFiles, locate: own ?? locateOnMachine, objects, csi, run, logger });
+  const persistentVolumes = new PersistentVolumes({
+    rootDirectory,
+    hasUpstreamFiles,
+    locate: own ?? locateOnMachine,
+    objects,
+    csi,
+    run,
+    logger,
+  });
   const volumes = new DiskVolumes({
     rootDirectory,
     hasUpstreamFiles,

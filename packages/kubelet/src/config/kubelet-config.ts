@@ -2,7 +2,6 @@
 
 import { milliValue, quantityToNumber, type Taint } from '@wherry/api';
 import { pick } from '@wherry/formats';
-import type { NodePlacesSettings } from '../plugins/node-places.ts';
 import type { Threshold } from '../eviction/plan/eviction.ts';
 import type { HostCapacity, MachineInfo } from '../host/plan/machine.ts';
 import type { CredentialPlaces } from '../images/node-credentials.ts';
@@ -11,6 +10,7 @@ import type { PullVerification } from '../images/plan/pull-verification.ts';
 import type { PullLimits } from '../images/pull-queue.ts';
 import type { PodLogsSettings } from '../logs/pod-logs.ts';
 import type { NodeDescription } from '../node/plan/node-object.ts';
+import type { NodePlacesSettings } from '../plugins/node-places.ts';
 import type { ShutdownGrace } from '../shutdown/plan/shutdown-order.ts';
 import { allocatableOf, type ReservedAmounts } from './reservation.ts';
 

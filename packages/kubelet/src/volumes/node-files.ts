@@ -1,12 +1,20 @@
 // The files of a node that shares its machine. A hostPath or a local volume names a path of the node, which is looked up
 // as the kernel would if the node's folder were its root: no `..` and no symbolic link leads out.
 
-import { chmod, lstat, readFile, readlink, stat, symlink, writeFile } from 'node:fs/promises';
+import { chmod, lstat, readlink, rm, stat, symlink } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
-import { makeFolders } from '@wherry/daemon';
-import { assert, hasCode } from '@wherry/formats';
-import { isBelow, type NodePlacesSettings, nodePlaces, ownFolderOf, type Place, pathIn } from '../plugins/node-places.ts';
+import { allSettledOrThrow, makeFolders, readBytes, renameDurably, writeAtomically } from '@wherry/daemon';
+import { assert } from '@wherry/formats';
+import {
+  isBelow,
+  type NodePlacesSettings,
+  nodePlaces,
+  ownFolderOf,
+  type Place,
+  pathIn,
+} from '../plugins/node-places.ts';
 import type { HostVolume, VolumePart } from './mount/host-volume.ts';
+import { ensureMountPoint } from './mount/mount-points.ts';
 import { unlessUnresolvable } from './mount/sub-path.ts';
 import { VolumeError } from './plan/volume-payload.ts';
 
@@ -39,23 +47,25 @@ export class NodeFiles {
 
   /** Gives a new node what manifests expect of any Linux. */
   async prepare(nodeName: string): Promise<void> {
-    const at = (path: string): string => join(this.#own, path);
-    // The link is made last. A pod may have replaced any folder of a node that has it.
-    if ((await lstat(at('var/run')).catch(unlessUnresolvable)) !== undefined) {
+    if (await exists(this.#own)) {
       return;
     }
+    const draft = `${this.#own}.new`;
+    const at = (path: string): string => join(draft, path);
+    await rm(draft, { recursive: true, force: true });
     for (const folder of [...usualFolders, ...temporaryFolders]) {
       await makeFolders(at(folder), 0o755);
     }
     for (const folder of temporaryFolders) {
       await chmod(at(folder), 0o1777);
     }
-    await createFile(at('etc/hostname'), `${nodeName}\n`);
-    for (const name of copiedFiles) {
-      const content = await readFile(join('/etc', name)).catch(unlessUnresolvable);
-      if (content !== undefined) await createFile(at(`etc/${name}`), content);
-    }
+    const copies = copiedFiles.map(async (name) => {
+      const original = join('/etc', name);
+      if (await exists(original)) await writeAtomically(at(`etc/${name}`), readBytes(original), 0o644);
+    });
+    await allSettledOrThrow([...copies, writeAtomically(at('etc/hostname'), `${nodeName}\n`, 0o644)]);
     await symlink('../run', at('var/run'));
+    await renameDurably(draft, this.#own);
   }
 
   /** @throws VolumeError for a loop of symbolic links */
@@ -120,11 +130,7 @@ export class NodeFiles {
       const stats = await stat(place.onMachine).catch(unlessUnresolvable);
       const isNested = listed.some(({ path }) => path !== place.path && isBelow(place.path, path));
       if (stats === undefined || isNested || (await this.#hasLink(place.path))) continue;
-      const point = join(this.#own, place.path);
-      if (!(await exists(point))) {
-        await makeFolders(stats.isDirectory() ? point : dirname(point), 0o755);
-        if (!stats.isDirectory()) await createFile(point, '');
-      }
+      await ensureMountPoint(join(this.#own, place.path), stats.isDirectory());
       parts.push({ subPath: relative(folder, place.path), path: place.onMachine, readOnly: place.isSystem === true });
     }
     return parts;
@@ -139,13 +145,4 @@ export class NodeFiles {
 
 async function exists(path: string): Promise<boolean> {
   return (await stat(path).catch(unlessUnresolvable)) !== undefined;
-}
-
-/** Leaves a file that exists as it is. */
-async function createFile(path: string, content: string | Buffer): Promise<void> {
-  try {
-    await writeFile(path, content, { flag: 'wx', mode: 0o644 });
-  } catch (error) {
-    if (!hasCode(error, 'EEXIST')) throw error;
-  }
 }

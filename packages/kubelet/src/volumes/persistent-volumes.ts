@@ -122,11 +122,16 @@ export class PersistentVolumes {
     const target = paths.volume('local-volume', volume.metadata.name);
     // As upstream, files that the pod has written since the mount keep their group when a kubelet starts.
     const wasMounted = hasUpstreamFiles && (await mountsBelow(target)).includes(target);
-    const found = await localVolume(volume, readOnly, {
-      device: (device) => this.#mutex.run(DEVICES, () => mountDevice(run, rootDirectory, uid, device)),
-      directory: (path, options) => this.#mutex.run(target, () => bindWithOptions(run, path, options, target)),
-      bindsAll: hasUpstreamFiles,
-    }, located);
+    const found = await localVolume(
+      volume,
+      readOnly,
+      {
+        device: (device) => this.#mutex.run(DEVICES, () => mountDevice(run, rootDirectory, uid, device)),
+        directory: (path, options) => this.#mutex.run(target, () => bindWithOptions(run, path, options, target)),
+        bindsAll: hasUpstreamFiles,
+      },
+      located,
+    );
     if (hasUpstreamFiles && found?.kind === 'device') {
       await linkDevice(found.path, paths.device('local-volume', volume.metadata.name));
     }

@@ -45,7 +45,8 @@ export async function volumeMounts(inputs: MountInputs): Promise<readonly Mount[
   });
   const mounts: Mount[] = [];
   // Sequential, because subPath directories are created on the way and may be nested.
-  for (const [index, mount] of wanted.entries()) mounts.push(...(await volumeMount(mount, index, { ...inputs, table })));
+  for (const [index, mount] of wanted.entries())
+    mounts.push(...(await volumeMount(mount, index, { ...inputs, table })));
   const visible = visibleMounts(mounts);
   for (const outer of visible) {
     const isWhole = [...inputs.volumes.values()].some(({ path, hasPayload }) => hasPayload && path === outer.hostPath);
@@ -124,7 +125,11 @@ function narrowed(
     return { source, sub: relative(`/${around.subPath}`, selected), parts: [] };
   }
   const below = parts.filter(({ subPath }) => isBelow(`/${subPath}`, selected));
-  return { source: volume, sub, parts: below.map((part) => ({ ...part, subPath: relative(selected, `/${part.subPath}`) })) };
+  return {
+    source: volume,
+    sub,
+    parts: below.map((part) => ({ ...part, subPath: relative(selected, `/${part.subPath}`) })),
+  };
 }
 
 /**
@@ -137,7 +142,13 @@ async function assertPresent({ path, mayBeMissing }: HostVolume, { name }: Volum
   }
 }
 
-async function hostPathOf(volume: HostVolume, sub: string, mount: VolumeMount, index: number, inputs: Prepared): Promise<string> {
+async function hostPathOf(
+  volume: HostVolume,
+  sub: string,
+  mount: VolumeMount,
+  index: number,
+  inputs: Prepared,
+): Promise<string> {
   const { container, paths, run, table } = inputs;
   if (!sub) return volume.path;
   try {

@@ -42,3 +42,10 @@ async function makeMountPoint(volume: string, path: string, source: string): Pro
   await makeFolders(isFile ? dirname(point) : point, 0o755);
   if (isFile) await writeFile(point, '');
 }
+
+/** Leaves whatever is there as it is. */
+export async function ensureMountPoint(point: string, isFolder: boolean): Promise<void> {
+  if ((await lstat(point).catch(unlessUnresolvable)) !== undefined) return;
+  await makeFolders(isFolder ? point : dirname(point), 0o755);
+  if (!isFolder) await writeFile(point, '');
+}
