@@ -177,7 +177,14 @@ test('a backup outlives its cluster, and gives its key to a new one', async () =
   const aside = join(cluster.home, 'aside');
   renameSync(kept, aside);
   const restore = ['store', 'snapshot', 'restore', backup, '--restart'];
-  expect((await cluster.wherry(restore)).stderr).toContain('cannot be decrypted without the key key-');
+  await createSecret(cluster, 'of-the-new-cluster');
+  const refused = await cluster.wherry(restore);
+  expect(refused).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('cannot be decrypted without the key key-'),
+  });
+  expect(await secretNames(cluster)).toEqual(['of-the-new-cluster']);
+  expect(globSync(cluster.path('data/store-1.*'))).toEqual([]);
   renameSync(aside, kept);
   await cluster.wherryOk(restore);
   expect(await secretNames(cluster)).toEqual(['first']);

@@ -1,9 +1,10 @@
 // The encryption keys that a backup needs.
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
+import { unlessCode } from '../host/unless-code.ts';
 import {
   addEncryptionKeys,
   backupKeysFolder,
@@ -19,8 +20,8 @@ import {
 } from '../state/encryption-config.ts';
 import { type ClusterLayout, keysFileOf } from '../state/layout.ts';
 
-/** Matches the start of a stored value that a key of `--secrets-encryption` may have encrypted. */
-export const ENCRYPTED_VALUE = '^k8s:enc:secretbox:v1:([\\w-]+):';
+/** Matches the start of a stored value that is encrypted, and captures the name of its key. */
+export const ENCRYPTED_VALUE = '^k8s:enc:(?:secretbox|aescbc|aesgcm|kms):v[12]:([\\w.-]+):';
 
 /**
  * Call it before the backup is saved, so that none exists without its keys.
@@ -54,25 +55,55 @@ export function keysOfBackup(backup: string, keysFile: string | undefined): read
   return keys;
 }
 
-/** Adds the keys of these names to the cluster's configuration. Its current key goes on encrypting. */
-export async function restoreBackupKeys(
-  { terminal }: Context,
+/**
+ * The keys of these names that this machine has.
+ * @param mayLack whether the user accepts objects that cannot be decrypted
+ * @throws Failure if the cluster's API servers would lack one
+ */
+export function findBackupKeys(
+  { terminal }: Pick<Context, 'terminal'>,
   layout: ClusterLayout,
   names: readonly string[],
   brought: readonly EncryptionKey[],
-): Promise<void> {
-  if (names.length === 0) return;
+  mayLack: boolean,
+): readonly EncryptionKey[] {
   const known = [...brought, ...keptKeys(layout), ...keysInFolder(backupKeysFolder(layout))];
-  const needed = known.filter(({ name }) => names.includes(name));
-  for (const { name } of await addEncryptionKeys(layout, needed))
-    terminal.out(`Added ${name} to ${layout.encryptionConfig}, for the backup's Secrets`);
-  if ((encryptionConfigInForce(layout) ?? layout.encryptionConfig) !== layout.encryptionConfig) return;
-  const usable = encryptionConfigState(layout) === 'edited' ? [] : needed;
-  const present = [...usable, ...keysInFile(layout.encryptionConfig)].map(({ name }) => name);
+  const found = known.filter(({ name }) => names.includes(name));
+  const inForce = encryptionConfigInForce(layout) ?? layout.encryptionConfig;
+  // No key is added to a configuration of the user's.
+  const isUsers = inForce !== layout.encryptionConfig || encryptionConfigState(layout) === 'edited';
+  const present = [...namesInConfig(inForce), ...(isUsers ? [] : found.map(({ name }) => name))];
   const missing = names.filter((name) => !present.includes(name));
-  if (missing.length > 0) {
-    terminal.err(
-      `Warning: the backup has Secrets that cannot be decrypted without the key ${missing.join(', ')}. Restore it again with --keys-file, which takes a copy of the encryption-config.json of its cluster`,
-    );
+  if (missing.length === 0) {
+    return found;
+  }
+  const problem = `has objects that cannot be decrypted without the key ${missing.join(', ')}`;
+  if (mayLack) {
+    terminal.err(`Warning: the backup ${problem}`);
+    return found;
+  }
+  const cure = isUsers
+    ? `Add it to ${inForce}`
+    : 'Give --keys-file a copy of the encryption-config.json of its cluster';
+  throw new Failure(
+    `Cannot restore the backup: it ${problem}. ${cure}, or restore only the other objects with --skip-key-check. Nothing was changed`,
+  );
+}
+
+/** The names of the keys and providers in an EncryptionConfiguration, which may be JSON or YAML. */
+function namesInConfig(path: string): readonly string[] {
+  const text = unlessCode(['ENOENT', 'EISDIR'], () => readFileSync(path, 'utf8')) ?? '';
+  return [...text.matchAll(/\bname["']?: *["']?([\w.-]+)/g)].map(([, name = '']) => name);
+}
+
+/** Adds keys to the cluster's configuration. Its current key goes on encrypting. */
+export async function addBackupKeys(
+  { terminal }: Context,
+  layout: ClusterLayout,
+  keys: readonly EncryptionKey[],
+): Promise<void> {
+  if (keys.length === 0) return;
+  for (const { name } of await addEncryptionKeys(layout, keys)) {
+    terminal.out(`Added ${name} to ${layout.encryptionConfig}, for the backup's Secrets`);
   }
 }

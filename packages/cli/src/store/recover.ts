@@ -14,6 +14,7 @@ import {
 import { Failure } from '@wherry/kubectl/failure';
 import { SAFE_BUMP_REVISIONS } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
+import { operate } from '../daemons/operate.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { killOrphans, stopDaemon } from '../daemons/stop.ts';
 import { restartDaemon } from '../lifecycle/restart-daemon.ts';
@@ -28,7 +29,6 @@ import { withLock } from '../state/lock.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { type StoreConnection, storeConnection } from './connection.ts';
 import { readSlots, storeSlots } from './membership.ts';
-import { operate } from './operate.ts';
 
 /**
  * `wherry store recover`: shows what survived a loss of quorum and what may be lost, then forces a one-member cluster.

@@ -2,9 +2,10 @@ import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { Progress, type RestoreFlags, reportRestore } from '@wherry/kubectl';
-import { Failure } from '@wherry/kubectl/failure';
+import { describeError, Failure } from '@wherry/kubectl/failure';
 import { hintFor, SAFE_BUMP_REVISIONS } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
+import { operate } from '../daemons/operate.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { killOrphans } from '../daemons/stop.ts';
 import { down } from '../lifecycle/down.ts';
@@ -13,11 +14,11 @@ import { storeSpecs } from '../specs/server-specs.ts';
 import type { ClusterConfig } from '../state/config.ts';
 import { flagValue } from '../state/daemon-spec.ts';
 import { finishDataSwitch, switchData } from '../state/data-switch.ts';
+import type { EncryptionKey } from '../state/encryption-config.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import { requireConfig } from '../state/stored-config.ts';
-import { ENCRYPTED_VALUE, keysOfBackup, restoreBackupKeys } from './backup-keys.ts';
-import { operate } from './operate.ts';
+import { addBackupKeys, ENCRYPTED_VALUE, findBackupKeys, keysOfBackup } from './backup-keys.ts';
 import { type Restored, type RestoreTarget, restoreWithEtcd } from './restore-etcd.ts';
 
 /** Marks a data directory that has been restored, but is not in use yet. */
@@ -70,15 +71,18 @@ async function restoreCluster(
   }
 
   // Step 2: Write the new data beside the present data, and add the keys that decrypt it.
-  const backupKeys = keysOfBackup(file, flags.keysFile);
   const target = clusterTarget(config, layout);
-  const restored = await stageData(context, file, flags, target, config);
-  await restoreBackupKeys(context, layout, restored.matches, backupKeys);
+  const { restored, keys } = await stageData(context, layout, file, flags, target, config);
+  await addBackupKeys(context, layout, keys);
 
   // Step 3: Stop the cluster.
   const progress = new Progress(terminal, clock);
-  if (isRunning) await down(context, layout, false, progress);
-  else await killOrphans(context, layout);
+  const stopping = isRunning ? down(context, layout, false, progress) : killOrphans(context, layout);
+  await stopping.catch((error: unknown) => {
+    throw new Failure(
+      `${describeError(error)}. The backup is not restored, and cluster "${layout.name}" may be down: ${hintFor(layout, 'up')} starts it with its present data`,
+    );
+  });
 
   // Step 4: Rename the present data, and move the new data into its place.
   const names = target.members.map(({ dataDir }) => basename(dataDir));
@@ -102,26 +106,41 @@ async function restoreCluster(
     );
   }
   if (!isRunning) return terminal.out(`${hintFor(layout, 'up')} starts the cluster`);
-  await up(context, layout, {}, progress);
+  try {
+    context.signal.throwIfAborted();
+    await up(context, layout, {}, progress);
+  } catch (error) {
+    terminal.err(`The backup is restored, but cluster "${layout.name}" is not up: ${hintFor(layout, 'up')} starts it`);
+    throw error;
+  }
   terminal.out(`Cluster "${layout.name}" is up`);
 }
 
-/** Restores into a new directory beside each member's own. A failure leaves none of them behind. */
+/**
+ * Restores into a new directory beside each member's own, and finds the keys for its data. A failure leaves no such
+ * directory behind.
+ */
 async function stageData(
   context: Context,
+  layout: ClusterLayout,
   file: string,
   flags: RestoreFlags,
   target: RestoreTarget,
   config: ClusterConfig,
-): Promise<Restored> {
+): Promise<{ readonly restored: Restored; readonly keys: readonly EncryptionKey[] }> {
+  const brought = keysOfBackup(file, flags.keysFile);
   const members = target.members.map(({ name, dataDir }) => ({ name, dataDir: dataDir + STAGED_SUFFIX }));
   const removeStaged = () => Promise.all(members.map(({ dataDir }) => rm(dataDir, { recursive: true, force: true })));
 
   await removeStaged();
   try {
-    return await restoreInto(context, file, flags, { ...target, members }, config);
+    const restored = await restoreInto(context, file, flags, { ...target, members }, config);
+    context.signal.throwIfAborted();
+    return { restored, keys: findBackupKeys(context, layout, restored.matches, brought, flags.skipKeyCheck === true) };
   } catch (error) {
     await removeStaged();
+    if (context.signal.aborted)
+      context.terminal.err(`The backup is not restored, and cluster "${layout.name}" is as it was`);
     throw error;
   }
 }

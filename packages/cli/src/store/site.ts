@@ -3,13 +3,14 @@ import type { StoreFlags, StoreSite } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { commandFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
+import { operate } from '../daemons/operate.ts';
 import { quoted } from '../host/shell-quote.ts';
 import { clusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import { saveBackupKeys } from './backup-keys.ts';
 import { storeConnection } from './connection.ts';
 import { readSlots, recordMembers, setAsideData } from './membership.ts';
-import { operate, operateOnStore } from './operate.ts';
+import { operateOnStore } from './operate.ts';
 
 /** The store of a cluster on this machine, or the one at `--endpoints`. */
 export function storeSite(context: Context, flags: StoreFlags): StoreSite {

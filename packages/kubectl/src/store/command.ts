@@ -135,6 +135,7 @@ const defineSnapshot: Definition = (group, parts) => {
       '--keys-file <file>',
       "the keys of the backup's Secrets, if this machine has not kept them (default: <file>.keys.json)",
     )
+    .option('--skip-key-check', 'restore although a key is missing; the objects that it encrypted cannot be read')
     .option('--data-dir <folder>', 'restore into this data directory instead; needs --member and --initial-cluster')
     .option('--member <member>', "with --data-dir: the member's name")
     .option('--initial-cluster <members>', 'with --data-dir: all members, name=peer-url,…')

@@ -80,5 +80,6 @@ export interface RestoreFlags {
   readonly bumpRevision?: number;
   readonly skipHashCheck?: true;
   readonly keysFile?: string;
+  readonly skipKeyCheck?: true;
   readonly restart?: true;
 }
