@@ -2,8 +2,8 @@ import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
+import { operate } from '../daemons/operate.ts';
 import { encryptionConfigText, keysInFile } from '../state/encryption-config.ts';
-import { operate } from './operate.ts';
 
 function hasContents(path: string): boolean {
   const found = statSync(path, { throwIfNoEntry: false });
