@@ -4,7 +4,7 @@
 # Any Debian or Ubuntu. What it already has is not installed again, so a base that has everything needs no mirror.
 ARG BASE_IMAGE=debian:trixie-slim
 # Any image with Node.js 20 or newer and npm; with the modules in /wherry/node_modules it needs no npm registry either.
-# It only builds: the daemons run under the Node.js that package.json pins.
+# It only builds: the daemons run under the Node.js that packages/cli/package.json pins.
 ARG BUILD_IMAGE=node:24-trixie-slim
 
 FROM ${BASE_IMAGE} AS base

@@ -1,5 +1,14 @@
-import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -60,5 +69,47 @@ describe.each([
   test("uses the user's Node.js where the pinned one lacks its loader, as on Alpine", () => {
     write(`${PINNED}/node`, '#!/lib/no-such-loader\n');
     expect(runWith(dirname(process.execPath))).toBe(process.execPath);
+  });
+});
+
+describe('a release without a Node.js of its own', () => {
+  const manifest = (path: string) => readFileSync(join(import.meta.dirname, '..', path), 'utf8');
+  const run = () => {
+    const env = { PATH: `${root}/own:/usr/bin:/bin`, HOME: root };
+    return spawnSync('/bin/sh', ['wherry'], { cwd: root, encoding: 'utf8', env });
+  };
+
+  beforeEach(() => {
+    rmSync(join(root, 'node_modules'), { recursive: true });
+    write('packages/cli/package.json', manifest('packages/cli/package.json'));
+    writeNode('package/bin', 'v24.20.2', 'fetched');
+    write('own/npm', '#!/bin/sh\necho "$2" >>asked\ntar -czf "${3#*=}/node.tgz" package\n');
+  });
+
+  test('has no dependency that npm would link into a project', () => {
+    const fields = Object.keys(JSON.parse(manifest('package.json')));
+    expect(fields.filter((field) => /dependencies$/i.test(field))).toEqual(['devDependencies']);
+  });
+
+  test.each(['v20.19.0', 'v24.8.0', 'v26.1.0'])('fetches the pinned one once, beside %s', (version) => {
+    writeNode('own', version, 'own');
+    expect([run().stdout, run().stdout]).toEqual(['fetched\n', 'fetched\n']);
+    expect(readFileSync(join(root, 'asked'), 'utf8')).toMatch(/^node-[a-z0-9-]+@24\.\d+\.\d+\n$/);
+    expect(readdirSync(join(root, 'bin'))).toEqual(['node']);
+  });
+
+  test('fetches none beside a Node.js 24', () => {
+    writeNode('own', 'v24.9.0', 'own');
+    expect(run()).toMatchObject({ stdout: 'own\n', stderr: '' });
+  });
+
+  test.each([
+    ['v26.1.0', { status: 0, stdout: 'own\n' }],
+    ['v20.19.0', { status: 1, stderr: expect.stringContaining('24.9 or newer is needed, this one is v20.19.0') }],
+  ])('without a registry and with %s', (version, outcome) => {
+    writeNode('own', version, 'own');
+    write('own/npm', '#!/bin/sh\nexit 1\n');
+    expect(run()).toMatchObject(outcome);
+    expect(readdirSync(join(root, 'bin'))).toEqual([]);
   });
 });

@@ -25,7 +25,7 @@ const isOwnInstall = !isForOthers && realpathSync(calledIn) === root;
 
 if (event === 'postpack' || event === 'postpublish') {
   // After packing, `npm publish` reads package.json once more, for the registry's manifest.
-  if (event === 'postpublish' || command !== 'publish') markGitFields('');
+  if (event === 'postpublish' || command !== 'publish') markPrepare('');
 } else if (!isOwnInstall) {
   if (isTemporaryClone) restoreGlobalDestination();
   ensureInstalled();
@@ -34,16 +34,16 @@ if (event === 'postpack' || event === 'postpublish') {
   if (done.error !== undefined) throw done.error;
   if (done.status !== 0) process.exit(done.status ?? 1);
   // In a clone this also saves the second build that npm would start.
-  if (event === 'prepack' || isTemporaryClone) markGitFields('//');
+  if (event === 'prepack' || isTemporaryClone) markPrepare('//');
 }
 
 /**
- * Only a git URL needs these two fields of package.json, so the packed file has them as comments ("//prepare").
+ * Only a git URL needs this script of package.json, so the packed file has it as a comment ("//prepare").
  * Otherwise npm would ask whoever installs the tarball to allow a script that it never runs.
  */
-function markGitFields(mark) {
+function markPrepare(mark) {
   const path = join(root, 'package.json');
-  const text = readFileSync(path, 'utf8').replace(/"(?:\/\/)?(prepare|bundleDependencies)":/g, `"${mark}$1":`);
+  const text = readFileSync(path, 'utf8').replace(/"(?:\/\/)?(prepare)":/g, `"${mark}$1":`);
   writeFileSync(`${path}.tmp`, text);
   renameSync(`${path}.tmp`, path);
 }
@@ -51,9 +51,6 @@ function markGitFields(mark) {
 /**
  * For `npm install --global <git URL>`, npm 10 and 11 run `npm install` in a temporary clone and let it inherit --global.
  * That replaces the package's folder by a link to the clone, which is deleted in the end. This puts a folder there again.
- *
- * npm must not unpack Node.js into that folder meanwhile, or every file fails with TAR_ENTRY_ERROR. It finishes a
- * package that has "bundleDependencies" before it starts on the others, so package.json has such a list, of no package.
  */
 function restoreGlobalDestination() {
   const destination = join(process.env.npm_config_global_prefix ?? '', 'lib/node_modules/wherry');

@@ -14,7 +14,7 @@ case $(uname -m) in
   aarch64) platform=linux-arm64 ;;
   *) echo "get-wherry.sh: Wherry needs x86-64 or arm64, and this is $(uname -m)" >&2 && exit 1 ;;
 esac
-version=$(sed -n "s/.*\"node-$platform\": \"\(.*\)\".*/\1/p" "$root/package.json")
+version=$(sed -n "s/.*\"node-$platform\": \"\(.*\)\".*/\1/p" "$root/packages/cli/package.json")
 
 from_maker() {
   name=node-v$version-$platform

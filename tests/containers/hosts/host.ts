@@ -51,7 +51,7 @@ export class Host {
     const prefix = join(this.folder, 'npm');
     await succeed('npm', ['install', '--global', `--prefix=${prefix}`, tarball, ...offline(this.folder)]);
     this.root = join(prefix, 'lib/node_modules/wherry');
-    // In place of the optional dependency that npm would have fetched.
+    // In place of the Node.js that the launcher would have fetched.
     const programs = join(prefix, `node_modules/node-${process.platform}-${process.arch}/bin`);
     if (mkdirSync(programs, { recursive: true })) symlinkSync(process.execPath, join(programs, 'node'));
   }

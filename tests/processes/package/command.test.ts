@@ -39,8 +39,8 @@ test('the package is the release of the checkout, with licences and without sour
 
 test('only the checkout has what a git URL needs, so npm finds no script in the tarball to warn about', () => {
   const [packed, checkout] = [root, repository].map((at) => JSON.parse(readFileSync(join(at, 'package.json'), 'utf8')));
-  expect([packed.scripts.prepare, packed.bundleDependencies]).toEqual([undefined, undefined]);
-  expect(checkout).toMatchObject({ scripts: { prepare: 'node scripts/prepare.mjs' }, bundleDependencies: [''] });
+  expect(packed.scripts.prepare).toBeUndefined();
+  expect(checkout).toMatchObject({ scripts: { prepare: 'node scripts/prepare.mjs' } });
 });
 
 test('a cluster and an experiment run from the read-only package, and write only to the home and the cache', async () => {
@@ -82,7 +82,7 @@ test('"daemon exec" needs neither HOME nor a Node on PATH', async () => {
   expect(help).toContain('--hostname-override');
 });
 
-test('a global installation without the optional Node takes the one on PATH, if it is new enough', async () => {
+test('a global installation takes the Node.js on PATH, if it is new enough', async () => {
   const user = newUser();
   const prefix = join(user.cwd, 'global');
   await succeed('npm', ['install', '--global', `--prefix=${prefix}`, tarball, ...offline(folder)], { cwd: user.cwd });

@@ -43,7 +43,7 @@ async function installInto(folder: string): Promise<InstalledPackage> {
   await mkdir(project);
   await writeFile(join(project, 'package.json'), '{ "private": true }');
   await succeed('npm', ['install', tarball, '--ignore-scripts', ...offline(folder)], { cwd: project, ...SLOW });
-  // Where npm hoists the optional dependency that it would have fetched.
+  // A project may have a package of Node.js, which spares the launcher its download.
   const node = join(project, 'node_modules', `node-${process.platform}-${process.arch}`, 'bin', 'node');
   await mkdir(dirname(node), { recursive: true });
   await copyFile(process.execPath, node);
@@ -53,9 +53,9 @@ async function installInto(folder: string): Promise<InstalledPackage> {
   return { folder, tarball, project, root: join(modules, 'wherry'), command: join(modules, '.bin', 'wherry') };
 }
 
-/** Flags for npm with an empty cache and no registry: the package has no dependency but its optional Node. */
+/** Flags for npm with an empty cache and no registry: the package has no dependency. */
 export function offline(folder: string): readonly string[] {
-  return ['--offline', '--omit=optional', `--cache=${join(folder, 'npm-cache')}`, '--no-audit', '--no-update-notifier'];
+  return ['--offline', `--cache=${join(folder, 'npm-cache')}`, '--no-audit', '--no-update-notifier'];
 }
 
 /** Kills the processes that run from the folder, and removes it. Take clusters with containers down first. */

@@ -36,7 +36,7 @@ describe.each(["this machine's npm", NPM_12])('%s', { timeout: 900_000 }, (npm) 
     expect(await succeed(program, [...args, '--version'], user)).toContain(`(commit ${commit.slice(0, 12)}`);
 
   test.each(['the tarball', 'a git URL'])(
-    'installs %s globally, with Node.js and without a warning',
+    'installs %s globally, without a warning, and links no Node.js',
     async (source) => {
       const user = await newUser();
       const pack = () => packCheckout(user.cwd, user.environment);
@@ -45,7 +45,7 @@ describe.each(["this machine's npm", NPM_12])('%s', { timeout: 900_000 }, (npm) 
       expect(code, stderr).toBe(0);
       // npm also warns of this machine's own settings.
       expect(stderr.match(/^npm warn (?!Unknown \w+ config).*/gm)).toBeNull();
-      expect(globSync('lib/node_modules/wherry/node_modules/node-*/bin/node', { cwd: user.cwd })).toHaveLength(1);
+      expect(globSync('**/{bin,.bin}/node', { cwd: user.cwd })).toEqual([]);
       await expectCommand(user, join(user.cwd, 'bin/wherry'));
     },
   );

@@ -51,7 +51,7 @@ beforeAll(async () => {
   await writeRelease(repository, release);
   // As in the packed file.
   const manifest = join(release, 'package.json');
-  writeFileSync(manifest, readFileSync(manifest, 'utf8').replace(/"(prepare|bundleDependencies)":/g, '"//$1":'));
+  writeFileSync(manifest, readFileSync(manifest, 'utf8').replace(/"(prepare)":/g, '"//$1":'));
   await succeed('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', join(vagrantHome, 'key')]);
   copyFileSync(join(import.meta.dirname, 'provider.rb'), join(vagrantHome, 'Vagrantfile'));
   await builder.wherry(`node image --tag ${MACHINE}`);
