@@ -83,7 +83,7 @@ describe('a release without a Node.js of its own', () => {
     rmSync(join(root, 'node_modules'), { recursive: true });
     write('packages/cli/package.json', manifest('packages/cli/package.json'));
     writeNode('package/bin', 'v24.20.2', 'fetched');
-    write('own/npm', '#!/bin/sh\necho "$2" >>asked\ntar -czf "${3#*=}/node.tgz" package\n');
+    write('own/npm', '#!/bin/sh\necho "$2" >>asked\ntar -czf "$(echo "$3" | cut -d= -f2)/node.tgz" package\n');
   });
 
   test('has no dependency that npm would link into a project', () => {
