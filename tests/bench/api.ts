@@ -30,7 +30,6 @@ export async function run(args: readonly string[]): Promise<void> {
   if (unknown !== undefined) throw new Error(`There is no part "${unknown}": ${Object.keys(parts).join(', ')}`);
   const subjects: Make[] = ['wherry'];
   if (values['on-etcd']) subjects.push('on-etcd');
-  if (process.env.WHERRY_BENCH_CHECKOUT !== undefined) subjects.push('other-checkout');
   await using comparison = await Comparison.of(subjects, 'official', values);
   const pace = { seconds: Number(values.seconds), clients: values.clients?.split(',').map(Number) };
   for (const name of names) await parts[name](comparison, pace);

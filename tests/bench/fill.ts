@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import { type Pod, resources } from '@wherry/api';
 import { createNode } from './api/nodes.ts';
 import { createPods } from './api/pods.ts';
-import { DAEMONS, type Daemon } from './plane/commands.ts';
+import { DAEMONS, type Daemon, RAISED_LIMITS } from './plane/commands.ts';
 import { Comparison, comparisonFlags } from './plane/comparison.ts';
 import { each } from './plane/each.ts';
 import { countEvents, eventsWritten } from './plane/events.ts';
@@ -33,9 +33,14 @@ export async function run(args: readonly string[]): Promise<void> {
   };
   await comparison.measure(figures, async (plane) => {
     await plane.serveAnew();
-    plane.start('scheduler');
+    plane.start('scheduler', ...RAISED_LIMITS);
     // The nodes have no kubelets, and the default range has pod CIDRs for 256 of them.
-    plane.start('controller-manager', '--node-monitor-grace-period=1h', '--cluster-cidr=10.192.0.0/10');
+    plane.start(
+      'controller-manager',
+      ...RAISED_LIMITS,
+      '--node-monitor-grace-period=1h',
+      '--cluster-cidr=10.192.0.0/10',
+    );
     await each(NODES, (index) => createNode(plane.client, `node-${index}`, index));
     await untilIdle(plane);
     const taken = await comparison.observed(plane, () => fill(plane));

@@ -17,6 +17,7 @@ const benches: Readonly<Record<string, () => Promise<Bench>>> = {
   start: () => import('./start.ts'),
   store: () => import('./store.ts'),
   study: () => import('./study.ts'),
+  up: () => import('./up.ts'),
 };
 
 const [name = '', ...parts] = process.argv.slice(2);

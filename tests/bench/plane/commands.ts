@@ -20,13 +20,13 @@ interface DaemonRecord {
 }
 
 /** With the default limits of 50 and 20 QPS, only the rate limiter would be measured. */
-const RAISED_LIMITS = ['--kube-api-qps=5000', '--kube-api-burst=5000'];
+export const RAISED_LIMITS = ['--kube-api-qps=5000', '--kube-api-burst=5000'];
 
 const officialOnly: Readonly<Record<Daemon, readonly string[]>> = {
   store: ['--client-cert-auth', '--peer-client-cert-auth'],
   apiserver: ['--enable-admission-plugins=NodeRestriction'],
-  scheduler: RAISED_LIMITS,
-  'controller-manager': [...RAISED_LIMITS, '--use-service-account-credentials'],
+  scheduler: [],
+  'controller-manager': ['--use-service-account-credentials'],
 };
 
 /** The command line with which `wherry up` started a running daemon. */

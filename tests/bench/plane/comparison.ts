@@ -34,7 +34,8 @@ export class Comparison implements AsyncDisposable {
   static async of(subjects: readonly Make[], peer: Make, chosen: Chosen): Promise<Comparison> {
     const comparison = new Comparison(peer, chosen);
     const isAlone = chosen.alone || chosen.profile !== undefined;
-    for (const make of isAlone ? subjects.slice(0, 1) : [...subjects, peer]) {
+    const other: readonly Make[] = process.env.WHERRY_BENCH_CHECKOUT === undefined ? [] : ['other-checkout'];
+    for (const make of isAlone ? subjects.slice(0, 1) : [...subjects, ...other, peer]) {
       if (make === 'official' && (await officialApiServerProgram()) === undefined) {
         process.stderr.write(
           'No official programs here, so no peer: install micromamba, or set WHERRY_KUBE_APISERVER\n',
