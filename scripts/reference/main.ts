@@ -1,12 +1,15 @@
-// npm run reference: rewrites docs/reference/commands.md, docs/reference/feature-gates.md and tests/SUITES.md.
+// npm run reference: rewrites docs/reference/commands.md, docs/reference/feature-gates.md, tests/SUITES.md and the
+// lab's table of waits.
 import { writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { sets } from '../runner/suites.ts';
 import { renderSuitesPage, suitesPagePath } from '../runner/suites-page.ts';
 import { gatesPagePath, renderGatesPage } from './gates-page.ts';
 import { referencePath, renderReference } from './render.ts';
+import { renderWaitsTable, waitsTablePath } from './waits-table.ts';
 
 const root = resolve(import.meta.dirname, '../..');
 await writeFile(join(root, referencePath), await renderReference(root));
 await writeFile(join(root, suitesPagePath), renderSuitesPage(sets));
 await writeFile(join(root, gatesPagePath), renderGatesPage());
+await writeFile(join(root, waitsTablePath), await renderWaitsTable(root));

@@ -72,6 +72,11 @@ describe('boundaries', () => {
     expect(offences(guarded, ({ text }) => codeOnly(text).match(banned) ?? [])).toEqual([]);
   });
 
+  it('asks for a mitigation only where a daemon is assembled', () => {
+    const others = production.filter(({ path }) => !path.endsWith('/mitigations.ts'));
+    expect(offences(others, ({ text }) => codeOnly(text).match(/\bisMitigated\(/g) ?? [])).toEqual([]);
+  });
+
   it('has no subclass of String, which makes V8 look up string methods slowly in the whole process', () => {
     expect(offences(production, ({ text }) => codeOnly(text).match(/\bclass\b.* extends String\b/g) ?? [])).toEqual([]);
   });

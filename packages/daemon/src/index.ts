@@ -19,7 +19,6 @@ export { FaultRegistry } from './faults/fault-registry.ts';
 export { faultyClock } from './faults/faulty-clock.ts';
 export {
   type FailureMode,
-  failsAsUpstream,
   failureFlags,
   failureModes,
   isMitigated,

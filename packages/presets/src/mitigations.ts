@@ -151,7 +151,7 @@ export const mitigations: readonly MitigationRow[] = [
     name: 'prompt-controllers',
     daemons: ['apiserver', 'scheduler', 'controller-manager'],
     experiment: 'short-pods',
-    what: 'controllers act at once where upstream batches or polls',
+    what: 'controllers wait less where upstream batches or polls',
   },
   // Nodes, Services and DNS.
   {
@@ -200,7 +200,7 @@ export const mitigations: readonly MitigationRow[] = [
     name: 'prompt-kubelet',
     daemons: kubelets,
     experiment: 'first-probe',
-    what: 'a kubelet acts at once where upstream polls or waits for its next sync',
+    what: 'a kubelet waits less between the syncs of a pod, and before a first probe',
   },
   {
     name: 'dns-failover',

@@ -21,6 +21,6 @@ describe.each(caseNames().map(readCase))('$name', (timesCase) => {
 
   it('has two values of a parameter, and checks a wait of the table', () => {
     expect(timesCase.variants.length).toBeGreaterThan(1);
-    expect(upstreamWaits.filter(({ check }) => check.experiment === timesCase.name)).not.toEqual([]);
+    expect(upstreamWaits.filter(({ standing }) => standing.experiment === timesCase.name)).not.toEqual([]);
   });
 });

@@ -71,10 +71,6 @@ export function isMitigated({ mitigations }: Mitigated, name: Mitigation): boole
   return mitigations?.has(name) ?? false;
 }
 
-export function failsAsUpstream(_host: Mitigated): boolean {
-  return true;
-}
-
 /** @throws Error for an unknown name */
 export function mitigationsOf(flags: FlagValues<typeof failureFlags>): ReadonlySet<Mitigation> {
   const chosen = new Set<Mitigation>();

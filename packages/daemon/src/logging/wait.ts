@@ -30,7 +30,7 @@ export type Awaited = 'api' | 'store' | 'network' | 'runtime' | 'node' | 'peer' 
 
 export interface WaitName {
   /** That of its declaration; see `declareWait`. */
-  readonly id?: string;
+  readonly id: string;
   readonly kind: WaitKind;
   /** Absent if it waits only for its own end. */
   readonly awaits?: Awaited | undefined;

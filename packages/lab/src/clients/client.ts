@@ -7,10 +7,10 @@ import {
   type Transport,
   withTimeout,
 } from '@wherry/client';
-import { type Clock, pause, type Random, silentLogger, type WaitName } from '@wherry/daemon';
+import { type Clock, pause, type Random, silentLogger } from '@wherry/daemon';
 import { CLIENT_TIMED_OUT } from '../facts/names.ts';
 import type { Observations } from '../facts/observations.ts';
-import type { RecordedWait } from '../record/waits.ts';
+import type { RecordedName, RecordedWait } from '../record/waits.ts';
 import type { ApiLoadRequest } from './request.ts';
 import type { Tally } from './tally.ts';
 
@@ -38,15 +38,15 @@ export interface Identity {
 }
 
 const WAITS_MAX = 200;
-const ANSWERED: WaitName = { kind: 'delay', reason: 'a client waited for its answer' };
-const FAILED: WaitName = { kind: 'delay', reason: 'a client waited for an answer that was an error' };
-const TIMED_OUT: WaitName = {
+const ANSWERED: RecordedName = { kind: 'delay', reason: 'a client waited for its answer' };
+const FAILED: RecordedName = { kind: 'delay', reason: 'a client waited for an answer that was an error' };
+const TIMED_OUT: RecordedName = {
   kind: 'timeout',
   reason: 'a client waited until it timed out',
   setting: 'timeout',
 };
-const NEXT_TURN: WaitName = { kind: 'period', reason: "until a client's next request" };
-const BACKED_OFF: WaitName = { kind: 'delay', reason: 'a client backed off before it tried again', setting: 'retry' };
+const NEXT_TURN: RecordedName = { kind: 'period', reason: "until a client's next request" };
+const BACKED_OFF: RecordedName = { kind: 'delay', reason: 'a client backed off before it tried again', setting: 'retry' };
 
 type Read<T> = (response: ApiResponse) => Promise<T>;
 
@@ -131,7 +131,7 @@ export class CrowdClient {
     return this.#pause(ms, NEXT_TURN);
   }
 
-  async #pause(ms: number, name: WaitName): Promise<void> {
+  async #pause(ms: number, name: RecordedName): Promise<void> {
     const { clock, signal } = this.crowd;
     const fromMs = clock.now();
     await pause(clock, ms, signal);
@@ -139,7 +139,7 @@ export class CrowdClient {
   }
 
   /** Notes a wait that ends now. */
-  noteWait(name: WaitName, fromMs: number): void {
+  noteWait(name: RecordedName, fromMs: number): void {
     const { clock } = this.crowd;
     const key = `${this.crowd.name} ${this.index + 1}`;
     this.#waits.push({ ...name, lane: 'clients', key, fromMs, toMs: clock.now() });

@@ -1,15 +1,14 @@
 // The waits that no daemon can log, and that the lab has seen from outside.
-import type { WaitName } from '@wherry/daemon';
 import { WRITE_HUNG } from '../facts/names.ts';
 import { HANG_MS } from '../facts/observed-transport.ts';
 import type { DaemonChange, TimelineEvent } from '../record/event.ts';
-import type { RecordedWait } from '../record/waits.ts';
+import type { RecordedName, RecordedWait } from '../record/waits.ts';
 import type { PlayedRun, PlayedStep } from '../run/played-run.ts';
 import { AT_ONCE_MS } from './chain.ts';
 import { isOfExperiment } from './writes.ts';
 
 /** From one change of a daemon to the next. */
-const transitions: readonly (readonly [from: DaemonChange, to: DaemonChange, WaitName])[] = [
+const transitions: readonly (readonly [from: DaemonChange, to: DaemonChange, RecordedName])[] = [
   ['restarting', 'serving', { kind: 'retry', awaits: 'store', reason: 'the daemon started' }],
   ['stopping', 'serving', { kind: 'timeout', reason: 'the daemon shut down and started again' }],
   ['serving', 'ready', { kind: 'retry', awaits: 'store', reason: 'the API server started until it was ready' }],
@@ -64,7 +63,7 @@ function repeatedRequests({ step, result }: PlayedStep, events: readonly Timelin
 
 const REPEATED = { kind: 'retry', reason: 'the command waited to repeat a request that was refused' } as const;
 
-const heldBy = (budget: string): WaitName & Pick<RecordedWait, 'object'> => ({
+const heldBy = (budget: string): RecordedName => ({
   id: 'drain-retry',
   kind: 'retry',
   awaits: [budget],

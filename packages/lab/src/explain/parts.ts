@@ -38,9 +38,9 @@ export function followChain(evidence: Evidence, last: Point, fromMs: number, toM
   // The official programs log no waits, so even a short gap may be one, such as that for a client's rate limit.
   const workMsMax = evidence.run.isOfficial ? 0 : AT_ONCE_MS;
   const addGap = (sinceMs: number, untilMs: number) => addPart(sinceMs, untilMs - sinceMs <= workMsMax ? WORK : {});
-  const nameOf = ({ reason, setting = NO_SETTING, controller, key, object: named }: RecordedWait) => {
+  const nameOf = ({ id, reason, setting = NO_SETTING, controller, key, object: named }: RecordedWait) => {
     const object = named ?? (key === undefined ? undefined : evidence.writes.objectOf(controller, key));
-    return { reason, setting, ...(object !== undefined && { object }) };
+    return { reason, ...(id !== undefined && { wait: id }), setting, ...(object !== undefined && { object }) };
   };
 
   let point = last;
@@ -67,11 +67,13 @@ export function followChain(evidence: Evidence, last: Point, fromMs: number, toM
   return { parts: tidied(backwards.reverse(), Math.round(toMs - fromMs)), waits: waits.reverse() };
 }
 
-/** The first part with the time of all. It has an object only if all are about the same one. */
+/** The first part with the time of all. It has a wait or an object only if all have the same one. */
 export function sumOf(same: readonly TimePart[]): TimePart {
-  const { object, ...first } = same[0] ?? {};
+  const { wait, object, ...first } = same[0] ?? {};
   const hasObject = object !== undefined && same.every((part) => part.object === object);
-  return { ...first, ms: same.reduce((sum, { ms }) => sum + ms, 0), ...(hasObject && { object }) };
+  const hasWait = wait !== undefined && same.every((part) => part.wait === wait);
+  const ms = same.reduce((sum, part) => sum + part.ms, 0);
+  return { ...first, ms, ...(hasWait && { wait }), ...(hasObject && { object }) };
 }
 
 /** Joins neighbours that have one reason, and those that are too short to name. */

@@ -2,7 +2,9 @@ import type { Wait } from '@wherry/daemon';
 import type { TimelineEvent } from './event.ts';
 
 /** A wait on the timeline. */
-export interface RecordedWait extends Omit<Wait, 'ms' | 'leftMs' | 'isCancelled'> {
+export interface RecordedWait extends Omit<Wait, 'id' | 'ms' | 'leftMs' | 'isCancelled'> {
+  /** Absent for a wait that the lab has seen from outside, or has made itself. */
+  readonly id?: string;
   readonly lane: string;
   readonly fromMs: number;
   /** Its deadline, also if it was cancelled before. */
@@ -17,6 +19,8 @@ export interface RecordedWait extends Omit<Wait, 'ms' | 'leftMs' | 'isCancelled'
   /** When what it held up happened, if that is known and was later than its end. */
   readonly followedMs?: number;
 }
+
+export type RecordedName = Omit<RecordedWait, 'lane' | 'fromMs' | 'toMs'>;
 
 /** Two records of one wait agree on its start or its end within this time. */
 const SAME_MS = 100;

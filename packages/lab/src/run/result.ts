@@ -176,6 +176,8 @@ export interface Timer {
 export interface TimePart {
   readonly ms: number;
   readonly reason?: string;
+  /** The id of the one declared wait that it is. */
+  readonly wait?: string;
   /** The flag or field that sets its length, or `none`. */
   readonly setting?: string;
   /** The one object that it is about, as `resource/namespace/name`, or the fault. */

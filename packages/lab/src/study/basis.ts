@@ -4,8 +4,7 @@ import { OWN_REASONS } from '../explain/own-reasons.ts';
 import { partsByReason } from '../explain/part-lines.ts';
 import type { TimePart } from '../run/result.ts';
 import { enumerated } from '../story/statement.ts';
-import type { UpstreamWait } from '../upstream-waits/upstream-wait.ts';
-import { upstreamWaits } from '../upstream-waits/upstream-waits.ts';
+import { type UpstreamWait, upstreamWaits } from '../upstream-waits/upstream-waits.ts';
 import type { Basis, Study } from './study.ts';
 
 /** A smaller share of all measured time is not named. */
@@ -71,15 +70,16 @@ function standingLines({ runs, measurements, sought }: Study, waits: readonly Up
   return [headline, ...named, ...(others.length === 0 ? [] : [`That says nothing of ${enumerated(others)}.`])];
 }
 
-/** Several waits may have one reason. It then counts as the one that is least certain. */
+/** A part that is not of one declared wait counts as the least certain of those that have its reason. */
 function standingOf(
-  { reason }: TimePart,
+  { reason, wait }: TimePart,
   waits: readonly UpstreamWait[],
 ): { readonly standing: Standing; readonly why?: string } {
   if (reason === undefined) {
     return { standing: 'unexplained' };
   }
-  const checks = waits.filter(({ reasons }) => reasons.includes(reason)).map(({ check }) => check);
+  const own = waits.filter((each) => (wait === undefined ? each.reason === reason : each.id === wait));
+  const checks = own.map(({ standing }) => standing);
   const doubt = checks.find(({ kind }) => kind === 'differs') ?? checks.find(({ kind }) => kind === 'unchecked');
   if (doubt?.kind === 'differs' || doubt?.kind === 'unchecked') {
     return { standing: doubt.kind, why: doubt.why };

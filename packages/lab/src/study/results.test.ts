@@ -68,8 +68,9 @@ test('a study without a measurement tells of the facts that differ', () => {
 });
 
 const waits = [
-  { reasons: ['checked', 'shared'], check: { kind: 'checked' } },
-  { reasons: ['shared'], check: { kind: 'differs', why: 'It is earlier.' } },
+  { id: 'one', reason: 'checked', standing: { kind: 'checked' } },
+  { id: 'two', reason: 'shared', standing: { kind: 'checked' } },
+  { id: 'three', reason: 'shared', standing: { kind: 'differs', why: 'It is earlier.' } },
 ];
 const basis = { kind: 'upstream', command: 'wherry lab run a --official all' };
 const basisFor = (parts, more = {}) =>
@@ -93,6 +94,11 @@ test('each other share is named, with its reason', () => {
     '  "shared": It is earlier.',
     '  "new": No experiment compares it with the official programs.',
   ]);
+});
+
+test('a part has the standing of its own wait, whatever others share its reason', () => {
+  expect(basisFor([{ ms: 9, reason: 'shared', wait: 'two' }])[0]).not.toContain('It is earlier.');
+  expect(basisFor([{ ms: 9, reason: 'checked', wait: 'three' }])[0]).toContain('It is earlier.');
 });
 
 test('nothing is claimed without parts, for a search, or for a mitigated cluster', () => {
