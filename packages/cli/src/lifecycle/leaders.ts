@@ -7,6 +7,7 @@ import { allSettledOrThrow } from '@wherry/daemon';
 import { omit } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
 import type { Context } from '../context/context.ts';
+import { isExperimentStep } from '../context/experiment-step.ts';
 import { isLeader, isStandby } from '../daemons/health.ts';
 import type { DaemonAction } from '../daemons/plan.ts';
 import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
@@ -44,6 +45,9 @@ export interface StartedLeaders {
 
 /** As `startDaemons`, for the specs that `electsLeader`. The API must be ready. */
 export async function startLeaders(start: LeaderStart, specs: readonly DaemonSpec[]): Promise<StartedLeaders> {
+  if (isExperimentStep(start.context)) {
+    return { actions: await startDaemons(start.context, start.layout, specs, new Map(), start.undo), leading: [] };
+  }
   const kinds = [...Map.groupBy(specs, ({ kind }) => kind).values()];
   const started = await allSettledOrThrow(kinds.map((replicas) => startKind(start, replicas)));
   return { actions: started.flatMap(({ actions }) => actions), leading: started.flatMap(({ leading }) => leading) };

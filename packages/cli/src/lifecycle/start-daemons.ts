@@ -1,10 +1,11 @@
 import { allSettledOrThrow, END_BACKOFFS_SIGNAL } from '@wherry/daemon';
 import type { Context } from '../context/context.ts';
+import { isExperimentStep } from '../context/experiment-step.ts';
 import { hasLostNode } from '../daemons/lost-node.ts';
 import { type DaemonAction, planDaemons } from '../daemons/plan.ts';
 import { findDaemon, isBackingOff, observeDaemons } from '../daemons/records.ts';
 import { desiredDaemon, specProgram, startDaemon } from '../daemons/start.ts';
-import { inStoppingOrder, stopDaemons, stopPromptly } from '../daemons/stop.ts';
+import { inStoppingOrder, stopDaemon, stopDaemons, stopPromptly } from '../daemons/stop.ts';
 import { signalProcess } from '../host/process-identity.ts';
 import { isOwnProgram } from '../specs/specs.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
@@ -47,15 +48,19 @@ export async function startDaemons(
   const actions = planDaemons(desired, observed, observed.filter(hasLostNode), options.whyRestart);
   // Stop all before starting any, because a new daemon may need a freed port: the balancer takes over the API server's.
   const replaced = actions.filter((action) => action.kind === 'replace');
+  const stop = isExperimentStep(context) ? stopDaemon : stopPromptly;
   for (const group of inStoppingOrder(replaced.map(({ running }) => running)))
-    await allSettledOrThrow(group.map((daemon) => stopPromptly(context, daemon)));
+    await allSettledOrThrow(group.map((daemon) => stop(context, daemon)));
   await options.beforeStart?.(actions);
   await allSettledOrThrow(actions.map((action) => perform(context, layout, action, undo)));
   return actions;
 }
 
 /** Makes the informers of Wherry's running daemons try again at once. */
-export function endBackoffs(layout: ClusterLayout): void {
+export function endBackoffs(context: Context, layout: ClusterLayout): void {
+  if (isExperimentStep(context)) {
+    return;
+  }
   for (const { record, state } of observeDaemons(layout)) {
     if (state === 'running' && isOwnProgram(record.spec)) {
       signalProcess(record.process, END_BACKOFFS_SIGNAL);
@@ -76,6 +81,7 @@ export async function stopObsoleteDaemons(
 }
 
 async function perform(context: Context, layout: ClusterLayout, action: DaemonAction, undo: Undo): Promise<void> {
+  const settings = isExperimentStep(context) ? {} : withoutWaits;
   switch (action.kind) {
     case 'resume':
       signalProcess(action.running.record.process, 'SIGCONT');
@@ -85,7 +91,7 @@ async function perform(context: Context, layout: ClusterLayout, action: DaemonAc
       return;
     case 'replace':
       // A daemon that ran before this command must keep running even if the command fails, so register no undo.
-      await startDaemon(context, layout, action.daemon, {}, withoutWaits);
+      await startDaemon(context, layout, action.daemon, {}, settings);
       return;
     case 'start': {
       const { name } = action.daemon.spec;
@@ -93,7 +99,7 @@ async function perform(context: Context, layout: ClusterLayout, action: DaemonAc
       // Such a daemon would have returned without this command, so a rollback must leave its new restarter alone.
       const wasBackingOff = earlier !== undefined && isBackingOff(earlier);
       const started = {
-        record: await startDaemon(context, layout, action.daemon, {}, withoutWaits),
+        record: await startDaemon(context, layout, action.daemon, {}, settings),
         state: 'running',
       } as const;
       if (earlier === undefined) undo.add(name, () => stopDaemons(context, layout, [started]));

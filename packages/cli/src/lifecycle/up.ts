@@ -197,7 +197,7 @@ class Startup {
       unhealthy.length > 0 ? unhealthy : await waitForLeaders(this.#context, this.#layout, config, leading);
     if (problems.length > 0) throw new Unhealthy(this.#layout.name, problems);
     // A request that was under way at the first time may have failed since.
-    if (held.size > 0 && !hasFaults) endBackoffs(this.#layout);
+    if (held.size > 0 && !hasFaults) endBackoffs(this.#context, this.#layout);
     return { config, before: recorded, nodes, actions, isNewCluster };
   }
 
@@ -323,7 +323,7 @@ class Startup {
     const leaders = allSettledOrThrow([servers, isPlain ? api : addons, programs, anchors]).then(([started]) => {
       const hadOutage = meansOutage(specs, started);
       const start = { context, layout, progress: this.#progress, undo, hadOutage, isNewCluster, hasFaults };
-      if (!isNewCluster && (hadOutage || !hasFaults)) endBackoffs(layout);
+      if (!isNewCluster && (hadOutage || !hasFaults)) endBackoffs(context, layout);
       return startLeaders(start, specs.filter(electsLeader));
     });
     const others = specs.filter((spec) => !isServer(spec) && !electsLeader(spec) && spec.kind !== 'containerd');

@@ -9,6 +9,7 @@ import { nodeMachine } from '@wherry/kubectl';
 import type { DaemonState, LabCluster, Member } from '@wherry/lab';
 import { commandLineFile } from '../../bundles/programs.ts';
 import type { Context } from '../../context/context.ts';
+import { EXPERIMENT_STEP } from '../../context/experiment-step.ts';
 import { daemonStatuses, requestProbe, SAMPLE_TIMEOUT_MS } from '../../daemons/health.ts';
 import { findDaemon, type ObservedDaemon, observeDaemons } from '../../daemons/records.ts';
 import { groupOf } from '../../daemons/start.ts';
@@ -85,6 +86,7 @@ export function labCluster(context: Context, layout: ClusterLayout): LabCluster 
     withdraw: (member, id) => withdrawFault(faultSocket(layout, member), id),
     command: (words) =>
       runWherry(context, words, {
+        ...EXPERIMENT_STEP,
         WHERRY_HOME: dirname(layout.folder),
         WHERRY_CLUSTER: name,
         KUBECONFIG: layout.kubeconfig,
