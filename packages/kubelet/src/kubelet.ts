@@ -49,7 +49,7 @@ const FIRST_PODS = declareWait({
 /** Returns without waiting for the API server, which may come up later. */
 export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapters): Promise<Kubelet> {
   const { client, runtime, machine, statics, clock, logger, metrics } = adapters;
-  const { eventClient = client, heartbeatClient = client, retryClock = clock } = adapters;
+  const { eventClient = client, heartbeatClient = client } = adapters;
   // A failure in one pod, probe or event is logged; it must not stop the kubelet.
   const scope = adapters.scope.child('kubelet', (work, error) =>
     logger.error({ err: error, work }, 'background work failed'),
@@ -59,7 +59,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   const startedAtMs = clock.monotonicMs();
   const choices = failureChoices(adapters);
   const description = describeNode(config, machine);
-  const factory = new InformerFactory({ ...adapters, clock: retryClock, scope });
+  const factory = new InformerFactory({ ...adapters, scope });
   // Only the routes to other nodes need their objects, which the Node authorizer does not let a kubelet read.
   const watchedNodes =
     adapters.networkPlugin === undefined ? { fieldSelector: `metadata.name=${config.nodeName}` } : {};
@@ -137,7 +137,6 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     logger,
     events,
     description,
-    retryClock,
     runtimeWaitMs: Math.min(config.runtimeTimeoutMs ?? RUNTIME_CALL.ms, choices.runtimeWaitMsMax),
     register: config.register,
     onMissingNode: choices.onMissingNode,

@@ -122,9 +122,9 @@ async function createAdapters(
   host: Host,
 ): Promise<KubeletAdapters> {
   const { clock, random, logger, metrics, scope } = host;
-  const { client: unlimited, closeIdleConnections, retryClock = clock } = connection;
+  const { client: unlimited, closeIdleConnections } = connection;
   const machine = await machineInfo(config.rootDirectory);
-  const api = { ...kubeletClients(unlimited, flags, failureChoices(host).qps, host), closeIdleConnections, retryClock };
+  const api = { ...kubeletClients(unlimited, flags, failureChoices(host).qps, host), closeIdleConnections };
   const common = { ...api, mitigations: host.mitigations, machine, clock, random, logger, metrics, scope };
   if (flags.runtime === 'hollow') {
     const Simulated = flags['engine-missing'] ? RuntimeWithoutEngine : HollowRuntime;
@@ -236,7 +236,6 @@ async function start(flags: Flags, host: Host): Promise<void> {
     certificateDirectory: certificateDirectory(flags),
     rotate: flags['rotate-certificates'],
     onLockedOut: () => host.exit(1, LOCKED_OUT),
-    hasStaticPods: statics && (() => statics.list().length > 0),
   });
   const adapters = await createAdapters(flags, config, connection, host);
   const { 'tls-cert-file': cert, 'tls-private-key-file': key } = flags;

@@ -42,8 +42,6 @@ export interface KubeletAdapters extends NodeAdapters, Mitigated {
   /** These two have limits of their own. By default they are `client`. */
   readonly eventClient?: ApiClient;
   readonly heartbeatClient?: ApiClient;
-  /** For the back-offs of registration and of the informers. By default it is `clock`. */
-  readonly retryClock?: Clock;
   readonly machine: MachineInfo;
   readonly statics?: StaticPods | undefined;
   /** Closes the client's idle connections. It is called when heartbeats fail repeatedly, since those may be dead too. */

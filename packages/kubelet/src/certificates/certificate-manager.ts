@@ -2,7 +2,7 @@
 
 import { StatusError } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import { type Clock, jitter, type Logger, pause, type Random } from '@wherry/daemon';
+import { backOff, type Clock, jitter, type Logger, pause, type Random } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import type { CertificateMetrics } from './certificate-metrics.ts';
 import type { CertificateStore } from './certificate-store.ts';
@@ -83,7 +83,7 @@ export class CertificateManager {
           'Failed while requesting a signed certificate from the control plane',
         );
       }
-      await pause(clock, jitter(random, waitMs, RETRY_JITTER), signal);
+      await backOff(clock, jitter(random, waitMs, RETRY_JITTER), signal);
     }
   }
 

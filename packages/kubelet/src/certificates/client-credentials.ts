@@ -39,7 +39,6 @@ import { CertificateStore } from './certificate-store.ts';
 import { heldTransport } from './held-transport.ts';
 import { type ParsedKeyPair, readPair } from './key-pair.ts';
 import { nodeTemplate } from './plan/rotation.ts';
-import { startupClock } from './startup-clock.ts';
 
 export interface ClientCredentialsOptions extends Mitigated {
   readonly nodeName: string;
@@ -48,7 +47,6 @@ export interface ClientCredentialsOptions extends Mitigated {
   readonly certificateDirectory: string;
   readonly rotate: boolean;
   readonly onLockedOut?: CertificateManagerOptions['onLockedOut'];
-  readonly hasStaticPods?: (() => boolean) | undefined;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -60,8 +58,6 @@ export interface ClientCredentialsOptions extends Mitigated {
 export interface ApiConnection {
   readonly client: ApiClient;
   readonly closeIdleConnections: () => void;
-  /** From `startupClock`. */
-  readonly retryClock?: Clock;
   /** Resolves when the kubeconfig has been written. Absent if the node had credentials already. */
   readonly bootstrapped?: Promise<void>;
 }
@@ -92,9 +88,7 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
   const isFirst = pair !== undefined && !existsSync(store.path);
   if (isFirst) await store.update(pair);
   const transport = new SwitchingTransport({ ...connection, faults }, clock);
-  const { hasStaticPods } = options;
-  const retryClock = hasStaticPods === undefined ? clock : startupClock(transport, { hasStaticPods, clock, scope });
-  const manager = newCertificateManager({ ...options, clock: retryClock }, store, found, metrics, (next) =>
+  const manager = newCertificateManager(options, store, found, metrics, (next) =>
     transport.use({ ...withPair(connection, next), faults }),
   );
   const hasCertificate = Promise.withResolvers<void>();
@@ -109,9 +103,9 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
     if (isFirst) await manager.obtain(signal);
     if (rotate) await manager.run(signal);
   });
-  if (found.kind === 'ready') return { ...connectionOn(transport, connection.server, options), retryClock };
+  if (found.kind === 'ready') return connectionOn(transport, connection.server, options);
   const held = heldTransport(transport, hasCertificate.promise, scope.signal);
-  return { ...connectionOn(held, connection.server, options), retryClock, bootstrapped: hasCertificate.promise };
+  return { ...connectionOn(held, connection.server, options), bootstrapped: hasCertificate.promise };
 }
 
 function connectionOn(transport: Transport, server: string, options: ClientCredentialsOptions): ApiConnection {

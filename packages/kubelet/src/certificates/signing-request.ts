@@ -1,6 +1,6 @@
 import { type CertificateSigningRequest, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import type { Clock } from '@wherry/daemon';
+import { backOff, type Clock } from '@wherry/daemon';
 
 /** How long to wait for approval before a new request is created (upstream's value). */
 const WAIT_MS_MAX = 15 * 60_000;
@@ -44,6 +44,6 @@ export async function requestCertificate(
     if (certificate) return Buffer.from(certificate, 'base64').toString('utf8');
     if (clock.monotonicMs() > deadlineMs)
       throw new Error(`certificate signing request ${name} was not signed in ${WAIT_MS_MAX / 60_000} minutes`);
-    await clock.sleep(waitMs, signal);
+    await backOff(clock, waitMs, signal);
   }
 }

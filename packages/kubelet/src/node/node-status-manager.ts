@@ -16,7 +16,7 @@ import {
   resources,
 } from '@wherry/api';
 import { type ApiClient, type Informer, withTimeout } from '@wherry/client';
-import { type Clock, type Logger, logWait, pause, routineClock, type Wait } from '@wherry/daemon';
+import { backOff, type Clock, type Logger, logWait, routineClock, type Wait } from '@wherry/daemon';
 import { jsonEqual, messageOf } from '@wherry/formats';
 import { type EventSink, nodeReference } from '../apiclient/pod-events.ts';
 import { waitAtMost } from '../concurrency/deadline.ts';
@@ -50,8 +50,6 @@ export interface NodeStatusManagerOptions extends Heartbeat {
   readonly nodes: Pick<Informer<Node>, 'get'>;
   readonly runtime: Runtime;
   readonly clock: Clock;
-  /** For the back-off of registration. By default it is `clock`. */
-  readonly retryClock?: Clock;
   readonly logger: Logger;
   readonly events: EventSink;
   readonly description: NodeDescription;
@@ -209,7 +207,7 @@ export class NodeStatusManager {
   }
 
   async #register(signal: AbortSignal): Promise<void> {
-    const { clock, retryClock = clock, logger, register } = this.#options;
+    const { clock, logger, register } = this.#options;
     for (
       let waitMs: number = REGISTRATION_BACKOFF.ms;
       !signal.aborted;
@@ -230,7 +228,7 @@ export class NodeStatusManager {
           logger.warn({ err: this.nodeProblem }, 'Error getting the current node from lister');
         }
         this.#logWait({ ...REGISTRATION_BACKOFF, ms: waitMs, leftMs: waitMs });
-        await pause(retryClock, waitMs, signal);
+        await backOff(clock, waitMs, signal);
       }
     }
   }

@@ -46,7 +46,11 @@ const TIMED_OUT: RecordedName = {
   setting: 'timeout',
 };
 const NEXT_TURN: RecordedName = { kind: 'period', reason: "until a client's next request" };
-const BACKED_OFF: RecordedName = { kind: 'delay', reason: 'a client backed off before it tried again', setting: 'retry' };
+const BACKED_OFF: RecordedName = {
+  kind: 'delay',
+  reason: 'a client backed off before it tried again',
+  setting: 'retry',
+};
 
 type Read<T> = (response: ApiResponse) => Promise<T>;
 
