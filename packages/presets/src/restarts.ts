@@ -1,4 +1,4 @@
-// With `--failures upstream`, a daemon that exits by itself is started again, with a kubelet's back-off for containers.
+// A daemon that exits by itself is started again, with a kubelet's back-off for containers.
 import { formatDuration } from '@wherry/formats';
 
 const DELAY_MS_MIN = 10_000;

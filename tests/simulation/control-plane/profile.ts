@@ -99,7 +99,8 @@ export function settingsOf({
     'controller-manager': [
       '--node-monitor-period=2s',
       '--node-monitor-grace-period=16s',
-      '--node-eviction-rate=1',
+      // Not 1: as upstream's, a limiter that has stopped seems to have that rate, and would never be replaced.
+      '--node-eviction-rate=2',
       ...election,
     ],
     kubelet: ['--node-lease-duration-seconds=16', '--max-pods=12'],
