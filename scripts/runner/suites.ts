@@ -287,6 +287,11 @@ const full: Queue = [
     needsKubectl: true,
   },
   { name: 'lab/faults', formerName: 'lab-faults', what: 'each fault of a daemon takes effect and ends', load: 'waits' },
+  {
+    name: 'lab/guest',
+    what: 'however a run ends, it leaves a cluster as it found it, or removes its own',
+    load: 'waits',
+  },
   { name: 'lab/limits', formerName: 'lab-faults', what: 'limits of CPU and memory take effect and end', load: 'alone' },
   {
     name: 'lab/explore',

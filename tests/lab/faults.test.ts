@@ -229,7 +229,7 @@ test('a fault ends by itself when its time is over', async () => {
 
 test('a lab that is killed leaves no fault behind', async () => {
   const launch = join(repository, 'wherry');
-  const lab = spawn('sh', [launch, 'lab', 'run', 'leader-frozen', '--cluster', cluster.name], {
+  const lab = spawn('sh', [launch, 'lab', 'run', 'leader-frozen', '--cluster', cluster.name, '--yes'], {
     env: { ...process.env, WHERRY_HOME: cluster.home },
     stdio: 'ignore',
   });

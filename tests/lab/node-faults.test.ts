@@ -46,7 +46,7 @@ test('one pod is paused, unplugged and slowed, and then is as before', async () 
 test('engine-dies goes as expected, and the engine has no container twice', async () => {
   const before = await containers();
   expect(before).not.toBe('');
-  await machine.wherry('lab', 'run', 'engine-dies', '--cluster', machine.clusterName);
+  await machine.wherry('lab', 'run', 'engine-dies', '--cluster', machine.clusterName, '--yes');
   expect(await containers()).toBe(before);
 });
 

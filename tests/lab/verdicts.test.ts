@@ -27,7 +27,7 @@ async function run(file) {
   const patient = steps.map((step) => ('until' in step ? { ...step, within: `${DEADLINE_MS}ms` } : step));
   const path = join(cluster.home, file);
   writeFileSync(path, JSON.stringify({ ...experiment, steps: patient }));
-  const words = ['lab', 'run', path, '--cluster', cluster.name, '--seed=1', '-o', 'json'];
+  const words = ['lab', 'run', path, '--cluster', cluster.name, '--yes', '--seed=1', '-o', 'json'];
   const { code, stdout, stderr } = await cluster.wherry(words, { timeoutMs: 2 * DEADLINE_MS });
   expect(stdout, stderr).not.toBe('');
   const result = JSON.parse(stdout);

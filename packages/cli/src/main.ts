@@ -11,6 +11,7 @@ import type { Context } from './context/context.ts';
 import { failureText } from './context/failure-text.ts';
 import { adviceForHabit } from './context/habits.ts';
 import { rejectCopy } from './daemons/origin.ts';
+import { VISIT_VARIABLE } from './lab/guest/visit-variable.ts';
 import { createProgram } from './program.ts';
 import { checkFormat } from './state/format-version.ts';
 import { layoutAt } from './state/layout.ts';
@@ -29,6 +30,8 @@ const terminal = processTerminal();
 const home = resolve(process.env['WHERRY_HOME'] ?? join(homedir(), '.wherry'));
 /** The cluster that the command has turned to, for the hints in its error. */
 let cluster = DEFAULT_CLUSTER;
+/** Set for the command of a step that `wherry lab run` plays on a cluster which it did not make. */
+const visit = process.env[VISIT_VARIABLE];
 const context: Context = {
   // The file that Node was started with is three folders below the root, in a checkout and in a release.
   root: resolve(realpathSync(process.argv[1] ?? import.meta.filename), '../../../..'),
@@ -46,7 +49,7 @@ const context: Context = {
     if (dirname(layout.folder) === home) cluster = layout;
     rejectCopy(layout);
   },
-  machine: nodeMachine,
+  machine: visit === undefined ? nodeMachine : { ...nodeMachine, connect: connectInVisit(visit) },
   userId: process.getuid?.(),
   platform: process.platform,
   pid: process.pid,
@@ -80,6 +83,13 @@ try {
   }
 } catch (error) {
   process.exitCode = report(error);
+}
+
+function connectInVisit(folder: string): Context['machine']['connect'] {
+  return async (...given) => {
+    const { connectWithJournal } = await import('./lab/guest/journaled-connection.ts');
+    return connectWithJournal(context, folder, ...given);
+  };
 }
 
 /**

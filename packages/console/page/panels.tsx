@@ -89,28 +89,34 @@ function Search() {
 }
 
 function Experiments() {
-  const { run } = usePage().view;
+  const { run, simulation } = usePage().view;
   const { data, error } = useAnswer<readonly ExperimentView[]>('experiments', EXPERIMENTS_EVERY_MS);
   if (data === undefined) return <Pending error={error} />;
   const isRunning = run !== undefined && run.verdict === undefined;
-  const entry = ({ name, title, learn, lacks }: ExperimentView) => (
-    <details key={name} name="experiment">
-      <summary>
-        {title} <span class="soft">{name}</span>
-      </summary>
-      <p>{learn}</p>
-      {lacks.length > 0 && (
-        <p class="soft">
-          To watch it on the map, this cluster needs <code>{lacks.join(' ')}</code>.
-        </p>
-      )}
-      <Act path="run" body={{ name, here: lacks.length === 0 }} {...(lacks.length === 0 && { ask: RUN_HERE })}>
-        {lacks.length === 0 ? 'Run on this cluster' : 'Run on a cluster of its own'}
-      </Act>
-    </details>
-  );
-  const fitting = data.filter(({ lacks }) => lacks.length === 0);
-  const others = data.filter(({ lacks }) => lacks.length > 0);
+  const fits = ({ lacks, needsOwnCluster }: ExperimentView) => lacks.length === 0 && needsOwnCluster !== true;
+  const entry = (experiment: ExperimentView) => {
+    const { name, title, learn, lacks, needsOwnCluster } = experiment;
+    const here = fits(experiment);
+    return (
+      <details key={name} name="experiment">
+        <summary>
+          {title} <span class="soft">{name}</span>
+        </summary>
+        <p>{learn}</p>
+        {needsOwnCluster && <p class="soft">It reaches beyond objects of its own, so it leaves this cluster alone.</p>}
+        {lacks.length > 0 && (
+          <p class="soft">
+            To watch it on the map, this cluster needs <code>{lacks.join(' ')}</code>.
+          </p>
+        )}
+        <Act path="run" body={{ name, here }} {...(here && simulation !== undefined && { ask: RUN_HERE })}>
+          {here ? 'Run on this cluster' : 'Run on a cluster of its own'}
+        </Act>
+      </details>
+    );
+  };
+  const fitting = data.filter(fits);
+  const others = data.filter((experiment) => !fits(experiment));
   return (
     <>
       {run !== undefined && <Run run={run} />}

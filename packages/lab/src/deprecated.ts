@@ -13,7 +13,3 @@ export type {
   /** @deprecated Use `FaultTarget`. */
   FaultTarget as Breakable,
 } from './run/perform-fault.ts';
-export {
-  /** @deprecated Use `restartExitedDaemons`. */
-  restartExitedDaemons as startEnded,
-} from './run/restart-exited.ts';

@@ -55,6 +55,10 @@ export {
   standardFaultNames,
   targetedPod,
 } from './faults/request.ts';
+export { type Journal, type JournalEntry, withJournal } from './guest/journal.ts';
+export { describeObject, type ObjectName } from './guest/object-name.ts';
+export { type Effect, type Reach, reachOf } from './guest/reach.ts';
+export { undoWrites } from './guest/undo-writes.ts';
 export { historyText } from './history/history-text.ts';
 export { type ObjectHistory, objectHistory } from './history/object-history.ts';
 export { checkLinearizable, type Verdict } from './linearizability/check.ts';
@@ -62,7 +66,7 @@ export type { Limits, Model, Operation } from './linearizability/model.ts';
 export { nodePortUrl } from './load/node-port-url.ts';
 export { NumberedWriter } from './load/numbered-writer.ts';
 export { Traffic, type Visit } from './load/traffic.ts';
-export { playExperiment } from './play/play-experiment.ts';
+export { type PlayedOptions, playExperiment } from './play/play-experiment.ts';
 export { checkChallenge, type PlayOptions, setUpChallenge } from './real/challenges.ts';
 export { httpVisit } from './real/node-port.ts';
 export { runExperiment } from './real/real-cluster.ts';
@@ -90,10 +94,10 @@ export {
 } from './run/evaluate.ts';
 export { OpenRun } from './run/open-run.ts';
 export { type DoneStep, describeHits, type FaultTarget, injectAgain, perform, undo } from './run/perform-fault.ts';
-export { restartExitedDaemons } from './run/restart-exited.ts';
 export type { Outage, RunResult, StepResult, TimePart } from './run/result.ts';
 export type { RunOptions } from './run/run-experiment.ts';
 export type { Faults } from './run/step-runner.ts';
+export { SecretValues } from './secrets/secret-values.ts';
 export { splitArguments, substituteVariables } from './steps/command-line.ts';
 export { describeObstacles } from './steps/obstacles.ts';
 export { listed } from './story/bands.ts';

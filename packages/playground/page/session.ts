@@ -154,7 +154,7 @@ export class Session {
   /** Puts the run up to now into the URL. */
   async link(): Promise<string> {
     const { generation } = this;
-    const fragment = await toFragment({ ...(await this.call('recording')), version: WHERRY_VERSION });
+    const fragment = await toFragment({ ...(await this.call('sharedRecording')), version: WHERRY_VERSION });
     if (generation === this.generation) this.#writeUrl(fragment);
     return new URL(`#${fragment}`, location.href).href;
   }

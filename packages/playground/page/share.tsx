@@ -89,7 +89,10 @@ export function HeaderButtons() {
             <p class="notice bad">{shared.problem}</p>
           ) : (
             <>
-              <p>It replays all that you have done, with the files that you have used, up to this moment.</p>
+              <p>
+                It replays all that you have done, with the files that you have used, up to this moment. The values of
+                Secrets are replaced.
+              </p>
               <div class="buttons">
                 <input
                   readOnly

@@ -137,12 +137,11 @@ test("shows a Secret's values only on request", async () => {
   await shows('.inspector pre', `word: ${value}`);
 });
 
-test('runs an experiment, and opens its report', async () => {
+test('runs an experiment with a fault on a cluster of its own, and opens its report', async () => {
   await page.keyboard.press('Escape');
   await press('Experiments');
   await page.getByText('leader-kill', { exact: true }).click();
-  page.once('dialog', (dialog) => dialog.accept());
-  await page.locator('details[open]').getByRole('button', { name: 'Run on this cluster' }).click();
+  await page.locator('details[open]').getByRole('button', { name: 'Run on a cluster of its own' }).click();
   await shows('.run .log', 'kill store-leader');
   const opened = page.context().waitForEvent('page');
   await page.getByRole('link', { name: 'Open the report' }).click();
@@ -183,17 +182,6 @@ test('cuts a member off, says that the quorum is lost, still shows objects, and 
   await cluster.wherryOk(['up', ...longTimers]);
   await client.delete(resources.pods, 'web', { namespace, gracePeriodSeconds: 0 });
   await shows('.inspector', 'It has been deleted');
-});
-
-test('shows the clients of an experiment on the map, for as long as it runs', async () => {
-  await page.keyboard.press('Escape');
-  await press('Experiments');
-  await page.getByText('slow-watcher', { exact: true }).click();
-  page.once('dialog', (dialog) => dialog.accept());
-  await press('Run on this cluster', page.locator('details[open]', { hasText: 'slow-watcher' }));
-  await shows('.map .crowds', /slow.*1 client/);
-  await press('Stop');
-  await page.locator('.map .crowds').waitFor({ state: 'detached' });
 });
 
 test('fits a phone', async () => {

@@ -56,7 +56,7 @@ describe.skipIf(program === undefined)('wherry up --official all', () => {
 
   test('the lab records the election after the leader of etcd is killed', async () => {
     const { stdout, stderr } = await cluster.wherry(
-      ['lab', 'run', 'leader-kill', '--cluster', cluster.name, '-o', 'json'],
+      ['lab', 'run', 'leader-kill', '--cluster', cluster.name, '--yes', '-o', 'json'],
       { timeoutMs: 300_000 },
     );
     expect(stdout, stderr).not.toBe('');

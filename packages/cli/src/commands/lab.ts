@@ -14,6 +14,16 @@ export const labCommands: CommandDefinition = (parent, context) => {
   const group = parent
     .command('lab')
     .description('run failure experiments on a cluster, and see what happened and why');
+  group.hook('preAction', async (_, action) => {
+    // The workers of a search are many, and its own command has done this.
+    if (action.name() !== 'play-trials') {
+      await (await import('../lab/guest/tidy-up.ts')).tidyUp(context);
+    }
+  });
+  group
+    .command('tidy', { hidden: true })
+    .description('remove what killed runs have left, as every command of the lab does first')
+    .action(() => undefined);
   const actions = () => import('../lab/lab-actions.ts');
   group
     .command('list')
@@ -85,7 +95,6 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .optionsGroup('The official programs:')
     .addOption(official.conflicts(['cluster', 'kubeconfig']))
     .addOption(officialDir)
-    .option('-y, --yes', 'install missing programs without asking')
     .optionsGroup('The cluster:')
     .option('--cluster <name>', 'use this running cluster instead of creating one')
     .addOption(
@@ -94,9 +103,12 @@ export const labCommands: CommandDefinition = (parent, context) => {
         'use any Kubernetes cluster; only for experiments that need nothing but the API',
       ).conflicts('cluster'),
     )
+    .option(
+      '-y, --yes',
+      'do not ask before the run reaches beyond its own objects on such a cluster, or installs missing programs',
+    )
     .option('--keep', 'leave the cluster running afterwards')
     .addOption(new Option('--own-cluster').hideHelp())
-    .addOption(new Option('--print-clients').hideHelp())
     .addHelpText('before', examples)
     .addHelpText('after', outcome)
     .action(async (name: string, flags: RunFlags, command) => {
@@ -143,6 +155,13 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
     .action(async (flags: { readonly output?: 'json' }) =>
       (await import('../lab/study/list-runs.ts')).listRuns(context, flags.output),
+    );
+  group
+    .command('remove [runs...]')
+    .description('remove saved runs, and studies with their runs; beyond 200 or 1 GiB, the oldest go by themselves')
+    .option('--all', 'remove all but those that are being written')
+    .action(async (names: string[], flags: { readonly all?: true }) =>
+      (await import('../lab/study/remove-runs.ts')).removeRuns(context, names, flags.all === true),
     );
   group
     .command('report [run]')

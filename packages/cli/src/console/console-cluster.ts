@@ -17,7 +17,7 @@ import { readFaults } from '../state/fault-records.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
 import { loggedHistory } from '../why/why-site.ts';
-import { experimentRuns, listExperiments } from './experiments.ts';
+import { experimentRunner, listExperiments } from './experiments.ts';
 import { podTraffic } from './pod-traffic.ts';
 import { daemonSampler } from './sample-daemons.ts';
 
@@ -63,7 +63,7 @@ export function consoleCluster(context: Context, layout: ClusterLayout, client: 
       return historyText(await loggedHistory(layout, resource, object), false).join('\n');
     },
     experiments: listExperiments(context, layout),
-    ...experimentRuns(context, name),
+    runExperiment: experimentRunner(context, name),
   };
 }
 

@@ -1,56 +1,32 @@
 import { readFile } from 'node:fs/promises';
-import type { ClientsView, ConsoleCluster, RunOutcome } from '@wherry/console';
-import { type Experiment, missingFlags } from '@wherry/lab';
+import type { ConsoleCluster, RunOutcome } from '@wherry/console';
+import { type Experiment, missingFlags, reachOf } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { runLabInChild } from '../lab/child-run.ts';
-import { clientsInLine } from '../lab/clients-lines.ts';
 import { allExperiments } from '../lab/experiments.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
 
 /** The files are parsed once. The cluster's size is read each time, because `wherry up` can change it. */
 export function listExperiments(context: Context, layout: ClusterLayout): ConsoleCluster['experiments'] {
-  let all: readonly Experiment[] | undefined;
+  let all: readonly (Experiment & { readonly needsOwnCluster?: true })[] | undefined;
   return () => {
-    all ??= allExperiments(context);
+    all ??= allExperiments(context).map((each) => ({ ...each, ...(reachesBeyond(each) && { needsOwnCluster: true }) }));
     const config = requireConfig(layout);
-    return all.map((experiment) => {
-      const { name, title, learn } = experiment;
-      const injection = config.faultInjection !== true && injects(experiment.steps) ? ['--enable-fault-injection'] : [];
-      return { name, title, learn, lacks: [...missingFlags(config, experiment.cluster), ...injection] };
-    });
+    return all.map(({ name, title, learn, cluster, needsOwnCluster }) =>
+      needsOwnCluster
+        ? { name, title, learn, lacks: [], needsOwnCluster }
+        : { name, title, learn, lacks: missingFlags(config, cluster) },
+    );
   };
 }
 
-const fromOutside = new Set(['kill', 'move', 'pause', 'kill-node', 'unplug', 'slow-cpu', 'limit-cpu', 'limit-memory']);
+const reachesBeyond = (experiment: Experiment): boolean => reachOf(experiment).effects.length > 0;
 
-const injects = (steps: Experiment['steps']): boolean =>
-  steps.some((step) =>
-    step.kind === 'parallel'
-      ? step.branches.some(injects)
-      : step.kind === 'fault' && !fromOutside.has(step.request.kind),
-  );
-
-/** Runs experiments, and follows the clients of one that runs on the console's cluster. */
-export function experimentRuns(context: Context, cluster: string): Pick<ConsoleCluster, 'runExperiment' | 'clients'> {
-  let clients: readonly ClientsView[] = [];
-  return {
-    clients: () => clients,
-    async runExperiment(experiment, here, onLine, signal) {
-      const words = here ? [experiment, '--cluster', cluster, '--print-clients'] : [experiment];
-      const take = (line: string) => {
-        const printed = clientsInLine(line);
-        if (printed === undefined) onLine(line);
-        else clients = printed;
-      };
-
-      try {
-        return await runInChild(context, words, take, signal);
-      } finally {
-        clients = [];
-      }
-    },
-  };
+/** A run on the console's cluster gets no `--yes`, so it is refused if it would touch an object of the user's. */
+export function experimentRunner(context: Context, cluster: string): ConsoleCluster['runExperiment'] {
+  return (experiment, here, onLine, signal) =>
+    runInChild(context, here ? [experiment, '--cluster', cluster] : [experiment], onLine, signal);
 }
 
 /** Runs `wherry lab run` in a process of its own, so that the page's requests do not disturb its measurements. */

@@ -7,6 +7,7 @@ import { join, resolve } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
+import { noteWriter } from '../host/folder-writer.ts';
 import { chooseApiserverPort } from '../specs/ports.ts';
 import { exportKubeconfig } from '../state/kubeconfig-file.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
@@ -95,6 +96,7 @@ async function copyRuns(context: Context, container: ClusterContainer): Promise<
   for (const run of runs.split('\n').filter((name) => name !== '')) {
     const outside = join(context.home, '.lab', run);
     await mkdir(outside, { recursive: true, mode: 0o700 });
+    await noteWriter(outside, context.pid);
     for (const file of ['run.json', 'report.html'])
       await container.copyOut(join(inside, run, file), join(outside, file));
     await container.shell('rm -r "$1"', [join(inside, run)]);

@@ -13,6 +13,7 @@ import {
   type Play,
   playGivenFile,
   readGivenFile,
+  SecretValues,
   shrink,
   type Trial,
 } from '@wherry/lab';
@@ -131,7 +132,7 @@ async function saveFinding(
   ].join(' ');
   const save = async ({ result, text }: Trial): ReturnType<typeof saveRun> => {
     const saved = await saveRun(context, { ...result, command, bugs }, folder);
-    await writeAtomically(file, text, 0o600);
+    await writeAtomically(file, new SecretValues().hideInFile(text) ?? '', 0o600);
     return saved;
   };
 

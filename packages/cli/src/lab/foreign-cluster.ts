@@ -1,4 +1,3 @@
-import { tmpdir } from 'node:os';
 import { readConnection } from '@wherry/client';
 import { nodeMachine } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
@@ -27,10 +26,12 @@ const unsupported = (): never => {
 export const noFaults: Faults = { begin: unsupported, end: async () => undefined };
 
 /** Any Kubernetes cluster, reached through its API only. It supports no faults and provides no logs. */
-export function foreignCluster(context: Context, kubeconfig: string): LabCluster {
+export function foreignCluster(context: Context, kubeconfig: string, folder: string): LabCluster {
+  // Read once, because the user may choose another context during the run.
+  const connection = readConnection(kubeconfig);
   return {
     name: kubeconfig,
-    folder: tmpdir(),
+    folder,
     members: async () => [],
     kill: unsupported,
     readdress: unsupported,
@@ -44,7 +45,7 @@ export function foreignCluster(context: Context, kubeconfig: string): LabCluster
     withdraw: unsupported,
     command: (words) => runWherry(context, [`--kubeconfig=${kubeconfig}`, ...words], {}),
     readSource: (source, recursive) => nodeMachine.readSource(source, recursive, context.environment),
-    connection: async () => readConnection(kubeconfig),
+    connection: async () => connection,
     logs: async () => [],
   };
 }

@@ -1,6 +1,6 @@
 // What a single run and a study both make of the flags of `wherry lab run`.
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { formatDuration, jsonEqual, omit } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import {
@@ -16,9 +16,13 @@ import {
 import { changeFailures, type FailureChanges, type FailureSettings, failureOptions } from '@wherry/presets';
 import { loadSimulation } from '../bundles/simulation.ts';
 import type { Context } from '../context/context.ts';
+import { rejectDisplaced } from '../daemons/origin.ts';
 import { readLabFile } from '../host/lab-file.ts';
+import { clusterLayout } from '../state/layout.ts';
 import type { OfficialFlags } from '../state/official.ts';
+import { requireConfig } from '../state/stored-config.ts';
 import { type ExperimentFile, experimentOf } from './experiments.ts';
+import type { Host } from './guest/consent.ts';
 
 const LONG_WAIT_MS = 3_600_000;
 
@@ -39,12 +43,30 @@ export interface RunFlags extends OfficialFlags, FailureChanges {
   readonly verbose?: true;
   /** Set inside a container: the cluster of --cluster was created for this run. */
   readonly ownCluster?: true;
-  /** Set by the console, which draws the clients. */
-  readonly printClients?: true;
 }
 
 export const MITIGATED_ADVICE =
   'You have chosen every mitigation, so the cluster fails more gently than Kubernetes. --failures upstream gives its failures.';
+
+/** The cluster of `--cluster` or `--kubeconfig`, unless it was made for this run. */
+export function hostOf(
+  { home }: Pick<Context, 'home'>,
+  { cluster, kubeconfig, ownCluster }: RunFlags,
+): Host | undefined {
+  if (kubeconfig !== undefined) {
+    return { name: `the cluster of ${kubeconfig}`, kubeconfig: resolve(kubeconfig), flag: '--kubeconfig' };
+  }
+  if (cluster === undefined || ownCluster) {
+    return undefined;
+  }
+  const layout = clusterLayout(home, cluster);
+  rejectDisplaced(layout);
+  if (!existsSync(layout.kubeconfig)) {
+    // It says that there is no such cluster.
+    requireConfig(layout);
+  }
+  return { name: `cluster "${cluster}"`, kubeconfig: layout.kubeconfig, flag: '--cluster' };
+}
 
 export const makesItsCluster = ({ cluster, kubeconfig }: RunFlags): boolean =>
   cluster === undefined && kubeconfig === undefined;

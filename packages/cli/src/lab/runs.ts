@@ -1,12 +1,14 @@
 // The saved runs and studies. Each has a folder with its record and its page.
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { mkdir } from 'node:fs/promises';
+import { mkdir, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { didYouMean, hasCode, isObject, messageOf } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { type GivenValues, type PageAssets, type RunResult, renderReport, type Study } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
+import { noteWriter, writerOf } from '../host/folder-writer.ts';
+import { namesIn, visibleNamesIn } from '../state/folder-contents.ts';
 import { migrateRun, migrateStudy } from './migrate.ts';
 
 /** Cannot collide with a cluster's folder, because cluster names have no dot. */
@@ -30,6 +32,9 @@ const STAMP_LENGTH = '20260101-120000'.length;
 const VALUE_CHARACTERS_MAX = 24;
 const VALUES_CHARACTERS_MAX = 80;
 const NAMES_LISTED_MAX = 5;
+/** A study with its runs counts as one. */
+const SAVED_MAX = 200;
+const SAVED_BYTES_MAX = 1 << 30;
 
 /**
  * The value of `--seed`, or a random one.
@@ -59,6 +64,7 @@ export async function createFolder(context: Context, stem: string, atMs: number)
     const folder = join(runsFolder(context), `${stem}-${stamp}`);
     try {
       await mkdir(folder, { mode: 0o700 });
+      await noteWriter(folder, context.pid);
       return folder;
     } catch (error) {
       if (!hasCode(error, 'EEXIST')) {
@@ -81,6 +87,7 @@ export async function saveRun(
   const page = join(folder, PAGE_FILE);
   await writeAtomically(join(folder, recordFiles.run), JSON.stringify(result), 0o600);
   await writeAtomically(page, renderReport(result, pageAssets(context, 'report.js')), 0o600);
+  await removeOldest(context);
   return { run: basename(folder), page };
 }
 
@@ -107,13 +114,79 @@ export function allSaved(context: Context): readonly Saved[] {
       return [];
     }
     const saved = { kind, name, folder, page: join(folder, PAGE_FILE) };
-    return { saved, stamp: name.slice(-STAMP_LENGTH), writtenMs: statSync(join(folder, recordFiles[kind])).mtimeMs };
+    // Another command may just have removed it.
+    const writtenMs = statSync(join(folder, recordFiles[kind]), { throwIfNoEntry: false })?.mtimeMs;
+    return writtenMs === undefined ? [] : { saved, stamp: name.slice(-STAMP_LENGTH), writtenMs };
   });
   // A study begins before its runs and ends after them, and its end counts.
   const endMs = ({ saved, stamp, writtenMs }: (typeof found)[number]) =>
     saved.kind === 'study' ? writtenMs : (timeOfStamp(stamp) ?? writtenMs);
   const second = (each: (typeof found)[number]) => Math.floor(endMs(each) / 1000);
   return found.sort((a, b) => second(a) - second(b) || a.writtenMs - b.writtenMs).map(({ saved }) => saved);
+}
+
+/** A run alone, a study with its runs, or what an interrupted command has left. */
+export interface SavedGroup {
+  readonly name: string;
+  readonly folders: readonly string[];
+}
+
+/** Oldest first. */
+export function savedGroups(context: Context): readonly SavedGroup[] {
+  const parent = runsFolder(context);
+  const all = allSaved(context);
+  const runsOf = new Map(
+    all.filter(({ kind }) => kind === 'study').map((study) => [study.name, savedRunsOf(study, all)]),
+  );
+  const inStudies = new Set([...runsOf.values()].flat());
+  const recorded = new Set(all.map(({ name }) => name));
+  const unfinished = visibleNamesIn(parent).filter(
+    (name) => !recorded.has(name) && writerOf(join(parent, name)) !== 'unknown',
+  );
+  const names = [...unfinished, ...recorded].filter((name) => !inStudies.has(name));
+  return names.map((name) => ({
+    name,
+    folders: [name, ...(runsOf.get(name) ?? [])].map((each) => join(parent, each)),
+  }));
+}
+
+function savedRunsOf(study: Saved, all: readonly Saved[]): readonly string[] {
+  try {
+    const names = new Set((readRecord(study, 'runs') as Study).runs.map(({ run }) => run));
+    return all.flatMap(({ name }) => (names.has(name) ? name : []));
+  } catch (error) {
+    // A damaged study links to no run, and `lab runs` reports it.
+    if (error instanceof Failure) {
+      return [];
+    }
+    throw error;
+  }
+}
+
+/**
+ * Keeps the saved runs within their limits. The latest stays, and so does what is being written. A folder that names no
+ * writer was saved without such limits, so it does not count, and only its user removes it.
+ */
+export async function removeOldest(context: Context, countMax = SAVED_MAX, bytesMax = SAVED_BYTES_MAX): Promise<void> {
+  const sizeOf = (folder: string) =>
+    namesIn(folder).reduce(
+      (sum, file) => sum + (statSync(join(folder, file), { throwIfNoEntry: false })?.size ?? 0),
+      0,
+    );
+  let count = 0;
+  let bytes = 0;
+  for (const { folders } of savedGroups(context).toReversed()) {
+    const writers = folders.map(writerOf);
+    if (writers.includes('unknown')) {
+      continue;
+    }
+    count += 1;
+    bytes += folders.reduce((sum, folder) => sum + sizeOf(folder), 0);
+    const isBeyond = count > countMax || (count > 1 && bytes > bytesMax);
+    for (const folder of isBeyond && !writers.includes('running') ? folders : []) {
+      await rm(folder, { recursive: true, force: true });
+    }
+  }
 }
 
 function timeOfStamp(stamp: string): number | undefined {

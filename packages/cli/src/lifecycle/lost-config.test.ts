@@ -1,10 +1,8 @@
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { seededRandom } from '@wherry/daemon';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { reset } from '../joining/reset.ts';
-import { runLab } from '../lab/run-lab.ts';
 import { readRemains } from '../state/folder-contents.ts';
 import { clusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
@@ -56,16 +54,3 @@ test.each(['data/store-1/member/0.wal', 'pki/ca.key', 'cluster.json.copy', 'cont
     expect(existsSync(join(layout.folder, file))).toBe(true);
   },
 );
-
-test("lab run leaves a user's cluster with the name of its own alone", async () => {
-  layout = clusterLayout(home, 'lab-quorum-lost');
-  create('data/store-1/member/0.wal');
-  const context = {
-    home,
-    terminal: { out() {} },
-    root: join(import.meta.dirname, '../../../..'),
-    random: seededRandom(1),
-  };
-  await expect(runLab(context, 'quorum-lost', {})).rejects.toThrow('Cannot make cluster "lab-quorum-lost"');
-  expect(existsSync(layout.data)).toBe(true);
-});

@@ -17,7 +17,7 @@ import { configShape } from './stored-config.ts';
 
 /** What a command may leave that is killed before it has written anything of the cluster, and what macOS leaves. */
 const TRACE =
-  /^((drill\.)?lock(\.stale)*|\..+\.tmp|made-by-lab-run|challenge\.json(\.copy)?|removal-error\.log|\.DS_Store|\._.*)$/;
+  /^((drill\.|lab-run\.|lab-tidy\.)?lock(\.stale)*|\..+\.tmp|made-by-lab-run|challenge\.json(\.copy)?|removal-error\.log|\.DS_Store|\._.*)$/;
 /** The names of a cluster's parts. Any other program could use them too. */
 const PART =
   /^(pki|data|logs|runs?|faults|cni|containerd|kubeconfigs?|audit-policy\.yaml|tunnel\.log|(cluster|container|joined|machines|location)\.json.*)$/;

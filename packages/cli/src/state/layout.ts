@@ -30,7 +30,7 @@ export interface ClusterLayout {
 /** The folder in $WHERRY_HOME for the state of a Docker engine that wherry started. */
 export const ENGINE_FOLDER_NAME = 'engine';
 
-const NAME_CHARACTERS_MAX = 30;
+export const NAME_CHARACTERS_MAX = 30;
 
 /**
  * A folder that is reached by a symbolic link gets the path and name that its cluster was started with, because daemons'

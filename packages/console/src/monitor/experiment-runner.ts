@@ -33,6 +33,9 @@ export class ExperimentRunner {
     if (found === undefined) throw new Refused(404, `There is no experiment "${experiment}".`);
     if (here && found.lacks.length > 0)
       throw new Refused(409, `This experiment needs a cluster with ${found.lacks.join(' ')}.`);
+    if (here && found.needsOwnCluster) {
+      throw new Refused(409, 'This experiment reaches beyond objects of its own, so it needs a cluster of its own.');
+    }
     const lines: string[] = [];
     const onLine = (line: string) => {
       lines.push(line);

@@ -13,6 +13,7 @@ function setUp() {
     beginFault: vi.fn(async () => undefined),
     experiments: () => [
       { name: 'small', lacks: [] },
+      { name: 'draining', lacks: [], needsOwnCluster: true },
       { name: 'large', lacks: ['--stores 3'] },
     ],
     runExperiment: vi.fn(async () => ({ verdict: 'passed', report: '<script>draw()</script>' })),
@@ -59,6 +60,7 @@ test.each([
   [404, 'fault'],
   [404, 'object?key=pods/default/none'],
   [404, 'run', { name: '/tmp/mine.yaml', here: true }],
+  [409, 'run', { name: 'draining', here: true }],
   [409, 'run', { name: 'large', here: true }],
 ])('answers %i to a bad request for %s', async (status, path, payload, headers) => {
   const { cluster, send } = setUp();

@@ -259,6 +259,8 @@ export interface ExperimentView {
   readonly learn: string;
   /** The flags of `wherry up` that this cluster lacks for it. */
   readonly lacks: readonly string[];
+  /** It reaches beyond objects of its own, and this cluster is its user's. */
+  readonly needsOwnCluster?: true;
 }
 
 /** The clients of a `clients` step. */

@@ -20,6 +20,8 @@ export interface Terminal {
   readonly canAsk: boolean;
   /** Prompts the user; undefined if that is not possible or there is no answer. */
   ask(question: string): Promise<string | undefined>;
+  /** For a command that must clean up: when standard output breaks, `handler` is called, and the process goes on. */
+  onClosed?(handler: () => void): void;
 }
 
 export function processTerminal(): Terminal {
@@ -31,11 +33,15 @@ export function processTerminal(): Terminal {
     hasStatus = false;
   };
   // The reader of a pipe may exit early, as in `wherry get pods | head -1`. That is not an error.
-  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+  let onError = (error: NodeJS.ErrnoException): void => {
     if (error.code === 'EPIPE') process.exit(0);
     throw error;
-  });
+  };
+  process.stdout.on('error', (error) => onError(error));
   return {
+    onClosed: (handler) => {
+      onError = handler;
+    },
     interactive,
     // A terminal without a window, such as that of `script`, reports 0.
     columns: process.stdout.isTTY ? process.stdout.columns || 80 : undefined,

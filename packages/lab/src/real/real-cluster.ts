@@ -6,20 +6,25 @@ import { ContainerObserver } from '../checks/container-observer.ts';
 import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
 import type { LabCluster } from '../cluster/lab-cluster.ts';
 import type { Experiment } from '../experiments/experiment.ts';
+import { type Journal, journaledCluster } from '../guest/journal.ts';
 import { nodePortUrl } from '../load/node-port-url.ts';
-import { playExperiment } from '../play/play-experiment.ts';
+import { type PlayedOptions, playExperiment } from '../play/play-experiment.ts';
 import { readLines } from '../record/read-logs.ts';
 import type { RunResult } from '../run/result.ts';
-import type { RunOptions } from '../run/run-experiment.ts';
 import { httpVisit } from './node-port.ts';
 import { reloadingTransport } from './reloading-client.ts';
 
+interface RealOptions extends Omit<PlayedOptions, 'cluster' | 'isGuest'> {
+  readonly cluster: LabCluster;
+  /** For a cluster that the run did not make. */
+  readonly journal?: Journal | undefined;
+}
+
 /** `playExperiment` on a cluster of real processes. */
-export function runExperiment(
-  experiment: Experiment,
-  options: Omit<RunOptions, 'cluster'> & { readonly cluster: LabCluster },
-): Promise<RunResult> {
-  return playExperiment(experiment, { ...options, cluster: realCluster(options.cluster, options.clock) });
+export function runExperiment(experiment: Experiment, { journal, ...options }: RealOptions): Promise<RunResult> {
+  const cluster = realCluster(options.cluster, options.clock);
+  const visited = journal && { cluster: journaledCluster(cluster, journal), isGuest: true };
+  return playExperiment(experiment, { ...options, cluster, ...visited });
 }
 
 /** Reaches a cluster with the sockets and files of Node.js. */

@@ -16,7 +16,7 @@ import type { LostWriteWindow } from '../load/numbered-writer.ts';
 import { Pace } from '../load/pace.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { type Cpus, measureLoad } from '../record/host-load.ts';
-import { removeLeftovers } from '../steps/leftovers.ts';
+import { NeverHolds } from '../steps/conditions.ts';
 import { giveZones } from '../steps/nodes.ts';
 import { pollUntil } from '../steps/polling.ts';
 import { reportWaits } from '../steps/report-waits.ts';
@@ -37,8 +37,6 @@ import { type StepOptions, StepRunner } from './step-runner.ts';
 const REQUEST_MS_MAX = 10_000;
 const WARM_WRITES = 20;
 const READY_MS_MAX = 60_000;
-/** Longer than the default grace period of a pod, and the deletion of a namespace after it. */
-const LEFTOVERS_MS_MAX = 120_000;
 /** Longer than a request that began during a fault can hang. */
 const RECOVERY_MS_MAX = 90_000;
 /** A run goes on this long after its steps, so that its facts include what the last step has set off. */
@@ -63,6 +61,8 @@ export interface RunOptions
   /** Whether the cluster has any of upstream's programs. */
   readonly isOfficial?: boolean;
   readonly outside?: OutsideScript;
+  /** Set if others may be using the cluster. The run then takes over nothing that it finds there. */
+  readonly isGuest?: boolean;
   readonly seed: number;
   readonly command: string;
   readonly node: string;
@@ -155,15 +155,11 @@ class Run {
     const ended = new AbortController();
     const during = <T>(what: string, work: Promise<T>) => reportWaits(what, work, this.#options);
     await during(`create the namespace ${NAMESPACE}`, this.#makeNamespace());
-    if (this.#options.marksObjectsAs !== undefined) {
-      const remove = () => removeLeftovers(this.#client, this.#experiment, this.#options.signal);
-      await during('remove what an earlier run has left', this.#until(remove, LEFTOVERS_MS_MAX));
-    }
     const server = await fetchServerVersion(this.#client);
     const { zones } = this.#experiment.cluster;
     // The nodes of another Kubernetes are not the lab's to label.
     const isOwn = zones !== undefined && (await this.#options.cluster.members()).length > 0;
-    const removeZones = isOwn ? await giveZones(this.#client, zones) : undefined;
+    if (isOwn) await giveZones(this.#client, zones);
     try {
       await during('start the background load', this.#warmUp());
       const startedMs = clock.now();
@@ -187,7 +183,6 @@ class Run {
       await sampling;
       await during('stop the background load', this.#checker.stopLoad());
       const result = await during('check the invariants', this.#result(startedMs, server));
-      if (this.#options.marksObjectsAs !== undefined) await removeZones?.();
       const host = await load;
       const more = { ...(host && { host }), ...(sampler && { curves: sampler.curves }) };
       return this.#playedRun({ ...result, facts: factsOf(result), ...more, verdict: runVerdict(result, host) });
@@ -439,6 +434,11 @@ class Run {
       const found = await unlessNotFound(this.#client.get(resources.namespaces, NAMESPACE));
       // Left over from a run that has just finished.
       if (found?.metadata?.deletionTimestamp !== undefined) return `namespace ${NAMESPACE} is still terminating`;
+      if (found !== undefined && this.#options.isGuest) {
+        throw new NeverHolds(
+          `Another run of the lab is using this cluster, as its namespace ${NAMESPACE} shows. If none is, delete that namespace`,
+        );
+      }
       if (found !== undefined) {
         // Left over from a run that was killed. Its objects have values that this run's history would not explain.
         await this.#client.delete(resources.namespaces, NAMESPACE);

@@ -1,4 +1,3 @@
-import type { ApiObject, Resource } from '@wherry/api';
 import { type ApiClient, withTimeout } from '@wherry/client';
 import type { Random } from '@wherry/daemon';
 import { messageOf, withoutUndefined } from '@wherry/formats';
@@ -15,7 +14,6 @@ import { Traffic } from '../load/traffic.ts';
 import { splitArguments, substituteInObject, substituteVariables } from '../steps/command-line.ts';
 import { type ConditionContext, checkCondition } from '../steps/conditions.ts';
 import { concernOf, excerptOf, hasGivenUp } from '../steps/giving-up.ts';
-import { withMark } from '../steps/leftovers.ts';
 import { chooseNodes, nameOfNode, nodesMatching } from '../steps/nodes.ts';
 import { applyAll, findObject } from '../steps/objects.ts';
 import { describeObstacles, findObstacles, type Obstacle } from '../steps/obstacles.ts';
@@ -72,8 +70,6 @@ export interface StepOptions
   readonly revisionBump?: number;
   /** Takes the error codes that `clients` steps get. */
   readonly observations?: Observations;
-  /** The experiment's name, if the cluster outlives the run. What `apply` steps create is marked with it. */
-  readonly marksObjectsAs?: string | undefined;
   /** Seeded, so that the same seed gives the same waits. */
   readonly random: Random;
   readonly profile: 'upstream' | 'fast';
@@ -142,14 +138,10 @@ export class StepRunner {
     return this.#runInOrder(planSteps(steps, profile, random), signal);
   }
 
-  /** Stops clients and traffic, and then ends the faults. From a cluster that stays, it deletes what is loaded. */
+  /** Stops clients and traffic, and then ends the faults. */
   async stopAll(): Promise<void> {
     for (const name of [...this.traffic.keys(), ...this.clients.keys(), ...this.#active.keys()])
       if (this.#active.has(name)) await this.#stop(name);
-    const { clock, marksObjectsAs } = this.#options;
-    if (marksObjectsAs !== undefined) {
-      await withTimeout(clock, LIST_MS_MAX, (signal) => this.loader.unload(signal, { waits: false }));
-    }
   }
 
   async #runInOrder(steps: readonly Step[], signal: AbortSignal): Promise<StepResult | undefined> {
@@ -306,7 +298,7 @@ export class StepRunner {
         throw new Error('a rolling drain runs as steps of its own');
       case 'stop': {
         if (this.loader.isActive(step.step)) {
-          await this.loader.unload(signal, { waits: true });
+          await this.loader.unload(signal);
           break;
         }
         const endedMs = await this.#stop(step.step);
@@ -315,10 +307,7 @@ export class StepRunner {
       }
       case 'apply': {
         const objects = step.objects.map((each) => substituteInObject(each, this.variables));
-        const { marksObjectsAs: mark } = this.#options;
-        const marked = (resource: Resource, object: ApiObject) =>
-          withMark(client, resource, object, mark ?? '', signal);
-        await applyAll(client, { ...step, objects }, clock, signal, mark === undefined ? undefined : marked);
+        await applyAll(client, { ...step, objects }, clock, signal);
         break;
       }
       case 'certificate': {

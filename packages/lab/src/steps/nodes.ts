@@ -36,21 +36,12 @@ export function chooseNodes(names: readonly string[], { count }: NodeChoice, ran
   return names.filter((name) => chosen.has(name));
 }
 
-/**
- * Gives a zone to each node that has none.
- * @returns a function that takes them away again
- */
-export async function giveZones(client: ApiClient, zones: number): Promise<() => Promise<void>> {
-  const setZone = (name: string, zone: string | null) =>
-    client.patch(resources.nodes, name, { metadata: { labels: { [ZONE_LABEL]: zone } } }, { type: 'merge' });
+/** Gives a zone to each node that has none. */
+export async function giveZones(client: ApiClient, zones: number): Promise<void> {
   const nodes = await nodesMatching(client);
   const names = nodes.filter(({ metadata }) => metadata?.labels?.[ZONE_LABEL] === undefined).map(nameOfNode);
   for (const [index, name] of names.entries()) {
-    await setZone(name, `zone-${(index % zones) + 1}`);
+    const labels = { [ZONE_LABEL]: `zone-${(index % zones) + 1}` };
+    await client.patch(resources.nodes, name, { metadata: { labels } }, { type: 'merge' });
   }
-  return async () => {
-    for (const name of names) {
-      await setZone(name, null);
-    }
-  };
 }

@@ -19,13 +19,11 @@ import type { Step } from '../experiments/experiment.ts';
 const ESTABLISHED_MS_MAX = 10_000;
 const POLL_MS = 100;
 
-/** @param prepare gives the object that is sent */
 export async function applyAll(
   client: ApiClient,
   { objects, fails }: Step & { kind: 'apply' },
   clock: Clock,
   signal: AbortSignal,
-  prepare?: (resource: Resource, object: ApiObject) => Promise<ApiObject>,
 ): Promise<void> {
   try {
     for (const object of objects) {
@@ -33,8 +31,7 @@ export async function applyAll(
       const options = { fieldManager: 'wherry-lab', signal, ...placeOf(resource, object) };
       // A Binding is never stored, so there is nothing to apply it to.
       if (resource === resources.bindings) await client.create(resource, object, options);
-      else
-        await client.apply(resource, prepare ? await prepare(resource, object) : object, { ...options, force: true });
+      else await client.apply(resource, object, { ...options, force: true });
     }
   } catch (error) {
     if (fails && error instanceof StatusError) return;

@@ -34,13 +34,11 @@ export class Loader {
   }
 
   /** Deletes what is loaded, if anything is. */
-  async unload(signal: AbortSignal, { waits }: { readonly waits: boolean }): Promise<void> {
+  async unload(signal: AbortSignal): Promise<void> {
     const application = this.#isLoaded ? this.application : undefined;
     this.#isLoaded = false;
     await application?.delete(signal);
-    if (waits) {
-      await application?.untilGone(signal);
-    }
+    await application?.untilGone(signal);
   }
 
   /**

@@ -25,6 +25,8 @@ export interface Calls {
   /** The candidates for the last word of a line. */
   complete(line: string, files: readonly string[]): Promise<readonly string[]>;
   recording(): Promise<Recording>;
+  /** The same without the values of Secrets, for a link. */
+  sharedRecording(): Promise<Recording>;
   /** The run as an experiment file. */
   experimentFile(): Promise<string>;
   /** The HTML of the last experiment's report. */

@@ -163,6 +163,15 @@ export class Player implements Calls {
   }
 
   /** During a replay, the whole recording. */
+  async sharedRecording(): Promise<Recording> {
+    const recording = await this.recording();
+    // Most runs have none, and need not load that code.
+    if (!/secret/i.test(JSON.stringify(recording))) {
+      return recording;
+    }
+    return (await import('./without-secrets.ts')).withoutSecrets(recording);
+  }
+
   async recording(): Promise<Recording> {
     await this.#queue;
     return this.#isReplaying && this.#started ? this.#started.recording : this.#run.recording;

@@ -1,6 +1,13 @@
 import { seededRandom } from '@wherry/daemon';
 import type { Files } from '@wherry/kubectl/portable';
-import { type Experiment, hasLimits, playExperiment, type RunOptions, type RunResult } from '@wherry/lab';
+import {
+  type Experiment,
+  hasLimits,
+  type PlayedOptions,
+  playExperiment,
+  type RunOptions,
+  type RunResult,
+} from '@wherry/lab';
 import { describeCosts } from '../capacity/costs.ts';
 import { type ClusterOptions, SimulatedCluster } from '../cluster/cluster.ts';
 import { experimentCluster } from './experiment-cluster.ts';
@@ -12,7 +19,7 @@ type PlayOptions = Pick<
 > & {
   /** What its commands can read; by default nothing. */
   readonly files?: Files;
-};
+} & Pick<PlayedOptions, 'secrets'>;
 export type SimulateOptions = PlayOptions & Pick<ClusterOptions, 'nextTurn' | 'print' | 'bugs'>;
 
 /**

@@ -7,6 +7,7 @@ import { observeDaemons } from '../../daemons/records.ts';
 import { LOOPBACK } from '../../specs/addresses.ts';
 import type { ClusterLayout } from '../../state/layout.ts';
 import { requireConfig } from '../../state/stored-config.ts';
+import { removeCluster } from '../guest/own-cluster.ts';
 import { playOptions, show } from './actions.ts';
 import { findChallenge } from './catalog.ts';
 import {
@@ -35,7 +36,25 @@ export async function start(context: Context, name: string, reuse: boolean): Pro
   if (last !== undefined && earlier === undefined) await runDown(context, last.name, true);
   // Written first, so that the cluster of an interrupted start is not taken for one of the user's.
   await writeProgress(layout, progress);
-  if (earlier === undefined) {
+  try {
+    await prepare(context, layout, challenge, progress, earlier === undefined);
+  } catch (error) {
+    // A challenge that is half prepared can be neither played nor reused.
+    await removeCluster(context, layout);
+    throw error;
+  }
+  show(context, name);
+}
+
+async function prepare(
+  context: Context,
+  layout: ClusterLayout,
+  challenge: Challenge,
+  progress: Progress,
+  isNew: boolean,
+): Promise<void> {
+  const { name } = challenge;
+  if (isNew) {
     const quiet: Context = { ...context, terminal: { ...context.terminal, out: () => undefined } };
     await runUp(quiet, layout.name, {
       ...clusterFlags,
@@ -48,7 +67,6 @@ export async function start(context: Context, name: string, reuse: boolean): Pro
   if (failed !== undefined)
     throw new Failure(`Cannot prepare "${name}"; start it again. The step "${failed.what}" failed: ${failed.problem}`);
   await writeProgress(layout, { ...progress, state: 'started', variables });
-  show(context, name);
 }
 
 /** @returns the last challenge's progress if its cluster can take this one too; otherwise it prints why not */
@@ -67,7 +85,7 @@ function reusable(context: Context, layout: ClusterLayout, { name, cluster }: Ch
   return undefined;
 }
 
-/** `wherry lab challenge stop`. It also removes what a failed start left. */
+/** `wherry lab challenge stop`. It also removes what a killed start left. */
 export async function stop(context: Context, name: string | undefined): Promise<void> {
   const last = challengeCluster(context);
   const isMeant = last !== undefined && (name === undefined || readProgress(last)?.name === name);

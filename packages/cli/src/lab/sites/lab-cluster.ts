@@ -142,18 +142,23 @@ export async function runWherry(
   words: readonly string[],
   environment: Readonly<Record<string, string | undefined>>,
 ): Promise<{ readonly code: number; readonly output: string }> {
+  const { signal } = context;
+  signal.throwIfAborted();
   const child = spawn(context.node, [commandLineFile(context.root), ...words], {
     stdio: ['ignore', 'pipe', 'pipe'],
     env: { ...context.environment, WHERRY_HOME: context.home, ...environment },
-    signal: context.signal,
   });
+  const interrupt = () => child.kill();
+  signal.addEventListener('abort', interrupt);
   let output = '';
   for (const stream of [child.stdout, child.stderr]) {
     stream.setEncoding('utf8').on('data', (text: string) => {
       output = (output + text).slice(-OUTPUT_CHARACTERS_MAX);
     });
   }
-  const [code] = await once(child, 'close');
+  // An interrupted command must have ended before the run cleans up after it.
+  const [code] = await once(child, 'close').finally(() => signal.removeEventListener('abort', interrupt));
+  signal.throwIfAborted();
   return { code: (code as number | null) ?? 1, output };
 }
 

@@ -5,18 +5,24 @@ import { Failure } from '@wherry/kubectl/failure';
 import {
   allSteps,
   describeMode,
+  describeObject,
   describePrograms,
   describeValues,
+  type Effect,
   type Experiment,
   type GivenValues,
   ManifestRecord,
   manifestPaths,
   measurementsOf,
+  type ObjectName,
   type ParameterValues,
   parseSettings,
   parseSought,
   planStudy,
+  type Reach,
+  reachOf,
   rejectRanges,
+  SecretValues,
   STUDY_RUNS_MAX,
   type Study,
   type StudyPlan,
@@ -33,9 +39,11 @@ import { requireConfig } from '../../state/stored-config.ts';
 import { countOf } from '../count-flag.ts';
 import { type ExperimentFile, experimentOf, findExperimentFile } from '../experiments.ts';
 import { requireWorksAnywhere } from '../foreign-cluster.ts';
+import { namespaceOf } from '../guest/consent.ts';
 import {
   experimentFor,
   flagChecker,
+  hostOf,
   makesItsCluster,
   onRealProcesses,
   orFailure,
@@ -57,6 +65,9 @@ export interface CheckedStudy {
   /** Without runs. */
   readonly study: Study;
   readonly isMitigated: boolean;
+  readonly secrets: SecretValues;
+  /** What the runs do beyond their own objects on a cluster that they did not make. */
+  readonly reach: Reach;
 }
 
 /** Whether these flags of `wherry lab run` ask for a study, and not for a single run. */
@@ -70,7 +81,9 @@ export async function checkStudy(context: Context, given: string, flags: RunFlag
   const name = flags.simulate ? given : onRealProcesses(context, given);
   const file = findExperimentFile(context, name);
   const plan = planOf(context, file, flags);
-  const { manifests, first, differsIn } = await checkCombinations(context, { name, file, flags, plan });
+  const secrets = new SecretValues();
+  secrets.learnFile(file.text);
+  const { manifests, first, differsIn, reach } = await checkCombinations(context, { name, file, flags, plan, secrets });
   if (differsIn.has('cluster') && !makesItsCluster(flags)) {
     throw new Failure(
       'These values change the experiment\'s "cluster", so each run needs a new one: leave out --cluster and --kubeconfig',
@@ -92,8 +105,8 @@ export async function checkStudy(context: Context, given: string, flags: RunFlag
     command: ['wherry', ...context.words].map(shellWord).join(' '),
     mode: await modeOf(context, flags, differsIn.has('mode') ? undefined : first),
     simulated: flags.simulate === true,
-    file: file.text,
-    manifests,
+    manifests: secrets.hideInManifests(manifests),
+    file: secrets.hideInFile(file.text) ?? '',
     parameters: [...new Set([...plan.varied, ...Object.keys(first.parameters ?? {})])],
     varied: plan.varied,
     seeds: plan.seeds,
@@ -103,7 +116,7 @@ export async function checkStudy(context: Context, given: string, flags: RunFlag
     runs: [],
     isComplete: false,
   };
-  return { name, file, flags, plan, defaults: first.parameters ?? {}, study, isMitigated };
+  return { name, file, flags, plan, defaults: first.parameters ?? {}, study, isMitigated, secrets, reach };
 }
 
 function planOf(context: Context, file: ExperimentFile, flags: RunFlags): StudyPlan {
@@ -122,11 +135,16 @@ function planOf(context: Context, file: ExperimentFile, flags: RunFlags): StudyP
   });
 }
 
+interface Combined extends Pick<Study, 'manifests'>, Pick<CheckedStudy, 'reach'> {
+  readonly first: Experiment;
+  readonly differsIn: ReadonlySet<string>;
+}
+
 /** Holds one experiment at a time, because one with padded objects is large. */
 async function checkCombinations(
   context: Context,
-  { name, file, flags, plan }: Pick<CheckedStudy, 'name' | 'file' | 'flags' | 'plan'>,
-): Promise<{ readonly manifests: Study['manifests']; readonly first: Experiment; readonly differsIn: Set<string> }> {
+  { name, file, flags, plan, secrets }: Pick<CheckedStudy, 'name' | 'file' | 'flags' | 'plan' | 'secrets'>,
+): Promise<Combined> {
   const simulation = flags.simulate && (await loadSimulation(context.root));
   const checkFlags = await flagChecker(context, flags);
   const check = (values: GivenValues): Experiment => {
@@ -156,16 +174,32 @@ async function checkCombinations(
   const firstTraits = traitsOf(first);
   const record = new ManifestRecord();
   const differsIn = new Set<string>();
+  const host = hostOf(context, flags);
+  const namespace = host && namespaceOf(host);
+  const effects = new Map<string, Effect>();
+  const objects = new Map<string, ObjectName>();
   for (const values of plan.combinations) {
     const experiment = check(values);
     recordManifests(record, experiment);
+    secrets.learn(experiment.steps);
+    const reach = host && reachOf(experiment, { manifests: record.manifests, namespace, secrets });
+    for (const effect of reach?.effects ?? []) {
+      effects.set(effect.what, effect);
+    }
+    for (const object of reach?.objects ?? []) {
+      objects.set(describeObject(object), object);
+    }
     for (const [trait, value] of Object.entries(traitsOf(experiment))) {
       if (!jsonEqual(value, firstTraits[trait])) {
         differsIn.add(trait);
       }
     }
   }
-  return { manifests: record.manifests, first, differsIn };
+  for (const { text = '' } of record.manifests) {
+    secrets.learnFile(text);
+  }
+  const reach = { effects: [...effects.values()], objects: [...objects.values()] };
+  return { manifests: record.manifests, first, differsIn, reach };
 }
 
 /** What a study states once, although a parameter can change it. */

@@ -7,8 +7,8 @@ import type { Context } from '../../context/context.ts';
 import { shellWord } from '../../host/shell-quote.ts';
 import { runLabInChild } from '../child-run.ts';
 import { countOf } from '../count-flag.ts';
-import { experimentFor, makesItsCluster, type RunFlags, setFlags } from '../prepare-run.ts';
-import { removeLeftCluster } from '../run-lab.ts';
+import { tidyUp } from '../guest/tidy-up.ts';
+import { experimentFor, type RunFlags, setFlags } from '../prepare-run.ts';
 import { PARALLEL_MAX, TrialPool } from '../trial-pool.ts';
 import type { CheckedStudy } from './check-study.ts';
 
@@ -39,7 +39,7 @@ export function simulatedPlayer(context: Context, { file, flags }: CheckedStudy)
 
 /** @param onLine takes the progress of a run */
 export function realPlayer(context: Context, checked: CheckedStudy, onLine: (line: string) => void): Player {
-  const { name, file, flags } = checked;
+  const { name, flags } = checked;
   if (flags.parallel !== undefined) {
     throw new Failure('--parallel needs --simulate: runs on real processes would disturb each other');
   }
@@ -52,10 +52,10 @@ export function realPlayer(context: Context, checked: CheckedStudy, onLine: (lin
       }
       onLine(line);
     };
-    const words = [...runFlags(flags, values, seed), '--', name];
+    const words = [...runFlags(flags, values, seed), ...(flags.yes ? ['--yes'] : []), '--', name];
     const result = await runLabInChild(context, words, take, context.signal);
-    if (result === undefined && makesItsCluster(flags)) {
-      await removeLeftCluster({ ...context, signal: new AbortController().signal }, file.name);
+    if (result === undefined) {
+      await tidyUp({ ...context, signal: new AbortController().signal });
     }
     // A run that was interrupted near its end can have a result, with checks that failed for that reason.
     context.signal.throwIfAborted();

@@ -19,8 +19,10 @@ import {
   withGiven,
 } from '@wherry/lab';
 import type { Context } from '../../context/context.ts';
-import { forPeople, MITIGATED_ADVICE, type RunFlags } from '../prepare-run.ts';
-import { CHECK_FAILED, createFolder, PAGE_FILE, recordFiles, studyAssets } from '../runs.ts';
+import { effectsOn, requireConsent } from '../guest/consent.ts';
+import { withEveryEnding } from '../guest/endings.ts';
+import { forPeople, hostOf, MITIGATED_ADVICE, type RunFlags } from '../prepare-run.ts';
+import { CHECK_FAILED, createFolder, PAGE_FILE, recordFiles, removeOldest, studyAssets } from '../runs.ts';
 import { type CheckedStudy, checkStudy } from './check-study.ts';
 import { estimateText, roughDuration } from './estimate.ts';
 import { type Player, realPlayer, runCommand, simulatedPlayer } from './players.ts';
@@ -31,6 +33,17 @@ const SAVE_EVERY_MS = 10_000;
 
 export async function runStudy(context: Context, given: string, flags: RunFlags): Promise<void> {
   const checked = await checkStudy(context, given, flags);
+  const host = hostOf(context, flags);
+  const effects = host === undefined ? [] : await effectsOn(context, host, checked.reach);
+  if (host !== undefined) {
+    await requireConsent(context, host, effects, flags.yes === true);
+  }
+  const allowed = { ...checked, flags: { ...flags, ...(effects.length > 0 && { yes: true as const }) } };
+  await (flags.simulate ? playStudy(context, allowed) : withEveryEnding(context, (inner) => playStudy(inner, allowed)));
+}
+
+async function playStudy(context: Context, checked: CheckedStudy): Promise<void> {
+  const { flags } = checked;
   const { terminal } = forPeople(context, flags);
   const session = new StudySession(context, checked);
   using player = flags.simulate
@@ -95,8 +108,8 @@ class StudySession {
   }
 
   get study(): Study {
-    const { study, plan } = this.#checked;
-    return { ...study, runs: sortRuns(plan, this.#runs), isComplete: this.#isComplete };
+    const { study, plan, secrets } = this.#checked;
+    return secrets.hideInStudy({ ...study, runs: sortRuns(plan, this.#runs), isComplete: this.#isComplete });
   }
 
   /** Returns early on Ctrl-C. */
@@ -125,6 +138,7 @@ class StudySession {
       await writeAtomically(join(folder, recordFiles.study), JSON.stringify(study));
     });
     await this.#saving;
+    await removeOldest(context);
     return folder;
   }
 
@@ -157,7 +171,8 @@ class StudySession {
         }
         this.#runs.push(run);
         this.#showRun(run);
-        if (clock.monotonicMs() - this.#savedMs >= SAVE_EVERY_MS) {
+        // A saved run is safe from removal only once the record of its study names it.
+        if (run.run !== undefined || clock.monotonicMs() - this.#savedMs >= SAVE_EVERY_MS) {
           await this.save();
         }
       }
@@ -184,9 +199,11 @@ class StudySession {
   /** A terminal has the status line instead, unless the runs take long. */
   #showRun({ values, seed, verdict }: StudyRun): void {
     const { terminal } = this.#context;
-    const { flags, plan } = this.#checked;
+    const { flags, plan, secrets } = this.#checked;
     if (!terminal.interactive || !flags.simulate || flags.verbose) {
-      const which = [describeValues(pick(values, ...plan.varied)), `seed ${seed}`].filter(Boolean).join(', ');
+      const which = [describeValues(secrets.hideParameters(pick(values, ...plan.varied))), `seed ${seed}`]
+        .filter(Boolean)
+        .join(', ');
       terminal.err(`  ${verdict === 'passed' ? '✓' : '✗'} ${this.#runs.length}/${this.#planned} ${which}: ${verdict}`);
     }
     this.showStatus();

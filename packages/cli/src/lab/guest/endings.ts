@@ -1,0 +1,40 @@
+import { spawn } from 'node:child_process';
+import { Failure } from '@wherry/kubectl/failure';
+import { commandLineFile } from '../../bundles/programs.ts';
+import type { Context } from '../../context/context.ts';
+
+/** Does nothing if it gets a line. Its input ends without one if this process is killed. */
+const WATCHER_SCRIPT = 'read -r _ || exec "$@"';
+
+/**
+ * For a run on real processes, which must clean up however it ends. A closed terminal or pipe interrupts it as Ctrl-C
+ * does, and if it is killed, a watcher runs `wherry lab tidy`.
+ */
+export async function withEveryEnding(context: Context, work: (context: Context) => Promise<void>): Promise<void> {
+  const closed = new AbortController();
+  // A closed terminal sends its signal twice, so the second does not end the process as a second Ctrl-C does.
+  const interrupt = () => closed.abort(new Failure('interrupted'));
+  context.takeSignals(['SIGHUP', 'SIGQUIT'], interrupt);
+  context.terminal.onClosed?.(interrupt);
+
+  const watcher = spawn(
+    '/bin/sh',
+    ['-c', WATCHER_SCRIPT, 'sh', context.node, commandLineFile(context.root), 'lab', 'tidy'],
+    {
+      detached: true,
+      stdio: ['pipe', 'ignore', 'ignore'],
+      env: { ...context.environment, WHERRY_HOME: context.home },
+    },
+  );
+  const complain = (error: Error) =>
+    context.terminal.err(`If this run is killed, only the next command of the lab will clean up: ${error.message}`);
+  watcher.on('error', complain);
+  watcher.stdin.on('error', complain);
+  try {
+    await work({ ...context, signal: AbortSignal.any([context.signal, closed.signal]) });
+  } catch (error) {
+    throw closed.signal.aborted ? closed.signal.reason : error;
+  } finally {
+    watcher.stdin.end('\n');
+  }
+}

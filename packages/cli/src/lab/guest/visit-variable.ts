@@ -1,0 +1,2 @@
+/** Tells the commands of a run's steps where its journal is. */
+export const VISIT_VARIABLE = 'WHERRY_LAB_VISIT';

@@ -1,0 +1,164 @@
+// What `wherry lab run` prints and saves of one run.
+import { omit, withoutUndefined } from '@wherry/formats';
+import { columnsOf, wrapAfter } from '@wherry/kubectl';
+import {
+  describeMode,
+  describeValues,
+  type Experiment,
+  type GivenValues,
+  listed,
+  overloadCaveat,
+  type PlayedOptions,
+  type RunResult,
+  type SecretValues,
+} from '@wherry/lab';
+import { type FailureSettings, replacedValues } from '@wherry/presets';
+import { loadSimulation } from '../bundles/simulation.ts';
+import type { Context } from '../context/context.ts';
+import { shellWord } from '../host/shell-quote.ts';
+import { chosenComponents } from '../state/official.ts';
+import { findExperiment, isExperimentFile } from './experiments.ts';
+import { withMeasured } from './measured.ts';
+import { forPeople, MITIGATED_ADVICE, type RunFlags, setFlags } from './prepare-run.ts';
+import { printResult, stepLine } from './print-result.ts';
+import { storyText } from './print-story.ts';
+import { CHECK_FAILED, createRunFolder, saveRun } from './runs.ts';
+import { experimentsAfter } from './topics.ts';
+
+export interface RunRequest {
+  /** The name or file as given on the command line. */
+  readonly name: string;
+  readonly seed: number;
+  readonly flags: RunFlags;
+  /** Those of `--set`. */
+  readonly values: GivenValues;
+  /** Whether one of them differs from its default. */
+  readonly isChanged: boolean;
+  /** The mode that the file names. */
+  readonly written: FailureSettings;
+  readonly secrets: SecretValues;
+  readonly inputs: Required<Pick<RunResult, 'file' | 'manifests'>>;
+}
+
+export interface RunSetting {
+  /** Unknown for a cluster that Wherry did not make. */
+  readonly mode?: FailureSettings;
+  readonly bugs?: readonly string[];
+  readonly official?: RunResult['official'];
+  /** The flags that select this cluster, for the command that repeats the run. */
+  readonly where: string;
+}
+
+/** Prints the progress and the result of `play`, and saves the run. */
+export async function report(
+  context: Context,
+  { name, seed, flags, values, isChanged, inputs, secrets }: RunRequest,
+  { where, mode, bugs = [], official }: RunSetting,
+  play: (
+    common: Pick<PlayedOptions, 'seed' | 'command' | 'node' | 'signal' | 'onStep' | 'secrets'>,
+  ) => Promise<RunResult>,
+): Promise<void> {
+  const { terminal } = forPeople(context, flags);
+  const columns = storyColumns(context, flags);
+  const set = setFlags(values).map(shellWord);
+  const observed = await play({
+    seed,
+    command: secrets.hideSettings(['wherry lab run', shellWord(name), where, ...set, `--seed ${seed}`].join(' ')),
+    secrets,
+    node: process.version,
+    signal: context.signal,
+    onStep: (step) => {
+      if (columns === undefined) terminal.out(stepLine(step));
+      else if (terminal.interactive) showProgress(context, flags, stepLine(step));
+    },
+  });
+
+  const expectations =
+    isExperimentFile(name) || isChanged
+      ? observed.expectations
+      : withMeasured(context.root, name, observed.expectations);
+  const shown = withoutUndefined({
+    file: secrets.hideInFile(inputs.file),
+    manifests: secrets.hideInManifests(inputs.manifests),
+  });
+  const result = { ...observed, ...mode, ...shown, expectations, ...(official && { official }) };
+  const { run, page } = await saveRun(
+    context,
+    { ...result, bugs },
+    await createRunFolder(context, result, secrets.hideParameters(values)),
+  );
+
+  if (columns === undefined) {
+    printResult(forPeople(context, flags), result);
+    terminal.out(`\nReport: ${page}\nRun:    ${run}`);
+  } else {
+    const next = await nextExperiment(context, name, flags);
+    terminal.out(storyText({ ...result, bugs }, { columns, name, run, next }));
+  }
+  const caveat = overloadCaveat(result);
+  if (caveat !== undefined) terminal.err(`\n${caveat}`);
+
+  if (flags.output === 'json') {
+    // The timeline can have 200,000 events; it is in the run's record.
+    const summary = omit(result, 'events', 'writes', 'traffic', 'spans', 'timers', 'lanes', 'curves');
+    context.terminal.out(JSON.stringify({ run, report: page, bugs, ...summary }, undefined, 2));
+  }
+  if (!result.held) process.exitCode = CHECK_FAILED;
+}
+
+/** The next one that can run as this one did: simulated, or on processes. */
+async function nextExperiment(context: Context, name: string, flags: RunFlags): Promise<Experiment | undefined> {
+  const simulation = flags.simulate && (await loadSimulation(context.root));
+  for (const each of experimentsAfter(name)) {
+    const next = findExperiment(context, each);
+    const obstacle = simulation ? simulation.whyNotSimulated(next) : next.cluster.topology;
+    if (obstacle === undefined) return next;
+  }
+  return undefined;
+}
+
+/** The first lines of every run: its title, its mode and its values. */
+export function announce(
+  context: Context,
+  experiment: Experiment,
+  { flags, seed, secrets }: RunRequest,
+  mode: string,
+  advice?: string,
+): void {
+  const { title, parameters } = experiment;
+  const lines = [secrets.hide(title), `Mode: ${mode}, seed ${seed}`];
+  if (advice !== undefined) {
+    const columns = storyColumns(context, flags);
+    lines.push(columns === undefined ? advice : wrapAfter('', advice, columns));
+  }
+  if (parameters !== undefined) {
+    lines.push(`Values: ${describeValues(secrets.hideParameters(parameters))}`);
+  }
+  forPeople(context, flags).terminal.out(`${lines.join('\n')}\n`);
+}
+
+/** For a run that makes its cluster, before it does. */
+export function announceOwn(context: Context, experiment: Experiment, run: RunRequest): void {
+  const { profile, simulate, official, bug: bugs = [] } = run.flags;
+  const { failures = 'upstream', mitigations } = experiment.cluster;
+  const components = chosenComponents(official);
+  const programs = components.length === 0 ? 'Wherry' : `official ${listed(components)}`;
+  const mode = describeMode(programs, { profile, failures, mitigations, bugs, ...(simulate && { simulated: true }) });
+  announce(context, experiment, run, mode, failures === 'mitigated' ? MITIGATED_ADVICE : undefined);
+  // On real processes, `up` warns.
+  for (const warning of simulate ? replacedValues(experiment.cluster) : []) context.terminal.err(`Warning: ${warning}`);
+}
+
+/** The width at which the run is told as a story. Undefined if its steps and checks are listed. */
+function storyColumns(context: Context, { output, verbose }: RunFlags): number | undefined {
+  if (output !== undefined || verbose) return undefined;
+  return columnsOf(context);
+}
+
+/** Beside a story, each line of progress replaces the one before. */
+export function showProgress(context: Context, flags: RunFlags, line: string): void {
+  const { terminal } = context;
+  const columns = storyColumns(context, flags);
+  if (columns === undefined || !terminal.interactive) terminal.err(line);
+  else terminal.status(line.replaceAll('\n', ' ').slice(0, columns - 1));
+}

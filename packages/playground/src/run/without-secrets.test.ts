@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { withoutSecrets } from './without-secrets.ts';
+
+const shared = (...actions) =>
+  withoutSecrets({ scene: { kind: 'application' }, actions: actions.map((action) => [0, action]) }).actions.map(
+    ([, action]) => action,
+  );
+const command = (line, files) => ({ kind: 'command', line, ...(files && { files }) });
+
+test('a link has the keys of Secrets, and not their values', () => {
+  const manifest = 'apiVersion: v1\nkind: Secret\nmetadata: { name: db }\nstringData: { pin: "4711" }\n';
+  const actions = shared(
+    command('echo typed-before'),
+    command('kubectl create secret generic a --from-literal=word=typed-before'),
+    command('kubectl create secret generic b --from-env-file=b.env', { 'b.env': 'USER=ann\n' }),
+    command('kubectl create secret generic c --from-file=c.key', { 'c.key': 'a=4711' }),
+    command('kubectl apply -f db.yaml', { 'db.yaml': manifest }),
+    { kind: 'answer', text: manifest },
+  );
+  expect(JSON.stringify(actions)).not.toMatch(/typed-before|ann|4711/);
+  expect(JSON.stringify(actions)).toMatch(/word=REDACTED.*USER=REDACTED.*pin: REDACTED/);
+});
+
+test('all else stays as it was typed', () => {
+  const actions = [command('kubectl apply -f a.yaml', { 'a.yaml': '# no secret\nkind:   ConfigMap' })];
+  expect(shared(...actions)).toEqual(actions);
+});
