@@ -33,7 +33,7 @@ describe.skipIf(program === undefined)('two servers on one store', () => {
   let official: ApiClient;
 
   beforeAll(async () => {
-    plane = await ControlPlane.start([...flags, `--feature-gates=${storingGates}`]);
+    plane = await ControlPlane.start([...flags, '--runtime-config=api/all=true', `--feature-gates=${storingGates}`]);
     officialPlane = await ControlPlane.startOfficial(program, plane.store, [...flags, ...sameApis]);
     wherry = new ApiClient(plane.server, plane.credentials());
     official = new ApiClient(officialPlane.server, plane.credentials());
