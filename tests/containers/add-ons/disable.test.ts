@@ -10,7 +10,8 @@ import { coredns, list, traefik, traefikService } from './replacements.ts';
 const PUBLISHED = 18_781;
 const ALL = ['dns', 'ingress', 'local-path', 'metrics-server'];
 const programs = await condaPrograms(['coredns=1.8.4', 'traefik=3.7.1']);
-const flags = ['--bind-address=127.0.0.1', `--publish=${PUBLISHED}:80`, ...longTimers];
+const mounts = programs === undefined ? [] : [`--mount=${programs}`];
+const flags = [...mounts, `--publish=${PUBLISHED}:80`, ...longTimers];
 const cluster = new Cluster({ name: 'add-ons', nodes: 2, port: 18_780, flags });
 
 const curl = (path = '/', host = 'web.test') => [

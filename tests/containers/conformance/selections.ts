@@ -68,7 +68,8 @@ export function beyondRun(wanted: string): Run {
   return {
     name: 'beyond',
     suite: 'adapted.test',
-    clusterFlags: [],
+    // The tests of local volumes enter this machine's mount namespace, and make their folders there.
+    clusterFlags: ['--mount=/tmp'],
     parts: wanted === '' ? parts : [{ focus: wanted, skip, atOnce: 8 }],
   };
 }

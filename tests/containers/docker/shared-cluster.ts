@@ -1,5 +1,11 @@
+import { mkdirSync } from 'node:fs';
 import { Cluster } from '../../harness/cluster.ts';
+import { testFolder } from '../../harness/test-folder.ts';
 import { testRuntime } from '../../harness/test-runtime.ts';
+
+/** All nodes have it as /shared. */
+export const sharedFolder = testFolder('docker-suite-shared');
+mkdirSync(sharedFolder, { recursive: true });
 
 /** Real containers on three virtual nodes with IPv4 and IPv6; node death is noticed in seconds (upstream's own times are in the docs). */
 export const cluster = new Cluster({
@@ -11,6 +17,7 @@ export const cluster = new Cluster({
     'fast',
     '--runtime',
     testRuntime,
+    `--mount=${sharedFolder}:/shared`,
     '--ip-family',
     'dual',
     '--kube-controller-manager-arg=namespace-deletion-delay=250ms',

@@ -5,7 +5,7 @@ import type { PersistentVolumeClaim, PersistentVolumeList, Pod } from '@wherry/a
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/eventually.ts';
 import { repository } from '../../harness/repository.ts';
-import { cluster } from './shared-cluster.ts';
+import { cluster, sharedFolder } from './shared-cluster.ts';
 
 const namespace = 'storage';
 const inNamespace = ['-n', namespace];
@@ -102,11 +102,15 @@ describe('volumes', () => {
   });
 
   it('that all nodes reach follow the pod of a StatefulSet to another node', async () => {
-    // Virtual nodes share this machine's files, as hosts may share a file server.
-    const path = join(cluster.home, 'everywhere');
+    // The nodes share the folder of --mount, as hosts may share a file server.
+    const path = join(sharedFolder, 'everywhere');
     mkdirSync(path, { recursive: true });
     chmodSync(path, 0o777);
-    const spec = { accessModes: ['ReadWriteOnce'], capacity: { storage: '1Mi' }, hostPath: { path } };
+    const spec = {
+      accessModes: ['ReadWriteOnce'],
+      capacity: { storage: '1Mi' },
+      hostPath: { path: '/shared/everywhere' },
+    };
     await cluster.apply(
       JSON.stringify({ apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name: 'everywhere' }, spec }),
     );
@@ -132,6 +136,27 @@ describe('volumes', () => {
       expect((await read('log-0', '/data/log')).trim()).toBe('started started'),
     );
     expect(await nodeNow()).not.toBe(first);
+  });
+
+  it('of a hostPath belong to their node, which has the files of the system too', async () => {
+    const path = join(cluster.home, 'of-the-user');
+    mkdirSync(path, { recursive: true });
+    const volumes = [
+      { name: 'data', hostPath: { path, type: 'DirectoryOrCreate' } },
+      { name: 'host', hostPath: { path: '/' } },
+    ];
+    const nodes = ['node-1', 'node-2'];
+    for (const nodeName of nodes) {
+      const script = `fs.appendFileSync('/data/file', '${nodeName}')`;
+      await cluster.apply(pod(nodeName, script, volumes, { nodeName, securityContext: { runAsUser: 0 } }));
+      await ready(nodeName);
+    }
+    for (const name of nodes) {
+      await eventually('it has written', async () => expect(await read(name, `/host${path}/file`)).toBe(`${name}\n`));
+    }
+    expect(await read('node-1', '/host/proc/version')).toContain('Linux');
+    expect(existsSync(join(path, 'file'))).toBe(false);
+    await cluster.kubectlOk(['delete', 'pod', ...nodes, ...inNamespace, '--timeout=60s']);
   });
 
   it('that are ephemeral are deleted with their pod', async () => {

@@ -45,7 +45,7 @@ afterAll(async () => {
 
 test("a new cluster avoids the VPN's ranges, which the host and its pods then reach", async () => {
   await machine.wherry('up', '--nodes=1', '--hollow-nodes=2', '--ip-family=dual');
-  await runPod(FIRST);
+  const ofPod = await runPod(FIRST);
   expect(await field(FIRST, 'node/node-1', '.spec.podCIDRs')).toMatch(/^\["10\.245\..*"fd00:10:244:/);
   expect(await field(FIRST, 'service/kubernetes', '.spec.clusterIP')).toBe('10.112.0.1');
   for (const address of INTRANET) {
@@ -56,6 +56,15 @@ test("a new cluster avoids the VPN's ranges, which the host and its pods then re
   const report = await machine.wherry('doctor');
   expect(report).toMatch(/^✓ service/m);
   expect(report).not.toContain('overlaps');
+  // The far end is a neighbour too, and this host forwards whatever it gets.
+  await sh(
+    'ip -n vpn route add default via 192.168.77.1; iptables -I FORWARD -i tun0 -j ACCEPT; iptables -I FORWARD -o tun0 -j ACCEPT',
+  );
+  const connect = `net.connect(8080, '${ofPod}', () => process.exit(0)); setTimeout(() => process.exit(1), 5000)`;
+  const asNeighbour = () => machine.run('ip', 'netns', 'exec', 'vpn', process.execPath, '-e', connect);
+  await expect(asNeighbour()).rejects.toThrow();
+  await machine.wherry('up', '--bind-address=0.0.0.0');
+  await eventually('the neighbour reaches the pod', asNeighbour);
   const join = await machine.wherry('token', 'create', '--print-join-command');
   expect(join).toContain('--kubelet-arg cluster-dns=10.112.0.10');
 });

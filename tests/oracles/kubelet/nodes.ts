@@ -26,7 +26,8 @@ if (!hasCgroupV1) leaveOut('the official node is set up for cgroup v1, and this 
 export const canRun = hasCgroupV1 && (await condaPrograms([`kubernetes-node=${officialVersion}`])) !== undefined;
 
 const onContainerd = testRuntime === 'containerd';
-const flags = [...longTimers, ...(onContainerd ? ['--runtime=containerd'] : [])];
+// Like the official node, it has the files of this machine.
+const flags = [...longTimers, '--mount=/', ...(onContainerd ? ['--runtime=containerd'] : [])];
 const cluster = new Cluster({ name: 'kubelet-oracle', nodes: 1, port: 17_791, flags });
 
 interface NodeStatus {

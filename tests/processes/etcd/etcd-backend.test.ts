@@ -123,6 +123,23 @@ test('after revisions that the API server missed are compacted, its watchers get
   expect(names).toEqual(expect.arrayContaining(['first', 'meanwhile']));
 });
 
+test("a new cluster takes over another's objects only with --etcd-adopt", async () => {
+  const flags = [...etcdFlags(etcd), '--etcd-prefix=/shared', '--schedulers=0', '--controller-managers=0'];
+  const second = new Cluster({ name: 'second', nodes: 0, port: 17_482, flags });
+  try {
+    await second.up();
+    await second.wherryOk(['create', 'configmap', 'left']);
+    await second.wherryOk(['down', '--delete']);
+    const refused = await second.wherry(['up', ...second.upFlags]);
+    expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('/shared/ holds another cluster') });
+    await second.wherryOk(['up', ...second.upFlags, '--etcd-adopt']);
+    expect(await second.wherryOk(['get', 'configmap', 'left', '-o', 'name'])).toContain('left');
+  } finally {
+    await second.down();
+    rmSync(second.home, { recursive: true });
+  }
+});
+
 test('a cluster moves to an etcd and back by backups', async () => {
   const moving = new Cluster({ name: 'moving', nodes: 0, port: 17_482 });
   const file = (name: string): string => join(moving.home, name);

@@ -25,8 +25,8 @@ function listenedOn(pid: number): string[] {
   return [...new Set(addresses)];
 }
 
-describe.runIf(process.platform === 'linux')('a cluster that is bound to loopback', () => {
-  const flags = ['--bind-address', '127.0.0.1', '--hollow-nodes', '2', '--profile', 'fast'];
+describe.runIf(process.platform === 'linux')('a cluster without --bind-address', () => {
+  const flags = ['--hollow-nodes', '2', '--profile', 'fast'];
   const cluster = new Cluster({ name: 'loopback', nodes: 0, port: 17_618, flags, expectedErrors: ['command failed'] });
   const status = async () => JSON.parse(await cluster.wherryOk(['status', '-o', 'json']));
 
@@ -53,7 +53,30 @@ describe.runIf(process.platform === 'linux')('a cluster that is bound to loopbac
     });
   });
 
-  test('is opened again by --bind-address 0.0.0.0, and says so', async () => {
+  test('prints no command for joining, and names the flag', async () => {
+    const refused = await cluster.wherry(['token', 'create', '--print-join-command']);
+    expect(refused).toMatchObject({ code: 1, stdout: '', stderr: expect.stringContaining('--bind-address 0.0.0.0') });
+    expect(await cluster.wherryOk(['get', 'secrets', '-n', 'kube-system', '-o', 'name'])).toBe('');
+  });
+
+  test('of an earlier release listens on all addresses only if a host has joined', async () => {
+    const upAsEarlier = async () => {
+      const { bindAddress: _, ...config } = JSON.parse(cluster.read('cluster.json'));
+      writeFileSync(cluster.path('cluster.json'), JSON.stringify(config));
+      await cluster.wherryOk(['up']);
+      return (await status()).daemons.find(({ kind }) => kind === 'apiserver').addresses;
+    };
+    const addresses = [{ type: 'InternalIP', address: '192.0.2.77' }];
+    await cluster.apply(
+      JSON.stringify({ apiVersion: 'v1', kind: 'Node', metadata: { name: 'far' }, status: { addresses } }),
+    );
+    await cluster.wherryOk(['down']);
+    expect(await upAsEarlier()).toEqual(['0.0.0.0:17618']);
+    await cluster.wherryOk(['delete', 'node', 'far']);
+    expect(await upAsEarlier()).toEqual(['127.0.0.1:17618']);
+  });
+
+  test('is opened by --bind-address 0.0.0.0, and says so', async () => {
     const { stderr } = await cluster.wherry(['up', '--bind-address', '0.0.0.0']);
     expect(stderr).toMatch(/API server listens on 0\.0\.0\.0:17618[\s\S]*is up/);
     const { pid, addresses } = (await status()).daemons.find(({ kind }) => kind === 'apiserver');

@@ -41,8 +41,14 @@ test('commands in a copy are refused, and deleting it leaves the original runnin
 
 test('a copy under another name runs beside the original, and their stores stay apart', async () => {
   const before = await pids();
+  const token = (await original.wherryOk(['token', 'create'])).trim();
   await copyFolder(original.path(), copy.path());
   await copy.wherryOk(['up']);
+  for (const name of ['ca.key', 'front-proxy-ca.key', 'sa.key']) {
+    expect(copy.read(`pki/${name}`), name).not.toBe(original.read(`pki/${name}`));
+  }
+  expect(await copy.wherryOk(['token', 'list'])).not.toContain(token);
+  await original.wherryOk(['token', 'delete', token]);
   // The others now try the address that this member has in the original.
   await copy.wherryOk(['daemon', 'kill', 'store-1']);
   await copy.wherryOk(['daemon', 'start', 'store-1']);

@@ -4,6 +4,7 @@
 import { existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { authorityHashes } from '../../../packages/cli/src/addons/cluster-info.ts';
 import { someOf } from '../../harness/some-of.ts';
 import { createSecret, encryptedCluster, secretNames } from './encrypted-cluster.ts';
 
@@ -72,10 +73,12 @@ describe.each(someOf(['SIGKILL', 'ENOSPC'], 1))('with %s at each write', (kind) 
   });
 
   test('join', async () => {
-    const line = await cluster.wherryOk(['token', 'create', '--print-join-command']);
+    const token = (await cluster.wherryOk(['token', 'create'])).trim();
+    const [hash] = authorityHashes(cluster.read('pki/ca.crt'));
+    const discovery = ['127.0.0.1:17810', `--token=${token}`, `--discovery-token-ca-cert-hash=${hash}`];
     const flags = ['--name=joined', '--node-name=far', '--runtime=hollow', '--node-ip=127.0.0.1'];
     const ports = ['--kubelet-arg=port=17811', '--kubelet-arg=healthz-port=17812'];
-    const join = [...line.slice(line.indexOf('join')).trim().split(/\s+/), ...flags, ...ports];
+    const join = ['join', ...discovery, ...flags, ...ports];
     expect(await atEachWrite(join)).toContain('kubelet-far.json');
     expect(await cluster.wherryOk(['get', 'nodes'])).toMatch(/^far +Ready/m);
     await atEachWrite(['reset', '--force', '--name=joined']);

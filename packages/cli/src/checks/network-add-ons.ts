@@ -9,13 +9,13 @@ function installsCni({ spec }: DaemonSet): boolean {
   });
 }
 
-/** Virtual nodes share the machine's files, and their kubelets read the CNI configuration from the cluster's folder. */
+/** The kubelets of virtual nodes read the CNI configuration from the cluster's folder. */
 export function checkNetworkAddOns(daemonSets: readonly DaemonSet[]): Check | undefined {
   const names = daemonSets.filter(installsCni).map(objectKey);
   if (names.length === 0) return undefined;
   return warn(
     'cni',
-    `the DaemonSet ${names.join(', ')} has no effect: virtual nodes do not read this machine's /etc/cni/net.d`,
-    'delete it and its files in /etc/cni/net.d and /opt/cni/bin, and use the machines of "wherry up --kubeadm"',
+    `the DaemonSet ${names.join(', ')} has no effect: virtual nodes do not read /etc/cni/net.d`,
+    'delete it, and use the machines of "wherry up --kubeadm"',
   );
 }

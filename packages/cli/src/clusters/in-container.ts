@@ -13,6 +13,8 @@ export function inContainer(target: Target, record: ContainerRecord): Provider {
     new (await import('../container/cluster-container.ts')).ClusterContainer(context, layout, record);
   return {
     ...onHost(target),
+    joinObstacle:
+      'a cluster inside a container is published on 127.0.0.1 only. Start one as root on Linux, with --bind-address 0.0.0.0',
     status: async (output) => (await outside()).showStatus(context, await container(), name, output),
     doctor: async (output) => (await outside()).doctor(context, await container(), output),
     loadImage: async (source) => (await outside()).loadImage(context, await container(), name, source),

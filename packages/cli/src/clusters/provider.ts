@@ -11,6 +11,8 @@ import type { ClusterLayout } from '../state/layout.ts';
 
 /** A cluster as the user's host sees it. */
 export interface Provider {
+  /** Why no host can join a cluster of this kind. */
+  readonly joinObstacle?: string;
   up(flags: MachineFlags): Promise<void>;
   down(remove: boolean): Promise<void>;
   status(output: 'json' | undefined): Promise<void>;

@@ -1,4 +1,5 @@
 import { type ConnectionFlags, collect, withConnectionFlags } from '@wherry/kubectl';
+import { providerEvenIfDamaged, targetOfKubeconfig } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { CreateTokenFlags } from '../joining/tokens.ts';
 
@@ -15,9 +16,11 @@ export const tokenCommands: CommandDefinition = (parent, context) => {
     ])
     .option('--description <text>', 'description of the token', '')
     .option('--print-join-command', 'print the whole "wherry join" command')
-    .action(async (token: string | undefined, flags: CreateTokenFlags) =>
-      (await work()).createToken(context, token, flags),
-    );
+    .action(async (token: string | undefined, flags: CreateTokenFlags) => {
+      const target = flags.server === undefined ? await targetOfKubeconfig(context, flags) : undefined;
+      const local = target && { layout: target.layout, obstacle: providerEvenIfDamaged(target).joinObstacle };
+      await (await work()).createToken(context, token, flags, local);
+    });
   withConnectionFlags(group.command('list'))
     .description('list tokens')
     .action(async (flags: ConnectionFlags) => (await work()).listTokens(context, flags));

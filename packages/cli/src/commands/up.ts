@@ -88,6 +88,7 @@ export const upCommand: CommandDefinition = (parent, context) => {
         'container runtime of the nodes; hollow simulates containers (default: docker)',
       ).choices(['docker', 'containerd', 'hollow']),
     )
+    .option('--mount <folder[:path]>', 'give the nodes this folder, for hostPath volumes; "path-" removes it', collect)
     .option('--in-container', 'run the cluster inside a container (default: only if it cannot run on the host)')
     .option(
       '--disable <add-ons>',
@@ -100,7 +101,7 @@ export const upCommand: CommandDefinition = (parent, context) => {
     .option('--port <port>', 'port of the API server, or of the balancer (default: 6443, or a free one)', parsePort)
     .option(
       '--bind-address <address>',
-      "listen on this address, loopback and the nodes' bridge only (default: 0.0.0.0, all addresses)",
+      "also listen on this address, or on all with 0.0.0.0, so that hosts can join (default: only loopback and the nodes' bridge)",
       parseAddress,
     )
     .option(
@@ -151,6 +152,7 @@ export const upCommand: CommandDefinition = (parent, context) => {
     .option('--etcd-certfile <file>', 'client certificate for the etcd (PEM)')
     .option('--etcd-keyfile <file>', 'key of that certificate (PEM)')
     .option('--etcd-prefix <prefix>', "prefix of the cluster's keys in etcd (default: /registry)")
+    .option('--etcd-adopt', 'take over the objects of another cluster that the etcd has under that prefix')
     .optionsGroup('Daemons:')
     .addHelpText('before', examples)
     .addHelpText('after', () => `${profiles}\nMore: ${shippedPath(context, 'docs/use/on-this-computer.md')}`)

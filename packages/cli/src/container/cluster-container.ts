@@ -19,9 +19,9 @@ import { findOverlap } from '../state/ranges/ranges.ts';
 import { reserveSubnet } from '../state/subnet.ts';
 import { ENTRYPOINT, type ExecOptions, execIn } from './exec.ts';
 import { copyRelease, ensureClusterImage } from './image.ts';
-import { type ContainerRecord, hostPorts } from './record.ts';
+import { type ContainerRecord, hostFolders, hostPorts } from './record.ts';
 
-/** A hash of what cannot be changed in an existing container: its Wherry release and its published ports. */
+/** A hash of what cannot be changed in an existing container: its Wherry release, published ports and folders. */
 const DIGEST_LABEL = 'io.wherry.digest';
 /** The API port. */
 export const PORT_LABEL = 'io.wherry.port';
@@ -73,7 +73,7 @@ export class ClusterContainer {
   async ensure(progress: Progress): Promise<string> {
     const release = await releaseDigest(this.#context.root);
     const digest = createHash('sha256')
-      .update(`${release} ${hostPorts(this.record)}`)
+      .update(`${release} ${hostPorts(this.record)}${hostFolders(this.record)}`)
       .digest('hex');
     const found = await this.inspect();
     if (found?.State.Paused) await this.handle.unpause();
@@ -83,7 +83,7 @@ export class ClusterContainer {
     if (found?.Config.Labels[DIGEST_LABEL] !== digest || found.State.Status === 'created' || !isAttached) {
       const image = await ensureClusterImage(this.#context, this.record.engine, progress);
       if (found !== undefined) {
-        const why = isAttached ? 'for another release or other ports' : 'that has lost its network';
+        const why = isAttached ? 'for another release, other ports or other folders' : 'that has lost its network';
         progress.note(`replacing the container ${why}: all pods restart, data stay`);
         await this.stop();
         await this.handle.remove({ force: true });
@@ -230,6 +230,7 @@ export class ClusterContainer {
           NetworkMode: prefix,
           PortBindings: byPort((port) => [{ HostIp: LOOPBACK, HostPort: String(port) }]),
           Tmpfs: { '/run': 'exec', '/tmp': 'exec' },
+          Binds: hostFolders(record).map((folder) => `${folder}:${folder}`),
           Mounts: volumes.map((name) => ({
             Type: 'volume',
             Source: `${prefix}-${name}`,

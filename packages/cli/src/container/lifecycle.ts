@@ -17,6 +17,7 @@ import { readOuterRanges } from '../nodes/taken-ranges.ts';
 import { findOfficialPrograms } from '../official/find-programs.ts';
 import { checkOfficialFlags } from '../official/refusals.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
+import { changeMounts } from '../specs/mounts.ts';
 import { chooseApiserverPort, isFree, portInUse } from '../specs/ports.ts';
 import { changePublished } from '../specs/published-ports.ts';
 import { checkFlags, NODES_DEFAULT, type UpFlags } from '../state/config.ts';
@@ -30,6 +31,7 @@ import { warnOfLostVolumes } from './lost-volumes.ts';
 import { moveIn } from './move-in.ts';
 import {
   type ContainerRecord,
+  hostFolders,
   hostPorts,
   readContainerRecord,
   removeContainerRecord,
@@ -56,7 +58,11 @@ export async function upInContainer(
     ...before,
     port: flags.port ?? before.port,
     published: changePublished(before.published, flags.publish ?? []),
+    ...(flags.mount !== undefined && { mounts: changeMounts(before.mounts, flags.mount) }),
   };
+  if (hostFolders(wanted).length > 0 && !isLocalSocket(engine.host)) {
+    throw new Failure(`Cannot use --mount: the engine at ${engine.host} does not have this computer's folders`);
+  }
   const container = new ClusterContainer(context, layout, wanted);
   await checkPorts(container, recorded);
   // Without a record the volumes may still exist, and then they hold a cluster.
@@ -92,6 +98,7 @@ export async function upInContainer(
       ...others,
       ...(programs.length > 0 && { officialDir }),
       port: wanted.port,
+      mount: [...(flags.mount ?? []), ...(wanted.mounts ?? []).map(({ folder, path }) => `${folder}:${path}`)],
       bindAddress: address,
       // Pods reach the host's networks through the container, unless they have such addresses themselves.
       ...(isLocalSocket(engine.host) && { outerRanges: await readOuterRanges(context) }),

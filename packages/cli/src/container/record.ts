@@ -4,7 +4,7 @@ import type { Shape } from '@wherry/formats';
 import { hintFor } from '@wherry/presets';
 import type { Endpoint } from '../engine/endpoint.ts';
 import type { ProcessIdentity } from '../host/process-identity.ts';
-import type { PublishedPort } from '../state/config.ts';
+import type { Mount, PublishedPort } from '../state/config.ts';
 import { readVersionedIfExists, removeVersioned, writeVersioned } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 
@@ -20,6 +20,8 @@ export interface ContainerRecord {
   /** The API port, the same on the host and in the container. */
   readonly port: number;
   readonly published: readonly PublishedPort[];
+  /** Their folders are mounted into the container at the same paths. */
+  readonly mounts?: readonly Mount[];
   /** The process that forwards the ports when the engine's published ports are not reachable from this machine. */
   readonly tunnel?: ProcessIdentity;
 }
@@ -54,3 +56,8 @@ export const writeContainerRecord = (layout: ClusterLayout, record: ContainerRec
   writeVersioned(recordFile(layout), record);
 
 export const removeContainerRecord = (layout: ClusterLayout): Promise<void> => removeVersioned(recordFile(layout));
+
+/** The mount of / stands for the container's own files. */
+export const hostFolders = ({ mounts = [] }: ContainerRecord): readonly string[] => [
+  ...new Set(mounts.map(({ folder }) => folder).filter((folder) => folder !== '/')),
+];

@@ -27,6 +27,7 @@ const isolatingFlags = [
   'master',
   'node-container',
   'node-log-dir',
+  'own-host-paths',
   'pod-logs-dir',
   'root-dir',
   'runtime',

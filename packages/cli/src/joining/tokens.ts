@@ -3,11 +3,13 @@ import { type ConfigMap, isAlreadyExists, isNotFound, resources } from '@wherry/
 import type { ConnectionFlags } from '@wherry/kubectl';
 import { CommandError, durationMs } from '@wherry/kubectl';
 import { describeError } from '@wherry/kubectl/failure';
-import { kubeconfigFile, type Session, withSession } from '@wherry/kubectl/lazy';
+import { type Session, withSession } from '@wherry/kubectl/lazy';
+import { DEFAULT_CLUSTER, hintFor, type NamedCluster } from '@wherry/presets';
 import { authorityHashes, CLUSTER_INFO, CONTENT_KEY, parseClusterInfo } from '../addons/cluster-info.ts';
 import type { Context } from '../context/context.ts';
-import { clusterCidrFlag, dnsIp } from '../state/config.ts';
-import { layoutOfKubeconfig } from '../state/kubeconfig-cluster.ts';
+import { ALL_ADDRESSES, LOOPBACK } from '../specs/addresses.ts';
+import { type ClusterConfig, clusterCidrFlag, dnsIp } from '../state/config.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 import { isOwnCluster, readConfig } from '../state/stored-config.ts';
 import {
   type BootstrapToken,
@@ -32,8 +34,20 @@ export interface CreateTokenFlags extends ConnectionFlags {
   readonly printJoinCommand?: true;
 }
 
+/** The cluster of this computer that the command's flags lead to. */
+interface LocalCluster {
+  readonly layout: ClusterLayout;
+  /** Why no host can join a cluster of its kind. */
+  readonly obstacle: string | undefined;
+}
+
 /** `wherry token create`, with kubeadm's defaults and messages. */
-export async function createToken(context: Context, text: string | undefined, flags: CreateTokenFlags): Promise<void> {
+export async function createToken(
+  context: Context,
+  text: string | undefined,
+  flags: CreateTokenFlags,
+  local: LocalCluster | undefined,
+): Promise<void> {
   const ttlMs = durationMs('--ttl', flags.ttl);
   if (ttlMs < 0) throw new CommandError(`invalid argument "${flags.ttl}" for "--ttl": must not be negative`);
   const token: BootstrapToken = {
@@ -45,33 +59,57 @@ export async function createToken(context: Context, text: string | undefined, fl
   };
   checkToken(token);
   await withSession(context, flags, async (session) => {
+    // First, so that a refusal leaves no token.
+    const command = flags.printJoinCommand === true ? await joinCommand(context, session, token, local) : undefined;
     try {
       await session.client.create(resources.secrets, tokenToSecret(token), { signal: context.signal });
     } catch (error) {
       if (!isAlreadyExists(error)) throw error;
       throw new CommandError(`a token with id "${token.id}" already exists`, { cause: error });
     }
-    const output =
-      flags.printJoinCommand === true
-        ? [await joinCommand(context, session, token), ...rangeFlags(context, flags)].join(' ')
-        : tokenText(token);
-    context.terminal.out(output);
+    context.terminal.out(command ?? tokenText(token));
+    const obstacle = findObstacle(local);
+    if (obstacle !== undefined) context.terminal.err(`No other host can join with this token: ${obstacle}`);
   });
 }
 
-/** The command to run on the joining host. */
-async function joinCommand(context: Context, session: Session, token: BootstrapToken): Promise<string> {
+/**
+ * The command to run on the joining host.
+ * @throws CommandError if no other host reaches the cluster
+ */
+async function joinCommand(
+  context: Context,
+  session: Session,
+  token: BootstrapToken,
+  local: LocalCluster | undefined,
+): Promise<string> {
   const { server, authority } = await publishedInfo(context, session);
+  const { host, hostname, port } = new URL(server);
+  const config = localConfig(local?.layout);
+  const isOnLoopback = config === undefined && hostname === LOOPBACK;
+  const obstacle = findObstacle(local) ?? (isOnLoopback ? onlyOnLoopback(local?.layout) : undefined);
+  if (obstacle !== undefined) throw new CommandError(`no other host can join: ${obstacle}`);
   const hashes = authorityHashes(authority).map((hash) => `--discovery-token-ca-cert-hash ${hash}`);
-  const { host, port } = new URL(server);
   const endpoint = port === '' ? `${host}:443` : host;
-  return `wherry join ${endpoint} --token ${tokenText(token)} ${hashes.join(' ')}`;
+  return ['wherry join', endpoint, '--token', tokenText(token), ...hashes, ...rangeFlags(config)].join(' ');
+}
+
+const localConfig = (layout: ClusterLayout | undefined): ClusterConfig | undefined =>
+  layout !== undefined && isOwnCluster(layout) ? readConfig(layout) : undefined;
+
+/** Why no other host reaches a cluster of this computer. */
+function findObstacle(local: LocalCluster | undefined): string | undefined {
+  const isPrivate = localConfig(local?.layout)?.bindAddress === LOOPBACK;
+  return local?.obstacle ?? (isPrivate ? onlyOnLoopback(local?.layout) : undefined);
+}
+
+function onlyOnLoopback(cluster: NamedCluster = DEFAULT_CLUSTER): string {
+  const command = hintFor(cluster, `up --bind-address ${ALL_ADDRESSES}`);
+  return `the cluster listens only on its own computer. Open it there with ${command}, or with one address of that computer`;
 }
 
 /** A joining host assumes the default ranges, which a local cluster need not have. */
-function rangeFlags(context: Context, flags: ConnectionFlags): readonly string[] {
-  const layout = flags.server === undefined ? layoutOfKubeconfig(kubeconfigFile(context, flags)) : undefined;
-  const config = layout !== undefined && isOwnCluster(layout) ? readConfig(layout) : undefined;
+function rangeFlags(config: ClusterConfig | undefined): readonly string[] {
   if (config === undefined) {
     return [];
   }

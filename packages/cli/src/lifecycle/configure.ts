@@ -8,7 +8,8 @@ import type { EngineOutcome } from '../engine/provider.ts';
 import { hasIpv6 } from '../host/ipv6.ts';
 import { chooseRanges } from '../nodes/choose-ranges.ts';
 import type { Surroundings } from '../nodes/taken-ranges.ts';
-import { ALL_ADDRESSES, LOOPBACK } from '../specs/addresses.ts';
+import { isPrivate, LOOPBACK } from '../specs/addresses.ts';
+import { changeMounts } from '../specs/mounts.ts';
 import { choosePorts, type PortRequest } from '../specs/ports.ts';
 import { changePublished } from '../specs/published-ports.ts';
 import {
@@ -78,6 +79,7 @@ export async function configure(
   const verticalPodAutoscaler = flags.verticalPodAutoscaler ?? recorded?.verticalPodAutoscaler ?? false;
   const disabled = changeDisabled(recorded?.disabled, flags.disable);
   const tlsSans = addServerNames(recorded?.tlsSans, flags.tlsSan);
+  const mounts = changeMounts(recorded?.mounts, flags.mount);
   const hadNodes = recorded !== undefined && recorded.nodes > 0;
   const { runtime, hollowReason } =
     nodes === 0
@@ -105,8 +107,8 @@ export async function configure(
   const inDocker = nodes > 0 && runtime !== 'hollow';
   if (ports.published !== undefined && !inDocker)
     throw new Failure(`Cannot publish ports: no node of cluster "${name}" runs containers`);
-  const bindAddress = flags.bindAddress ?? recorded?.bindAddress ?? ALL_ADDRESSES;
-  const ownsAddresses = known.isRoot !== false && bindAddress !== LOOPBACK;
+  const bindAddress = flags.bindAddress ?? (recorded === undefined ? LOOPBACK : recorded.bindAddress);
+  const ownsAddresses = known.isRoot !== false && !isPrivate({ bindAddress });
   const surroundings = (await known.survey?.(inDocker ? await dockerOf(engine) : undefined)) ?? NO_SURROUNDINGS;
   // The network outlives a lost cluster.json.
   const before = recorded ?? surroundings.own;
@@ -147,7 +149,8 @@ export async function configure(
     ...(disabled.length === 0 ? {} : { disabled }),
     ...(verticalPodAutoscaler ? { verticalPodAutoscaler } : {}),
     ...(extraFlags === undefined ? {} : { extraFlags }),
-    ...(bindAddress === ALL_ADDRESSES ? {} : { bindAddress }),
+    ...(mounts.length === 0 ? {} : { mounts }),
+    ...(bindAddress === undefined ? {} : { bindAddress }),
     ...(tlsSans.length === 0 ? {} : { tlsSans }),
     ports,
     ...ranges,

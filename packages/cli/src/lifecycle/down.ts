@@ -14,6 +14,7 @@ import { isSameFolder } from '../host/same-folder.ts';
 import { removeControlGroups } from '../nodes/cgroups.ts';
 import { endContainers } from '../nodes/containerd.ts';
 import { removeContainersAndNetwork, stopContainers } from '../nodes/containers.ts';
+import { admitNeighbours } from '../nodes/neighbours.ts';
 import { ownerOfName } from '../nodes/network.ts';
 import { runNft } from '../nodes/nft.ts';
 import type { ClusterConfig } from '../state/config.ts';
@@ -119,9 +120,13 @@ async function stopOrRemoveContainers(
   await progress.step(
     'stopping containers',
     async () => {
-      if (!remove) return stopContainers(docker, layout.name);
-      await removeContainersAndNetwork(docker, layout.name);
-      await removeControlGroups(context, layout.name);
+      if (remove) {
+        await removeContainersAndNetwork(docker, layout.name);
+        await removeControlGroups(context, layout.name);
+      } else {
+        await stopContainers(docker, layout.name);
+      }
+      await admitNeighbours(context, layout.name);
     },
     () => (remove ? 'containers and network removed' : 'containers stopped'),
   );

@@ -22,7 +22,7 @@ export async function ensureServerAddresses(context: Context, config: ClusterCon
   const present = presentAddresses(config);
   const obsolete = present.filter((address) => !wanted.includes(address));
   await removeAddresses(context, obsolete);
-  const missing = config.subnet === undefined ? [] : wanted.filter((address) => !present.includes(address));
+  const missing = wanted.filter((address) => !address.startsWith('127.') && !present.includes(address));
   for (const address of missing) {
     try {
       await runProgram('ip', ['address', 'add', `${address}/32`, 'dev', 'lo'], context);

@@ -5,9 +5,10 @@ import type { Context } from '../context/context.ts';
 import { ensureAnchor } from '../nodes/anchors.ts';
 import { removeControlGroups } from '../nodes/cgroups.ts';
 import { removeContainersAndNetwork } from '../nodes/containers.ts';
-import { claimIpv6Gateway, ensureNetwork } from '../nodes/network.ts';
-import { LOOPBACK } from '../specs/addresses.ts';
-import { type ClusterConfig, nodeAddresses, nodeNames, nodeNetworks } from '../state/config.ts';
+import { admitNeighbours, keepOutNeighbours } from '../nodes/neighbours.ts';
+import { bridgeOf, claimIpv6Gateway, ensureNetwork, networkName } from '../nodes/network.ts';
+import { isPrivate } from '../specs/addresses.ts';
+import { type ClusterConfig, clusterCidrFlag, nodeAddresses, nodeNames, nodeNetworks } from '../state/config.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { containerdNodes, powerOff } from './containerd.ts';
 import type { Undo } from './undo.ts';
@@ -15,23 +16,41 @@ import type { Undo } from './undo.ts';
 /** The PID of each virtual node's anchor container, by node name. */
 export type AnchorPids = ReadonlyMap<string, number>;
 
-/** Creates the cluster's Docker network and the nodes' anchor containers, if missing. */
-export async function startNodes(
+/** Creates the cluster's Docker network, if missing. */
+export async function startNetwork(
   context: Context,
   docker: Docker,
   config: ClusterConfig,
   layout: ClusterLayout,
   undo: Undo,
+): Promise<void> {
+  const created = await ensureNetwork(context, docker, layout, config, !isPrivate(config));
+  if (created) undo.add('containers, network and cgroups', () => removeNodes(context, docker, layout));
+  if (nodeNetworks(config).length > 1) await claimIpv6Gateway(docker, layout.name);
+}
+
+/**
+ * Creates the nodes' anchor containers, if missing. No neighbour reaches those of a private cluster.
+ * @param network resolves when the network exists
+ */
+export async function startNodes(
+  context: Context,
+  docker: Docker,
+  config: ClusterConfig,
+  layout: ClusterLayout,
+  network: Promise<void>,
 ): Promise<AnchorPids> {
-  const prepareNetwork = async (): Promise<void> => {
-    const created = await ensureNetwork(context, docker, layout, config, config.bindAddress !== LOOPBACK);
-    if (created) undo.add('containers, network and cgroups', () => removeNodes(context, docker, layout));
-    if (nodeNetworks(config).length > 1) await claimIpv6Gateway(docker, layout.name);
+  const prepareFilter = async (): Promise<void> => {
+    await network;
+    if (!isPrivate(config)) return admitNeighbours(context, layout.name);
+    const bridge = bridgeOf(await docker.getNetwork(networkName(layout.name)).inspect());
+    const ranges = [...nodeNetworks(config).map(({ cidr }) => cidr), ...clusterCidrFlag(config).split(',')];
+    await keepOutNeighbours(context, layout.name, bridge, ranges);
   };
   const prepareImage = async (): Promise<void> => {
     await ensureImages(docker, [sandboxImage(architectureOf((await docker.version()).Arch))]);
   };
-  await allSettledOrThrow([prepareNetwork(), prepareImage()]);
+  await allSettledOrThrow([prepareFilter(), prepareImage()]);
   const startAnchor = async (node: string, index: number) =>
     [node, await ensureAnchor(docker, layout, node, nodeAddresses(config, index))] as const;
   return new Map(await allSettledOrThrow(nodeNames(config).map(startAnchor)));
@@ -41,5 +60,6 @@ export async function startNodes(
 async function removeNodes(context: Context, docker: Docker, layout: ClusterLayout): Promise<void> {
   await Promise.all(containerdNodes(layout).map((node) => powerOff(context, layout, node, 0)));
   await removeContainersAndNetwork(docker, layout.name);
+  await admitNeighbours(context, layout.name);
   await removeControlGroups(context, layout.name);
 }

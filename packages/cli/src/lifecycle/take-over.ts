@@ -25,13 +25,14 @@ import { writeLocation } from '../state/location.ts';
 import { keepStoreToken } from '../state/store-token.ts';
 import { writeConfig } from '../state/stored-config.ts';
 import { reserveSubnet } from '../state/subnet.ts';
-import { acceptCopiedLogs } from './copied-store.ts';
 import { down } from './down.ts';
+import { dropCopiedKeys } from './origins/copied-credentials.ts';
+import { acceptCopiedLogs } from './origins/copied-store.ts';
 import { findStorageElsewhere } from './remove-folder.ts';
 
 /**
- * Makes a copied or moved folder a cluster of this place. A moved one keeps its ports, and a copy gets new ones, because
- * the original's clients trust it too. The caller holds the cluster's lock.
+ * Makes a copied or moved folder a cluster of this place. A moved one keeps its ports, and a copy gets new ones and
+ * credentials of its own. The caller holds the cluster's lock.
  * @returns the flags to start the cluster with
  * @throws Failure for a copy that cannot run beside its original
  */
@@ -58,14 +59,20 @@ export async function takeOverFolder(
   if (config !== undefined) await writeConfig(layout, config);
   await addFormerFolder(layout, origin.layout.folder);
   const keepsPorts = origin.kind === 'moved' || (config !== undefined && hasFixedPorts(config));
+  // A folder that came from another file system or computer takes its original's place by taking its port.
+  const isSuccessor =
+    origin.kind === 'moved' || keepsPorts || (flags.port !== undefined && flags.port === apiPort(layout));
+  const isSeparate = origin.kind === 'copied' || !(isSuccessor || config?.etcd !== undefined);
   const port = keepsPorts ? flags.port : await replacePorts(context, layout, origin.layout, config, flags.port);
   if (origin.kind !== 'moved' && config?.etcd === undefined) await separateStore(layout);
+  if (isSeparate) await dropCopiedKeys(layout);
   await rm(layout.run, { recursive: true, force: true });
   await removeFaultRecords(layout);
   await writeLocation(layout.folder);
   const what = origin.kind === 'moved' ? 'was moved here from' : 'is a copy of';
-  const ports = keepsPorts ? 'keeps its ports' : `starts as a cluster of its own, on port ${port}`;
-  progress.note(`this folder ${what} ${origin.layout.folder}, and ${ports}`);
+  const kept = keepsPorts ? 'keeps its ports' : `keeps its credentials, on port ${port}`;
+  const outcome = isSeparate ? `starts as a cluster of its own, on port ${port} and with new credentials` : kept;
+  progress.note(`this folder ${what} ${origin.layout.folder}, and ${outcome}`);
   return port === undefined ? flags : { ...flags, port };
 }
 

@@ -35,7 +35,7 @@ import { engineFinder, type FindEngine } from '../engine/provider.ts';
 import { readSurroundings, type Surroundings } from '../nodes/taken-ranges.ts';
 import { findOfficialPrograms } from '../official/find-programs.ts';
 import { checkOfficialFlags } from '../official/refusals.ts';
-import { apiAddresses, LOOPBACK, publicAddress } from '../specs/addresses.ts';
+import { ALL_ADDRESSES, apiAddresses, LOOPBACK, publicAddress } from '../specs/addresses.ts';
 import { ensureIdentities } from '../specs/certificates.ts';
 import { readHostInfo } from '../specs/host-info.ts';
 import { manifestsFolder } from '../specs/node-specs.ts';
@@ -57,15 +57,18 @@ import { writeConfig } from '../state/stored-config.ts';
 import { configure } from './configure.ts';
 import { checkContainerdFolder, prepareContainerd, writeContainerdFiles } from './containerd.ts';
 import { removeSurplusNodes, waitForHollowNodes } from './hollow-nodes.ts';
+import { neededBindAddress } from './joined-hosts.ts';
 import { electsLeader, type StartedLeaders, startLeaders } from './leaders.ts';
-import { flagsFromRemains, reportLostConfig } from './lost-config.ts';
-import { moveVolumes } from './moved-volumes.ts';
 import { ensureNodePrograms, setCniSample } from './node-programs.ts';
 import { checkUsersKubeletFiles } from './official-kubelet-files.ts';
+import { dropCopiedTokens } from './origins/copied-credentials.ts';
+import { rejectForeignEtcd } from './origins/foreign-etcd.ts';
+import { flagsFromRemains, reportLostConfig } from './origins/lost-config.ts';
+import { moveVolumes } from './origins/moved-volumes.ts';
 import { removeFolder } from './remove-folder.ts';
 import { ensureServerAddresses, removeAddresses } from './server-addresses.ts';
 import { endBackoffs, startDaemons, stopObsoleteDaemons } from './start-daemons.ts';
-import { type AnchorPids, startNodes } from './start-nodes.ts';
+import { type AnchorPids, startNetwork, startNodes } from './start-nodes.ts';
 import { Undo } from './undo.ts';
 import {
   isStoreAlarm,
@@ -103,7 +106,7 @@ export async function up(
   const undo = new Undo();
   const isNew = !hasRecord(layout, 'cluster') && !hasClusterData(layout);
   try {
-    return await new Startup(context, layout, progress, undo, findEngine).run(flags);
+    return await new Startup(context, layout, progress, undo, findEngine).runWithAddress(flags);
   } catch (error) {
     if (error instanceof Unhealthy) throw error;
     if (isNew && !context.signal.aborted) undo.add('the logs', () => showLastWarnings(layout, progress));
@@ -136,6 +139,27 @@ class Startup {
     this.#layout = layout;
     this.#progress = progress;
     this.#undo = undo;
+  }
+
+  /** Also chooses the bind address of a cluster that has none yet. If that is down, it starts on loopback to be asked. */
+  async runWithAddress(flags: UpFlags): Promise<UpResult> {
+    const recorded = readCheckedConfig(this.#layout);
+    if (recorded === undefined || (flags.bindAddress ?? recorded.bindAddress) !== undefined) {
+      return this.run(flags);
+    }
+    const ask = () => neededBindAddress(this.#context, this.#layout, recorded);
+    // An API that does not answer is asked again once it is started.
+    const known = await ask().catch(() => undefined);
+    const result = await this.run({ ...flags, ...(known !== undefined && { bindAddress: known }) });
+    const bindAddress = known ?? (await ask());
+    if (bindAddress === ALL_ADDRESSES) {
+      return known === undefined ? { ...result, config: (await this.run({ bindAddress })).config } : result;
+    }
+    const config = { ...result.config, bindAddress };
+    await writeConfig(this.#layout, config);
+    const cure = hintFor(this.#layout, `up --bind-address ${ALL_ADDRESSES}`);
+    this.#progress.note(`no host has joined, so the cluster listens only on this computer: ${cure} opens it to others`);
+    return { ...result, config };
   }
 
   async run(given: UpFlags): Promise<UpResult> {
@@ -172,6 +196,9 @@ class Startup {
     const clash = nodeNetwork(config) && checkRanges(config, rangesOf(config), inUse);
     if (clash !== undefined) this.#progress.note(`${clash.name}: ${describeCheck(clash)}`);
     await checkPorts(this.#layout, config);
+    if (config.etcd !== undefined && !flags.etcdAdopt) {
+      await rejectForeignEtcd(this.#context, this.#layout, config.etcd, recorded?.etcd);
+    }
     await ensureNodePrograms(this.#context, config, flags, install);
     const changed = await this.#tryExtraFlags(config, flags);
     // Registered first so that it runs last, after the old configuration is restored.
@@ -286,7 +313,7 @@ class Startup {
   }
 
   /**
-   * The store and the API server start while the nodes' network is being created. All other daemons start once the API
+   * The store and the API server start while the nodes are being created. All other daemons start once the API
    * is ready and they have their permissions, because an earlier start would only send them into back-off.
    */
   async #start(config: ClusterConfig, isNewCluster: boolean, hasFaults: boolean): Promise<StartedLeaders> {
@@ -297,7 +324,9 @@ class Startup {
     const specs = daemonSpecs(config, layout, readHostInfo(context));
     const stopped = await stopObsoleteDaemons(context, layout, specs);
     await this.#addresses(config);
-    const anchors = this.#startNodes(config, host);
+    const network =
+      host === undefined ? Promise.resolve() : startNetwork(context, dockerAt(host), config, layout, undo);
+    const anchors = this.#startNodes(config, host, network);
     const identities = this.#progress.step(
       'making certificates',
       () => ensureIdentities(config, layout, context.clock.now(), (text) => this.#progress.note(text)),
@@ -306,8 +335,8 @@ class Startup {
           ? undefined
           : `${made.length === 1 ? '1 certificate or key' : `${made.length} certificates and keys`} in ${layout.pki}`,
     );
-    // With --bind-address the API binds the bridge's address explicitly, so the bridge must exist first.
-    const prepared = allSettledOrThrow([identities, config.bindAddress === undefined ? Promise.resolve() : anchors]);
+    // The API binds the bridge's address, so the bridge must exist first. The nodes need not.
+    const prepared = allSettledOrThrow([identities, network]);
     const servers = prepared.then(() => startDaemons(context, layout, specs.filter(isServer), new Map(), undo));
     const api = servers.then(() => this.#waitForApi(config));
     const addons = api.then(() =>
@@ -362,12 +391,12 @@ class Startup {
     if (added.length > 0) this.#undo.add('addresses', () => removeAddresses(this.#context, added));
   }
 
-  #startNodes(config: ClusterConfig, host: string | undefined): Promise<AnchorPids> {
+  #startNodes(config: ClusterConfig, host: string | undefined, network: Promise<void>): Promise<AnchorPids> {
     const networks = nodeNetworks(config).map(({ cidr }) => cidr);
     if (networks.length === 0 || host === undefined) return Promise.resolve(new Map());
     return this.#progress.step(
       'starting virtual nodes',
-      () => startNodes(this.#context, dockerAt(host), config, this.#layout, this.#undo),
+      () => startNodes(this.#context, dockerAt(host), config, this.#layout, network),
       (pids) => `${counted(pids.size, 'virtual node')} on Docker network ${networks.join(' and ')}`,
     );
   }
@@ -407,7 +436,7 @@ class Startup {
     const context = { ...this.#context, signal };
     // Before the kubelets and the provisioner start, which would use the former paths.
     const notes = isNewCluster ? [] : await moveVolumes(client, this.#layout, config, signal);
-    for (const note of notes) this.#progress.note(note);
+    for (const note of [...notes, ...(await dropCopiedTokens(client, this.#layout, signal))]) this.#progress.note(note);
     const info = await this.#clusterInfo(config);
     await ensureAddons({ ...context, isNewCluster, dnsIp: dnsIp(config) }, client, info, config.disabled);
     if (config.official?.apiserver !== undefined) await ensureAddon(context, client, 'official-apiserver');
@@ -449,7 +478,7 @@ const areReady = (count: number, noun: string): string => `${counted(count, noun
 /** Checks the ports and address that the user chose, so that a conflict is reported here and not in a daemon's log. */
 async function checkPorts(layout: ClusterLayout, { ports, bindAddress }: ClusterConfig): Promise<void> {
   const own = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
-  if (bindAddress !== undefined && !own.some(({ address }) => address === bindAddress))
+  if (bindAddress !== undefined && bindAddress !== ALL_ADDRESSES && !own.some(({ address }) => address === bindAddress))
     throw new Failure(`Cannot listen on ${bindAddress}: this machine has no such address. Give another --bind-address`);
   const held = observeDaemons(layout).flatMap(({ record, state }) => (state === 'gone' ? [] : record.spec.addresses));
   const chosen = [

@@ -36,6 +36,7 @@ const adviceByFlag: Readonly<Record<string, string>> = {
   runtime: 'machines have containerd',
   inContainer: 'each machine is a container already',
   bindAddress: 'their ports are published on 127.0.0.1 only',
+  mount: 'a machine has only its own files',
   hollowNodes: 'use a cluster without it',
   enableFaultInjection: 'machines can be killed, paused and cut off without it',
 };

@@ -23,9 +23,12 @@ const specsOf = (changed) => daemonSpecs({ ...config, ...changed }, clusterLayou
 const listening = (changed) => Object.fromEntries(specsOf(changed).map((spec) => [spec.name, listeningOn(spec)]));
 
 test.each([
-  [{}, { 'apiserver-1': ['0.0.0.0:6443'], 'hollow-nodes': ['0.0.0.0:20000'], 'metrics-server': ['192.0.2.2:4443'] }],
   [
-    { apiservers: 2, subnet },
+    { bindAddress: '0.0.0.0' },
+    { 'apiserver-1': ['0.0.0.0:6443'], 'hollow-nodes': ['0.0.0.0:20000'], 'metrics-server': ['192.0.2.2:4443'] },
+  ],
+  [
+    { bindAddress: '0.0.0.0', apiservers: 2, subnet },
     { balancer: ['0.0.0.0:6443'], 'apiserver-2': ['172.30.4.202:6444'] },
   ],
   [{ extraFlags: { apiserver: { 'bind-address': '::' } } }, { 'apiserver-1': ['[::]:6443'] }],
@@ -35,8 +38,8 @@ test.each([
   expect(listening(changed)).toMatchObject(expected);
 });
 
-test.each([1, 2])('a cluster with %d API servers that is bound to loopback listens nowhere else', (apiservers) => {
-  const addresses = Object.values(listening({ bindAddress: '127.0.0.1', apiservers })).flat();
+test.each([1, 2])('a cluster with %d API servers listens only on loopback by default', (apiservers) => {
+  const addresses = Object.values(listening({ apiservers, subnet })).flat();
   expect(addresses.length).toBeGreaterThan(6);
   expect(addresses.filter((address) => !address.startsWith('127.'))).toEqual([]);
 });

@@ -9,21 +9,25 @@ export const LOOPBACK = '127.0.0.1';
 
 export const ALL_ADDRESSES = '0.0.0.0';
 
-/** Loopback, plus the cluster's `--bind-address`. */
-export const localAddresses = ({ bindAddress = LOOPBACK }: Pick<ClusterConfig, 'bindAddress'>): readonly string[] => [
-  ...new Set([LOOPBACK, bindAddress]),
-];
+type HasBindAddress = { readonly bindAddress?: string | undefined };
+
+/** Whether only this computer may reach the cluster. */
+export const isPrivate = ({ bindAddress = LOOPBACK }: HasBindAddress): boolean => bindAddress === LOOPBACK;
+
+/** Loopback, plus the one address that the user has chosen. */
+export const localAddresses = ({ bindAddress = LOOPBACK }: HasBindAddress): readonly string[] =>
+  bindAddress === ALL_ADDRESSES ? [LOOPBACK] : [...new Set([LOOPBACK, bindAddress])];
 
 /** The addresses that the API listens on: those of the single API server, or of the balancer. */
 export function apiAddresses(config: ClusterConfig): readonly string[] {
-  if (config.bindAddress === undefined) return [ALL_ADDRESSES];
+  if (config.bindAddress === ALL_ADDRESSES) return [ALL_ADDRESSES];
   const gateway = nodeNetwork(config)?.gateway;
   return [...new Set([...localAddresses(config), ...(gateway === undefined ? [] : [gateway])])];
 }
 
 /** The address at which other hosts reach the cluster; loopback if there is none. */
-export const publicAddress = (config: ClusterConfig, host: HostInfo): string =>
-  config.bindAddress ?? host.address ?? LOOPBACK;
+export const publicAddress = ({ bindAddress = LOOPBACK }: HasBindAddress, host: HostInfo): string =>
+  bindAddress === ALL_ADDRESSES ? (host.address ?? LOOPBACK) : bindAddress;
 
 /** The API server URL for nodes: their network's gateway, which is this host. */
 export function nodeServer(config: ClusterConfig): string {
@@ -38,8 +42,10 @@ export function localServer(config: ClusterConfig): string {
 const loopbackSubnet = { cidr: '127.0.0.0/24', gateway: LOOPBACK };
 
 /** One address per API server if there are several; empty for a single one. */
-export function serverAddresses({ apiservers, subnet }: ClusterConfig): readonly string[] {
+export function serverAddresses(config: ClusterConfig): readonly string[] {
+  const { apiservers } = config;
   if (apiservers === 1) return [];
+  const subnet = isPrivate(config) ? nodeNetwork(config) : config.subnet;
   return Array.from({ length: apiservers }, (_, index) => serverAddress(subnet ?? loopbackSubnet, index));
 }
 

@@ -29,7 +29,7 @@ import {
 } from '../state/config.ts';
 import { replaceKubeconfig, updateKubeconfig } from '../state/kubeconfig-file.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-import { ALL_ADDRESSES, kubeconfigFile, LOOPBACK, localServer, nodeServer, serverAddresses } from './addresses.ts';
+import { kubeconfigFile, LOOPBACK, localServer, nodeServer, serverAddresses } from './addresses.ts';
 import { hollowCertificates, hollowKubeconfigs } from './hollow-nodes.ts';
 import { hostAddresses } from './host-info.ts';
 import { signerFile } from './official-specs.ts';
@@ -65,7 +65,7 @@ export function clusterCertificates(config: ClusterConfig): readonly Certificate
         ...serverAddresses(config),
         ...hostAddresses(),
         // So that the address shown by "wherry status" passes verification.
-        config.bindAddress ?? ALL_ADDRESSES,
+        config.bindAddress ?? LOOPBACK,
         ...tlsSans.filter((name) => isIP(name) !== 0),
       ],
       dnsNames: [hostname().toLowerCase(), ...tlsSans.filter((name) => isIP(name) === 0)],

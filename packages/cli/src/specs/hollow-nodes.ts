@@ -5,7 +5,7 @@ import { HOLLOW_USER, timings } from '@wherry/presets';
 import type { ClusterConfig } from '../state/config.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-import { kubeconfigFile, LOOPBACK, localServer } from './addresses.ts';
+import { ALL_ADDRESSES, kubeconfigFile, LOOPBACK, localServer } from './addresses.ts';
 import type { HostInfo } from './host-info.ts';
 
 const DAEMON = 'hollow-nodes';
@@ -95,6 +95,6 @@ export function hollowSpecs(config: ClusterConfig, layout: ClusterLayout, host: 
 
 /** Binding 0.0.0.0 serves all nodes from one socket. */
 function listenFlags({ bindAddress }: ClusterConfig, { hasLoopbackNetwork }: HostInfo): readonly string[] {
-  if (bindAddress === undefined) return ['--address=0.0.0.0'];
+  if (bindAddress === ALL_ADDRESSES) return [`--address=${ALL_ADDRESSES}`];
   return [`--address=${LOOPBACK}`, `--listen-on-node-addresses=${hasLoopbackNetwork}`];
 }

@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { nodeServingName } from '@wherry/pki';
 import { timings } from '@wherry/presets';
 import { anchorName } from '../nodes/anchor-name.ts';
@@ -16,6 +16,7 @@ import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
 import { kubeconfigFile, LOOPBACK } from './addresses.ts';
 import { containerdSpec } from './containerd.ts';
 import type { HostInfo } from './host-info.ts';
+import { sharesAllFiles } from './mounts.ts';
 
 /** Position of the first node daemon in listings. */
 const ORDER = 100;
@@ -96,6 +97,7 @@ function kubelet(config: ClusterConfig, layout: ClusterLayout, host: HostInfo, n
             `--container-runtime-endpoint=${isCri ? `unix://${containerdFiles(layout, node.name).socket}` : host.dockerHost}`,
             `--node-log-dir=${join(layout.data, node.name, 'log')}`,
             `--pod-logs-dir=${join(layout.data, node.name, 'log', 'pods')}`,
+            ...hostPathFlags(config, layout, node.name),
             `--cni-conf-dir=${layout.cni}`,
             `--node-container=${anchorName(config.name, node.name)}`,
             `--cluster-cidr=${clusterCidrFlag(config)}`,
@@ -123,6 +125,19 @@ function kubelet(config: ClusterConfig, layout: ClusterLayout, host: HostInfo, n
     addresses: [`${node.address}:${node.port}`],
     probe: { scheme: 'http', host: LOOPBACK, port: node.healthPort, ...(node.isVirtual && { socket }) },
   };
+}
+
+function hostPathFlags({ mounts = [] }: ClusterConfig, layout: ClusterLayout, node: string): readonly string[] {
+  if (sharesAllFiles(mounts)) return [];
+  // The kubelet splits its lists at commas, which the cluster's folder may have.
+  const ofCluster = [join(layout.data, 'local-path'), layout.cni].map((path) =>
+    relative(join(layout.data, node), path),
+  );
+  return [
+    '--own-host-paths=true',
+    `--cluster-dirs=${ofCluster.join()}`,
+    ...(mounts.length === 0 ? [] : [`--shared-dirs=${mounts.map(({ folder, path }) => `${folder}:${path}`).join()}`]),
+  ];
 }
 
 /** Nodes of the hollow runtime have no proxy, because their pods receive no traffic. */

@@ -5,7 +5,7 @@ import { type DaemonSpec, flagValue } from '../state/daemon-spec.ts';
 import { withFlags } from '../state/extra-flags.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { chosenComponents, componentOfKind, type OfficialComponent } from '../state/official.ts';
-import { LOOPBACK } from './addresses.ts';
+import { isPrivate, LOOPBACK } from './addresses.ts';
 import { officialKubelet } from './official-kubelet.ts';
 
 /** Flags of Wherry's daemons that upstream does not have, or has only for cloud providers. */
@@ -79,7 +79,7 @@ function officialFlags(
     }),
     // This host has no rules for Services, so the server must dial their endpoints. A metrics-server on loopback is
     // behind an ExternalName Service, which has none.
-    'enable-aggregator-routing': String(nodeNetwork(config) !== undefined || config.bindAddress !== LOOPBACK),
+    'enable-aggregator-routing': String(!hasMetricsOnLoopback(config)),
     // As Wherry's API server writes, so that the lab can read the store itself.
     'storage-media-type': 'application/json',
     // Otherwise open watches delay a shutdown by a minute.
@@ -93,6 +93,11 @@ function officialFlags(
     'requestheader-group-headers': 'X-Remote-Group',
     'requestheader-extra-headers-prefix': 'X-Remote-Extra-',
   };
+}
+
+function hasMetricsOnLoopback(config: ClusterConfig): boolean {
+  const hasMetrics = config.nodes + (config.hollowNodes ?? 0) > 0 && !config.disabled?.includes('metrics-server');
+  return hasMetrics && nodeNetwork(config) === undefined && isPrivate(config);
 }
 
 const boundAddresses = (spec: DaemonSpec): readonly string[] => flagValue(spec, 'bind-address').split(',');

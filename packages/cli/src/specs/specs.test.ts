@@ -228,14 +228,14 @@ test('without nodes only the control plane runs', () => {
   ]);
 });
 
-test('the API server is advertised where nodes reach it, and never at a loopback address', () => {
+test('the API server is advertised where nodes reach it', () => {
   const { subnet: _, ...bare } = config;
   const advertised = (changed: ClusterConfig) =>
     daemonSpecs(changed, layout, host)
       .flatMap((spec) => spec.flags)
       .find((flag) => flag.startsWith('--advertise-address'));
   expect(advertised(config)).toBe('--advertise-address=172.30.4.1');
-  expect(advertised({ ...bare, nodes: 0 })).toBe('--advertise-address=192.0.2.2');
+  expect(advertised({ ...bare, nodes: 0, bindAddress: '0.0.0.0' })).toBe('--advertise-address=192.0.2.2');
 });
 
 test('the fast profile shortens the detection of dead nodes', () => {
@@ -308,7 +308,7 @@ describe('a replicated control plane', () => {
     expect(servers.flatMap(({ flags }) => flag('bind-address', flags))).toEqual(addresses);
     expect(servers.flatMap(({ flags }) => flag('secure-port', flags))).toEqual(['6444', '6444']);
     const balancer = specs.find(({ kind }) => kind === 'balancer');
-    expect(flag('listen', balancer?.flags ?? [])).toEqual(['0.0.0.0:7443']);
+    expect(flag('listen', balancer?.flags ?? [])).toEqual(['127.0.0.1:7443,172.30.4.1:7443']);
     expect(flag('backend', balancer?.flags ?? [])).toEqual(addresses.map((address) => `${address}:6444`));
     expect(balancer?.addresses).toEqual(['127.0.0.1:7443', '172.30.4.1:7443']);
   });

@@ -166,6 +166,15 @@ const schema: JSONSchemaType<
       additionalProperties: { type: 'object', additionalProperties: { type: 'string' }, required: [] },
       required: [],
     },
+    mounts: {
+      type: 'array',
+      nullable: true,
+      items: {
+        type: 'object',
+        properties: { folder: { type: 'string' }, path: { type: 'string' } },
+        required: ['folder', 'path'],
+      },
+    },
     bindAddress: { type: 'string', nullable: true },
     tlsSans: { type: 'array', items: { type: 'string' }, nullable: true },
     ports,

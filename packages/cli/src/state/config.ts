@@ -57,7 +57,12 @@ export interface ClusterConfig extends FailureSettings {
   readonly controllerAccounts?: boolean;
   /** Daemon flags that override those that `up` generates. */
   readonly extraFlags?: ExtraFlags;
-  /** The address that the API listens on in addition to loopback and the nodes' bridge. Absent: all addresses. */
+  /** The user's folders that the nodes have. All other paths of a node are its own. */
+  readonly mounts?: readonly Mount[];
+  /**
+   * The address that the API listens on in addition to loopback and the nodes' bridge, or 0.0.0.0 for all. Absent in a
+   * cluster of an earlier release until `up` has asked whether a host has joined it; it counts as loopback until then.
+   */
   readonly bindAddress?: string;
   /** Further names and addresses in the API servers' certificate. */
   readonly tlsSans?: readonly string[];
@@ -66,6 +71,13 @@ export interface ClusterConfig extends FailureSettings {
   readonly subnet?: Subnet;
   /** The IPv6 networks of a dual-stack cluster; fixed by the first `up`. */
   readonly ipv6?: Ipv6Networks;
+}
+
+export interface Mount {
+  /** On this computer. */
+  readonly folder: string;
+  /** On the nodes. */
+  readonly path: string;
 }
 
 export interface Ipv6Networks {
@@ -179,6 +191,8 @@ export interface UpFlags extends EtcdFlags, ExtraFlagChanges, FailureChanges, Sh
   readonly tlsSan?: readonly string[];
   /** `[PORT:]TARGET`, or `PORT-` to stop publishing a port. */
   readonly publish?: readonly string[];
+  /** `FOLDER[:PATH]`, or `PATH-` to remove a mount. */
+  readonly mount?: readonly string[];
   /** Run inside a container even where the cluster could run on the host. */
   readonly inContainer?: boolean;
   /** No flag: for the `up` inside a container, what the user's host routes. */

@@ -20,6 +20,8 @@ export interface EtcdFlags {
   readonly etcdCafile?: string;
   readonly etcdCertfile?: string;
   readonly etcdKeyfile?: string;
+  /** Take over the objects of another cluster that the etcd holds. */
+  readonly etcdAdopt?: boolean;
 }
 
 /**
@@ -37,7 +39,7 @@ export function chooseEtcd(
     (flag) => flag !== undefined,
   );
   const before = recorded?.etcd;
-  if (!hasEtcdFlag && before === undefined) return undefined;
+  if (!hasEtcdFlag && !flags.etcdAdopt && before === undefined) return undefined;
   if (flags.stores !== undefined) {
     throw new Failure('Cannot start stores for a cluster that keeps its objects in an etcd: leave out --stores');
   }

@@ -58,6 +58,8 @@ export interface Remains {
   /** Whether the data directories are those of `--official etcd`. */
   readonly isEtcdData: boolean;
   readonly nodes: number;
+  /** Whether a node has run containers without a folder of its own for hostPath volumes. */
+  readonly sharesAllFiles: boolean;
   readonly port: number | undefined;
 }
 
@@ -69,12 +71,14 @@ export function readRemains(layout: ClusterLayout): Remains {
   const stores = members.length === 0 ? undefined : roundUpToOdd(highest(layout.data, /^store-(\d+)/));
   const kubeconfig = unlessCode(['ENOENT', 'EISDIR'], () => readFileSync(layout.kubeconfig, 'utf8')) ?? '';
   const port = /^ *server: .*:(\d+)"?$/m.exec(kubeconfig)?.[1];
+  const ofFirstNode = namesIn(join(layout.data, 'node-1'));
   return {
     stores,
     // Empty members must not start: a majority of them would form a new, empty store.
     storeMembers: stores === undefined || members.length === stores ? undefined : members,
     isEtcdData: members.some((name) => holdsEtcdData(join(layout.data, name, 'member'))),
     nodes: highest(join(layout.pki, 'nodes'), /^node-(\d+)$/),
+    sharesAllFiles: ofFirstNode.includes('log') && !ofFirstNode.includes('host-paths'),
     port: port === undefined ? undefined : Number(port),
   };
 }

@@ -39,3 +39,22 @@ it('leaves off what the user has switched off', () => {
 it('gives the official API server no flags', () => {
   expect(migrateConfig({ nodes: 1, official: { apiserver: {} } }, 1)).not.toHaveProperty('extraFlags');
 });
+
+it.each([
+  [{ nodes: 1, runtime: 'docker' }, 3, [{ folder: '/', path: '/' }]],
+  [{ nodes: 1, runtime: 'hollow' }, 3, undefined],
+  [{ nodes: 0, runtime: 'docker' }, 3, undefined],
+  [{ nodes: 1, runtime: 'docker' }, 4, undefined],
+])('%j of format %d has the mounts %j', (stored, formatVersion, mounts) => {
+  expect(migrateConfig(stored, formatVersion).mounts).toEqual(mounts);
+});
+
+it.each([
+  [{}, undefined],
+  [{ bindAddress: '192.0.2.2', tlsSans: ['api.example'] }, '192.0.2.2'],
+  [{ tlsSans: ['api.example'] }, '0.0.0.0'],
+  [{ extraFlags: { apiserver: { 'bind-address': '::' } } }, '0.0.0.0'],
+  [{ extraFlags: { apiserver: { 'bind-address': '127.0.0.1' } } }, undefined],
+])('an earlier %j has the bind address %s', (stored, address) => {
+  expect(migrateConfig(stored, 3).bindAddress).toBe(address);
+});

@@ -27,8 +27,18 @@ export function migrateConfig(stored: ClusterConfig, formatVersion: number): Clu
   return {
     ...stored,
     failures: stored.failures ?? 'mitigated',
+    // The data of its hostPath volumes lies at those paths of this computer.
+    ...(stored.nodes > 0 && stored.runtime !== 'hollow' && { mounts: [{ folder: '/', path: '/' }] }),
+    ...(stored.bindAddress === undefined && isMeantForOtherHosts(stored) && { bindAddress: '0.0.0.0' }),
     ...(Object.keys(extraFlags).length > 0 && { extraFlags }),
   };
+}
+
+/** Up to format 3 all addresses were the default, and were not recorded. These settings show that the user relies on it. */
+function isMeantForOtherHosts({ tlsSans = [], extraFlags }: ClusterConfig): boolean {
+  const flags = extraFlags?.['apiserver'] ?? {};
+  const names = [...tlsSans, flags['bind-address'], flags['advertise-address'], flags['external-hostname']];
+  return names.some((name) => name !== undefined && !/^(127\.|::1$|(.*\.)?localhost$)/.test(name));
 }
 
 /** Up to format 3 every version was served, so the cluster may have objects that only an alpha or beta version shows. */

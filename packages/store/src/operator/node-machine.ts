@@ -58,8 +58,12 @@ export const nodeMachine: OperatorMachine = {
     }),
 };
 
-async function readTls(paths: Connection): Promise<StoreTls> {
-  return { ca: readText(paths.ca), cert: readText(paths.cert), key: readText(paths.key) };
+async function readTls({ ca, cert, key }: Connection): Promise<StoreTls> {
+  return {
+    ...(ca !== undefined && { ca: readText(ca) }),
+    ...(cert !== undefined && { cert: readText(cert) }),
+    ...(key !== undefined && { key: readText(key) }),
+  };
 }
 
 async function createDataDir(dataDir: string, fill: (disk: Disk) => Promise<void>): Promise<void> {

@@ -1,9 +1,9 @@
-/** A store's endpoints, and the paths of the PEM files to connect with. */
+/** A store's endpoints, and the paths of the PEM files to connect with. An etcd may need none. */
 export interface Connection {
   readonly endpoints: readonly string[];
-  readonly ca: string;
-  readonly cert: string;
-  readonly key: string;
+  readonly ca?: string;
+  readonly cert?: string;
+  readonly key?: string;
 }
 
 /** One member of a cluster restored from a backup. */

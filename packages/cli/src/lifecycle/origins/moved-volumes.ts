@@ -8,10 +8,11 @@ import { type ApiClient, unlessNotFound } from '@wherry/client';
 import { counted, omit } from '@wherry/formats';
 import { hintFor, hollowNodeNames } from '@wherry/presets';
 import { getOrCreate } from '@wherry/presets/addons';
-import { shellWord } from '../host/shell-quote.ts';
-import { type ClusterConfig, nodeNames } from '../state/config.ts';
-import { movedPath, readFormerPlace, writeFormerPlace } from '../state/former-place.ts';
-import type { ClusterLayout } from '../state/layout.ts';
+import { shellWord } from '../../host/shell-quote.ts';
+import { sharesAllFiles } from '../../specs/mounts.ts';
+import { type ClusterConfig, nodeNames, nodeNetwork } from '../../state/config.ts';
+import { movedPath, readFormerPlace, writeFormerPlace } from '../../state/former-place.ts';
+import type { ClusterLayout } from '../../state/layout.ts';
 
 const PROVISIONER = 'wherry.io/local-path';
 const PROVISIONED_PATH = /\/data\/local-path\/(pvc-[^/]+)$/;
@@ -21,18 +22,23 @@ export interface Places {
   readonly formerFolders: readonly string[];
   /** The nodes on this host. A joined host has a provisioner and a folder of its own. */
   readonly nodes: readonly string[];
+  /** Whether the nodes have files of their own, which move with the folder under the paths that volumes name. */
+  readonly hasOwnFiles?: boolean;
 }
 
 const pathOf = ({ spec }: PersistentVolume): string => spec?.local?.path ?? spec?.hostPath?.path ?? '';
 
 /** @returns the path that the volume should have; undefined if it is right */
-export function correctedPath(volume: PersistentVolume, { layout, formerFolders, nodes }: Places): string | undefined {
+export function correctedPath(
+  volume: PersistentVolume,
+  { layout, formerFolders, nodes, hasOwnFiles }: Places,
+): string | undefined {
   const path = pathOf(volume);
   if (path.startsWith(`${layout.folder}/`)) {
     return undefined;
   }
   const moved = formerFolders.map((folder) => movedPath(path, folder, layout.folder)).find(Boolean);
-  if (moved !== undefined) {
+  if (moved !== undefined && (!hasOwnFiles || moved.startsWith(`${join(layout.data, 'local-path')}/`))) {
     return moved;
   }
   const directory = PROVISIONED_PATH.exec(path)?.[1];
@@ -55,7 +61,9 @@ export async function moveVolumes(
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const { folders, volume: interrupted } = readFormerPlace(layout);
-  const places = { layout, formerFolders: folders, nodes: [...nodeNames(config), ...hollowNodeNames(config)] };
+  const hasOwnFiles = nodeNetwork(config) !== undefined && !sharesAllFiles(config.mounts) && !config.official?.kubelet;
+  const nodes = [...nodeNames(config), ...hollowNodeNames(config)];
+  const places = { layout, formerFolders: folders, nodes, hasOwnFiles };
   const notes: string[] = [];
   const move = async (volume: PersistentVolume): Promise<void> => {
     const path = correctedPath(volume, places) ?? pathOf(volume);
@@ -78,7 +86,7 @@ export async function moveVolumes(
         `${counted(displaced.length, 'PersistentVolume')} named another folder, which is now changed to ${layout.folder}`,
       );
     }
-    notes.push(...(await hostPathNotes(client, folders, signal)));
+    notes.push(...(await hostPathNotes(client, hasOwnFiles ? [] : folders, signal)));
     await writeFormerPlace(layout, { folders: [] });
   } catch (error) {
     // A webhook may refuse the change until its pod runs, so the start must go on.

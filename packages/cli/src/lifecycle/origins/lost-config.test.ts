@@ -2,10 +2,10 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { reset } from '../joining/reset.ts';
-import { readRemains } from '../state/folder-contents.ts';
-import { clusterLayout } from '../state/layout.ts';
-import { requireConfig } from '../state/stored-config.ts';
+import { reset } from '../../joining/reset.ts';
+import { readRemains } from '../../state/folder-contents.ts';
+import { clusterLayout } from '../../state/layout.ts';
+import { requireConfig } from '../../state/stored-config.ts';
 import { flagsFromRemains } from './lost-config.ts';
 
 let [home, layout] = [];

@@ -1,0 +1,61 @@
+// The folders of the user that `up --mount` gives to the nodes.
+import { statSync } from 'node:fs';
+import { posix, resolve } from 'node:path';
+import { Failure } from '@wherry/kubectl/failure';
+import { unlessCode } from '../host/unless-code.ts';
+import type { Mount } from '../state/config.ts';
+
+/** Each is mounted into every container that has a volume of a folder above it. */
+const MOUNTS_MAX = 16;
+
+/** With this mount the nodes have no files of their own. */
+export const sharesAllFiles = (mounts: readonly Mount[] = []): boolean => mounts.some(({ path }) => path === '/');
+
+/**
+ * Applies `up --mount` values to the recorded mounts: `FOLDER[:PATH]` adds one, `PATH-` removes one.
+ * @throws Failure for a malformed value, or a folder that does not exist
+ */
+export function changeMounts(recorded: readonly Mount[] = [], changes: readonly string[] = []): readonly Mount[] {
+  const mounts = new Map(recorded.map((mount) => [mount.path, mount]));
+  for (const change of changes) {
+    const isRemoval = change.endsWith('-') && !change.includes(':') && !isFolder(change);
+    if (isRemoval) {
+      mounts.delete(resolve(change.slice(0, -1)));
+    } else {
+      const mount = parseMount(change);
+      mounts.set(mount.path, mount);
+    }
+  }
+  if (mounts.size > MOUNTS_MAX) {
+    throw new Failure(`Cannot mount ${mounts.size} folders: at most ${MOUNTS_MAX}`);
+  }
+  if (mounts.size > 1 && mounts.has('/')) {
+    throw new Failure(
+      'Cannot use --mount while the nodes share all files of this computer: add "--mount /-" to end that',
+    );
+  }
+  return [...mounts.values()];
+}
+
+function parseMount(text: string): Mount {
+  const refuse = (problem: string) => new Failure(`Cannot use --mount ${JSON.stringify(text)}: ${problem}`);
+  const [given = '', target, ...rest] = text.split(':');
+  if (given === '' || rest.length > 0 || (target !== undefined && !posix.isAbsolute(target))) {
+    throw refuse('write a folder as ./src, or with its path on the nodes as ./src:/src');
+  }
+  const folder = resolve(given);
+  const path = posix.resolve(target ?? folder);
+  if (/[,:]/.test(folder + path)) {
+    throw refuse('its paths must not have a comma or a colon');
+  }
+  if (!isFolder(folder)) {
+    throw refuse(`there is no folder ${folder}`);
+  }
+  if (path === '/' && folder !== '/') {
+    throw refuse('only / can be the root of the nodes');
+  }
+  return { folder, path };
+}
+
+const isFolder = (path: string): boolean =>
+  unlessCode(['ENOENT', 'ENOTDIR'], () => statSync(path).isDirectory()) ?? false;
