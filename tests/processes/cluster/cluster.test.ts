@@ -62,7 +62,7 @@ test('status lists every daemon, as text and as JSON', async () => {
     expect(Object.keys(daemon).sort()).toEqual(['addresses', 'healthy', 'kind', 'leader', 'name', 'pid']);
     expect(stateOf(identify(daemon.pid)), daemon.name).toBe('running');
   }
-  expect(daemons.find(({ kind }) => kind === 'apiserver').addresses).toContain(`0.0.0.0:${port}`);
+  expect(daemons.find(({ kind }) => kind === 'apiserver').addresses).toContain(`127.0.0.1:${port}`);
   expect(daemons.flatMap(({ kind, leader }) => (leader ? [kind] : []))).toEqual([...store, ...leaders]);
   expect(await cluster.wherryOk(['status'])).toMatch(/^NAME +KIND +PID +STATUS +LEADER +ADDRESSES\n/);
 });

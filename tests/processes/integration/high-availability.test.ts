@@ -60,7 +60,7 @@ describe('three stores, two API servers, two schedulers, two controller-managers
     for (const kind of [...(onEtcd ? [] : ['store']), 'scheduler', 'controller-manager']) await leader(cluster, kind);
     const servers = (await cluster.daemons()).filter(({ kind }) => kind === 'apiserver' || kind === 'balancer');
     expect(servers.map(({ name }) => name)).toEqual(['apiserver-1', 'apiserver-2', 'balancer']);
-    expect(servers[2]?.addresses).toContain('0.0.0.0:17472');
+    expect(servers[2]?.addresses).toContain('127.0.0.1:17472');
     const own = servers.slice(0, 2).map(({ addresses }) => hostOf(addresses[0]));
     expect([...(await endpointsOf(cluster))].sort()).toEqual(own);
     const { code, stderr } = await cluster.wherry(['daemon', 'kill', 'scheduler']);
@@ -144,7 +144,7 @@ test.skipIf(onEtcd)('a cluster with one of each daemon scales up and down, excep
       'controller-manager-3',
     ]);
     expect(daemons[0]?.pid).toBe(store?.pid);
-    expect(daemons[3]?.addresses).toContain('0.0.0.0:17473');
+    expect(daemons[3]?.addresses).toContain('127.0.0.1:17473');
     await cluster.kubectlOk(['get', 'namespace', 'kept']);
     await eventually('only servers that are there are endpoints', async () => {
       const own = daemons.slice(1, 3).map(({ addresses }) => hostOf(addresses[0]));

@@ -72,3 +72,35 @@ it.runIf(process.platform === 'linux')('a volume that has gone since its set-up 
   );
   expect(await mount({ ...files('/no/such/folder'), mayBeMissing: true })).toHaveLength(1);
 });
+
+it.runIf(process.platform === 'linux').each([
+  [[{ mountPath: '/host' }], ['/host rw private', '/host/dev rw private', '/host/usr/bin ro private']],
+  [[{ mountPath: '/host', readOnly: true }], ['/host ro private', '/host/dev ro private', '/host/usr/bin ro private']],
+  [
+    [{ mountPath: '/host', mountPropagation: 'Bidirectional' }],
+    ['/host rw rslave', '/host/dev rw rshared', '/host/usr/bin ro rslave'],
+  ],
+  [[{ mountPath: '/bin', subPath: 'usr/bin' }], ['/bin ro private']],
+  [
+    [{ mountPath: '/host' }, { name: 'plain', mountPath: '/host/usr' }],
+    ['/host rw private', '/host/dev rw private', '/host/usr rw private'],
+  ],
+])('the mounts %j of a volume with parts give %j', async (wanted, expected) => {
+  countReads();
+  const parts = [
+    { subPath: 'dev', path: '/dev', readOnly: false },
+    { subPath: 'usr/bin', path: '/usr/bin', readOnly: true },
+  ];
+  const made = await volumeMounts({
+    container: { name: 'c', volumeMounts: wanted.map((mount) => ({ name: 'root', ...mount })) },
+    volumes: new Map([
+      ['root', { ...files(tmpdir()), parts }],
+      ['plain', files(tmpdir())],
+    ]),
+    paths: podPaths(tmpdir(), 'u'),
+    run: async () => '',
+    lookUp: () => undefined,
+  });
+  const shown = made.map((mount) => `${mount.containerPath} ${mount.readOnly ? 'ro' : 'rw'} ${mount.propagation}`);
+  expect(shown).toEqual(expected);
+});
