@@ -125,6 +125,8 @@ it('keeps the files of a volume when its image is removed from the engine', asyn
   await docker('rm', (await docker('ps', '-aq', '--filter', `ancestor=${image}`)).trim());
   await docker('rmi', image);
   const id = containerOf(test.api, 'reader')?.containerID?.replace('docker://', '') ?? '';
-  expect(await docker('exec', id, 'sh', '-c', 'cat /v/own /v/changed /v/removed 2>/dev/null; true')).toBe('kept\n2\n');
+  expect(await docker('exec', id, '/busybox', 'sh', '-c', 'cat /v/own /v/changed /v/removed 2>/dev/null; true')).toBe(
+    'kept\n2\n',
+  );
   await node.end(test);
 });
