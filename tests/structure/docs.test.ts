@@ -110,8 +110,9 @@ it("states the package's version wherever it states one", () => {
 });
 
 it(`has a tour of at most ${TOUR_COMMANDS_MAX} commands, on one cluster and in one spelling`, () => {
-  const lines = tourLines();
-  expect(lines.length).toBeLessThanOrEqual(TOUR_COMMANDS_MAX);
+  expect(tourLines().length).toBeLessThanOrEqual(TOUR_COMMANDS_MAX);
+  const [first, ...lines] = tourLines();
+  expect(first).toBe('unset KUBECONFIG WHERRY_CLUSTER');
   expect([lines[0], lines.at(-1)]).toEqual([expect.stringMatching(/^\.\/wherry up/), './wherry down --delete']);
   expect(lines.filter((line) => !/^(\.\/wherry|curl) /.test(line) || line.includes('--name'))).toEqual([]);
   // It would overrule the name of every later cluster.

@@ -59,7 +59,7 @@ export const mitigations: readonly MitigationRow[] = [
     name: 'bump-revision',
     daemons: ['store'],
     experiment: 'revision-goes-back',
-    what: 'a restore moves the revision forward',
+    what: "an experiment's restore moves the revision forward",
   },
   // The API server.
   {

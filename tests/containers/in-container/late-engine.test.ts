@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { eventually } from '../../harness/eventually.ts';
 import { run, succeed } from '../../harness/run.ts';
-import { installPackage, removePackage } from '../../processes/package/installed-package.ts';
+import { type InstalledPackage, installPackage, removePackage } from '../../processes/package/installed-package.ts';
 import { DockerMember } from './docker-member.ts';
 
 const NAME = 'late-engine';
-let installed;
-let member;
+let installed: InstalledPackage;
+let member: DockerMember;
 
 const own = { WHERRY_CLUSTER: NAME };
 const users = {

@@ -46,10 +46,9 @@ export const failureModeOptions = (fallback: string): readonly [Option, Option] 
     '--failures <mode>',
     `upstream fails as Kubernetes does; mitigated has all of "wherry lab mitigations" (default: ${fallback})`,
   ).choices(['upstream', 'mitigated']),
-  new Option(
-    '--mitigation <names>',
-    'switch on some mitigations, as in a,b; "name-" switches one off',
-  ).argParser(collect),
+  new Option('--mitigation <names>', 'switch on some mitigations, as in a,b; "name-" switches one off').argParser(
+    collect,
+  ),
 ];
 
 /** @throws InvalidArgumentError, which commander shows as a usage error */

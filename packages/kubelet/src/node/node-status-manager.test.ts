@@ -1,4 +1,3 @@
-import { stayUnregistered } from './missing-node.ts';
 import type { Node, NodeSystemInfo } from '@wherry/api';
 import { ApiClient } from '@wherry/client';
 import { Scope, silentLogger, VirtualClock } from '@wherry/daemon';
@@ -6,6 +5,7 @@ import { expect, it } from 'vitest';
 import type { Runtime } from '../runtime/runtime.ts';
 import { FakeApi } from '../testing/fake-api.ts';
 import { until } from '../testing/test-kubelet.ts';
+import { stayUnregistered } from './missing-node.ts';
 import { NodeStatusManager } from './node-status-manager.ts';
 
 it('NodeStatusManager reports that the engine is down, although listing images fails and a patch gets no answer', async () => {

@@ -1,4 +1,3 @@
-import { alarmWhenFull } from './disk-rules.ts';
 import { seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { range } from '../mvcc/range.ts';
@@ -8,6 +7,7 @@ import { SimulatedDisk } from '../simulated/simulated-disk.ts';
 import { startReplica } from '../testing/start-replica.ts';
 import { segmentName } from '../wal/recovery.ts';
 import type { Command, CommandResponse } from './command.ts';
+import { alarmWhenFull } from './disk-rules.ts';
 import { type ReplicaOptions, replicaDefaults } from './options.ts';
 import { noPeers } from './peers.ts';
 import type { Replica } from './replica.ts';
@@ -25,7 +25,15 @@ class Member {
   async start(options: Partial<ReplicaOptions> = {}): Promise<void> {
     const { disk, clock } = this;
     const onFatal = (error: unknown) => this.failures.push(error);
-    const parts = { disk, clock, fullDisk: alarmWhenFull, peers: noPeers, random: seededRandom(1), logger: silentLogger, onFatal };
+    const parts = {
+      disk,
+      clock,
+      fullDisk: alarmWhenFull,
+      peers: noPeers,
+      random: seededRandom(1),
+      logger: silentLogger,
+      onFatal,
+    };
     this.#replica = await startReplica(
       { ...replicaDefaults, clusterId: 1, memberId, voters: [memberId], ...options },
       parts,

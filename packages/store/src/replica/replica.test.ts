@@ -1,4 +1,3 @@
-import { LiveDataSize } from './database-size.ts';
 import { seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
 import { describe, expect, it } from 'vitest';
 import { range } from '../mvcc/range.ts';
@@ -7,6 +6,7 @@ import type { NodeId } from '../raft/types.ts';
 import { SimulatedDisk } from '../simulated/simulated-disk.ts';
 import { startReplica } from '../testing/start-replica.ts';
 import type { Command, CommandResponse } from './command.ts';
+import { LiveDataSize } from './database-size.ts';
 import { type ReplicaOptions, replicaDefaults } from './options.ts';
 import { noPeers } from './peers.ts';
 import type { Replica } from './replica.ts';
