@@ -8,7 +8,7 @@ import { type LogIndex, type Message, NO_MEMBER, type NodeId } from '../../../pa
 import { LeaseTimer } from '../../../packages/store/src/replica/lease-timer.ts';
 import { Replica } from '../../../packages/store/src/replica/replica.ts';
 import { SnapshotTransfers } from '../../../packages/store/src/replica/snapshot-transfers.ts';
-import { Waiters } from '../../../packages/store/src/replica/waiters.ts';
+import { Waiters } from '../../../packages/store/src/replica/waiters/waiters.ts';
 import { Requests } from '../../../packages/store/src/service/requests.ts';
 import { SimulatedDisk } from '../../../packages/store/src/simulated/simulated-disk.ts';
 import { SimulatedFile } from '../../../packages/store/src/simulated/simulated-file.ts';

@@ -16,7 +16,7 @@ import { readOuterRanges, readSurroundings, takenCidrs } from '../nodes/taken-ra
 import { LOOPBACK } from '../specs/addresses.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { findOverlap } from '../state/ranges/ranges.ts';
-import { reserveSubnet } from '../state/subnet.ts';
+import { reserveSubnet } from '../state/ranges/subnet.ts';
 import { ENTRYPOINT, type ExecOptions, execIn } from './exec.ts';
 import { copyRelease, ensureClusterImage } from './image.ts';
 import { type ContainerRecord, hostFolders, hostPorts } from './record.ts';

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { systemRandom } from '@wherry/daemon';
 import { expect, test } from 'vitest';
 import { choosePorts } from '../specs/ports.ts';
-import { reserveSubnet } from '../state/subnet.ts';
+import { reserveSubnet } from '../state/ranges/subnet.ts';
 import { reservePort } from './port-reservations.ts';
 
 function reservedByAnother(port: number) {
@@ -35,7 +35,7 @@ test("a default port and the user's own are reserved too", async () => {
 test('another process does not get the subnet that this one has chosen', async () => {
   const taken = ['172.30.0.0/16'];
   const own = await reserveSubnet(taken);
-  const module = JSON.stringify(new URL('../state/subnet.ts', import.meta.url));
+  const module = JSON.stringify(new URL('../state/ranges/subnet.ts', import.meta.url));
   const script = `console.log((await (await import(${module})).reserveSubnet(${JSON.stringify(taken)})).cidr)`;
   const other = execFileSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' }).trim();
   expect(other).toMatch(/^10\.90\.\d+\.0\/24$/);

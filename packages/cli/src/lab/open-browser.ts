@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';
-import { mkdtemp, writeFile } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { requireProgram } from '@wherry/daemon';
+import { requireProgram, writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 
@@ -33,6 +33,6 @@ export async function openSecretLink(context: Context, link: string): Promise<vo
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
   const page = join(folder, 'open.html');
   const html = `<!doctype html>\n<meta http-equiv="refresh" content="0; url=${link}">\n<a href="${link}">Open the page</a>\n`;
-  await writeFile(page, html, { mode: 0o600 });
+  await writeAtomically(page, html, 0o600);
   await openBrowser(context, page);
 }

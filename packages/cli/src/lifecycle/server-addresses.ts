@@ -4,7 +4,7 @@ import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
 import { serverAddresses } from '../specs/addresses.ts';
 import { type ClusterConfig, REPLICAS_MAX } from '../state/config.ts';
-import { serverAddress } from '../state/subnet.ts';
+import { serverAddress } from '../state/ranges/subnet.ts';
 
 /**
  * Adds the API servers' addresses to this host's loopback interface, and removes those no longer needed. On loopback

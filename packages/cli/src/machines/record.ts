@@ -7,7 +7,7 @@ import type { Endpoint } from '../engine/endpoint.ts';
 import type { PublishedPort } from '../state/config.ts';
 import { readVersionedIfExists, writeVersioned } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-import type { Subnet } from '../state/subnet.ts';
+import type { Subnet } from '../state/ranges/subnet.ts';
 
 /** What the flags of `wherry up --kubeadm` ask for. */
 export interface MachineSettings {

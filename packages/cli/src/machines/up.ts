@@ -26,7 +26,7 @@ import type { ClusterLayout } from '../state/layout.ts';
 import { withLockInTurn } from '../state/lock.ts';
 import { parseRangeFlags } from '../state/ranges/range-flags.ts';
 import { SERVICE_CIDR } from '../state/ranges/ranges.ts';
-import { reserveSubnet, type Subnet, subnetAt } from '../state/subnet.ts';
+import { reserveSubnet, type Subnet, subnetAt } from '../state/ranges/subnet.ts';
 import { applyAddons, describeAbsentAddons, readWorkloads } from './addons.ts';
 import { createMachine, ensureBalancer, ensureMachineNetwork, hasMachineData, machinesPrefix } from './containers.ts';
 import { checkInotifyOn } from './doctor.ts';

@@ -25,7 +25,7 @@ import {
   reserveSubnet,
   type Subnet,
   subnetAt,
-} from '../state/subnet.ts';
+} from '../state/ranges/subnet.ts';
 import type { Ranges } from './taken-ranges.ts';
 
 export interface RangeRequest {

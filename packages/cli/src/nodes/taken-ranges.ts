@@ -10,8 +10,8 @@ import { readVersionedIfExists } from '../state/format-version.ts';
 import { layoutsIn } from '../state/kubeconfig-cluster.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { SERVICE_CIDR, type TakenRange } from '../state/ranges/ranges.ts';
+import { ipv6PodNetwork, podNetwork, type Subnet, serverAddress } from '../state/ranges/subnet.ts';
 import { readConfig } from '../state/stored-config.ts';
-import { ipv6PodNetwork, podNetwork, type Subnet, serverAddress } from '../state/subnet.ts';
 import { readHostRoutes } from './host-routes.ts';
 import { bridgeOf, CLUSTER_LABEL, HOME_LABEL, networkName, PODS_LABEL, SERVICES_LABEL } from './network.ts';
 

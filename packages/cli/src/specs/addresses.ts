@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { type ClusterConfig, nodeNetwork } from '../state/config.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-import { serverAddress } from '../state/subnet.ts';
+import { serverAddress } from '../state/ranges/subnet.ts';
 import type { HostInfo } from './host-info.ts';
 
 /** The address at which daemons on this host reach each other. */

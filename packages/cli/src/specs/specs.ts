@@ -13,7 +13,7 @@ import {
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { withExtraFlags } from '../state/extra-flags.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-import { loadBalancerCidrs } from '../state/subnet.ts';
+import { loadBalancerCidrs } from '../state/ranges/subnet.ts';
 import { kubeconfigFile, LOOPBACK, publicAddress } from './addresses.ts';
 import { hollowSpecs } from './hollow-nodes.ts';
 import type { HostInfo } from './host-info.ts';

@@ -15,8 +15,8 @@ import { optionalAddons } from './disabled-addons.ts';
 import type { ExternalEtcd } from './external-etcd.ts';
 import { unlessDamaged } from './format-version.ts';
 import type { ClusterLayout } from './layout.ts';
+import type { Subnet } from './ranges/subnet.ts';
 import { readConfig } from './stored-config.ts';
-import type { Subnet } from './subnet.ts';
 
 const port = { type: 'integer', minimum: 1, maximum: 65_535 } as const;
 

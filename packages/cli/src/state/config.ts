@@ -7,7 +7,7 @@ import type { EtcdFlags, ExternalEtcd } from './external-etcd.ts';
 import type { OfficialFlags, OfficialPrograms } from './official.ts';
 import { parseRangeFlags, type RangeFlags } from './ranges/range-flags.ts';
 import { addressIn, IPV6_SERVICE_CIDR, SERVICE_CIDR, type TakenRange } from './ranges/ranges.ts';
-import { nodeAddress, type Subnet } from './subnet.ts';
+import { nodeAddress, type Subnet } from './ranges/subnet.ts';
 
 export type Runtime = 'docker' | 'containerd' | 'hollow';
 export type { Profile };

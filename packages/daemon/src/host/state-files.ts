@@ -1,6 +1,7 @@
 // The one way to write a file that a later process reads. tests/structure lists the few writes that are no state.
-import { type FileHandle, open, readdir, readFile, rename, rm, stat } from 'node:fs/promises';
+import { type FileHandle, open, readdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
+import { readBytes } from '../files/read-file.ts';
 import { makeFolders } from './make-folders.ts';
 
 /** The contents, or a function that writes them and throws if they are not fit to keep. */
@@ -46,7 +47,7 @@ export async function keepCopy(path: string): Promise<string> {
     count++;
   }
   const copy = `${path}.~${count}~`;
-  await writeAtomically(copy, await readFile(path));
+  await writeAtomically(copy, readBytes(path));
   return copy;
 }
 

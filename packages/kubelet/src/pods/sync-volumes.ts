@@ -3,10 +3,10 @@
 
 import type { BoundPod } from '@wherry/api';
 import { exponentialBackoffMs } from '@wherry/formats';
+import { VOLUME_BACKOFF, VOLUME_BACKOFF_MS_MAX, VOLUME_PENDING } from '../volumes/csi/waits.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import { AttachLimitExceeded, VolumeInProgress, VolumePending } from '../volumes/plan/volume-payload.ts';
 import { volumeUse } from '../volumes/plan/volume-use.ts';
-import { VOLUME_BACKOFF, VOLUME_BACKOFF_MS_MAX, VOLUME_PENDING } from '../volumes/waits.ts';
 import type { PodEnvironment, PodState } from './pod-environment.ts';
 import { awaitedByPod, logPodWait } from './pod-waits.ts';
 import { logUnmountedVolumes, logVolumeFailure, SyncFailure } from './sync-error.ts';

@@ -33,7 +33,7 @@ import {
 } from './reconfiguration.ts';
 import type { RecoveredMember } from './recovery.ts';
 import type { ReceivedState, State } from './snapshots.ts';
-import type { Waiters } from './waiters.ts';
+import type { Waiters } from './waiters/waiters.ts';
 
 export interface ApplierParts extends Pick<ReplicaParts, 'beforeCompaction'> {
   readonly options: ReplicaOptions;

@@ -2,7 +2,7 @@ import type { Clock } from '@wherry/daemon';
 import type { Refusal } from '../mvcc/refusal.ts';
 import type { LogIndex, Output } from '../raft/types.ts';
 import type { StoreErrorKind } from '../schema/errors.ts';
-import { type Answer, Waiters } from './waiters.ts';
+import { type Answer, Waiters } from './waiters/waiters.ts';
 
 /** Pending reads; beyond this new ones are refused. */
 const READS_MAX = 100_000;

@@ -8,7 +8,7 @@ import { NO_MEMBER, type NodeId, type RefusalReason } from '../raft/types.ts';
 import { timeoutCauses } from '../schema/errors.ts';
 import { type Command, type CommandResponse, readProposalId } from './command.ts';
 import type { ConsistentReads } from './consistent-reads.ts';
-import type { Waiters } from './waiters.ts';
+import type { Waiters } from './waiters/waiters.ts';
 
 export interface LeaderLoss {
   /** The Raft core has refused a proposal. */

@@ -25,7 +25,6 @@ import { whileWriting, writeUntilFailure } from './disk-rules.ts';
 import { ElectionLog } from './election-log.ts';
 import { firstEntryToKeep } from './kept-entries.ts';
 import { type LeaderLoss, WaitForTimeout } from './leader-loss.ts';
-import { LeaderWaiters } from './leader-waiters.ts';
 import { LeaseTimer } from './lease-timer.ts';
 import { LogWriter } from './log-writer.ts';
 import { RaftLoop } from './loop/raft-loop.ts';
@@ -38,7 +37,8 @@ import type { RecoveredMember } from './recovery.ts';
 import { exitAfterRemoval } from './removal.ts';
 import { SnapshotTransfers } from './snapshot-transfers.ts';
 import { Snapshots } from './snapshots.ts';
-import { type Answer, Waiters } from './waiters.ts';
+import { LeaderWaiters } from './waiters/leader-waiters.ts';
+import { type Answer, Waiters } from './waiters/waiters.ts';
 import { LEASE_EXPIRY, REQUEST_TIMEOUT } from './waits.ts';
 
 /** The leases of Events are longer, and run out all day. */

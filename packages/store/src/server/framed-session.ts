@@ -7,7 +7,7 @@ import { checkKey } from '../mvcc/validate.ts';
 import { NO_MEMBER } from '../raft/types.ts';
 import type { Command, CommandResponse } from '../replica/command.ts';
 import type { Replica } from '../replica/replica.ts';
-import type { Answer } from '../replica/waiters.ts';
+import type { Answer } from '../replica/waiters/waiters.ts';
 import type { Codec, HeaderFields } from '../schema/codec.ts';
 import { type StoreErrorKind, storeErrors } from '../schema/errors.ts';
 import { type OnFrame, requests, responses } from '../schema/frames.ts';

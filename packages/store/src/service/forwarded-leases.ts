@@ -1,6 +1,6 @@
 import { ByteReader, ByteWriter, MalformedBytes } from '@wherry/formats';
 import { isRefusal, type Refusal } from '../mvcc/refusal.ts';
-import type { Answer } from '../replica/waiters.ts';
+import type { Answer } from '../replica/waiters/waiters.ts';
 import { type Codec, encode, NO_HEADER_FIELDS } from '../schema/codec.ts';
 import { requests, responses } from '../schema/frames.ts';
 import {

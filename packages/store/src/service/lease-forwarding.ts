@@ -2,7 +2,7 @@ import { ByteReader } from '@wherry/formats';
 import type { Refusal } from '../mvcc/refusal.ts';
 import { NO_MEMBER, type NodeId } from '../raft/types.ts';
 import type { Replica } from '../replica/replica.ts';
-import type { Answer } from '../replica/waiters.ts';
+import type { Answer } from '../replica/waiters/waiters.ts';
 import type { Codec } from '../schema/codec.ts';
 import { isStoreErrorKind } from '../schema/errors.ts';
 import { responses } from '../schema/frames.ts';

@@ -8,7 +8,7 @@ import { NO_MEMBER } from '../raft/types.ts';
 import type { Command, CommandResponse } from '../replica/command.ts';
 import { LEASE_TTL_SECONDS_MAX } from '../replica/lease-timer.ts';
 import type { Replica } from '../replica/replica.ts';
-import type { Answer } from '../replica/waiters.ts';
+import type { Answer } from '../replica/waiters/waiters.ts';
 import { encode } from '../schema/codec.ts';
 import { requests } from '../schema/frames.ts';
 import {

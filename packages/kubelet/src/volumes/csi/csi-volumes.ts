@@ -21,7 +21,6 @@ import {
   uniqueName,
 } from '../plan/csi-state.ts';
 import { isExpectedWait, VolumeError, VolumeInProgress } from '../plan/volume-payload.ts';
-import { VOLUME_BACKOFF, VOLUME_BACKOFF_MS_MAX, VOLUME_PENDING } from '../waits.ts';
 import {
   blockStagingPath,
   blockTargetPath,
@@ -32,6 +31,7 @@ import {
 } from './csi-disk.ts';
 import { ExpansionError } from './expander.ts';
 import { Mounter, type MounterOptions } from './mounter.ts';
+import { VOLUME_BACKOFF, VOLUME_BACKOFF_MS_MAX, VOLUME_PENDING } from './waits.ts';
 
 export interface CsiVolumesOptions extends MounterOptions {
   readonly rootDirectory: string;

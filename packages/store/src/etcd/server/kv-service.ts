@@ -1,7 +1,7 @@
 // Upstream: etcd, server/etcdserver/api/v3rpc/key.go.
 
 import type { Command, CommandResponse } from '../../replica/command.ts';
-import type { Answer } from '../../replica/waiters.ts';
+import type { Answer } from '../../replica/waiters/waiters.ts';
 import type { Codec } from '../../schema/codec.ts';
 import {
   compactRequest,

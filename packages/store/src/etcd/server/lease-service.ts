@@ -3,7 +3,7 @@
 import { ByteReader } from '@wherry/formats';
 import { isRefusal } from '../../mvcc/refusal.ts';
 import type { CommandResponse } from '../../replica/command.ts';
-import type { Answer } from '../../replica/waiters.ts';
+import type { Answer } from '../../replica/waiters/waiters.ts';
 import {
   leaseGrantRequest,
   leaseGrantResponse,

@@ -1,7 +1,7 @@
 import type { Logger } from '@wherry/daemon';
 import { ByteReader } from '@wherry/formats';
 import { isRefusal, type Refusal } from '../../mvcc/refusal.ts';
-import type { Answer } from '../../replica/waiters.ts';
+import type { Answer } from '../../replica/waiters/waiters.ts';
 import type { Codec, HeaderFields } from '../../schema/codec.ts';
 import { REQUEST_BYTES_MAX } from '../../schema/limits.ts';
 import type { Call, CallHandler } from './call.ts';

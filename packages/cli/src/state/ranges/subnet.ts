@@ -1,7 +1,7 @@
 import { canonicalIp } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
-import { reserveSubnetNumber } from '../host/port-reservations.ts';
-import { addressIn, enclosing, overlaps } from './ranges/ranges.ts';
+import { reserveSubnetNumber } from '../../host/port-reservations.ts';
+import { addressIn, enclosing, overlaps } from './ranges.ts';
 
 /** A cluster's own subnet: a /24, or an IPv6 /64. As a Docker network, its gateway is this host. */
 export interface Subnet {

@@ -1,5 +1,5 @@
 import type { Clock } from '@wherry/daemon';
-import type { NodeId } from '../raft/types.ts';
+import type { NodeId } from '../../raft/types.ts';
 
 interface Waiter {
   readonly not: number;

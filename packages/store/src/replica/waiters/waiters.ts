@@ -1,7 +1,7 @@
 import type { Clock } from '@wherry/daemon';
-import type { Refusal } from '../mvcc/refusal.ts';
-import type { StoreErrorKind } from '../schema/errors.ts';
-import { Pending } from '../transport/pending.ts';
+import type { Refusal } from '../../mvcc/refusal.ts';
+import type { StoreErrorKind } from '../../schema/errors.ts';
+import { Pending } from '../../transport/pending.ts';
 
 /** A callback that is called exactly once, with the result or a refusal. */
 export type Answer<T> = (outcome: T | Refusal) => void;
