@@ -1,7 +1,8 @@
 // Allocates the node's resources to pods: admission, in-place resize, and preemption for critical pods.
 // Upstream: pkg/kubelet/allocation/allocation_manager.go.
-import { type BoundPod, isPodActive, type Node } from '@wherry/api';
+import { type BoundPod, isPodActive, isPodTerminal, type Node } from '@wherry/api';
 import { isCriticalPod } from '../podspec/pod-kind.ts';
+import { hasAnythingRunning } from '../runtime/plan/runtime-state.ts';
 import { type Rejection, type Reservation, reservationOf } from './plan/admission.ts';
 import { rejectedStatus, type TerminationReason } from './plan/pod-status.ts';
 import { podsToPreempt, preemptionFailure } from './plan/preemption.ts';
@@ -52,6 +53,10 @@ export class AllocationManager {
   adopt(state: PodState, pod: BoundPod): void {
     if (this.#environment.admission?.keepsRoom(pod) === false) return;
     const runtime = this.#environment.cache.get(state.identity.uid);
+    // A pod that has ended would otherwise count until its first sync, and so against the running pods.
+    if (isPodTerminal(pod) && (runtime === undefined || !hasAnythingRunning(runtime))) {
+      return;
+    }
     if (pod.status?.startTime !== undefined || runtime !== undefined) state.reservation = this.#reservationOf(pod);
   }
 

@@ -2,7 +2,7 @@
 import { type Container, isPodTerminal, type Pod } from '@wherry/api';
 import type { PodDirectory } from '../pods/pod-directory.ts';
 import { containerNamed, everyStatus } from '../podspec/pod-containers.ts';
-import type { RuntimeContainer, RuntimePod } from '../runtime/plan/runtime-state.ts';
+import { hasAnythingRunning, type RuntimeContainer, type RuntimePod } from '../runtime/plan/runtime-state.ts';
 import { HttpError } from './http-error.ts';
 
 export interface FoundContainer {
@@ -13,13 +13,12 @@ export interface FoundContainer {
 
 /** Upstream's `/runningpods`: what the runtime runs, whether or not the API has it. */
 export function runningPods(pods: readonly RuntimePod[]): readonly Pod[] {
-  return pods.flatMap(({ uid, name, namespace, sandboxes, containers }) => {
+  return pods.filter(hasAnythingRunning).map(({ uid, name, namespace, containers }) => {
     const running = containers.filter(({ phase }) => phase === 'running');
-    if (running.length === 0 && !sandboxes.some(({ ready }) => ready)) return [];
     const spec = {
       containers: running.map((candidate) => ({ name: candidate.name, image: candidate.image, resources: {} })),
     };
-    return [{ metadata: { name, namespace, uid }, spec, status: {} }];
+    return { metadata: { name, namespace, uid }, spec, status: {} };
   });
 }
 

@@ -77,6 +77,11 @@ export interface RuntimePod {
   readonly containers: readonly RuntimeContainer[];
 }
 
+/** The opposite of upstream's `isPodStatusCacheTerminal`. */
+export function hasAnythingRunning({ sandboxes, containers }: RuntimePod): boolean {
+  return sandboxes.some(({ ready }) => ready) || containers.some(({ phase }) => phase === 'running');
+}
+
 export function emptyRuntimePod(uid: string, name: string, namespace: string): RuntimePod {
   return { uid, name, namespace, sandboxes: [], containers: [] };
 }
