@@ -62,7 +62,10 @@ describe('three stores, two API servers, two schedulers, two controller-managers
     expect(servers.map(({ name }) => name)).toEqual(['apiserver-1', 'apiserver-2', 'balancer']);
     expect(servers[2]?.addresses).toContain('127.0.0.1:17472');
     const own = servers.slice(0, 2).map(({ addresses }) => hostOf(addresses[0]));
-    expect([...(await endpointsOf(cluster))].sort()).toEqual(own);
+    // As upstream, servers that start together may agree on the endpoints only at their next check.
+    await eventually('both servers are endpoints', async () => {
+      expect([...(await endpointsOf(cluster))].sort()).toEqual(own);
+    });
     const { code, stderr } = await cluster.wherry(['daemon', 'kill', 'scheduler']);
     expect(code).toBe(1);
     expect(stderr).toContain('has several of kind "scheduler": name one of scheduler-1, scheduler-2');

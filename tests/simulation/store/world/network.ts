@@ -67,14 +67,17 @@ export class Conditions {
     const registry = process.host?.linkFaults;
     if (registry === undefined) return;
     const former = registry.list();
-    for (const [from, to] of this.#cuts) {
-      if (from !== id && to !== id) continue;
-      const peers = [(this.members.get(from === id ? to : from) as Member).address];
-      registry.add(
-        { kind: 'link', peers, directions: [from === id ? 'out' : 'in'], effect: 'cut' },
-        'test',
-        FAULT_MS_MAX,
-      );
+    const addressOf = (peer: NodeId) => (this.members.get(peer) as Member).address;
+    const cutOff = {
+      out: this.#cuts.flatMap(([from, to]) => (from === id ? addressOf(to) : [])),
+      in: this.#cuts.flatMap(([from, to]) => (to === id ? addressOf(from) : [])),
+    };
+    // One fault for each direction, since a process takes only so many.
+    for (const direction of ['out', 'in'] as const) {
+      const peers = cutOff[direction];
+      if (peers.length > 0) {
+        registry.add({ kind: 'link', peers, directions: [direction], effect: 'cut' }, 'test', FAULT_MS_MAX);
+      }
     }
     for (const fault of former) registry.clear(fault.id);
   }
