@@ -114,7 +114,11 @@ test('up and doctor report Secrets that cannot be decrypted, and up adds a key t
   const kept = cluster.path('pki/encryption-keys');
   const aside = join(cluster.home, 'aside');
   renameSync(kept, aside);
-  expect((await cluster.wherry(['up'])).stderr).toMatch(/Warning: a Secret cannot be decrypted: .*secrets\/default\//);
+  expect(await cluster.wherry(['up'])).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/apiserver: a Secret cannot be decrypted: .*secrets\/default\//),
+  });
+  expect((await cluster.wherry(['get', '--raw', '/readyz'])).stderr).toContain('[-]informer-sync failed');
   expect(await secretsCheck()).toMatchObject({ verdict: 'fail' });
   rmSync(kept, { recursive: true });
   renameSync(aside, kept);

@@ -12,10 +12,10 @@ import { down } from '../lifecycle/down.ts';
 import { recordLocation } from '../lifecycle/record-location.ts';
 import { shareKubeconfig } from '../lifecycle/sudo-user.ts';
 import { checkContainerFolder, takeOverFolder } from '../lifecycle/take-over.ts';
-import { findUnreadableSecret, missingKeyCure } from '../lifecycle/unreadable-secrets.ts';
-import { up } from '../lifecycle/up.ts';
+import { findUnreadableSecret } from '../lifecycle/unreadable-secrets.ts';
+import { type UpResult, up } from '../lifecycle/up.ts';
 import { showSummary, summarizeUp, type UpSummary } from '../lifecycle/up-summary.ts';
-import { withAdminClient } from '../lifecycle/wait.ts';
+import { UnreadableSecret, withAdminClient } from '../lifecycle/wait.ts';
 import { faultLines, warnOfFaults } from '../operations/active-faults.ts';
 import { checkFlags, hollowWarning, NODES_DEFAULT, nodeNetwork, type UpFlags } from '../state/config.ts';
 import { addEncryptionKeys, keptKeys } from '../state/encryption-config.ts';
@@ -135,37 +135,50 @@ async function upOnHost(
 ): Promise<UpSummary> {
   // First, since a fault may make the start wait, and again afterwards, since the start may have undone it.
   for (const line of await faultLines(context, layout)) progress.note(line);
-  const result = await up(context, layout, flags, progress, findEngine).finally(() => warnOfFaults(context, layout));
+  const start = () => upWithReadableSecrets(context, layout, flags, progress, findEngine);
+  const result = await start()
+    .catch(async (error: unknown) => {
+      if (!(error instanceof UnreadableSecret && (await addKeptKeys(layout, progress)))) {
+        throw error;
+      }
+      return start();
+    })
+    .finally(() => warnOfFaults(context, layout));
   if (nodeNetwork(result.config) !== undefined)
     await ensureSampleImages(context, progress, imageLoader(context, layout, result.config));
   for (const line of describeActions(result)) context.terminal.err(`  ✓ ${line}`);
   for (const note of await dataPlaneNotes(layout)) progress.note(note);
-  if (!result.isNewCluster)
-    await checkSecrets(context, layout, progress, () => up(context, layout, {}, progress, findEngine));
   return summarizeUp(result);
 }
 
-/** A missing key is no reason to fail: the rest of the cluster works, and only the user can find the key. */
-async function checkSecrets(
-  context: Context,
-  layout: ClusterLayout,
-  progress: Progress,
-  restart: () => Promise<unknown>,
-): Promise<void> {
-  const find = () =>
-    withAdminClient(layout, (client) =>
-      findUnreadableSecret(client, AbortSignal.any([context.signal, AbortSignal.timeout(SECRETS_MS_MAX)])),
-    ).catch((error: unknown) => {
-      context.signal.throwIfAborted();
-      progress.note(`cannot check that the Secrets can be decrypted: ${describeError(error)}`);
-      return undefined;
-    });
-  let problem = await find();
-  const added = problem === undefined ? [] : await addEncryptionKeys(layout, keptKeys(layout));
+/**
+ * A server that was ready before a Secret became unreadable stays ready, so it is asked.
+ * @throws UnreadableSecret
+ */
+async function upWithReadableSecrets(...args: Parameters<typeof up>): Promise<UpResult> {
+  const [context, layout, , progress] = args;
+  const result = await up(...args);
+  if (result.isNewCluster) {
+    return result;
+  }
+  const problem = await withAdminClient(layout, (client) =>
+    findUnreadableSecret(client, AbortSignal.any([context.signal, AbortSignal.timeout(SECRETS_MS_MAX)])),
+  ).catch((error: unknown) => {
+    context.signal.throwIfAborted();
+    progress.note(`cannot check that the Secrets can be decrypted: ${describeError(error)}`);
+    return undefined;
+  });
+  if (problem !== undefined) {
+    throw new UnreadableSecret(layout, problem);
+  }
+  return result;
+}
+
+/** @returns whether the cluster's configuration lacked one */
+async function addKeptKeys(layout: ClusterLayout, progress: Progress): Promise<boolean> {
+  const added = await addEncryptionKeys(layout, keptKeys(layout));
   if (added.length > 0) {
     progress.note(`a Secret cannot be decrypted: adding the kept keys ${added.map(({ name }) => name).join(', ')}`);
-    await restart();
-    problem = await find();
   }
-  if (problem !== undefined) context.terminal.err(`Warning: ${problem}. ${missingKeyCure(layout)}`);
+  return added.length > 0;
 }

@@ -1,7 +1,7 @@
 import { isConditionTrue, type Lease, type Node, resources } from '@wherry/api';
 import { type ApiClient, createClient, readConnection } from '@wherry/client';
 import { counted } from '@wherry/formats';
-import { Failure } from '@wherry/kubectl/failure';
+import { describeError, Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { requestHealth } from '../daemons/health.ts';
@@ -18,6 +18,7 @@ import {
 import { isServer } from '../specs/specs.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
+import { findUnreadableSecret, missingKeyCure } from './unreadable-secrets.ts';
 
 /** A TLS handshake costs as much as ten requests, and `up` sends some thirty requests at once. */
 const CONNECTIONS_MAX = 3;
@@ -27,6 +28,8 @@ const NODES_IDLE_MS_MAX = 60_000;
 /** Upstream's programs sleep on longer timers. */
 const OFFICIAL_IDLE_MS_MAX = 120_000;
 const OFFICIAL_POLL_MS = 250;
+/** A server that starts as usual has filled its caches by then, and is asked nothing more. */
+const SECRETS_CHECK_AFTER_MS = 2_000;
 
 /** Runs `work` with an admin client, and closes the client. */
 export async function withAdminClient<T>(layout: ClusterLayout, work: (client: ApiClient) => Promise<T>): Promise<T> {
@@ -36,16 +39,35 @@ export async function withAdminClient<T>(layout: ClusterLayout, work: (client: A
 
 /**
  * Waits until /readyz succeeds.
- * @throws Failure on timeout, or when a store or API server exits
+ * @throws UnreadableSecret; Failure on timeout, or when a store or API server exits
  */
 export async function waitForApi(context: Context, layout: ClusterLayout, client: ApiClient): Promise<void> {
   const isOfficial = observeDaemons(layout).some(({ record }) => record.spec.official !== undefined);
   const pace = isOfficial ? { idleMsMax: OFFICIAL_IDLE_MS_MAX, everyMs: OFFICIAL_POLL_MS } : { idleMsMax: IDLE_MS_MAX };
   const wait: DaemonWait = { context, layout, needed: isServer, ...pace, what: 'the API server' };
+  let checkMs: number | undefined;
+  let unreadable: string | undefined;
   await waitUntil(wait, async (signal) => {
-    const response = await client.raw({ method: 'GET', path: '/readyz', whole: true, signal });
-    return { done: response.status === 200, detail: '' };
+    try {
+      await client.raw({ method: 'GET', path: '/readyz', whole: true, signal });
+    } catch (error) {
+      // As upstream's, a server that cannot read all Secrets never becomes ready.
+      if (describeError(error).includes('[-]informer-sync')) {
+        checkMs ??= context.clock.monotonicMs() + SECRETS_CHECK_AFTER_MS;
+        if (context.clock.monotonicMs() >= checkMs) {
+          checkMs = undefined;
+          unreadable = await findUnreadableSecret(client, signal);
+        }
+      }
+      if (unreadable === undefined) {
+        throw error;
+      }
+    }
+    return { done: true, detail: '' };
   });
+  if (unreadable !== undefined) {
+    throw new UnreadableSecret(layout, unreadable);
+  }
 }
 
 /**
@@ -111,6 +133,12 @@ export class Unhealthy extends Failure {
     super(
       `Cluster "${cluster}" is not healthy; it stays as it is for ${hintFor({ name: cluster }, 'doctor')} and ${hintFor({ name: cluster }, 'daemon logs')}:${lines}`,
     );
+  }
+}
+
+export class UnreadableSecret extends Unhealthy {
+  constructor(layout: ClusterLayout, problem: string) {
+    super(layout.name, [{ name: 'apiserver', problem: `${problem}. ${missingKeyCure(layout)}` }]);
   }
 }
 

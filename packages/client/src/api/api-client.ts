@@ -259,6 +259,9 @@ function deleteBody(options: DeleteOptions): unknown {
   };
 }
 
+/** Of a response that is no Status. All checks of /readyz fit, since the one that fails may be the last. */
+const ERROR_CHARACTERS_MAX = 4_096;
+
 async function readStatusError(response: ApiResponse, request: ApiRequest): Promise<StatusError> {
   const text = (await readBody(response)).toString('utf8');
   try {
@@ -273,6 +276,6 @@ async function readStatusError(response: ApiResponse, request: ApiRequest): Prom
     status: 'Failure',
     code: response.status,
     reason: response.status === 429 ? 'TooManyRequests' : 'Unknown',
-    message: `${request.method} ${request.path} was answered with ${response.status}: ${text.slice(0, 500)}`,
+    message: `${request.method} ${request.path} was answered with ${response.status}: ${text.slice(0, ERROR_CHARACTERS_MAX)}`,
   });
 }
