@@ -149,6 +149,8 @@ test("a running daemon's log is rotated", async () => {
 });
 
 test.skipIf(!isRoot)('on a full disk the daemons go on, and down and down --delete work', async () => {
+  // Otherwise the store exits, as etcd does.
+  await cluster.wherryOk(['up', '--mitigation=full-disk-alarm']);
   const before = await cluster.daemons();
   const filler = join(cluster.home, 'filler');
   expect(() => {
