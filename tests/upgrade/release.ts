@@ -58,7 +58,9 @@ export async function startAsReleased(record) {
   const { name, kind, flags } = record.spec;
   for (const part of ['logs', 'run']) mkdirSync(cluster.path(part), { recursive: true });
   const log = openSync(cluster.path('logs', `${name}.jsonl`), 'a');
-  const child = spawn('sh', [join(repository, 'wherry'), 'daemon', 'exec', kind, ...flags], {
+  // The changelog's step for those who start the daemons themselves, and use alpha or beta versions.
+  const versions = kind === 'apiserver' ? ['--runtime-config=api/all=true'] : [];
+  const child = spawn('sh', [join(repository, 'wherry'), 'daemon', 'exec', kind, ...flags, ...versions], {
     stdio: ['ignore', log, log],
   });
   closeSync(log);

@@ -96,7 +96,7 @@ export async function waitForNodes(
   context: Context,
   layout: ClusterLayout,
   client: ApiClient,
-  names: readonly string[],
+  { names, isHollow }: { readonly names: readonly string[]; readonly isHollow: boolean },
   report: (detail: string) => void,
 ): Promise<readonly Node[]> {
   let nodes: readonly Node[] = [];
@@ -110,7 +110,11 @@ export async function waitForNodes(
   await waitUntil(wait, async (signal) => {
     const found = await client.list(resources.nodes, { signal });
     nodes = found.items.filter(({ metadata }) => names.includes(metadata.name));
-    const ready = new Set(nodes.filter(isReady).map(({ metadata }) => metadata?.name));
+    // A node that has become real still has the status of its hollow kubelet.
+    const current = nodes.filter(
+      ({ status }) => isHollow || !status?.nodeInfo?.containerRuntimeVersion.startsWith('hollow:'),
+    );
+    const ready = new Set(current.filter(isReady).map(({ metadata }) => metadata?.name));
     const scope = { namespace: 'kube-node-lease', signal };
     const leases = ready.size === 0 ? [] : (await client.list(resources.leases, scope)).items;
     const alive = new Set(leases.filter((lease) => isFresh(layout, lease)).map(({ metadata }) => metadata.name));
