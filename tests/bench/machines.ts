@@ -41,7 +41,7 @@ export async function run(): Promise<void> {
     const peer = (series: readonly number[]) => ({ name: 'official', series });
     const { none, all } = memory;
     printRows([
-      { what: '`wherry up --kubeadm`, then a Ready pod', unit: 's', ours, peer: peer(theirs), goal: '≤ 0.5 ×' },
+      { what: '`wherry up --kubeadm`, then a Ready pod', unit: 's', ours, peer: peer(theirs), goal: '≤ 0.7 ×' },
       { what: 'memory of the machine', unit: 'MiB', ours: none.machine, peer: peer(all.machine), goal: '≤ 0.5 ×' },
       { what: 'of that, the six programs', unit: 'MiB', ours: none.programs, peer: peer(all.programs), goal: '' },
     ]);

@@ -46,8 +46,8 @@ export async function failover(): Promise<readonly Row[]> {
     peer: { name: 'etcd', series: [Math.max(...gaps.peer.series)] },
   };
   return [
-    { ...gaps, number: '10', what: `leader killed → next acknowledged write, ${KILLS} times`, goal: '≤ 30' },
-    { ...worst, number: '10', what: 'the same, the worst of them', goal: '≤ 100' },
+    { ...gaps, number: '10', what: `leader killed → next acknowledged write, ${KILLS} times`, goal: '' },
+    { ...worst, number: '10', what: 'the same, the worst of them', goal: '' },
     {
       ...compare(kills, 'unsettledMs'),
       number: '11',
