@@ -265,7 +265,9 @@ test('corrupt-disk: a store keeps working, and detects the damage at its next st
   await end(await begin('corrupt-disk', 'store'));
   // Damage at the very end would pass for a torn write.
   await write();
-  await expect(end(await begin('kill', 'store'))).rejects.toThrow(/store-1 ended: .* is corrupt at byte/);
+  // A daemon that exits by itself is started again, so the command only reports it.
+  const { stderr } = await cluster.wherry(['fault', 'clear', await begin('kill', 'store'), ...named]);
+  expect(stderr).toMatch(/store-1 ended: .* is corrupt at byte/);
   const log = cluster.path('logs/store-1.jsonl');
   await eventually('it says so', () => expect(readFileSync(log, 'utf8')).toContain('is corrupt at byte'));
   await eventually('it has ended', async () => expect(await stateOf('store-1')).toBe('gone'));

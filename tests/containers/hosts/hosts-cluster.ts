@@ -160,6 +160,8 @@ export class HostsCluster extends KubectlUser {
   /** Runs `wherry join` with these arguments on a host. */
   tryToJoin(host: Host, node: string, args: readonly string[]): Promise<Finished> {
     const flags = (this.#flags.kubelet ?? []).flatMap((flag) => ['--kubelet-arg', flag.replace(/^--/, '')]);
+    // Otherwise the proxy reads its certificate again only after five minutes, which these do not last.
+    flags.push('--proxy-arg', 'mitigation=quick-reconnect');
     const { address, ipv6 } = host.place;
     return host.wherry(['join', ...args, '--node-name', node, '--node-ip', `${address},${ipv6}`, ...flags]);
   }

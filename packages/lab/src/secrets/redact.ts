@@ -173,7 +173,7 @@ export function documentsIn(text: string): readonly unknown[] | undefined {
   try {
     return readDocuments(hideBraces(text)).map(restoreBraces);
   } catch {
-    // Whoever applies the text reports its mistake.
+    // The step that applies the text reports its mistake.
     return undefined;
   }
 }

@@ -12,7 +12,7 @@ export async function tidyUp(caller: Context): Promise<void> {
   // The command's own output may be data.
   const context = { ...caller, terminal: { ...caller.terminal, out: caller.terminal.err } };
   for (const place of usedPlaces(context)) {
-    // Whoever comes second waits, and so finds the place tidy.
+    // A second command waits, and so finds the place tidy.
     const turn = { ...place, lock: join(place.folder, 'lab-tidy.lock') };
     try {
       await withLockInTurn(context, turn, () => withPlace(context, place, () => tidyPlace(context, place)));

@@ -1,4 +1,4 @@
-// A copied cluster begins with its original's keys and tokens. Whoever got one of them from the copy could open the original.
+// A copied cluster begins with its original's keys and tokens. So those of the copy would also open the original.
 
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
