@@ -1,7 +1,8 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isStoreError, prefixEnd, type StoreClient } from '@wherry/store/client';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
+import { eventually } from '../../harness/eventually.ts';
 import { writeUntilTruncated } from '../../harness/log-truncation.ts';
 import { StoreProcesses } from '../../harness/store-processes.ts';
 
@@ -106,16 +107,17 @@ describe('one member', () => {
     expect(store.output).toMatch(new RegExp(`${segment} is corrupt at byte \\d+: checksum`));
   });
 
-  it('refuses a second process on its directory', async () => {
+  it('lets a second process on its directory wait, as etcd does', async () => {
     store = await StoreProcesses.make(1);
     store.start(0);
     await (await store.client()).status();
     const first = store.pid(0);
     const other = await StoreProcesses.make(1, [`--data-dir=${join(store.folder, 'store-1')}`]);
+    onTestFinished(() => other.close());
     other.start(0);
-    expect(await other.ended(0)).toBe(1);
-    expect(other.output).toContain(`process ${first} is using it`);
-    await other.close();
+    await eventually('it waits', () => expect(other.output).toContain(`process ${first} is using it`));
+    expect(other.output).toContain('db file is flocked by another process');
+    expect(other.output).not.toContain('ready to serve client requests');
   });
 
   it('refuses clients without a certificate from its own CA', async () => {
