@@ -99,7 +99,8 @@ test('a search answers with what it saw', async () => {
   const { code, stdout, stderr } = await type(search);
   expect(code, stderr).toBe(0);
   // The deadline ends 5 to 7 s after the kill. The store's start and election, and the reconnect, take about 2.5 s of that.
-  expect(stdout).toMatch(/never up to 2\.\ds: 0 of.*always from 4\.\ds/s);
+  // Where in that span it ends depends on the phase of the renewals.
+  expect(stdout).toMatch(/never up to [2-4]\.\ds: 0 of.*always from 4\.\ds/s);
 });
 
 test('a run names its mode, and its record has the file, the values and the manifests', async () => {
