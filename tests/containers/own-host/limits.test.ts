@@ -104,13 +104,17 @@ test('a daemon with too many clients turns some away, says so, and accepts again
   await expectSameProcesses();
 });
 
-test('no daemon ends while it can open no file, and all do their work afterwards', async () => {
+test('no daemon but the store ends while it can open no file, and all do their work afterwards', async () => {
   await limitFiles(
     daemons.filter(({ kind }) => !SERVERS.includes(kind)),
     3,
   );
   await addWork();
-  await limitFiles(daemons, 3);
+  // As etcd, the store exits when it cannot list its directory.
+  await limitFiles(
+    daemons.filter(({ kind }) => kind !== 'store'),
+    3,
+  );
   await holds(expectSameProcesses, SHORTAGE_MS, 2_000);
   await limitFiles(daemons, 4096);
   await expectWorkDone();
