@@ -29,8 +29,9 @@ afterAll(async () => {
   rmSync(cluster.home, { recursive: true });
 });
 
-test('a cluster is mitigated unless it is told otherwise, and fault says so', async () => {
-  expect((await status()).failures).toBe('mitigated');
+test('a cluster fails as upstream unless it is told otherwise, and then fault says so', async () => {
+  expect((await status()).failures).toBe('upstream');
+  await cluster.wherryOk(['up', '--failures', 'mitigated']);
   const { stderr } = await fault('add', 'pause', 'scheduler', '--for', '100ms');
   expect(stderr).toContain('This cluster is mitigated');
   await fault('clear', '--all');

@@ -81,7 +81,8 @@ describe('members with changed addresses', () => {
     // With one of the two moved members down, the quorum needs the member that was not reconfigured.
     await processes.stop(0, 'SIGKILL');
     const client = await processes.client();
-    await client.put({ key: 'c', value: '3' });
+    // As in etcd, a write that is forwarded to a dead leader is lost.
+    await eventually('the two have a leader', () => client.put({ key: 'c', value: '3' }));
     expect(processes.pid(stays)).toBeGreaterThan(0);
     expect(await value(processes, 'c')).toBe('3');
   });
