@@ -214,7 +214,7 @@ class Startup {
     const hasFaults = readFaults(this.#layout).length > 0;
     const { actions, leading } = await this.#start(config, isNewCluster, hasFaults);
     const names = nodeNames(config);
-    const nodes = names.length === 0 ? [] : await this.#waitForNodes(names, config.runtime === 'hollow');
+    const nodes = names.length === 0 ? [] : await this.#waitForNodes(names);
     await this.#hollowNodes(config);
     const unhealthy = await waitForHealth(this.#context, this.#layout);
     for (const warning of await warnings.read()) this.#progress.note(warning);
@@ -463,14 +463,11 @@ class Startup {
     return { server: `https://${address}:${config.ports.apiserver}`, authority };
   }
 
-  #waitForNodes(names: readonly string[], isHollow: boolean): Promise<readonly Node[]> {
+  #waitForNodes(names: readonly string[]): Promise<readonly Node[]> {
     const report = (detail: string): void => this.#progress.detail(detail);
     return this.#progress.step(
       'waiting for nodes',
-      () =>
-        withAdminClient(this.#layout, (client) =>
-          waitForNodes(this.#context, this.#layout, client, { names, isHollow }, report),
-        ),
+      () => withAdminClient(this.#layout, (client) => waitForNodes(this.#context, this.#layout, client, names, report)),
       (nodes) => areReady(nodes.length, 'node'),
     );
   }

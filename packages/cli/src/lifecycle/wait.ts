@@ -1,4 +1,4 @@
-import { isConditionTrue, type Lease, type Node, resources } from '@wherry/api';
+import { isConditionTrue, type Node, resources } from '@wherry/api';
 import { type ApiClient, createClient, readConnection } from '@wherry/client';
 import { counted } from '@wherry/formats';
 import { describeError, Failure } from '@wherry/kubectl/failure';
@@ -96,7 +96,7 @@ export async function waitForNodes(
   context: Context,
   layout: ClusterLayout,
   client: ApiClient,
-  { names, isHollow }: { readonly names: readonly string[]; readonly isHollow: boolean },
+  names: readonly string[],
   report: (detail: string) => void,
 ): Promise<readonly Node[]> {
   let nodes: readonly Node[] = [];
@@ -110,14 +110,14 @@ export async function waitForNodes(
   await waitUntil(wait, async (signal) => {
     const found = await client.list(resources.nodes, { signal });
     nodes = found.items.filter(({ metadata }) => names.includes(metadata.name));
-    // A node that has become real still has the status of its hollow kubelet.
-    const current = nodes.filter(
-      ({ status }) => isHollow || !status?.nodeInfo?.containerRuntimeVersion.startsWith('hollow:'),
-    );
+    const current = nodes.filter((node) => isSinceStart(layout, node.metadata?.name, lastHeartbeatOf(node)));
     const ready = new Set(current.filter(isReady).map(({ metadata }) => metadata?.name));
     const scope = { namespace: 'kube-node-lease', signal };
     const leases = ready.size === 0 ? [] : (await client.list(resources.leases, scope)).items;
-    const alive = new Set(leases.filter((lease) => isFresh(layout, lease)).map(({ metadata }) => metadata.name));
+    const renewed = leases.filter(({ metadata, spec }) =>
+      isSinceStart(layout, metadata.name, Date.parse(spec?.renewTime ?? '')),
+    );
+    const alive = new Set(renewed.map(({ metadata }) => metadata.name));
     const waiting = names.filter((name) => !ready.has(name) || !alive.has(name));
     report(`${names.length - waiting.length} of ${counted(names.length, 'node')} Ready`);
     const reason = nodes.map(notReadyReason).find((text) => text !== undefined);
@@ -208,13 +208,18 @@ export async function diagnoseDaemon(
   return { name, problem: (failed.length > 0 ? failed : lines).join('; ') };
 }
 
-/** Whether the current kubelet process has renewed the Lease. A stopped node stays Ready for a while. */
-function isFresh(layout: ClusterLayout, lease: Lease): boolean {
-  const node = lease.metadata?.name;
+/** Whether the node's current kubelet ran at that time. A stopped node keeps its status and its Lease for a while. */
+function isSinceStart(layout: ClusterLayout, node: string | undefined, timeMs: number): boolean {
   const kubelet = observeDaemons(layout).find(
     ({ record }) => record.spec.kind === 'kubelet' && record.spec.node === node,
   );
-  return kubelet !== undefined && Date.parse(lease.spec?.renewTime ?? '') >= Date.parse(kubelet.record.startedAt);
+  return kubelet !== undefined && timeMs >= Date.parse(kubelet.record.startedAt);
+}
+
+/** A condition's times are whole seconds, so this is the end of that second. */
+function lastHeartbeatOf({ status }: Node): number {
+  const ready = status?.conditions?.find(({ type }) => type === 'Ready');
+  return Date.parse(ready?.lastHeartbeatTime ?? '') + 999;
 }
 
 export function isReady(node: Node): boolean {
