@@ -49,7 +49,7 @@ test('the lines for a shell work', async () => {
 
 test('every command passes over stray files', async () => {
   mkdirSync(cluster.path('faults'), { recursive: true });
-  mkdirSync(join(home, 'empty'));
+  mkdirSync(join(home, 'empty'), { recursive: true });
   addStrayFiles(home);
   const lines = `status | daemon list | daemon logs apiserver-1 | pki expiration | pki renew | secrets-encrypt rotate-keys
     fault add pause scheduler --for 1m | fault list | fault clear --all | store status | down | up | status`;
