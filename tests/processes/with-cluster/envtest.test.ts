@@ -123,5 +123,5 @@ test('the store refuses to serve other hosts without TLS', async () => {
     '--advertise-client-urls=http://127.0.0.1:1',
     '--check-flags',
   ]);
-  expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('Cannot listen on http://0.0.0.0:1') });
+  expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('Cannot use http://0.0.0.0:1') });
 });

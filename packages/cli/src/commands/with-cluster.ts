@@ -102,7 +102,7 @@ export const envtestCommand: CommandDefinition = (parent, context) => {
         const { execDaemon } = await import('../daemons/exec.ts');
         // A suite's own flags come later, so they win.
         const common = ['--stand-in', '--max-startup-wait=0s'];
-        if (name === 'etcd') await execDaemon(context, 'store', [...common, ...args]);
+        if (name === 'etcd') await execDaemon(context, 'store', [...common, '--allow-unsafe-tls=false', ...args]);
         else await execDaemon(context, 'apiserver', [...common, ...envtestServerFlags, ...args]);
       });
   }
