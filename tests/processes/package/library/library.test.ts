@@ -91,7 +91,8 @@ test('two clusters at once: manifests in any order, faults, no Docker, and nothi
     `const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { generateName: 'p-', namespace: 'shop' }, spec: { containers: [{ name: 'c', image: 'i' }] } };
     const [one, two] = await Promise.all([
       startCluster({ manifests: [pod, 'config', new URL('shop.yml', import.meta.url)] }),
-      startCluster({ stores: 3 }),
+      // Otherwise a write that is forwarded to the killed leader is lost, as in etcd.
+      startCluster({ stores: 3, failures: 'mitigated' }),
     ]);
     assert.match(await one.wherry('get', 'widgets,pods', '-n', 'shop', '-o', 'name'), /^widget.example.com\\/first\\npod\\/p-/);
     await assert.rejects(two.wherry('get', 'namespace', 'shop'), /NotFound/);
