@@ -21,6 +21,9 @@ const controlPlane: readonly DaemonKind[] = ['apiserver', 'scheduler', 'controll
 
 type Flags = Partial<Record<DaemonKind, readonly string[]>>;
 
+/** These hosts have no systemd, which would restart a leader that loses its Lease while the store has no leader. */
+const RESTARTS = '--mitigation=restart-in-place';
+
 /** As `wherry up --profile fast` has them: a silent node is NotReady after 4 s, and its pods move 2 s later. */
 const fast: Flags = {
   apiserver: ['--default-not-ready-toleration-seconds=2', '--default-unreachable-toleration-seconds=2'],
@@ -30,13 +33,19 @@ const fast: Flags = {
     '--node-monitor-period=500ms',
     '--node-monitor-grace-period=4s',
     '--cluster-signing-duration=135s',
+    RESTARTS,
   ],
+  scheduler: [RESTARTS],
   // The three hosts are one machine.
   kubelet: ['--node-status-update-frequency=1s', '--node-lease-duration-seconds=4', '--capacity-divisor=3'],
 };
 
 /** Upstream's timings, which a busy machine does not trip. */
-export const defaultTimings: Flags = { kubelet: ['--capacity-divisor=3'] };
+export const defaultTimings: Flags = {
+  'controller-manager': [RESTARTS],
+  scheduler: [RESTARTS],
+  kubelet: ['--capacity-divisor=3'],
+};
 
 /** What a further host of the control plane is given, below /etc/wherry. */
 const controlPlaneFiles = [
