@@ -22,7 +22,7 @@ test("the manual's search and sidebar work below a subpath, at a phone's width, 
   await page.keyboard.press('Control+k');
   await page.locator('dialog input:focus').fill('pre-vote');
   await page.locator('dialog a[href$="3-return.html"]').first().click();
-  await page.waitForURL(`${base}docs/learn/lab/3-return.html*`);
+  await page.waitForURL(`${base}docs/learn/course/3-return.html*`);
   await page.getByRole('button', { name: 'Pages' }).click();
   await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Challenges' }).click();
   await page.waitForURL(`${base}docs/learn/lab/challenges.html`);

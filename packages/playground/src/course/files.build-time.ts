@@ -2,7 +2,7 @@
 import { type NumberedFile, numberedFiles } from './numbered-files.ts';
 
 const experiments = numberedFiles('packages/lab/experiments');
-const challenges = numberedFiles('packages/lab/challenges');
+const challenges = numberedFiles('docs/learn/course/challenges');
 const byName = (files: readonly NumberedFile[]) => Object.fromEntries(files.map(({ name, text }) => [name, text]));
 
 export const sources = [...experiments, ...challenges].map(({ path }) => path);

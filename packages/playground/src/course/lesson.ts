@@ -10,7 +10,7 @@ export interface ProseElement {
   readonly children: Prose;
 }
 
-/** One of docs/learn/lab's numbered pages. */
+/** One of docs/learn/course's numbered pages. */
 export interface Lesson {
   /** With its number. */
   readonly title: string;

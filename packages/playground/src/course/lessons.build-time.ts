@@ -1,9 +1,9 @@
-// Parses the lessons of docs/learn/lab. A bundle holds only the result: see packages/cli/src/bundles/build-time.ts.
+// Parses the lessons of docs/learn/course. A bundle holds only the result: see packages/cli/src/bundles/build-time.ts.
 import { experimentCatalog } from './catalog.ts';
 import { numberedFiles } from './numbered-files.ts';
 import { readLesson } from './read-lesson.ts';
 
-const files = numberedFiles('docs/learn/lab');
+const files = numberedFiles('docs/learn/course');
 const simulated = experimentCatalog.filter(({ whyNot }) => whyNot === undefined).map(({ name }) => name);
 
 export const sources = files.map(({ path }) => path);

@@ -7,7 +7,7 @@ const containers = ['p', 'ul', 'ol', 'li', 'em', 'strong', 'a'] as const;
 const FOLD = /^<details>\n<summary>[^<]*<\/summary>\s*$|^<\/details>\s*$/;
 
 /**
- * Parses Markdown of docs/learn/lab. Each line of a code block is a command.
+ * Parses Markdown of docs/learn/course. Each line of a code block is a command.
  * @throws Error for what the page cannot draw
  */
 export const readProse = (markdown: string): Prose => nest(markdownIt({ html: true }).parse(markdown, {}).values());
@@ -51,11 +51,11 @@ function leaf({ type, content, children }: Token): Prose {
   }
 }
 
-/** Where a link of docs/learn/lab leads on the site, as seen from the playground's page. */
+/** Where a link of docs/learn/course leads on the site, as seen from the playground's page. */
 function siteLink(href: string): string {
   if (href.startsWith('https://')) return href;
   const [file = '', anchor] = href.split('#');
-  const path = posix.join('docs/learn/lab', file);
+  const path = posix.join('docs/learn/course', file);
   const page = /^docs\/.*\.md$/.test(path) ? path.slice(0, -'.md'.length) : `docs/source/${path}`;
   return `${page}.html${anchor === undefined ? '' : `#${anchor}`}`;
 }

@@ -8,7 +8,7 @@ import { readLabFile } from '../../host/lab-file.ts';
 
 /** The path of each challenge's file by its name. The files' numbers set the order. */
 function challengeFiles({ root }: Pick<Context, 'root'>): ReadonlyMap<string, string> {
-  const folder = join(root, 'packages/lab/challenges');
+  const folder = join(root, 'docs/learn/course/challenges');
   const matches = readdirSync(folder)
     .sort()
     .map((file) => /^\d+-(.+)\.yaml$/.exec(file));
