@@ -6,6 +6,10 @@ import { clockTime, counted, duration, More } from './parts.tsx';
 /** The stories of the last faults, then what people changed and daemons did. */
 export function ActivityList({ children }: { children: ComponentChildren }) {
   const { stories, activity, past } = usePage().view;
+  const isTimeKnown = past === undefined || past.atMs !== undefined;
+  const nothing = isTimeKnown
+    ? 'The console has read nothing from the daemons’ logs up to this time.'
+    : 'Not known, since the time of this revision is not.';
   return (
     <>
       {stories.map((story, index) => (
@@ -18,7 +22,7 @@ export function ActivityList({ children }: { children: ComponentChildren }) {
         {withWarningsJoined(activity).map((rows) => (
           <Rows key={keyOf(rows.at(-1) as Activity)} rows={rows} />
         ))}
-        {activity.length === 0 && <li class="soft">The daemons’ logs have nothing up to this time.</li>}
+        {activity.length === 0 && <li class="soft">{nothing}</li>}
       </ol>
     </>
   );

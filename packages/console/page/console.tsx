@@ -1,9 +1,10 @@
 import type { ComponentChildren } from 'preact';
-import { useCallback, useEffect, useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { Subject } from '../src/view/subject.ts';
 import type { Tone, View } from '../src/view/view.ts';
 import { FaultRow } from './actions.tsx';
-import { type Backend, type Moment, type Page, PageContext, query, useAnswerOf } from './api.ts';
+import { type Backend, type Page, PageContext, query, useAnswerOf } from './api.ts';
+import { useMoment, useSelection } from './fragment.ts';
 import { Inspector } from './inspector.tsx';
 import { ClusterMap } from './map.tsx';
 import { type PanelProps, Panels } from './panels.tsx';
@@ -15,6 +16,7 @@ import './workloads.css';
 
 export type * from '../src/view/view.ts';
 export { type Backend, usePage } from './api.ts';
+export { FRAGMENT_KEYS } from './fragment.ts';
 export { Act, clockTime, duration, Pick, Tabs } from './parts.tsx';
 export { pointOn, wireBetween } from './wires.tsx';
 
@@ -52,30 +54,6 @@ export interface ConsoleProps extends PanelProps {
   readonly footer?: ComponentChildren;
 }
 
-const selectedInUrl = (): string => new URLSearchParams(location.hash.slice(1)).get('show') ?? '';
-
-/** The selection is in the URL's fragment, so that Back and Reload keep it. The rest of the URL stays as it is. */
-function useSelection(): readonly [string, (id: string) => void] {
-  const [selected, setSelected] = useState(selectedInUrl);
-  const select = useCallback((id: string) => {
-    const url = new URL(location.href);
-    const others = url.hash.split(/^#|&/).filter((part) => part !== '' && !part.startsWith('show='));
-    url.hash = [...others, ...(id === '' ? [] : [new URLSearchParams({ show: id })])].join('&');
-    if (id !== selectedInUrl()) history.pushState(history.state, '', url);
-    setSelected(id);
-  }, []);
-  useEffect(() => {
-    const gone = new AbortController();
-    addEventListener('popstate', () => setSelected(selectedInUrl()), gone);
-    const onKeyDown = (event: KeyboardEvent) => {
-      if (event.key === 'Escape' && !event.defaultPrevented) select('');
-    };
-    addEventListener('keydown', onKeyDown, gone);
-    return () => gone.abort();
-  }, [select]);
-  return [selected, select];
-}
-
 /** "Live" only if everything on the page is current. */
 function modeOf({ past, stale, delays }: View): readonly [string, Tone] {
   if (past !== undefined) return [`Revision ${past.revision}`, 'busy'];
@@ -87,13 +65,20 @@ function modeOf({ past, stale, delays }: View): readonly [string, Tone] {
 export function Console(props: ConsoleProps) {
   const { backend, title, refresh } = props;
   const [selected, select] = useSelection();
-  const [moment, setMoment] = useState<Moment>({});
+  const [moment, setMoment] = useMoment();
   const [refusal, setRefusal] = useState<string>();
   const [commands, setCommands] = useState(0);
   const isPresent = moment.revision === undefined && moment.atMs === undefined;
   const everyMs = isPresent ? (props.everyMs ?? LIVE_EVERY_MS) : PAST_EVERY_MS;
-  const path = query('view', moment);
+  // A cluster that is starting has no past yet.
+  const path = query('view', backend.isStarting?.() ? {} : moment);
   const { data: view, error } = useAnswerOf<View>(backend, path, everyMs, `${commands} ${refresh}`);
+  // The moment in the URL may be too old by now.
+  useEffect(() => {
+    if (view !== undefined || error === undefined || isPresent) return;
+    setRefusal(error);
+    setMoment({});
+  }, [error]);
   if (view === undefined) return <Pending error={error} />;
 
   const act: Page['act'] = async (path, body) => {

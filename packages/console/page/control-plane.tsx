@@ -51,6 +51,7 @@ export function ControlPlane({ parts }: { parts: Subject }) {
 }
 
 function Column(props: { title: string; class: string; note?: string; children: readonly ComponentChildren[] }) {
+  const isSampled = usePage().view.daemons.length > 0;
   return (
     <section class={props.class}>
       <h2>
@@ -58,7 +59,7 @@ function Column(props: { title: string; class: string; note?: string; children: 
       </h2>
       <div class="members">
         {props.children}
-        {props.children.length === 0 && <p class="soft">None on this machine.</p>}
+        {props.children.length === 0 && <p class="soft">{isSampled ? 'None on this machine.' : 'Not known.'}</p>}
       </div>
     </section>
   );

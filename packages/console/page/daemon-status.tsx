@@ -8,12 +8,14 @@ export function daemonStatus(daemon: DaemonView): { status: string; tone: Tone }
   return { status: [status, restarts].filter(Boolean).join(', '), tone };
 }
 
-function presentStatus({ state, backingOff, healthy, leader, kind, raft }: DaemonView): { status: string; tone: Tone } {
+function presentStatus(daemon: DaemonView): { status: string; tone: Tone } {
+  const { state, backingOff, healthy, isUnanswered, leader, kind, raft } = daemon;
   if (backingOff) return { status: 'in back-off', tone: 'bad' };
   if (state === 'gone') return { status: 'not running', tone: 'bad' };
   if (state === 'paused') return { status: 'paused', tone: 'busy' };
+  if (state === 'unknown') return { status: 'not recorded', tone: 'idle' };
   const role = raft && `${raft.role}${raft.term === undefined ? '' : `, term ${raft.term}`}`;
-  if (state === 'unknown') return { status: role ?? 'not recorded', tone: 'idle' };
+  if (isUnanswered) return { status: role ?? 'no answer within 1 s', tone: 'busy' };
   if (!healthy) return { status: role ?? 'unhealthy', tone: 'busy' };
   const leaseRole = leader ? 'leader' : 'standby';
   return { status: role ?? (holdsElections({ kind }) ? leaseRole : ''), tone: 'good' };

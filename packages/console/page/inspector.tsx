@@ -5,7 +5,7 @@ import { DaemonActions, ObjectActions } from './actions.tsx';
 import { query, useAnswer, usePage } from './api.ts';
 import { daemonStatus } from './daemon-status.tsx';
 import { LoadCharts } from './load.tsx';
-import { clockTime, Diff, ItemList, More, Pending, Sections, Tabs } from './parts.tsx';
+import { clockTime, Diff, ItemList, More, Nothing, Pending, Sections, Tabs } from './parts.tsx';
 
 const OBJECT_EVERY_MS = 1_500;
 const LOG_EVERY_MS = 3_000;
@@ -122,10 +122,10 @@ function ObjectDetails() {
             {event.status}
           </p>
         ))}
-      {tab === 'Events' && events.length === 0 && <p class="soft">No events.</p>}
+      {tab === 'Events' && events.length === 0 && <Nothing text="No events." isKnown={!view.stale} />}
       {tab === 'Logs' && <Sections path={query('logs', { key })} everyMs={LOG_EVERY_MS} />}
       {tab === 'Why' && <Sections path={query('why', { key })} />}
-      {tab === 'Related' && <ItemList list={related} empty="It has no owner, and owns nothing." />}
+      {tab === 'Related' && <ItemList list={related} empty="It has no owner, and owns nothing." isKnown={!view.stale} />}
     </>
   );
 }

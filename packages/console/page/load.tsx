@@ -22,6 +22,7 @@ const charts: readonly Chart[] = [
     text: (ms) => (ms < 1000 ? `${Math.round(ms)} ms` : duration(ms)),
   },
   { title: 'Rejected', figure: 'rejected', tone: 'bad', text: (rate) => `${count(Math.round(rate))}/s` },
+  { title: 'CPU', figure: 'cpuPercent', tone: 'term-3', text: (percent) => `${Math.round(percent)} % of a core` },
   { title: 'Memory', figure: 'memoryBytes', tone: 'term-2', text: (bytes) => `${count(Math.round(bytes / 1e6))} MB` },
 ];
 

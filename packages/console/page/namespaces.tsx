@@ -1,13 +1,14 @@
 import type { NamespaceView } from '../src/view/view.ts';
 import { usePage } from './api.ts';
-import { count, Pick } from './parts.tsx';
+import { count, Nothing, Pick } from './parts.tsx';
 
 /** Of a kind with more objects, this many have a cell. */
 const CELLS_MAX = 60;
 
 /** @param isSubject without it, only those that are being deleted are shown */
 export function Namespaces({ isSubject }: { isSubject: boolean }) {
-  const { namespaces = [] } = usePage().view.map;
+  const { map, stale } = usePage().view;
+  const { namespaces = [] } = map;
   const shown = namespaces.filter(({ status }) => isSubject || status === 'Terminating');
   if (shown.length === 0 && !isSubject) return null;
   return (
@@ -17,7 +18,7 @@ export function Namespaces({ isSubject }: { isSubject: boolean }) {
         {shown.map((namespace) => (
           <Namespace key={namespace.key} namespace={namespace} />
         ))}
-        {shown.length === 0 && <p class="soft">There are only the built-in ones.</p>}
+        {shown.length === 0 && <Nothing text="There are only the built-in ones." isKnown={!stale} />}
       </div>
     </section>
   );

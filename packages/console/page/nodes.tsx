@@ -4,7 +4,7 @@ import type { NodeView, Some } from '../src/view/view.ts';
 import { usePage } from './api.ts';
 import { Countdowns, timeText } from './countdown.tsx';
 import { daemonStatus, FaultTags } from './daemon-status.tsx';
-import { count, counted, fullName, Pick } from './parts.tsx';
+import { count, counted, fullName, Nothing, Pick } from './parts.tsx';
 import { RevisionOf } from './workloads.tsx';
 
 /** A node with more pods than this shows them as cells. */
@@ -19,11 +19,14 @@ export function Nodes() {
     <section class="nodes">
       <h2>
         Nodes{' '}
-        <small>
-          {count(ready)} of {count(nodes.length)} ready · {counted(pods, 'pod')}
-          {view.stale && ' · last known state'}
-        </small>
+        {nodes.length + pods > 0 && (
+          <small>
+            {count(ready)} of {count(nodes.length)} ready · {counted(pods, 'pod')}
+            {view.stale && ' · last known state'}
+          </small>
+        )}
       </h2>
+      {nodes.length === 0 && <Nothing text="There is no node." isKnown={!view.stale} />}
       {dense && <NodeCells nodes={nodes} />}
       <div class="cards">
         {nodes

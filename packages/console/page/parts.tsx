@@ -61,12 +61,17 @@ export const ItemRow = ({ item, note = item.status }: { item: Item; note?: strin
   </Pick>
 );
 
-export const ItemList = ({ list, empty }: { list: Some; empty: string }) => (
+/** Says that there is nothing, unless the console may have missed it. */
+export function Nothing({ text, isKnown }: { text: string; isKnown: boolean }) {
+  return <p class="soft">{isKnown ? text : 'Not known: the console has no current answer from the API.'}</p>;
+}
+
+export const ItemList = ({ list, empty, isKnown }: { list: Some; empty: string; isKnown: boolean }) => (
   <>
     {list.items.map((item) => (
       <ItemRow key={item.key} item={item} />
     ))}
-    {list.total === 0 && <p class="soft">{empty}</p>}
+    {list.total === 0 && <Nothing text={empty} isKnown={isKnown} />}
     <More of={list} />
   </>
 );

@@ -1,10 +1,11 @@
 import { isNamed } from '../src/view/subject.ts';
 import type { ProbeView, ServiceView } from '../src/view/view.ts';
 import { usePage } from './api.ts';
-import { count, More, Pick } from './parts.tsx';
+import { count, More, Nothing, Pick } from './parts.tsx';
 
 export function Services({ only }: { only: readonly string[] | undefined }) {
-  const { services } = usePage().view.map;
+  const { map, stale } = usePage().view;
+  const { services } = map;
   return (
     <section class="services">
       <h2>Services</h2>
@@ -15,6 +16,7 @@ export function Services({ only }: { only: readonly string[] | undefined }) {
             <ServiceCard key={service.key} service={service} />
           ))}
       </div>
+      {services.total === 0 && <Nothing text="There is no Service." isKnown={!stale} />}
       {only === undefined && <More of={services} />}
     </section>
   );

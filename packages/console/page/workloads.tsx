@@ -4,7 +4,7 @@ import { isSilent } from '../src/view/silence.ts';
 import type { PodGroup, ReplicaView, Some, WorkloadView } from '../src/view/view.ts';
 import { usePage } from './api.ts';
 import { Countdowns } from './countdown.tsx';
-import { counted, fullName, More, Pick } from './parts.tsx';
+import { counted, fullName, More, Nothing, Pick } from './parts.tsx';
 
 /** A group with more pods than this shows them as cells. */
 const TILES_MAX = 8;
@@ -15,7 +15,8 @@ const NEW_MS = 60_000;
 const LATER_MS = 4_000;
 
 export function Workloads() {
-  const { workloads, unowned } = usePage().view.map;
+  const { map, stale } = usePage().view;
+  const { workloads, unowned } = map;
   if (workloads === undefined || unowned === undefined) return null;
   return (
     <section class="workloads">
@@ -32,7 +33,7 @@ export function Workloads() {
             </div>
           </div>
         )}
-        {workloads.total + unowned.total === 0 && <p class="soft">There is no Deployment, and no pod.</p>}
+        {workloads.total + unowned.total === 0 && <Nothing text="There is no Deployment, and no pod." isKnown={!stale} />}
       </div>
       <More of={workloads} />
     </section>

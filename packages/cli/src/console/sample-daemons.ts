@@ -38,10 +38,7 @@ export function daemonSampler(layout: ClusterLayout, clock: Clock): () => Promis
     const atMs = clock.monotonicMs();
     const isCurrent = last?.view.state === state && atMs - last.atMs < PROBE_EVERY_MS;
     if (isCurrent && kind !== 'store' && state !== 'gone') return last;
-    const [[status], { raft, requests, metrics }] = await Promise.all([
-      daemonStatuses([daemon], SAMPLE_TIMEOUT_MS),
-      measure(layout, daemon),
-    ]);
+    const [status, { raft, requests, metrics }] = await Promise.all([askStatus(daemon), measure(layout, daemon)]);
     const count = requests === undefined ? undefined : nextCount(last?.count, requests, atMs);
     const reading = kind === 'apiserver' && metrics !== undefined ? nextLoad(last?.reading, metrics, atMs) : undefined;
     const memoryBytes = state === 'gone' ? undefined : memoryBytesOf(record.process.pid);
@@ -50,8 +47,7 @@ export function daemonSampler(layout: ClusterLayout, clock: Clock): () => Promis
       kind,
       ...(node !== undefined && { node }),
       state,
-      healthy: status?.healthy === true,
-      leader: status?.leader === true,
+      ...status,
       ...restartsOf(daemon),
       official: record.spec.official !== undefined,
       injectable: existsSync(faultSocket(layout, name)),
@@ -66,6 +62,17 @@ export function daemonSampler(layout: ClusterLayout, clock: Clock): () => Promis
     const all = await Promise.all(observeDaemons(layout).map(probe));
     probed = new Map(all.map((each) => [each.view.name, each]));
     return all.map(({ view }) => view);
+  };
+}
+
+/** `wherry status` waits longer, so a daemon that is only late must not be called unhealthy. */
+async function askStatus(daemon: ObservedDaemon): Promise<Pick<DaemonView, 'healthy' | 'leader' | 'isUnanswered'>> {
+  const deadline = AbortSignal.timeout(SAMPLE_TIMEOUT_MS);
+  const [status] = await daemonStatuses([daemon], SAMPLE_TIMEOUT_MS);
+  return {
+    healthy: status?.healthy === true,
+    leader: status?.leader === true,
+    ...(deadline.aborted && { isUnanswered: true }),
   };
 }
 

@@ -4,6 +4,7 @@ const WAITING = 'apiserver_flowcontrol_current_inqueue_requests';
 const SERVING = 'apiserver_current_inflight_requests';
 const REQUESTS = 'apiserver_request_total';
 const DURATIONS = 'apiserver_request_duration_seconds';
+const CPU = 'process_cpu_seconds_total';
 
 /** The metrics that `nextLoad` reads. */
 export const loadMetrics: readonly string[] = [WAITING, SERVING, REQUESTS, DURATIONS];
@@ -15,6 +16,7 @@ export interface LoadReading {
   readonly ended: number;
   readonly seconds: number;
   readonly rejected: number;
+  readonly cpuSeconds: number | undefined;
   readonly view: LoadView;
 }
 
@@ -32,6 +34,7 @@ export function nextLoad(last: LoadReading | undefined, metrics: string, atMs: n
     ended: sumOf(metrics, `${DURATIONS}_count`, isShort),
     seconds: sumOf(metrics, `${DURATIONS}_sum`, isShort),
     rejected: sumOf(metrics, REQUESTS, (labels) => labels.includes('code="429"')),
+    cpuSeconds: metrics.includes(`\n${CPU} `) ? sumOf(metrics, CPU) : undefined,
   };
   const queue = sumOf(metrics, WAITING) + sumOf(metrics, SERVING);
   // A restart resets the counters.
@@ -39,5 +42,7 @@ export function nextLoad(last: LoadReading | undefined, metrics: string, atMs: n
   const ended = counters.ended - last.ended;
   const rejected = (1000 * (counters.rejected - last.rejected)) / (atMs - last.atMs);
   const latency = ended > 0 && { latencyMs: (1000 * (counters.seconds - last.seconds)) / ended };
-  return { ...counters, view: { queue, rejected, ...latency } };
+  const usedSeconds = (counters.cpuSeconds ?? Number.NaN) - (last.cpuSeconds ?? Number.NaN);
+  const cpu = usedSeconds >= 0 && { cpuPercent: (100_000 * usedSeconds) / (atMs - last.atMs) };
+  return { ...counters, view: { queue, rejected, ...latency, ...cpu } };
 }

@@ -4,6 +4,8 @@ import type { CountdownView, DaemonView } from '../view/view.ts';
 
 /** Beyond this, the oldest are dropped. */
 const COUNTDOWNS_MAX = 5_000;
+/** The ID of the wait at whose end a leader exits. */
+const RENEW_DEADLINE = 'lease-renew-deadline';
 
 interface Countdown {
   readonly view: CountdownView;
@@ -13,6 +15,7 @@ interface Countdown {
   hiddenMs: number;
   /** A daemon's back-off runs while the daemon does not. */
   readonly outlivesProcess: boolean;
+  readonly endsLeadership: boolean;
 }
 
 /** The timers that daemons have logged as running out. */
@@ -37,19 +40,40 @@ export class CountdownLog {
       return;
     }
     const view = { target, outcome, reason, ...(setting && { setting }), fromMs, toMs };
-    this.#countdowns.push({ view, lane, shownMs: atMs, hiddenMs: toMs, outlivesProcess: text !== WAIT_MESSAGE });
+    this.#countdowns.push({
+      view,
+      lane,
+      shownMs: atMs,
+      hiddenMs: toMs,
+      outlivesProcess: text !== WAIT_MESSAGE,
+      endsLeadership: wait.id === RENEW_DEADLINE,
+    });
     if (this.#countdowns.length > COUNTDOWNS_MAX) {
       this.#countdowns = this.#countdowns.slice(-COUNTDOWNS_MAX / 2);
     }
   }
 
-  /** @param daemons as they were at that time */
-  at(atMs: number, daemons: readonly DaemonView[]): readonly CountdownView[] {
-    const stopped = daemons.filter(({ state }) => state === 'gone' || state === 'paused').map(({ name }) => name);
-    return this.#countdowns
-      .filter(({ shownMs, hiddenMs }) => shownMs <= atMs && atMs < hiddenMs)
-      .filter(({ lane, outlivesProcess }) => outlivesProcess || !stopped.includes(lane))
-      .map(({ view }) => view);
+  /**
+   * The timers that can end in their outcome, as things stand at that time.
+   * @param daemons as they were then
+   * @param reachesApi whether a daemon's requests were served then
+   */
+  at(atMs: number, daemons: readonly DaemonView[], reachesApi: (daemon: string) => boolean): readonly CountdownView[] {
+    const running = this.#countdowns.filter(({ shownMs, hiddenMs }) => shownMs <= atMs && atMs < hiddenMs);
+    const canEnd = ({ view, lane, outlivesProcess, endsLeadership }: Countdown): boolean => {
+      const daemon = daemons.find(({ name }) => name === lane);
+      if (daemon === undefined || daemon.state === 'unknown') return false;
+      if (outlivesProcess) return true;
+      if (daemon.state !== 'running') return false;
+      if (endsLeadership || daemon.kind === 'kubelet') return true;
+
+      // The other outcomes are writes, and only a leader writes to nodes and pods.
+      if (!reachesApi(lane)) return false;
+      if (view.target === lane) return true;
+      const isLosingLease = running.some((other) => other.lane === lane && other.endsLeadership);
+      return (daemon.leader || daemon.isUnanswered === true) && !isLosingLease;
+    };
+    return running.filter(canEnd).map(({ view }) => view);
   }
 
   #hide(atMs: number, isOver: (countdown: Countdown) => boolean): void {

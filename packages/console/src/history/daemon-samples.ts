@@ -13,8 +13,9 @@ interface Sample {
   readonly isChange: boolean;
 }
 
-function stateOf({ name, state, healthy, leader, raft }: DaemonView): string {
+function stateOf({ name, state, healthy, isUnanswered, leader, raft }: DaemonView): string {
   if (state !== 'running') return `${name} is ${state === 'gone' ? 'not running' : state}`;
+  if (isUnanswered) return `${name} has not answered within 1 s`;
   const role = raft?.role ?? (leader ? 'leader' : 'running');
   const term = raft?.term === undefined ? '' : ` in term ${raft.term}`;
   const health = healthy ? '' : ', and unhealthy';

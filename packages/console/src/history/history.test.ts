@@ -22,6 +22,15 @@ test('gives each revision the earliest time known, whatever the order of the not
   expect([times.revisionAt(900), times.revisionAt(2_000)]).toEqual([0, 15]);
 });
 
+test('gives no time to a revision between marks that are far apart, unless the store was seen not to have it', () => {
+  const times = new RevisionTimes();
+  times.note(10, 1_000);
+  times.note(20, 31_000);
+  times.noteNewest(20, 60_000);
+  times.note(30, 61_000);
+  expect([10, 15, 20, 25].map((revision) => times.timeOf(revision))).toEqual([1_000, undefined, 31_000, 61_000]);
+});
+
 test('Activity has no row for a read of a compacted revision, but for other calls that fail', () => {
   const log = new ActivityLog(100);
   const failure = { atMs: 1, lane: 'apiserver-1', kind: 'problem', text: 'retrying of unary invoker failed' };

@@ -1,6 +1,6 @@
 import { withTimeout } from '@wherry/client';
 import { type Clock, pause } from '@wherry/daemon';
-import { messageOf } from '@wherry/formats';
+import { messageOf, withoutUndefined } from '@wherry/formats';
 import { type HostLoad, measureLoad } from '@wherry/lab';
 import type { ConsoleCluster } from '../cluster/console-cluster.ts';
 import { ActivityLog } from '../history/activity-log.ts';
@@ -94,15 +94,17 @@ export class DaemonWatcher {
     this.load = await withTimeout(this.#clock, LOAD_EVERY_MS, measure);
   }
 
-  /** The daemons at a past time. From before the first sample, only the Raft roles in the logs are known. */
+  /** The daemons at a past time. Before the first sample their state is not known: a killed daemon logs nothing. */
   at(atMs: number): readonly DaemonView[] {
-    const sampled = this.samples.at(atMs);
-    if (sampled !== undefined) return sampled;
-    const roles = this.activity.find((event) => event.kind === 'leader' && event.atMs <= atMs);
-    return (this.samples.first?.daemons ?? []).map(({ raft: _, rate: __, load: ___, ...daemon }) => {
-      const lastChange = roles.findLast(({ lane }) => lane === daemon.name);
-      const [, role, term] = /^(\w+) in term (\d+)/.exec(lastChange?.text ?? '') ?? [];
-      return { ...daemon, state: 'unknown', leader: false, ...(role && { raft: { role, term: Number(term) } }) };
+    const unknown = ({ name, kind, node, machine, injectable }: DaemonView): DaemonView => ({
+      name,
+      kind,
+      ...withoutUndefined({ node, machine }),
+      injectable,
+      state: 'unknown',
+      healthy: false,
+      leader: false,
     });
+    return this.samples.at(atMs) ?? this.samples.first?.daemons.map(unknown) ?? [];
   }
 }

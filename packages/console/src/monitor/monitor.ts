@@ -9,11 +9,11 @@ import { heartbeatsOf } from '../objects/heartbeats.ts';
 import { describeChange, type Journal } from '../objects/journal.ts';
 import { some } from '../objects/lists.ts';
 import { mapped, objectMap } from '../objects/map.ts';
-import { daemonProblems, failingServers } from '../objects/problems.ts';
+import { daemonProblems, failingServers, reachesApi } from '../objects/problems.ts';
 import type { ObjectRecord, Objects } from '../objects/record.ts';
 import { workloadTypes } from '../objects/workloads.ts';
 import { yamlDiff } from '../objects/yaml-diff.ts';
-import type { BandView, DaemonView, ObjectMap, View } from '../view/view.ts';
+import type { BandView, CountdownView, DaemonView, ObjectMap, View } from '../view/view.ts';
 import { DaemonWatcher } from './daemon-watcher.ts';
 import { ExperimentRunner } from './experiment-runner.ts';
 import { type ApiOutage, ObjectWatcher } from './object-watcher.ts';
@@ -118,6 +118,7 @@ export class Monitor {
     const { map } = this.#shown;
     const probe = this.traffic.probe(map);
     const { load } = this.daemons;
+    const state = { daemons: daemons ?? [], faults: this.cluster.faults() };
     return {
       problems: [
         ...(daemons === undefined ? [] : daemonProblems(daemons, this.cluster.upCommand)),
@@ -125,13 +126,12 @@ export class Monitor {
       ],
       delays: this.#delays(),
       ...(load?.overloaded && {
-        overload: `This machine is overloaded: ${load.load} threads want its ${counted(load.cores, 'core')}. Daemons may look unhealthy, and timeouts may expire, without any fault.`,
+        overload: `This machine is overloaded: ${load.load} threads want its ${counted(load.cores, 'core')}. Daemons may answer late, and timeouts may expire, without any fault.`,
       }),
       stale: this.isStale(drawn, false),
-      daemons: daemons ?? [],
+      ...state,
       load: this.daemons.samples.loadUntil(this.clock.now()),
-      faults: this.cluster.faults(),
-      countdowns: this.daemons.countdowns.at(this.clock.now(), daemons ?? []),
+      countdowns: this.#countdowns(this.clock.now(), state, this.objects.outage !== undefined),
       map,
       heartbeats: heartbeatsOf(map, journal.latest, this.objects.leasesHeardMs),
       podTraffic: this.cluster.podTraffic?.(map) ?? {},
@@ -147,8 +147,7 @@ export class Monitor {
     const { times, oldest, outages } = this.objects;
     if (givenRevision === undefined && givenMs > this.clock.now())
       throw new Refused(404, 'That time has not come yet.');
-    // The oldest time moves on while a page shows it.
-    const atMs = givenRevision === undefined ? Math.max(givenMs, this.#oldestMs) : times.timeOf(givenRevision);
+    const atMs = givenRevision === undefined ? this.#knownTime(givenMs) : times.timeOf(givenRevision);
     const revision = givenRevision ?? Math.min(this.objects.revision, Math.max(oldest, times.revisionAt(atMs ?? 0)));
     const objects = await this.objects.at(revision);
     const { journal } = this.objects;
@@ -157,6 +156,7 @@ export class Monitor {
     const since = some(journal.since(objects).map(describeChange), DIFFERENCES_MAX);
     const untilMs = atMs ?? 0;
     const daemons = this.daemons.at(untilMs);
+    const faults = this.daemons.outages.faultsAt(untilMs);
     const outage = outages.filter(({ fromMs, toMs }) => fromMs <= untilMs && untilMs < toMs);
     return {
       past: {
@@ -174,13 +174,30 @@ export class Monitor {
       stale: this.isStale(drawn, true),
       daemons,
       load: this.daemons.samples.loadUntil(untilMs),
-      faults: this.daemons.outages.faultsAt(untilMs),
-      countdowns: this.daemons.countdowns.at(untilMs, daemons),
+      faults,
+      countdowns: this.#countdowns(untilMs, { daemons, faults }, outage.length > 0),
       map: objectMap(objects, atMs === undefined ? [] : this.#deletedPods(objects, revision, atMs)),
       podTraffic: {},
       activity: this.daemons.activity.rows(untilMs),
       stories: this.#stories.until(untilMs),
     };
+  }
+
+  /** The time itself if the objects are known as they were then, and else the last one before it of which that holds. */
+  #knownTime(wantedMs: number): number {
+    const { times, journal } = this.objects;
+    // The oldest time moves on while a page shows it.
+    const atMs = Math.max(wantedMs, this.#oldestMs);
+    if (this.daemons.samples.at(atMs) !== undefined) return atMs;
+
+    const revision = times.revisionAt(atMs);
+    const next = journal.changes.find((change) => change.revision > revision);
+    const mayHaveHappened = next !== undefined && times.timeOf(next.revision) === undefined;
+    return mayHaveHappened ? (times.timeOf(revision) ?? atMs) : atMs;
+  }
+
+  #countdowns(atMs: number, state: Pick<View, 'daemons' | 'faults'>, hasOutage: boolean): readonly CountdownView[] {
+    return this.daemons.countdowns.at(atMs, state.daemons, (daemon) => reachesApi(daemon, state, hasOutage));
   }
 
   /** The pods that were deleted shortly before a moment, unless another has the name by then. */

@@ -87,7 +87,7 @@ export class Stories {
       const { before, after, revision } = change;
       const { item, json } = subjectOf(change);
       const type = after === undefined ? ('DELETED' as const) : ('MODIFIED' as const);
-      const atMs = times.timeOf(revision) ?? endedMs;
+      const atMs = times.firstTimeOf(revision) ?? endedMs;
       const version = { type, key: item.key, revision: BigInt(revision), object: JSON.parse(json), atMs };
       if (seen.has(item.key)) return [version];
       seen.add(item.key);

@@ -1,5 +1,5 @@
 import { counted } from '@wherry/formats';
-import type { DaemonView } from '../view/view.ts';
+import type { DaemonView, View } from '../view/view.ts';
 
 const names = (daemons: readonly DaemonView[]): string => daemons.map(({ name }) => name).join(', ');
 
@@ -12,11 +12,15 @@ export function daemonProblems(daemons: readonly DaemonView[], upCommand = 'wher
     const found = daemons.filter((daemon) => daemon.state === state && !daemon.backingOff);
     return found.length === 0 ? [] : [`${words}: ${names(found)}.`];
   };
-  const failing = failingServers(daemons);
+  const inFailure = (isUnanswered: true | undefined, words: string) => {
+    const found = failingServers(daemons).filter((server) => server.isUnanswered === isUnanswered);
+    return found.length === 0 ? [] : [`${words}: ${names(found)}. Another API server is healthy.`];
+  };
   return [
     ...storeProblems(daemons.filter(({ kind }) => kind === 'store')),
     ...['scheduler', 'controller-manager'].flatMap((kind) => twoLeaders(daemons, kind)),
-    ...(failing.length === 0 ? [] : [`Unhealthy: ${names(failing)}. Another API server is healthy.`]),
+    ...inFailure(undefined, 'Unhealthy'),
+    ...inFailure(true, 'No answer within 1 s'),
     ...inState('gone', 'Not running'),
     ...backingOff.map(
       ({ name, lastExit }) => `${name} has exited (${lastExit?.reason}), and restarts after a back-off.`,
@@ -30,7 +34,7 @@ function twoLeaders(daemons: readonly DaemonView[], kind: string): readonly stri
   return leaders.length > 1 ? [`${names(leaders)} each believe that they lead.`] : [];
 }
 
-/** The API servers that run and fail their health check, while another passes it. */
+/** The API servers that run and fail or miss their health check, while another passes it. */
 export function failingServers(daemons: readonly DaemonView[]): readonly DaemonView[] {
   const servers = daemons.filter(({ kind, state }) => kind === 'apiserver' && state === 'running');
   return servers.some(({ healthy }) => healthy) ? servers.filter(({ healthy }) => !healthy) : [];
@@ -52,4 +56,20 @@ function storeProblems(members: readonly DaemonView[]): readonly string[] {
   // A member that did not answer may be the leader.
   const isLeaderless = leaders.length === 0 && running.every(({ raft }) => raft !== undefined);
   return isLeaderless ? ['The store has no leader. No write succeeds until a quorum elects one.'] : [];
+}
+
+/**
+ * Whether a daemon's requests to the API are served, as far as the console can tell.
+ * @param hasOutage whether the console's own reads fail
+ */
+export function reachesApi(
+  daemon: string,
+  { daemons, faults }: Pick<View, 'daemons' | 'faults'>,
+  hasOutage: boolean,
+): boolean {
+  const cutLinks = faults.flatMap(({ kind, links }) => (kind === 'cut' ? links : []));
+  const isCutFrom = ({ name }: DaemonView) => cutLinks.some((link) => link.includes(daemon) && link.includes(name));
+  const servers = daemons.filter(({ kind, state }) => kind === 'apiserver' && state === 'running');
+  if (hasOutage && !servers.some(({ healthy }) => healthy)) return false;
+  return !servers.every(isCutFrom) && !daemons.some((each) => each.kind === 'balancer' && isCutFrom(each));
 }

@@ -95,6 +95,7 @@ function statusOf(type: string, object: ApiObject): Status {
     }
     case 'deployments.apps':
     case 'replicasets.apps':
+    case 'replicationcontrollers':
     case 'statefulsets.apps': {
       const { spec, status } = object as Deployment;
       const ready = status?.readyReplicas ?? 0;

@@ -17,6 +17,7 @@ export const workloadTypes: readonly string[] = [
   'statefulsets.apps',
   'daemonsets.apps',
   'jobs.batch',
+  'replicationcontrollers',
 ];
 
 type Owned = ReadonlyMap<string | undefined, readonly ObjectRecord[]>;
@@ -26,7 +27,8 @@ const isPod = (record: ObjectRecord): boolean => typeOf(record) === 'pods';
 const isSystem = ({ item }: ObjectRecord): number => Number(item.namespace === 'kube-system');
 
 /**
- * Each Deployment, StatefulSet, DaemonSet and Job with its pods, and the pods that have no owner.
+ * Each workload with its pods, and the pods that have no owner. Any owner of pods counts as a workload, except a Node,
+ * whose static pods are on its card.
  * @param deleted pods that were deleted a moment ago, the latest last
  */
 export function workloadsOf(
@@ -36,15 +38,17 @@ export function workloadsOf(
   const owned: Owned = Map.groupBy(records, ({ parent }) => parent);
   const lost: Owned = Map.groupBy(deleted, ({ parent }) => parent);
   const deployments = new Set(records.filter((each) => typeOf(each) === 'deployments.apps').map(({ uid }) => uid));
+  const isWorkload = (record: ObjectRecord): boolean =>
+    workloadTypes.includes(typeOf(record)) || (typeOf(record) !== 'nodes' && owned.get(record.uid)?.some(isPod) === true);
   const roots = records
-    .filter((each) => workloadTypes.includes(typeOf(each)) && !deployments.has(each.parent ?? ''))
+    .filter((each) => isWorkload(each) && !deployments.has(each.parent ?? ''))
     .sort((a, b) => isSystem(a) - isSystem(b) || byKey(a.item, b.item));
   const podsOf = (owner: string | undefined) => replicas(owned.get(owner)?.filter(isPod), lost.get(owner));
   const items = roots.slice(0, WORKLOADS_MAX).map((root): WorkloadView => {
     const children = owned.get(root.uid) ?? [];
     const type = typeOf(root);
     const object: ApiObject = JSON.parse(root.json);
-    const summary = { ...root.item, ...summaryOf(type, object) };
+    const summary = { ...root.item, ...(workloadTypes.includes(type) && summaryOf(type, object)) };
     if (type === 'deployments.apps') {
       return { ...summary, groups: replicaSetGroups(children, podsOf) };
     }
@@ -53,7 +57,9 @@ export function workloadsOf(
     }
     return { ...summary, groups: [{ pods: podsOf(root.uid) }] };
   });
-  return { workloads: { items, total: roots.length }, unowned: podsOf(undefined) };
+  const uids = new Set(records.map(({ uid }) => uid));
+  const unowned = records.filter((each) => isPod(each) && (each.parent === undefined || !uids.has(each.parent)));
+  return { workloads: { items, total: roots.length }, unowned: replicas(unowned, lost.get(undefined)) };
 }
 
 type Summary = Pick<WorkloadView, 'status' | 'tone' | 'problem'>;

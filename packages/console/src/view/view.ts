@@ -54,7 +54,7 @@ export interface PodGroup {
   readonly pods: Some<ReplicaView>;
 }
 
-/** A Deployment, StatefulSet, DaemonSet or Job, or a ReplicaSet that has no Deployment. */
+/** A Deployment, StatefulSet, DaemonSet or Job, or another owner of pods that belongs to no Deployment. */
 export interface WorkloadView extends Item {
   /** The reason of a condition by which it has failed. */
   readonly problem?: string;
@@ -85,7 +85,7 @@ export interface ObjectMap {
   readonly unscheduled: Some;
   readonly services: Some<ServiceView>;
   readonly workloads?: Some<WorkloadView>;
-  /** The pods that have no owner. */
+  /** The pods that have no owner, or whose owner is gone. */
   readonly unowned?: Some<ReplicaView>;
   readonly namespaces?: readonly NamespaceView[];
 }
@@ -115,6 +115,8 @@ export interface DaemonView {
   /** `unknown` is for a time before the console started. */
   readonly state: 'running' | 'paused' | 'gone' | 'unknown';
   readonly healthy: boolean;
+  /** It runs, and has not answered its probe within a second. So `healthy` and `leader` say nothing. */
+  readonly isUnanswered?: true;
   readonly leader: boolean;
   /** How often it was started again after it had exited by itself. */
   readonly restarts?: number;
@@ -142,6 +144,8 @@ export interface LoadView {
   /** Responses with 429 a second. */
   readonly rejected?: number;
   readonly memoryBytes?: number;
+  /** Of one core, since the reading before. */
+  readonly cpuPercent?: number;
 }
 
 /** The load of one daemon over the last minutes, oldest first. */

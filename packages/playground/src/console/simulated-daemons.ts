@@ -14,7 +14,9 @@ import type { SimulatedCluster, SimulatedProcess } from '@wherry/simulation';
 const CHECK_EVERY_MS = 3_000;
 
 interface Probe {
+  /** By its last answer. */
   isHealthy: boolean;
+  isLate: boolean;
   isAsked: boolean;
   askedMs: number;
   count?: Count;
@@ -58,7 +60,7 @@ export class SimulatedDaemons {
     });
   }
 
-  #probed({ name, state }: Pick<DaemonView, 'name' | 'state'>): Pick<DaemonView, 'healthy' | 'rate' | 'load'> {
+  #probed({ name, state }: Pick<DaemonView, 'name' | 'state'>): Pick<DaemonView, 'healthy' | 'isUnanswered' | 'rate' | 'load'> {
     const process = this.#cluster.process(name);
     const { host } = process;
     const probe = state === 'running' ? host && this.#probes.get(host) : undefined;
@@ -66,7 +68,8 @@ export class SimulatedDaemons {
     // Only a daemon with a budget is charged for its memory.
     const load = { ...probe?.reading?.view, ...(host?.budget.isLimited && process.memory) };
     return {
-      healthy: probe?.isHealthy === true,
+      healthy: probe?.isHealthy === true && !probe.isLate,
+      ...(probe?.isHealthy && probe.isLate && { isUnanswered: true }),
       ...(rate !== undefined && { rate }),
       ...(process.spec.kind === 'apiserver' && { load }),
     };
@@ -75,16 +78,17 @@ export class SimulatedDaemons {
   async #probe({ host, spec }: SimulatedProcess, raft: RaftView | undefined): Promise<void> {
     if (host?.hasStarted === undefined) return;
     const nowMs = this.#cluster.world.clock.now();
-    const probe = this.#probes.get(host) ?? { isHealthy: true, isAsked: false, askedMs: 0 };
+    const probe = this.#probes.get(host) ?? { isHealthy: true, isLate: false, isAsked: false, askedMs: 0 };
     this.#probes.set(host, probe);
-    // As for a real daemon, no answer within a second is a failure.
+    // The samples are a second apart.
     if (probe.isAsked) {
-      probe.isHealthy = false;
+      probe.isLate = true;
     } else if (host.health !== undefined && (!probe.isHealthy || nowMs - probe.askedMs >= CHECK_EVERY_MS)) {
       probe.isAsked = true;
       probe.askedMs = nowMs;
       void host.health.answer('/healthz', false).then((answer) => {
         probe.isAsked = false;
+        probe.isLate = false;
         probe.isHealthy = answer?.status === 200;
       });
     }
