@@ -26,11 +26,12 @@ steps:
   - until: { leader: store, changed: true }
     name: elected
     note: Another member has won the election, and leads in a new term.
-  - wait: 8s
-    note: The writes that went to the dead leader wait for their timeout.
+  - until: { writes: acknowledged }
+    name: written
+    note: Writes succeed again. Those that went to the dead leader had to wait for their timeout.
+  - wait: 2s
   - until: { writes: acknowledged }
     name: later
-    note: Writes succeed again.
   - stop: killed
     note: The old leader is started again. It comes back as a follower, and catches up.
   - until: { run: store status, matches: '(\nstore-\d +\S+ +(leader|follower) .*){{{stores}}}' }

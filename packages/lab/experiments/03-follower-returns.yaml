@@ -31,7 +31,7 @@ steps:
   - wait: 1s
   - until: { writes: acknowledged }
     name: later
-    note: Writes succeed again.
+    note: A second after the repair, writes succeed.
   - assert: { event: '^store.*: (candidate|leader) in term', logged: false }
     assumesDefaults: true
     for: 3s
