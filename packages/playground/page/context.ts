@@ -11,10 +11,10 @@ export interface Playground {
   readonly toast: Session['toast'];
   /** Replaces the cluster with a new one, and resolves to whether it has. */
   readonly open: (scene: Scene) => Promise<boolean>;
-  /** Shows the error if it fails. */
+  /** For a button. It shows the error if it fails, and does nothing while the same action is under way. */
   readonly act: (action: Action) => Promise<void>;
-  /** Virtual seconds for each real one: 0 pauses, and Infinity is as fast as it goes. */
-  readonly setSpeed: (speed: number) => void;
+  readonly pause: () => void;
+  readonly play: () => void;
   /** Shows the terminal, and puts a line at its prompt. */
   readonly type: (line: string) => void;
   /** For a narrow window, which has room for only one of the two. */

@@ -2,7 +2,6 @@ import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { ChallengeEntry } from '../src/course/catalog.ts';
 import { usePlayground } from './context.ts';
-import { usePace } from './course-pace.ts';
 import { Command, PlainText } from './course-prose.tsx';
 
 export function ChallengePage(props: {
@@ -16,16 +15,13 @@ export function ChallengePage(props: {
   const { complaint, difficulty, hints, cause } = props.challenge;
   const { check = 'none', symptom, solution = [] } = (props.isRunning && status.challenge) || {};
   const isReady = props.isRunning && status.phase === 'ready';
-  const takePace = usePace(check === 'running');
   useEffect(() => {
     if (check === 'solved') props.onSolved();
   }, [check]);
 
   const mayCheck = isReady && check !== 'running';
   const onCheck = () => {
-    if (!mayCheck) return;
-    takePace();
-    void act({ kind: 'check' });
+    if (mayCheck) void act({ kind: 'check' });
   };
   const [tone, verdict] = {
     none: ['quiet', 'Any repair counts, if it keeps what the complaint says must stay.'],

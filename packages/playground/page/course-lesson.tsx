@@ -1,6 +1,6 @@
 import { duration } from '@wherry/console/page';
 import type { ComponentChildren } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { CHOICE_LETTERS, type Lesson } from '../src/course/lesson.ts';
 import type { ExperimentStatus } from '../src/protocol/status.ts';
 import { useLayout, usePlayground } from './context.ts';
@@ -16,27 +16,32 @@ export function LessonPage(props: {
   next: ComponentChildren;
 }) {
   const { lesson } = props;
-  const { status, act, openReport, showPane } = usePlayground();
-  const [choice, setChoice] = useState<number>();
+  const { status, act, play, openReport, showPane } = usePlayground();
+  const { session } = useLayout();
+  const choice = props.isRunning ? session.prediction : undefined;
   const run = props.isRunning && status.experiment?.name === lesson.experiment ? status.experiment : undefined;
   const outcome = run?.outcome;
   const hasPassed = outcome?.verdict === 'passed';
-  const { session } = useLayout();
+  const isAnswered = outcome === undefined ? run?.hasResult === true : hasPassed;
   const notice = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
     if (run === undefined || choice === undefined) return;
     notice.current?.scrollIntoView({ block: 'start' });
-    showPane(outcome === undefined ? 'Map' : 'Panel');
-    if (hasPassed) props.onDone(choice === lesson.right ? 'right' : 'wrong');
-  }, [run === undefined, outcome === undefined]);
+    showPane(outcome === undefined && !isAnswered ? 'Map' : 'Panel');
+    if (isAnswered) props.onDone(choice === lesson.right ? 'right' : 'wrong');
+  }, [run === undefined, isAnswered, outcome === undefined]);
 
   const isReady = props.isRunning && status.phase === 'ready';
   const mayRun = isReady && choice !== undefined && run === undefined;
   // A link can open in the middle of the run, and one can still predict then.
-  const isDecided = outcome !== undefined || (run !== undefined && choice !== undefined);
+  const isDecided = isAnswered || outcome !== undefined || (run !== undefined && choice !== undefined);
   const [tone, message] = noticeOf({ isReady, isPaused: status.speed === 0, run, choice, right: lesson.right });
+  const playRest = () => {
+    play();
+    showPane('Map');
+  };
   const toneOf = (index: number): string => {
-    if (!hasPassed) return '';
+    if (!isAnswered) return '';
     if (index === lesson.right) return 'good';
     return index === choice ? 'bad' : '';
   };
@@ -46,9 +51,7 @@ export function LessonPage(props: {
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          if (!mayRun) return;
-          session.call('followExperiment').catch(session.complain);
-          void act({ kind: 'experiment' });
+          if (mayRun) void act({ kind: 'experiment' });
         }}
       >
         <h3>Predict</h3>
@@ -62,9 +65,9 @@ export function LessonPage(props: {
                 type="radio"
                 name="prediction"
                 checked={choice === index}
-                disabled={isDecided && choice !== index}
+                disabled={!props.isRunning || (isDecided && choice !== index)}
                 onChange={() => {
-                  setChoice(index);
+                  session.predict(index);
                   notice.current?.scrollIntoView({ block: 'nearest' });
                 }}
               />
@@ -81,9 +84,17 @@ export function LessonPage(props: {
       <p class={`notice ${tone}`} role="status" ref={notice}>
         {message}
       </p>
-      {hasPassed && <Text of={lesson.explanation} />}
-      {outcome !== undefined && <h3>What happened</h3>}
+      {isAnswered && <Text of={lesson.explanation} />}
+      {(isAnswered || outcome !== undefined) && <h3>What happened</h3>}
       {run !== undefined && <Narration {...run} />}
+      {isAnswered && outcome === undefined && (
+        <p>
+          <button type="button" class="action" aria-disabled={status.speed > 0} onClick={playRest}>
+            Play the rest
+          </button>{' '}
+          <span class="soft">The report and the exercises follow at its end.</span>
+        </p>
+      )}
       {outcome !== undefined && (
         <>
           <Story {...outcome} />
@@ -98,6 +109,10 @@ export function LessonPage(props: {
         <>
           <h3>Try it</h3>
           <Text of={lesson.exercises} />
+        </>
+      )}
+      {isAnswered && (
+        <>
           <h3>Questions</h3>
           {lesson.questions.map(({ question, answer }, index) => (
             <details key={index}>
@@ -130,8 +145,8 @@ interface LessonState {
 function noticeOf({ isReady, isPaused, run, choice, right }: LessonState): readonly [tone: string, message: string] {
   if (!isReady) return ['quiet', 'The cluster is starting…'];
   if (run === undefined) return ['quiet', choice === undefined ? 'Choose an answer first.' : ''];
-  if (run.outcome === undefined) return ['busy', isPaused ? 'The experiment is paused.' : RUNNING];
-  const { verdict } = run.outcome;
+  if (run.outcome === undefined && !run.hasResult) return ['busy', isPaused ? 'The experiment is paused.' : RUNNING];
+  const verdict = run.outcome?.verdict ?? 'passed';
   if (verdict !== 'passed') return ['bad', `This run did not go as the lesson expects (${verdict}). Start again.`];
   const answer = `The answer is ${CHOICE_LETTERS[right]}.`;
   if (choice === undefined) return ['idle', answer];
@@ -139,13 +154,13 @@ function noticeOf({ isReady, isPaused, run, choice, right }: LessonState): reado
 }
 
 /** The sentences that were above the map, each with its time. */
-function Narration({ told, problem, outcome }: ExperimentStatus) {
+function Narration({ told, problem, hasResult, outcome }: ExperimentStatus) {
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
     list.current?.scrollTo({ top: list.current.scrollHeight });
   }, [told.length]);
   return (
-    <ol class={outcome === undefined ? 'narration live' : 'narration'} aria-label="What happened" ref={list}>
+    <ol class={outcome === undefined && !hasResult ? 'narration live' : 'narration'} aria-label="What happened" ref={list}>
       {told.map(({ afterMs, text }, index) => (
         <li key={index}>
           <span class="soft figures">{duration(afterMs)}</span> <span>{text}</span>

@@ -29,14 +29,14 @@ export function CourseList(props: {
     );
   };
   const playable = challengeCatalog.filter(({ whyNot }) => whyNot === undefined);
-  const lessonsDone = lessons.filter(({ experiment }) => progress.lessons[experiment] === 'right').length;
+  const lessonsDone = lessons.filter(({ experiment }) => experiment in progress.lessons).length;
   const lessonRows = (areWarmUps: boolean) =>
     lessons
       .filter(({ isWarmUp }) => isWarmUp === areWarmUps)
       .map(({ experiment, title }) => {
         const result = progress.lessons[experiment];
-        if (result === 'right') return row('experiment', experiment, title, 'predicted right');
-        return row('experiment', experiment, title, undefined, result && 'try again');
+        const done = result && { right: 'predicted right', wrong: 'done, try again' }[result];
+        return row('experiment', experiment, title, done);
       });
   const confirmReset = () => {
     if (confirm('Forget your progress?')) props.reset();

@@ -70,6 +70,10 @@ export default function Course() {
     show(false);
   };
 
+  // A lesson whose answer is known begins anew.
+  const isOver = status.experiment?.hasResult === true || status.experiment?.outcome !== undefined;
+  const isUnderWay = (scene: Scene) => partOf(scene) === running && part === running && !isOver;
+
   const { kind, name = '' } = part?.scene ?? {};
   const lesson = lessons.find(({ experiment }) => kind === 'experiment' && experiment === name);
   const challenge = challengeCatalog.find((each) => kind === 'challenge' && each.name === name);
@@ -92,11 +96,11 @@ export default function Course() {
           progress={progress}
           isKept={isKept}
           current={part?.scene}
-          choose={(scene) => (partOf(scene) === running && part === running ? show(false) : start(scene))}
+          choose={(scene) => (isUnderWay(scene) ? show(false) : start(scene))}
           reset={() => change(() => noProgress)}
         />
       )}
-      {/* It stays mounted behind the list, to keep the prediction and the pace of its run. */}
+      {/* It stays mounted behind the list, so that its result is noted there too. */}
       {part && (
         <article key={`${name} ${attempt}`} hidden={showsList}>
           <div class="buttons">

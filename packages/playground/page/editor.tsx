@@ -1,10 +1,9 @@
 import { useRef, useState } from 'preact/hooks';
+import { isExperiment } from '../src/files/file-names.ts';
 import type { RunStatus } from '../src/protocol/status.ts';
 import { Code } from './code.tsx';
 import { useLayout, usePlayground } from './context.ts';
 import { download } from './files.ts';
-
-const isExperiment = (text: string): boolean => /^steps:/m.test(text) && !/^kind:/m.test(text);
 
 export default function Editor() {
   const { editing } = usePlayground().status;
@@ -100,6 +99,11 @@ function FileEditor() {
   );
 }
 
+function forShell(name: string): string {
+  const escaped = name.replaceAll("'", "'\\''");
+  return /^[\w./-]+$/.test(name) ? name : `'${escaped}'`;
+}
+
 function useSubmit(file: string): () => void {
   const { session, enter, showTab } = useLayout();
   const { act } = usePlayground();
@@ -111,6 +115,6 @@ function useSubmit(file: string): () => void {
   return () => {
     const text = session.files.texts.get(file) ?? '';
     if (isExperiment(text)) void runExperiment(text);
-    else enter(`apply -f ${file}`);
+    else enter(`apply -f ${forShell(file)}`);
   };
 }

@@ -16,6 +16,16 @@ export function Deselect({ on }: { on: unknown }) {
   return null;
 }
 
+/** Commands and steps act on the present, so the map returns to it. */
+export function LeavePast({ on }: { on: number }) {
+  const { travel } = usePage();
+  const first = useRef(on);
+  useEffect(() => {
+    if (on !== first.current) travel(undefined);
+  }, [on]);
+  return null;
+}
+
 /** On a small screen, what a new fault has hit may be out of view. A lesson's subject is in view from its start. */
 export function FollowFaults() {
   const newest = usePage().view.faults.at(-1);

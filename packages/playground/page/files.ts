@@ -1,4 +1,5 @@
 import { text as examples } from '#built/files/examples';
+import { namesFile } from '../src/files/file-names.ts';
 import type { FileChange } from '../src/protocol/calls.ts';
 import type { Recording } from '../src/protocol/recording.ts';
 
@@ -9,24 +10,65 @@ const NAME_CHARACTERS_MAX = 80;
 /** How long the browser has to begin a download. */
 const DOWNLOAD_URL_MS = 60_000;
 
-/** The editor's files. They stay in this browser, and are the only files that a command can read. */
+/** What the browser stores: the files that differ from the initial ones, and null for one of those that was deleted. */
+type Stored = Map<string, string | null>;
+
+function parseStored(json: string | null): Stored {
+  const isEntry = (entry: unknown): entry is [string, string | null] =>
+    Array.isArray(entry) && typeof entry[0] === 'string' && (typeof entry[1] === 'string' || entry[1] === null);
+  try {
+    return new Map((JSON.parse(json ?? '[]') as unknown[]).filter(isEntry));
+  } catch {
+    // Another program on this host has used the key, so it holds no file.
+    return new Map();
+  }
+}
+
+interface FilesHost {
+  warn(text: string): void;
+  /** Another tab has changed a file. */
+  onChange(): void;
+}
+
+/** The editor's files. They stay in this browser, all of whose tabs share them, and are the only files that a command can read. */
 export class Files {
-  readonly texts = new Map<string, string>(Object.entries(JSON.parse(examples)));
-  /** Counts the changes that commands have made. */
+  readonly texts: Map<string, string>;
+  /** Counts the changes that commands and other tabs have made. */
   written = 0;
   /** The files whose texts the last command has got. */
   #given = new Set<string>();
   readonly #warn: (text: string) => void;
+  readonly #storageKey: string;
+  readonly #initial: ReadonlyMap<string, string>;
 
-  constructor(warn: (text: string) => void) {
+  constructor(
+    { warn, onChange }: FilesHost,
+    storageKey = STORAGE_KEY,
+    initial: Readonly<Record<string, string>> = JSON.parse(examples),
+  ) {
     this.#warn = warn;
+    this.#storageKey = storageKey;
+    this.#initial = new Map(Object.entries(initial));
+    this.texts = new Map(this.#initial);
     try {
-      const stored: unknown = JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]');
-      for (const [name, text] of stored as [unknown, unknown][]) {
-        if (typeof name === 'string' && typeof text === 'string') this.texts.set(name, text);
-      }
+      this.#takeStored(new Map(), parseStored(localStorage.getItem(storageKey)));
     } catch {
-      // Without storage the examples are enough. `save` tells the user as soon as there is something to lose.
+      // Without storage the initial files are enough. `save` tells the user as soon as there is something to lose.
+    }
+    addEventListener('storage', ({ key, oldValue, newValue }) => {
+      if (key !== storageKey) return;
+      this.#takeStored(parseStored(oldValue), parseStored(newValue));
+      this.written++;
+      onChange();
+    });
+  }
+
+  #takeStored(before: Stored, after: Stored): void {
+    for (const name of new Set([...before.keys(), ...after.keys()])) {
+      if (before.get(name) === after.get(name)) continue;
+      const text = after.has(name) ? after.get(name) : this.#initial.get(name);
+      if (typeof text === 'string') this.texts.set(name, text);
+      else this.texts.delete(name);
     }
   }
 
@@ -53,7 +95,11 @@ export class Files {
     if (text === undefined) this.texts.delete(name);
     else this.texts.set(name, text);
     try {
-      localStorage.setItem(STORAGE_KEY, JSON.stringify([...this.texts]));
+      // Read again, because another tab may have changed other files.
+      const stored = parseStored(localStorage.getItem(this.#storageKey));
+      if (text === this.#initial.get(name)) stored.delete(name);
+      else stored.set(name, text ?? null);
+      localStorage.setItem(this.#storageKey, JSON.stringify([...stored]));
     } catch {
       this.#warn('This browser does not store the editor’s files, so they last only as long as this page.');
     }
@@ -82,8 +128,11 @@ export class Files {
     this.written++;
   }
 
-  /** Adds the last version of each file that a link has used, as far as there is room. */
-  adopt({ scene, actions }: Recording): void {
+  /**
+   * Adds the last version of each file that a link has used, as far as there is room.
+   * @param isOwn whether this page has made the link, so that a file of the same name is a newer version
+   */
+  adopt({ scene, actions }: Recording, isOwn: boolean): void {
     const used = new Map<string, string>();
     for (const [, action] of actions) {
       if (action.kind !== 'command') continue;
@@ -93,7 +142,9 @@ export class Files {
     }
     if (scene.kind === 'experiment' && scene.text !== undefined) used.set(`${scene.name}.yaml`, scene.text);
     try {
-      for (const [name, text] of used) this.add(name, text);
+      for (const [name, text] of used) {
+        if (!isOwn || !this.texts.has(name)) this.add(name, text);
+      }
     } catch (error) {
       this.#warn((error as Error).message);
     }
@@ -107,7 +158,7 @@ export class Files {
     const wantsFile = /(^|\s)(-f|--filename|--from-file|cat|ls)\b|>/.test(line);
     // A variable may hold any name.
     const wantsAll = /(-f|--filename|--from-file|cat|<)[ =]+"?\$/.test(line);
-    this.#given = new Set([...this.texts.keys()].filter((name) => wantsAll || line.includes(name)));
+    this.#given = new Set([...this.texts.keys()].filter((name) => wantsAll || namesFile(line, name)));
     const files = new Map<string, string>();
     for (const [name, text] of this.texts) {
       if (this.#given.has(name)) files.set(name, text);

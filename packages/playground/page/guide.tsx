@@ -39,7 +39,8 @@ export function Hint() {
 /** Says what the running experiment has just done or seen. */
 export function Caption() {
   const { experiment, speed, election, phase } = usePlayground().status;
-  if (phase === 'starting') return null;
+  const { past } = usePage().view;
+  if (phase === 'starting' || past !== undefined) return null;
   if (experiment?.caption === undefined || experiment.outcome !== undefined || election === 'slow') return null;
   return (
     <p class={`caption ${experiment.isCleaningUp ? 'soft' : ''}`} role="status">

@@ -1,9 +1,10 @@
 import { Console } from '@wherry/console/page';
 import { type ComponentType, render } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import type { Action } from '../src/protocol/recording.ts';
 import type { RunStatus } from '../src/protocol/status.ts';
 import { type Layout, LayoutContext, type Playground, PlaygroundContext } from './context.ts';
-import { Deselect, FollowFaults, type Pane, panes, useDrop, useEditing } from './effects.ts';
+import { Deselect, FollowFaults, LeavePast, type Pane, panes, useDrop, useEditing } from './effects.ts';
 import { readText } from './files.ts';
 import { Caption, ElectionGuide, Hint } from './guide.tsx';
 import { MessageDots, MessageList } from './messages.tsx';
@@ -46,7 +47,7 @@ function App() {
   const [file, edit] = useState('echo.yaml');
   const [message, openMessage] = useState<number>();
   const [report, setReport] = useState<string>();
-  const { status, start, toast, changes, generation, complain } = session;
+  const { status, start, toast, changes, moves, generation, complain } = session;
   useEffect(() => {
     session.listeners.add(() => redraw({}));
     redraw({});
@@ -78,8 +79,12 @@ function App() {
     showTab('Editor');
     setPane('Panel');
   };
+  const enter = (line: string) => {
+    setPane('Terminal');
+    requestAnimationFrame(() => session.enter(line));
+  };
   const layout = useMemo<Layout>(
-    () => ({ session, showTab, file, edit, addFiles, enter: (line) => type(`${line}\r`), message, openMessage }),
+    () => ({ session, showTab, file, edit, addFiles, enter, message, openMessage }),
     [file, message],
   );
   const openReport = () => {
@@ -88,11 +93,12 @@ function App() {
   const controls = useMemo<Omit<Playground, 'status' | 'start' | 'toast'>>(
     () => ({
       open: (scene) => session.open(scene),
-      act: async (action) => {
-        await session.act(action).catch(complain);
+      act: actOnce,
+      pause: () => {
+        void session.call('pause').catch(complain);
       },
-      setSpeed: (speed) => {
-        void session.call('setSpeed', speed).catch(complain);
+      play: () => {
+        void session.call('play').catch(complain);
       },
       type,
       showPane: setPane,
@@ -143,13 +149,14 @@ function App() {
           <>
             <TimeControls />
             <Deselect on={tab} />
+            <LeavePast on={moves} />
             <FollowFaults />
             <PaneButtons shown={pane} tab={tab.name} show={setPane} />
           </>
         }
       />
     ),
-    [changes, tab, pane, isWide, isStarting],
+    [changes, moves, tab, pane, isWide, isStarting],
   );
   useDrop(addFiles);
   const isLessonRunning = status?.subject && status.experiment && status.experiment.outcome === undefined;
@@ -178,6 +185,16 @@ function PaneButtons({ shown, tab, show }: { shown: Pane; tab: string; show: (pa
       ))}
     </div>
   );
+}
+
+/** The second click of a double click comes before the page has heard of the first one's effect. */
+const underWay = new Set<Action['kind']>();
+
+async function actOnce(action: Action): Promise<void> {
+  if (underWay.has(action.kind)) return;
+  underWay.add(action.kind);
+  await session.act(action).catch(session.complain);
+  underWay.delete(action.kind);
 }
 
 /** Answers the console's requests. An experiment that needs a cluster of its own replaces this one. */

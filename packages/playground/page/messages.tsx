@@ -42,14 +42,14 @@ export function MessageList() {
 
 function MessageRow({ message: { id, kind, from, to, summary } }: { message: MessageView }) {
   const { session, message: opened, openMessage } = useLayout();
-  const { setSpeed } = usePlayground();
+  const { pause } = usePlayground();
   const isOpen = opened === id;
   const [text, setText] = useState('');
   useEffect(() => {
     if (isOpen) session.call('message', id).then(setText, ({ message }: Error) => setText(message));
   }, [isOpen]);
   const toggle = () => {
-    setSpeed(0);
+    pause();
     openMessage(isOpen ? undefined : id);
   };
   const drop = () =>
@@ -72,7 +72,7 @@ function MessageRow({ message: { id, kind, from, to, summary } }: { message: Mes
 
 /** The list has the same messages for the keyboard. */
 export function MessageDots() {
-  const { status, setSpeed } = usePlayground();
+  const { status, pause } = usePlayground();
   const { openMessage, showTab } = useLayout();
   const { view } = usePage();
   const messages = view.past === undefined ? status.messages : [];
@@ -93,7 +93,7 @@ export function MessageDots() {
     }
   });
   const open = (id: number) => {
-    setSpeed(0);
+    pause();
     showTab('Messages');
     openMessage(id);
   };

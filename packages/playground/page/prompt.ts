@@ -11,6 +11,7 @@ import {
   press,
   printable,
 } from '../src/terminal/line-editor.ts';
+import { isOfTable, wrapWords } from '../src/terminal/wrap-words.ts';
 import type { Session } from './session.ts';
 
 const PROMPT = '$ ';
@@ -18,6 +19,8 @@ const CONTINUATION = '> ';
 const CANDIDATES_MAX = 100;
 const KEYS_AHEAD_MAX = 10_000;
 const COLUMNS_MAX = 250;
+/** A narrower terminal breaks lines between words. A wider one leaves them whole, so that they can be copied. */
+const WIDE_COLUMNS = 80;
 const CTRL_C = '\x03';
 const CTRL_D = '\x04';
 const CTRL_L = '\x0c';
@@ -79,13 +82,21 @@ export class Prompt {
     const before = this.#columns;
     if (kind === 'line' || kind === 'restart') this.#tableColumns = 0;
     for (const row of kind === 'stdout' ? text.split('\n') : []) {
-      const isOfTable = row.length <= COLUMNS_MAX && /\S {2,}\S.* {2,}\S/.test(row);
-      if (isOfTable) this.#tableColumns = Math.max(this.#tableColumns, row.length);
+      if (row.length <= COLUMNS_MAX && isOfTable(row)) this.#tableColumns = Math.max(this.#tableColumns, row.length);
     }
 
     const columns = this.#columns;
     // xterm.js queues what is written, and the earlier text is meant for the earlier width.
     if (columns !== before) this.#terminal.write('\x1b[0m', () => this.#terminal.resize(columns, this.#terminal.rows));
+  }
+
+  #wrapped(text: string): string {
+    return this.#visibleColumns < WIDE_COLUMNS ? wrapWords(text, this.#visibleColumns) : text;
+  }
+
+  /** Whether keys would now go to the terminal's own prompt, and not to a command or a shell in a pod. */
+  get isAtPrompt(): boolean {
+    return !this.#isBusy && this.#asked === undefined && this.#pending === '';
   }
 
   /** As if it were typed. */
@@ -106,7 +117,7 @@ export class Prompt {
     this.#offered = lines;
     if (lines.length === 0) return;
     this.#erase();
-    this.#write(OFFER_HINT, '\n');
+    this.#write(this.#wrapped(OFFER_HINT), '\n');
     this.#line = emptyLine(this.#line.history);
     this.#fillPrompt();
     this.#takeKeys();
@@ -125,10 +136,10 @@ export class Prompt {
   #showOne({ kind, text }: Output): void {
     switch (kind) {
       case 'stdout':
-        this.#write(printable(text), text);
+        this.#write(this.#wrapped(printable(text)), text);
         return;
       case 'stderr':
-        this.#write(red(printable(text)), text);
+        this.#write(red(this.#wrapped(printable(text))), text);
         return;
       case 'restart':
         this.#offered = [];
@@ -167,7 +178,10 @@ export class Prompt {
 
   #echo(text: string): void {
     if (!this.#isAtLineStart) this.#write('\n', '\n');
-    if (text !== this.#shown) this.#write(`${coloured(this.#asked ?? PROMPT)}${bold(printable(text))}\n`, '\n');
+    const prompt = this.#asked ?? PROMPT;
+    const line = this.#wrapped(prompt + printable(text));
+    const echo = coloured(line.slice(0, prompt.length)) + bold(line.slice(prompt.length));
+    if (text !== this.#shown) this.#write(`${echo}\n`, '\n');
     this.#shown = undefined;
   }
 

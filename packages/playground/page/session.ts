@@ -1,3 +1,4 @@
+import { FRAGMENT_KEYS } from '@wherry/console/page';
 import { fromLink, newRecording, toFragment } from '../src/link/link.ts';
 import type { Calls, Output } from '../src/protocol/calls.ts';
 import type { Action, Recording, Scene } from '../src/protocol/recording.ts';
@@ -5,6 +6,7 @@ import type { RunStatus, StartProgress } from '../src/protocol/status.ts';
 import { chapterCommands } from './chapter-link.ts';
 import { Connection, type Notice, Replaced } from './connection.ts';
 import { Files } from './files.ts';
+import { keepRecording, keepScreen, keptRun, type Screen } from './kept-run.ts';
 
 declare const WHERRY_VERSION: string;
 
@@ -12,10 +14,14 @@ const UNSHOWN_MAX = 1_000;
 const LEAVE_MS_MAX = 5_000;
 /** Ctrl-E and Ctrl-U: go to the end of the line, and erase all before it. */
 const ERASE_LINE_KEYS = '\x05\x15';
+/** The calls that act on the present, or let time pass at once. */
+const MOVING_CALLS: readonly (keyof Calls)[] = ['act', 'step', 'skip'];
+const SPEED_CALLS: readonly (keyof Calls)[] = ['pause', 'play', 'setSpeed'];
 
 interface Terminal {
   show(output: readonly Output[]): void;
   input(keys: string): void;
+  isAtPrompt(): boolean;
   offer(lines: readonly string[]): void;
   focus(): void;
 }
@@ -46,7 +52,11 @@ export class Session {
   generation = 0;
   /** Counts the calls after which the console should ask again at once. */
   changes = 0;
-  readonly files = new Files((text) => this.say(text, 'bad'));
+  /** Counts the occasions on which the map must leave the past, so that it shows the same moment as the terminal. */
+  moves = 0;
+  /** The student's answer to the lesson's question, as an index of its choices. */
+  prediction: number | undefined;
+  readonly files = new Files({ warn: (text) => this.say(text, 'bad'), onChange: () => this.#notify() });
   readonly listeners = new Set<() => void>();
   /** Whether a step passes over heartbeats. */
   skipsRoutine = true;
@@ -64,6 +74,12 @@ export class Session {
   /** Marks the entries of the browser's history that belong to this run. */
   #mark = 0;
   #hasFailed = false;
+  /** Until the user has acted or used the controls of time, a reload need not replay the time that has passed. */
+  #isTouched = false;
+  /** Whether the editor has had the files of the replayed commands already. */
+  #hasFiles = false;
+  /** The link of the run that `open` has left. */
+  #left: string | undefined;
 
   /** Opens the run in the URL. After a bad link the cluster goes on, or a new one starts. */
   async followLink(): Promise<void> {
@@ -71,19 +87,29 @@ export class Session {
     if (this.#current !== undefined && (history.state === this.#mark || runInUrl() === this.#linked))
       return this.#writeUrl(this.#linked);
     const linked = runInUrl();
+    if (this.#current === undefined && (await this.#resume(linked))) return;
+    const isOwn = history.state !== null || linked === this.#left;
     // An entry of the history without a run in its URL is that of a new cluster.
     const fragment = linked === '' && history.state !== null ? 'seed=1' : location.hash;
     const recording = await fromLink(fragment, WHERRY_VERSION).catch(this.complain);
-    const isReplay = recording !== undefined && recording.untilUs > 0;
-    if (recording !== undefined && (await this.#start(recording, isReplay ? 0 : 1))) {
+    if (recording !== undefined && (await this.#start(recording))) {
       this.#writeUrl(linked);
-      this.files.adopt(recording);
+      this.files.adopt(recording, isOwn);
       this.#offerChapter(linked);
       if (recording.version !== WHERRY_VERSION)
         this.say(`This link is from Wherry ${recording.version}. In ${WHERRY_VERSION} its run may differ.`, 'busy');
     } else if (this.#current === undefined && this.#starting === undefined) {
-      await this.#start(newRecording(WHERRY_VERSION, { kind: 'application' }), 1);
+      await this.#start(newRecording(WHERRY_VERSION, { kind: 'application' }));
     }
+  }
+
+  /** @returns whether the tab had a run before it was reloaded, and that has started */
+  async #resume(linked: string): Promise<boolean> {
+    const kept = keptRun(history.state, WHERRY_VERSION);
+    if (kept === undefined || !(await this.#start(kept.recording, kept.screen))) return false;
+    this.#writeUrl(linked);
+    if (new URLSearchParams(linked).has('chapter')) this.#offerChapter(linked);
+    return true;
   }
 
   /**
@@ -94,8 +120,9 @@ export class Session {
     this.say(undefined);
     const left = await this.#leave();
     const earlierRun = location.href;
+    this.#left = runInUrl();
     if (left === 'too long' && !confirm('This run is too long to be kept as a link. Discard it?')) return false;
-    if (!(await this.#start(newRecording(WHERRY_VERSION, scene), 1))) return false;
+    if (!(await this.#start(newRecording(WHERRY_VERSION, scene)))) return false;
     history.pushState(this.#mark, '');
     this.#writeUrl(scene.kind === 'application' || 'text' in scene ? '' : `${scene.kind}=${scene.name}`);
     if (left === 'kept') {
@@ -105,16 +132,15 @@ export class Session {
     return true;
   }
 
-  /** Puts the run up to now into the URL, if the user has done more than start its experiment. */
+  /** Puts the run up to now into the URL. One in which the user has only started its experiment counts as untouched. */
   async #leave(): Promise<'kept' | 'too long' | 'untouched'> {
     if (this.#current === undefined || this.#starting !== undefined || this.#hasFailed) return 'untouched';
     // A Worker that hangs must not keep the user from a new cluster. The URL has the run up to its last action.
     const late = new Promise<'kept'>((resolve) => setTimeout(resolve, LEAVE_MS_MAX, 'kept'));
     const keep = async () => {
       const { actions } = await this.call('recording');
-      if (actions.every(([, { kind }]) => kind === 'experiment')) return 'untouched' as const;
-      await this.link();
-      return 'kept' as const;
+      if (actions.length > 0) await this.link();
+      return actions.every(([, { kind }]) => kind === 'experiment') ? 'untouched' : 'kept';
     };
     return Promise.race([late, keep().catch(() => 'too long' as const)]);
   }
@@ -123,7 +149,8 @@ export class Session {
   async rewind(atMs: number): Promise<void> {
     const recording = await this.call('recording');
     const epochMs = this.status?.epochMs ?? 0;
-    await this.#start({ ...recording, untilUs: Math.max(0, Math.round((atMs - epochMs) * 1000)) }, 0);
+    const untilUs = Math.max(1, Math.round((atMs - epochMs) * 1000));
+    if (await this.#start({ ...recording, untilUs }, this)) this.#writeUrl(this.#linked);
   }
 
   /** Waits for a cluster that is starting. */
@@ -133,22 +160,36 @@ export class Session {
   ): Promise<Awaited<ReturnType<Calls[Name]>>> {
     while (this.#starting !== undefined) await this.#started;
     if (this.#current === undefined) throw new Error('No cluster runs.');
+    const changesRun = MOVING_CALLS.includes(name) || SPEED_CALLS.includes(name);
+    this.#isTouched ||= changesRun;
+    if (MOVING_CALLS.includes(name)) this.moves++;
     try {
       return await this.#current.call(name, ...args);
     } catch (error) {
       if (error instanceof Replaced && name === 'get') return this.call(name, ...args);
       throw error;
     } finally {
-      if (['act', 'step', 'skip', 'setSpeed'].includes(name)) this.#changed();
+      if (changesRun) this.#changed();
     }
   }
 
-  /** The URL then holds the run, so that a reload loses nothing. */
-  async act(action: Action): Promise<unknown> {
-    const result = this.call('act', action);
+  /** The tab and the URL then hold the run. */
+  act(action: Action): Promise<unknown> {
+    return this.call('act', action).finally(() => this.#remember());
+  }
+
+  async #remember(): Promise<void> {
+    const mark = this.#mark;
+    const recording = await this.call('recording');
+    if (mark !== this.#mark) return;
+    keepRecording(mark, { ...recording, version: WHERRY_VERSION });
     // The error is shown when the user asks for the link.
-    const remember = () => this.link().catch(() => this.#writeUrl(''));
-    return result.finally(remember);
+    await this.link().catch(() => this.#writeUrl(''));
+  }
+
+  predict(choice: number): void {
+    this.prediction = choice;
+    this.#notify();
   }
 
   /** Puts the run up to now into the URL. */
@@ -170,6 +211,12 @@ export class Session {
   type(keys: string): void {
     this.#terminal?.input(ERASE_LINE_KEYS + keys);
     this.#terminal?.focus();
+  }
+
+  /** Runs a line, unless its keys would go to a command or to a shell in a pod. */
+  enter(line: string): void {
+    if (this.#terminal?.isAtPrompt()) this.type(`${line}\r`);
+    else this.say('The terminal is in use. End its command with Ctrl-C, or leave its shell with “exit”.');
   }
 
   focusTerminal(): void {
@@ -199,8 +246,11 @@ export class Session {
     }
   }
 
-  /** The old cluster stays until the new one's scene is set, so a bad scene loses nothing. */
-  #start(recording: Recording, speed: number): Promise<boolean> {
+  /**
+   * The old cluster stays until the new one's scene is set, so a bad scene loses nothing. A replay ends paused.
+   * @param same given if this is the user's own run once more
+   */
+  #start(recording: Recording, same?: Pick<Screen, 'prediction' | 'chapter'>): Promise<boolean> {
     const early: Notice[] = [];
     const next = new Connection((notice) => {
       if (next === this.#current) {
@@ -217,17 +267,22 @@ export class Session {
     this.start = { scene: recording.scene, progress: LOADING };
     if (this.status !== undefined) this.status = { ...this.status, phase: 'starting' };
     this.#notify();
-    const started = next.call('start', recording, speed).then(
+    const started = next.call('start', recording, recording.untilUs > 0 ? 0 : 1).then(
       () => {
         this.#current?.close();
         this.#current = next;
         this.#starting = undefined;
         this.start = undefined;
         this.replayUntilUs = recording.untilUs;
+        if (this.generation > 0) this.moves++;
         this.generation++;
         this.#hasFailed = false;
-        this.chapter = undefined;
+        this.#isTouched = false;
+        this.#hasFiles = same !== undefined;
+        this.chapter = same?.chapter;
+        this.prediction = same?.prediction;
         this.#mark = Math.random();
+        keepRecording(this.#mark, recording);
         this.#show([{ kind: 'restart', text: '' }]);
         for (const notice of early) this.#receive(notice);
         this.#changed();
@@ -250,7 +305,7 @@ export class Session {
   #receive(notice: Notice): void {
     if (notice.kind === 'starting') return;
     if (notice.kind === 'file') {
-      this.files.take(notice);
+      if (!notice.isReplayed || !this.#hasFiles) this.files.take(notice);
       this.#notify();
       return;
     }
@@ -259,6 +314,7 @@ export class Session {
       this.say(`The cluster has stopped: ${notice.message}`, 'bad');
       return;
     }
+    if (notice.status.phase !== this.status?.phase) this.changes++;
     this.status = this.#starting === undefined ? notice.status : { ...notice.status, phase: 'starting' };
     if (notice.output.length > 0) this.#show(notice.output);
     this.#notify();
@@ -274,8 +330,8 @@ export class Session {
   }
 
   #writeUrl(run: string): void {
-    const show = new URLSearchParams(location.hash.slice(1)).get('show');
-    const fragment = [run, show && new URLSearchParams({ show })].filter(Boolean).join('&');
+    const ofConsole = [...new URLSearchParams(location.hash.slice(1))].filter(([key]) => isOfConsole(key));
+    const fragment = [run, String(new URLSearchParams(ofConsole))].filter(Boolean).join('&');
     history.replaceState(this.#mark, '', fragment === '' ? location.pathname + location.search : `#${fragment}`);
     this.#linked = runInUrl();
   }
@@ -286,13 +342,17 @@ export class Session {
   }
 
   #notify(): void {
+    const { status, replayUntilUs, prediction, chapter } = this;
+    const untilUs = this.#isTouched && status !== undefined ? Math.max(replayUntilUs, status.nowUs) : replayUntilUs;
+    if (this.#current !== undefined) keepScreen(this.#mark, { untilUs, prediction, chapter });
     for (const listener of this.listeners) listener();
   }
 }
 
-/** Without the console's selection, which Back and Forward change. */
+const isOfConsole = (key: string): boolean => FRAGMENT_KEYS.some((each) => each === key);
+
+/** Without the console's selection and moment, which Back and Forward change. */
 function runInUrl(): string {
-  const values = new URLSearchParams(location.hash.slice(1));
-  values.delete('show');
-  return String(values);
+  const values = [...new URLSearchParams(location.hash.slice(1))];
+  return String(new URLSearchParams(values.filter(([key]) => !isOfConsole(key))));
 }

@@ -35,12 +35,12 @@ interface Shared {
 }
 
 export function HeaderButtons() {
-  const { status, open, setSpeed } = usePlayground();
+  const { status, open, play } = usePlayground();
   const { session, addFiles } = useLayout();
   const [shared, setShared] = useState<Shared>();
   const [copied, setCopied] = useState('');
   const share = async () => {
-    await session.call('setSpeed', 0);
+    await session.call('pause');
     const made = await session.link().then(
       (link) => ({ link }),
       ({ message }: Error) => ({ problem: message }),
@@ -48,10 +48,10 @@ export function HeaderButtons() {
     setCopied('');
     setShared({ ...made, trace: session.status?.trace });
   };
-  const resumeAt = useRef(0);
+  const wasPlaying = useRef(false);
   const close = () => {
     setShared(undefined);
-    setSpeed(resumeAt.current);
+    if (wasPlaying.current) play();
   };
   const copy = async (link: string) => {
     try {
@@ -68,7 +68,7 @@ export function HeaderButtons() {
     await addFiles([new File([text], 'playground-run.yaml')]);
   };
   const onShare = () => {
-    resumeAt.current = status.speed;
+    wasPlaying.current = status.speed > 0;
     share().catch(session.complain);
   };
   return (

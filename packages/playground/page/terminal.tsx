@@ -58,6 +58,7 @@ export default function TerminalPanel({ session }: { session: Session }) {
     session.attachTerminal({
       show: (output) => prompt.show(output),
       input: (data) => prompt.input(data),
+      isAtPrompt: () => prompt.isAtPrompt,
       offer: (lines) => prompt.offer(lines),
       focus: () => terminal.focus(),
     });

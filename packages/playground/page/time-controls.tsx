@@ -1,5 +1,4 @@
 import { usePage } from '@wherry/console/page';
-import { useRef, useState } from 'preact/hooks';
 import { useLayout, usePlayground } from './context.ts';
 import { useKey } from './effects.ts';
 
@@ -24,37 +23,29 @@ function elapsed(us: number, isSlow: boolean): string {
 }
 
 export function TimeControls() {
-  const { status, setSpeed } = usePlayground();
+  const { status, pause, play } = usePlayground();
   const { session, showTab } = useLayout();
-  const { view, travel } = usePage();
-  const { phase, speed, reached, nowUs, isSkipping } = status;
-  const playing = useRef(1);
-  if (speed > 0) playing.current = speed;
+  const { view } = usePage();
+  const { phase, speed, playSpeed, reached, nowUs, epochMs, isSkipping } = status;
   const isPaused = speed === 0 && !isSkipping;
-  const [, redraw] = useState(0);
-  const choose = (chosen: number) => {
-    playing.current = chosen;
-    if (isPaused) redraw(chosen);
-    else setSpeed(chosen);
-  };
+  const choose = (chosen: number) => session.call('setSpeed', chosen).catch(session.complain);
   const disabled = phase !== 'ready';
   const step = () => {
-    showTab('Messages');
+    // The text of a lesson, a challenge or a chapter stays in view. The map shows the messages too.
+    if (status.scene.kind === 'application' && session.chapter === undefined) showTab('Messages');
     session.call('step', session.skipsRoutine).catch(session.complain);
   };
-  const playOrPause = () => setSpeed(isPaused ? playing.current : 0);
+  const playOrPause = isPaused ? play : pause;
   useKey('p', () => disabled || playOrPause());
   useKey('s', () => disabled || step());
   const skip = () => session.call('skip').then((text) => session.say(text), session.complain);
   const pastMs = view.past?.atMs;
-  const rewind = (atMs: number) => {
-    travel(undefined);
-    session.rewind(atMs).catch(session.complain);
-  };
+  const rewind = (atMs: number) => session.rewind(atMs).catch(session.complain);
+  const shownUs = pastMs === undefined ? nowUs : Math.max(0, pastMs - epochMs) * 1000;
   const isBehind = speed > 1 && reached > 0 && reached < speed * BEHIND_SHARE;
   const choices = [...speeds];
-  const isListed = speeds.some(([each]) => each === playing.current);
-  if (!isListed) choices.push([playing.current, `${playing.current} ×`]);
+  const isListed = speeds.some(([each]) => each === playSpeed);
+  if (!isListed) choices.push([playSpeed, `${playSpeed} ×`]);
   return (
     <fieldset class="time" aria-label="Virtual time">
       <button
@@ -90,7 +81,7 @@ export function TimeControls() {
       <select
         aria-label="Speed"
         disabled={disabled}
-        value={playing.current}
+        value={playSpeed}
         onChange={({ currentTarget }) => choose(Number(currentTarget.value))}
       >
         {choices.map(([value, label]) => (
@@ -100,7 +91,7 @@ export function TimeControls() {
         ))}
       </select>
       <span class="figures elapsed" title="Virtual time since the cluster was made">
-        {elapsed(nowUs, speed < 1)}
+        {elapsed(shownUs, speed < 1)}
         {isBehind && <span class="soft"> at {Math.round(reached)} ×</span>}
       </span>
       {pastMs !== undefined && (

@@ -20,6 +20,8 @@ export interface Lesson {
   readonly experiment: string;
   /** The parts of the map that it is about. */
   readonly subject: Subject;
+  /** The name or the phase of the step that answers its question. */
+  readonly result?: string;
   readonly introduction: Prose;
   readonly question: Prose;
   readonly choices: readonly Prose[];

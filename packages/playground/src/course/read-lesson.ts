@@ -8,6 +8,8 @@ const headings = ['Predict', 'Run', 'Answer', 'Try it in the playground', 'Quest
 
 /** Such as `<!-- map: api, services kubernetes -->`. */
 const SUBJECT_LINE = /^<!-- map: (.+) -->\n/m;
+/** Such as `<!-- result: replaced -->`. */
+const RESULT_LINE = /^<!-- result: (.+) -->\n/m;
 
 /**
  * Parses a lesson. tests/lab/README.md says how to add one.
@@ -23,7 +25,7 @@ export function readLesson(file: string, markdown: string, experiments: readonly
 }
 
 function parse(markdown: string, experiments: readonly string[]): Omit<Lesson, 'isWarmUp'> {
-  const [head = '', ...rest] = markdown.replace(SUBJECT_LINE, '').split(/^## /m);
+  const [head = '', ...rest] = markdown.replace(SUBJECT_LINE, '').replace(RESULT_LINE, '').split(/^## /m);
   const [, title, introduction = ''] = /^# (.+)\n+(\S[\s\S]*)/.exec(head) ?? [];
   if (title === undefined) throw new Error('it must begin with a title and an introduction');
   const sections = new Map(rest.map((text) => [text.split('\n', 1)[0], text.replace(/.*/, '').trim()]));
@@ -40,8 +42,10 @@ function parse(markdown: string, experiments: readonly string[]): Omit<Lesson, '
   const experiment = /^wherry lab run (\S+) --simulate/m.exec(run)?.[1] ?? '';
   if (!experiments.includes(experiment))
     throw new Error('"Run" needs a line "wherry lab run <name> --simulate" with an experiment that can be simulated');
+  const result = RESULT_LINE.exec(markdown)?.[1];
   return {
     title,
+    ...(result !== undefined && { result }),
     experiment,
     subject: readSubject(markdown),
     introduction: readProse(introduction),

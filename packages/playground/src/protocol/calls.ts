@@ -9,10 +9,14 @@ export interface Calls {
   /** A GET of the console's page. */
   get(path: string): Promise<unknown>;
   act(action: Action): Promise<unknown>;
-  /** Virtual seconds for each real one. */
+  /** Resolves when time stands still. */
+  pause(): Promise<void>;
+  play(): Promise<void>;
+  /**
+   * Virtual seconds for each real one, whenever time is not paused. Until this is called, and again from the start of a
+   * lesson's run or of a check, the run sets its own speed.
+   */
   setSpeed(speed: number): Promise<void>;
-  /** Lets the steps of the experiment that starts next set the speed, until it ends or `setSpeed` is called. */
-  followExperiment(): Promise<void>;
   /** Pauses just after the next message is sent. */
   step(skipsRoutine: boolean): Promise<void>;
   /**
@@ -24,6 +28,8 @@ export interface Calls {
   message(id: number): Promise<string>;
   /** The candidates for the last word of a line. */
   complete(line: string, files: readonly string[]): Promise<readonly string[]>;
+  /** What the editor marks in a file. */
+  fileProblems(name: string, text: string): Promise<readonly FileProblem[]>;
   recording(): Promise<Recording>;
   /** The same without the values of Secrets, for a link. */
   sharedRecording(): Promise<Recording>;
@@ -48,6 +54,12 @@ export interface FileChange {
   readonly text: string | undefined;
   /** The command was replayed, so the editor may have a newer text. */
   readonly isReplayed: boolean;
+}
+
+export interface FileProblem {
+  /** From 1. */
+  readonly line: number;
+  readonly text: string;
 }
 
 export interface Call {

@@ -36,6 +36,8 @@ export interface ExperimentStatus {
   readonly problem?: string;
   /** The latest thing that has happened, as a sentence. */
   readonly caption?: string;
+  /** A lesson has reached the step that answers its question, and no step has failed. */
+  readonly hasResult?: true;
   readonly isCleaningUp?: true;
   /** Absent while it runs. */
   readonly outcome?: {
@@ -86,6 +88,8 @@ export interface RunStatus {
   /** Virtual seconds for each real one: as asked for (0 is paused), and as reached. */
   readonly speed: number;
   readonly reached: number;
+  /** The speed at which it goes on after a pause. */
+  readonly playSpeed: number;
   readonly trace: string;
   /** Only while time is paused or very slow, and at most 100. */
   readonly messages: readonly MessageView[];

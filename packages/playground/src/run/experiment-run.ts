@@ -4,6 +4,7 @@ import type { Experiment, RunResult, StepResult } from '@wherry/lab';
 import type { SimulatedCluster } from '@wherry/simulation';
 import type { ExperimentStatus } from '../protocol/status.ts';
 import type * as Lab from './lab.ts';
+import { RESULT_MS, RESULT_STEP } from './lesson-result.ts';
 import { sentenceAfter, sentenceBefore } from './narration.ts';
 
 type Outcome = NonNullable<ExperimentStatus['outcome']>;
@@ -118,24 +119,27 @@ export class ExperimentRun {
 
   #announce(step: Step): void {
     if (step.phase === 'cleanup') this.#change({ isCleaningUp: true, caption: 'The rest is clean-up.' });
+    if (step.as === RESULT_STEP) this.#cluster.world.clock.setTimer(RESULT_MS / 2, () => this.#change({ hasResult: true }));
     this.#tell(sentenceBefore(step));
   }
 
   #afterStep(step: StepResult): void {
     const { what, problem } = step;
     this.#onLine(problem === undefined ? `ok      ${what}` : `FAILED  ${what}: ${problem}`);
-    if (problem === undefined) this.#tell(sentenceAfter(step));
+    if (problem === undefined) this.#tell(sentenceAfter(step), step.momentMs);
     else this.status = { ...this.status, problem };
   }
 
-  #tell(text: string | undefined): void {
+  /** @param momentMs when it happened, if that was before it was seen */
+  #tell(text: string | undefined, momentMs?: number): void {
     if (text === undefined || this.status.isCleaningUp) return;
     const atMs = this.#cluster.world.clock.now();
     const unread = atMs - this.#latest.atMs < UNREAD_MS ? this.#latest.captions : [];
     const captions = [...unread, text].slice(-CAPTIONS_MAX);
     this.#latest = { captions, atMs };
-    this.#firstToldMs ??= atMs;
-    const told = [...this.status.told, { afterMs: atMs - this.#firstToldMs, text }];
+    const happenedMs = momentMs ?? atMs;
+    this.#firstToldMs ??= happenedMs;
+    const told = [...this.status.told, { afterMs: Math.max(0, happenedMs - this.#firstToldMs), text }];
     this.#change({ told, caption: captions.join(' ') });
   }
 

@@ -28,41 +28,44 @@ export class LessonPace {
     this.election = awaitsElection ? new SlowElection(leaderOf(run)) : undefined;
   }
 
-  /** Undefined when the experiment has ended. */
+  /** Undefined unless the lesson's experiment runs. */
   get speed(): number | undefined {
-    const { experiments, nowUs } = this.#run;
-    if (experiments.status?.outcome !== undefined) return undefined;
-    if (experiments.status?.isCleaningUp && nowUs - this.#newsUs >= speeds[1].afterS * 1e6) return CLEANUP_SPEED;
+    const { experiments, scene, nowUs } = this.#run;
+    const { status } = experiments;
+    if (status === undefined || status.name !== scene.experiment?.name || status.outcome !== undefined) return undefined;
+    if (status.isCleaningUp && nowUs - this.#newsUs >= speeds[1].afterS * 1e6) return CLEANUP_SPEED;
     if (this.election?.state === 'slow') return ELECTION_SPEED;
     if (this.#caption === undefined) return BEFORE_FAULT_SPEED;
-    // The followers' election timeouts are running out.
-    if (this.election !== undefined && this.election.state === undefined) return speeds[0].speed;
+    if (this.#awaitedElection !== undefined) return speeds[0].speed;
     return speeds.findLast(({ afterS }) => nowUs - this.#newsUs >= afterS * 1e6)?.speed;
   }
 
+  /** Call `follow` afterwards. */
   async advance(untilUs: number): Promise<void> {
     const run = this.#run;
-    const { election } = this;
-    // A fault that follows the set-up begins with the click, before any time has passed.
-    if (this.#takeNews()) return;
-
-    if (election !== undefined && election.state === undefined && this.#caption !== undefined) {
+    const election = this.#awaitedElection;
+    if (election !== undefined) {
       await election.advance(run, untilUs);
-    } else {
-      const news = Promise.withResolvers<void>();
-      run.experiments.onNews = news.resolve;
-      await run.advanceUntil(news.promise, untilUs);
+      return;
     }
-    if (election?.state === 'slow') election.endIfShown(run);
-    this.#takeNews();
+    const news = Promise.withResolvers<void>();
+    run.experiments.onNews = news.resolve;
+    await run.advanceUntil(news.promise, untilUs);
   }
 
-  /** @returns whether there is any */
-  #takeNews(): boolean {
-    const caption = this.#run.experiments.status?.caption;
-    if (caption === this.#caption) return false;
+  /** Takes what has happened since the last call. */
+  follow(): void {
+    const run = this.#run;
+    if (this.election?.state === 'slow') this.election.endIfShown(run);
+    else this.election?.endIfMissed(run);
+    const caption = run.experiments.status?.caption;
+    if (caption === this.#caption) return;
     this.#caption = caption;
-    this.#newsUs = this.#run.nowUs;
-    return true;
+    this.#newsUs = run.nowUs;
+  }
+
+  /** Set while the followers' election timeouts are running out. */
+  get #awaitedElection(): SlowElection | undefined {
+    return this.#caption !== undefined && this.election?.state === undefined ? this.election : undefined;
   }
 }

@@ -2,11 +2,11 @@ import { toYaml } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { EPOCH_MS } from '@wherry/simulation';
 import { onlyReads } from '@wherry/simulation/lab';
-import type { Calls } from '../protocol/calls.ts';
+import type { Calls, FileProblem } from '../protocol/calls.ts';
 import type { Action, Recording } from '../protocol/recording.ts';
 import { MESSAGES_SPEED_MAX, type MessageView, type RunStatus, type StartProgress } from '../protocol/status.ts';
 import { complete } from './complete.ts';
-import { HELD_MS_MAX } from './experiment-run.ts';
+import { type ExperimentRun, HELD_MS_MAX } from './experiment-run.ts';
 import { LessonPace } from './lesson-pace.ts';
 import { Run, type RunHost } from './run.ts';
 import { ELECTION_SPEED, SlowElection } from './slow-election.ts';
@@ -28,6 +28,12 @@ const MESSAGES_MAX = 100;
 const MEASURE_EVERY_MS = 1_000;
 /** Time is paused for a student who has left a lesson's question open, well before the lesson would give up. */
 const AWAY_US = (HELD_MS_MAX * 1000) / 2;
+/** The speed from so many virtual seconds after the start of a challenge's check, so that a long wait is short. */
+const checkSpeeds = [
+  { afterS: 1.5, speed: 5 },
+  { afterS: 7, speed: 20 },
+  { afterS: 20, speed: 60 },
+] as const;
 
 /** Advances a run's virtual time at the chosen speed, by steps, or to the next event worth showing. */
 export class Player implements Calls {
@@ -39,12 +45,19 @@ export class Player implements Calls {
   #started: { readonly run: Run; readonly recording: Recording } | undefined;
   /** The end of the last work that lets time pass. */
   #queue: Promise<unknown> = Promise.resolve();
-  #speed = 0;
+  #isPaused = true;
+  /** Undefined while the run sets its own speed. */
+  #chosenSpeed: number | undefined;
   #isReplaying = true;
   /** Replaced or removed to end a skip. */
   #skip: object | undefined;
   readonly #election = new SlowElection();
+  /** Only for a lesson. */
   #pace: LessonPace | undefined;
+  /** The run of a lesson at whose result time has been paused. */
+  #pausedFor: ExperimentRun | undefined;
+  /** When the check that runs began. */
+  #checkUs: number | undefined;
   #measured = { atMs: 0, nowUs: 0, reached: 0 };
 
   /** @param onFailure called if an event of the simulation throws; time then stops */
@@ -67,6 +80,7 @@ export class Player implements Calls {
       epochMs: EPOCH_MS,
       speed: this.#speed,
       reached: this.#measured.reached,
+      playSpeed: this.#playSpeed,
       trace: run.cluster.world.trace.hash,
       messages: this.#speed > MESSAGES_SPEED_MAX || this.#isReplaying || this.#skip ? [] : messagesOf(run),
       isCommandRunning: run.shell.isRunning && !run.shell.isAsking,
@@ -88,7 +102,8 @@ export class Player implements Calls {
       this.#starting = starting;
     });
     this.#started = { run, recording };
-    this.#speed = speed;
+    this.#isPaused = speed === 0;
+    this.#pace = run.scene.subject && new LessonPace(run);
     this.#isReplaying = recording.untilUs > run.nowUs;
     this.#play(run, recording.untilUs).catch(this.#onFailure);
   }
@@ -101,26 +116,34 @@ export class Player implements Calls {
     const isRead = action.kind === 'command' && this.#speed < 1 && (await onlyReads(action.line));
     const { result } = await this.#inTurn(async (run) => {
       const begun = await run.act(action);
+      const setsOwnSpeed = action.kind === 'check' || (action.kind === 'experiment' && this.#pace !== undefined);
+      if (setsOwnSpeed) {
+        this.#chosenSpeed = undefined;
+        this.#isPaused = false;
+      }
       if (isRead || action.kind === 'interrupt') await run.advanceUntil(run.shell.untilIdle(), run.nowUs + READ_US_MAX);
       return begun;
     });
     return result;
   }
 
-  async setSpeed(speed: number): Promise<void> {
-    this.#speed = speed;
-    this.#pace = undefined;
+  async pause(): Promise<void> {
+    this.#isPaused = true;
     this.#skip = undefined;
     await this.#queue;
   }
 
-  async followExperiment(): Promise<void> {
-    this.#pace = new LessonPace(this.#run);
-    this.#speed = this.#pace.speed ?? 1;
+  async play(): Promise<void> {
+    this.#isPaused = false;
+  }
+
+  async setSpeed(speed: number): Promise<void> {
+    this.#chosenSpeed = speed;
+    this.#skip = undefined;
   }
 
   async step(skipsRoutine: boolean): Promise<void> {
-    await this.setSpeed(0);
+    await this.pause();
     await this.#inTurn(async (run) => {
       const sent = Promise.withResolvers<void>();
       run.inFlight.onSend = ({ open }) => {
@@ -162,6 +185,10 @@ export class Player implements Calls {
     return complete(this.#run, line, files);
   }
 
+  async fileProblems(name: string, text: string): Promise<readonly FileProblem[]> {
+    return (await import('./file-problems.ts')).fileProblems(name, text);
+  }
+
   /** During a replay, the whole recording. */
   async sharedRecording(): Promise<Recording> {
     const recording = await this.recording();
@@ -190,6 +217,17 @@ export class Player implements Calls {
     return this.#started.run;
   }
 
+  get #speed(): number {
+    return this.#isPaused ? 0 : this.#playSpeed;
+  }
+
+  get #playSpeed(): number {
+    if (this.#chosenSpeed !== undefined) return this.#chosenSpeed;
+    if (this.#election.state === 'slow') return ELECTION_SPEED;
+    const checkedUs = this.#run.nowUs - (this.#checkUs ?? Infinity);
+    return this.#pace?.speed ?? checkSpeeds.findLast(({ afterS }) => checkedUs >= afterS * 1e6)?.speed ?? 1;
+  }
+
   async #play(run: Run, replayUntilUs: number): Promise<never> {
     do {
       await this.#enqueue(() => run.advanceTo(Math.min(replayUntilUs, run.nowUs + PORTION_US)));
@@ -211,31 +249,29 @@ export class Player implements Calls {
   }
 
   async #advance(run: Run, untilUs: number): Promise<void> {
-    const pace = this.#pace;
-    if (pace === undefined) {
-      if (run.experiments.last?.isHeld && run.nowUs < AWAY_US && untilUs >= AWAY_US) this.#speed = 0;
-      return this.#advanceFreely(run, untilUs);
-    }
+    if (this.#pace?.speed !== undefined) return this.#pace.advance(untilUs);
+    if (run.experiments.last?.isHeld && run.nowUs < AWAY_US && untilUs >= AWAY_US) this.#isPaused = true;
 
-    await pace.advance(untilUs);
-    // The user may have set a speed meanwhile.
-    if (this.#pace !== pace) return;
-    this.#speed = pace.speed ?? 1;
-    if (pace.speed === undefined) this.#pace = undefined;
+    // Only real time is slowed down for an election, so any other speed that the user has chosen stays.
+    const election = this.#election;
+    const isApplication = this.#started?.recording.scene.kind === 'application';
+    if (election.state !== undefined || this.#speed !== 1 || !isApplication) return run.advanceTo(untilUs);
+    const hasBegun = await election.advance(run, untilUs);
+    if (hasBegun && this.#chosenSpeed === 1) this.#chosenSpeed = undefined;
   }
 
-  /** It changes the speed only from real time and back, so a speed that the user has chosen stays. */
-  async #advanceFreely(run: Run, untilUs: number): Promise<void> {
-    const election = this.#election;
-    if (election.state === undefined && this.#speed === 1 && this.#started?.recording.scene.kind === 'application') {
-      const hasBegun = await election.advance(run, untilUs);
-      if (hasBegun && this.#speed === 1) this.#speed = ELECTION_SPEED;
-      return;
+  /** Called whenever time has passed, in whichever way, so that a step or a skip leaves no slow motion behind. */
+  #followRun(): void {
+    const run = this.#run;
+    const { last, status } = run.experiments;
+    if (this.#election.state === 'slow') this.#election.endIfShown(run);
+    this.#pace?.follow();
+    this.#checkUs = run.scene.challenge?.status.check === 'running' ? (this.#checkUs ?? run.nowUs) : undefined;
+    if (status?.hasResult && this.#pausedFor !== last) {
+      this.#pausedFor = last;
+      this.#isPaused = true;
+      this.#skip = undefined;
     }
-    await run.advanceTo(untilUs);
-    if (election.state !== 'slow') return;
-    const hasEnded = election.endIfShown(run);
-    if (hasEnded && this.#speed === ELECTION_SPEED) this.#speed = 1;
   }
 
   #measure(atMs: number, nowUs: number): void {
@@ -252,7 +288,7 @@ export class Player implements Calls {
   }
 
   #enqueue<T>(work: () => Promise<T>): Promise<T> {
-    const result = this.#queue.then(work);
+    const result = this.#queue.then(work).finally(() => this.#followRun());
     // The caller gets the rejection.
     this.#queue = result.catch(() => undefined);
     return result;

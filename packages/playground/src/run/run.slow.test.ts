@@ -74,9 +74,13 @@ test("a lesson's pods exist before it runs, its fault is slow, and its link repl
 
   const pace = new LessonPace(run);
   await run.act({ kind: 'experiment' });
-  await pace.advance(run.nowUs + 60e6);
+  const advance = async (us) => {
+    await pace.advance(run.nowUs + us);
+    pace.follow();
+  };
+  await advance(60e6);
   expect([run.experiments.status.caption, pace.speed]).toEqual([expect.stringContaining('are deleted'), 0.25]);
-  while (pace.speed !== undefined) await pace.advance(run.nowUs + 1e6);
+  while (pace.speed !== undefined) await advance(1e6);
   expect(run.experiments.status.outcome.verdict).toBe('passed');
 
   const again = await start(run.recording);

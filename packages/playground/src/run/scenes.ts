@@ -9,6 +9,7 @@ import { text as examples } from '../files/examples.build-time.ts';
 import type { Scene } from '../protocol/recording.ts';
 import type { ChallengeStatus } from '../protocol/status.ts';
 import type { Experiments } from './experiments.ts';
+import { withResult } from './lesson-result.ts';
 
 /** This cluster may run for days of virtual time. Only a snapshot frees a member's entries and its full WAL segments. */
 const SHORT_RAFT_LOG = ['--snapshot-count=1000', '--snapshot-catchup-entries=1000'];
@@ -59,7 +60,7 @@ async function experimentScene({
   if (!asLesson || text !== undefined || lesson === undefined)
     return { settings: written.cluster, experiment: written, set: letConsoleFollow };
 
-  const experiment = withFlagsAtStart(written);
+  const experiment = withResult(withFlagsAtStart(written), lesson.result);
   return {
     settings: experiment.cluster,
     experiment,

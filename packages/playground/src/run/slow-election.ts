@@ -41,15 +41,15 @@ export class SlowElection {
     return this.state === 'slow';
   }
 
-  /**
-   * Ends the slow motion once all of the election has been shown.
-   * @returns whether it has ended
-   */
-  endIfShown(run: Run): boolean {
+  /** Ends the slow motion once all of the election has been shown. */
+  endIfShown(run: Run): void {
     if (leaderOf(run, this.#oldLeader) !== undefined) this.#endUs = Math.min(this.#endUs, run.nowUs + AFTER_WIN_US);
-    if (run.nowUs < this.#endUs) return false;
-    this.state = 'over';
-    return true;
+    if (run.nowUs >= this.#endUs) this.state = 'over';
+  }
+
+  /** A skip or a replay may pass over all of it. */
+  endIfMissed(run: Run): void {
+    if (leaderOf(run, this.#oldLeader) !== undefined) this.state = 'over';
   }
 }
 
