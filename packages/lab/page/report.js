@@ -262,7 +262,7 @@ function invariants() {
 }
 
 function steps() {
-  const items = run.steps.map(({ what, note, problem, ignoredProblem, output, startedMs, endedMs }) =>
+  const items = run.steps.map(({ what, note, problem, ignoredProblem, output, startedMs, tookMs }) =>
     make(
       'li',
       {},
@@ -276,7 +276,7 @@ function steps() {
         ignoredProblem && make('div', { class: 'soft small' }, `This optional step failed: ${ignoredProblem}`),
         output && make('pre', { tabindex: 0 }, output),
       ),
-      make('span', { class: 'soft' }, time(endedMs - startedMs)),
+      make('span', { class: 'soft' }, time(tookMs)),
     ),
   );
   return [make('h2', {}, 'Steps'), make('ol', { class: 'steps' }, ...items)];

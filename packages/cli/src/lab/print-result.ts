@@ -8,6 +8,7 @@ import {
   type RunResult,
   runWorkloadTables,
   type StepResult,
+  stepMs,
 } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { upstreamText } from './measured.ts';
@@ -16,11 +17,10 @@ import { workloadsText } from './print-workloads.ts';
 /** How many problems are printed for each invariant. */
 const PROBLEMS_SHOWN_MAX = 10;
 
-export function stepLine({ what, startedMs, endedMs, momentMs, problem, ignoredProblem }: StepResult): string {
+export function stepLine(step: StepResult): string {
+  const { what, problem, ignoredProblem } = step;
   if (ignoredProblem !== undefined) return `  - ${what} (optional): ${indented(ignoredProblem)}`;
-  // A condition has taken until its event, which a poll sees later.
-  const doneMs = what.startsWith('until ') ? (momentMs ?? endedMs) : endedMs;
-  const took = formatDuration(Math.max(0, doneMs - startedMs));
+  const took = formatDuration(stepMs(step));
   return problem === undefined ? `  ✓ ${what} (${took})` : `  ✗ ${what}: ${indented(problem)}`;
 }
 

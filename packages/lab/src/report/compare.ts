@@ -21,7 +21,7 @@ export interface Comparison {
     readonly verdict: NonNullable<RunResult['verdict']>;
     readonly official: NonNullable<RunResult['official']>;
     readonly bugs: readonly string[];
-    /** The programs and settings in a few words. */
+    /** The programs and settings in a few words, with the experiment and the seed if the runs differ in them. */
     readonly controlPlane: string;
     /** The zero of the common time axis: the run's first fault, or without one its start. */
     readonly originMs: number;
@@ -52,9 +52,16 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
     const { episodes } = tellStory(result);
     return { name, result, episodes, originMs: episodes[0]?.fromMs ?? result.startedMs };
   });
+  const [{ result: first }, { result: second }] = named;
   const runs = stories.map(({ name, result, originMs }) => {
     const { experiment, profile, host, official = {}, bugs = [], held, simulated, failures, mitigations } = result;
-    const controlPlane = [controlPlaneOf(result), describeValues(result.parameters ?? {})].filter(Boolean).join(', ');
+    const settings = [
+      first.experiment !== second.experiment && experiment,
+      controlPlaneOf(result),
+      describeValues(result.parameters ?? {}),
+      first.seed !== second.seed && `seed ${result.seed}`,
+    ];
+    const controlPlane = settings.filter(Boolean).join(', ');
     const verdict = result.verdict ?? (held ? 'passed' : 'failed');
     return {
       run: name,

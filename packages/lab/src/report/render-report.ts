@@ -1,7 +1,7 @@
 import { shownParts } from '../explain/part-lines.ts';
 import { runCurveFigures } from '../plot/curve-plot.ts';
 import { describeObserved } from '../run/evaluate.ts';
-import type { RunResult } from '../run/result.ts';
+import { type RunResult, stepMs } from '../run/result.ts';
 import { bandsOf } from '../story/bands.ts';
 import { votesOf } from '../story/elections.ts';
 import { mainPeriod } from '../story/marked-steps.ts';
@@ -41,6 +41,7 @@ function shown(result: RunResult): object {
   const outages = result.outages.filter(({ fromMs, toMs }) => toMs > main.fromMs && fromMs < main.toMs - 1);
   return {
     ...result,
+    steps: result.steps.map((step) => ({ ...step, tookMs: stepMs(step) })),
     expectations: result.expectations.map((each) => ({
       ...each,
       observedText: describeObserved(each),

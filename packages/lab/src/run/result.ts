@@ -103,6 +103,12 @@ export interface Curve {
   readonly points: readonly (readonly [atMs: number, value: number | null])[];
 }
 
+/** How long a step took. A condition has taken until its event, which a poll sees later. */
+export function stepMs({ what, startedMs, endedMs, momentMs }: StepResult): number {
+  const doneMs = what.startsWith('until ') ? (momentMs ?? endedMs) : endedMs;
+  return Math.max(0, doneMs - startedMs);
+}
+
 export interface StepResult {
   readonly what: string;
   /** The step's `name` in the file. Absent in old records. */
