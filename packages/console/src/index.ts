@@ -4,7 +4,7 @@ export { faultView } from './cluster/fault-view.ts';
 export { type Count, nextCount, ratesOf, requestCounters } from './cluster/rates.ts';
 export { type LoadReading, loadMetrics, nextLoad, sumOf } from './cluster/server-load.ts';
 export { Monitor } from './monitor/monitor.ts';
-export { keyOf } from './objects/record.ts';
+export { keyOf, type ObjectRecord } from './objects/record.ts';
 export { type ConsoleApi, consoleApi } from './server/console-api.ts';
 export { consoleServer } from './server/console-server.ts';
 export { foreignSite, guardedServer, sendLabPage } from './server/guarded-server.ts';

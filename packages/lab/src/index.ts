@@ -128,3 +128,5 @@ export {
 } from './study/study.ts';
 export { fitColumns, rowsOf, studyCsv, studyRows, summaryTable } from './study/tables.ts';
 export { runWorkloadTables, studyWorkloadTables, type WorkloadTable } from './study/workload-tables.ts';
+export { protectInObject } from './experiments/substitution.ts';
+export { stepMs } from './run/result.ts';

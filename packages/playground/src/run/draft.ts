@@ -1,3 +1,4 @@
+import type { ObjectRecord } from '@wherry/console';
 import type { FaultRequest } from '@wherry/lab';
 import type { SimulatedCluster } from '@wherry/simulation';
 import type { ChangingCommand } from '@wherry/simulation/lab';
@@ -5,22 +6,33 @@ import type { Action } from '../protocol/recording.ts';
 
 /** A change of the cluster. Faults are taken from the cluster, so it does not matter where they were asked for. */
 export type Change =
-  | Extract<Action, { readonly kind: 'console' }>
-  | ({ readonly kind: 'run' } & ChangingCommand)
+  | { readonly kind: 'run'; readonly command: ChangingCommand }
   | { readonly kind: 'fault'; readonly id: string; readonly request: FaultRequest; readonly leader?: string }
   | { readonly kind: 'undo'; readonly id: string };
 
-/** A fault and its end for each action of a run. Later ones are not kept: they would not fit in a file. */
-const CHANGES_MAX = 20_000;
+export interface Entry {
+  readonly atMs: number;
+  readonly change: Change;
+  /** The objects of that moment that a controller has named, and that may have other names in another run. */
+  readonly generated: readonly ObjectRecord[];
+}
 
-/** The changes that have succeeded, from which an experiment file is made. */
+/** Far more than fit in a file, since those that have failed are left out of it. */
+const ENTRIES_MAX = 2_000;
+
+/** What the user has changed, from which an experiment file is made. */
 export class Draft {
+  readonly entries: Entry[] = [];
+  /** When the scene was set. */
+  beganMs = 0;
+  /** Whether there were more changes than it keeps. */
+  hasOverflown = false;
   readonly #cluster: SimulatedCluster;
-  readonly #entries: { readonly atMs: number; readonly change: Change; hasSucceeded: boolean }[] = [];
-  #beganMs = 0;
+  readonly #objects: () => Iterable<ObjectRecord>;
 
-  constructor(cluster: SimulatedCluster) {
+  constructor(cluster: SimulatedCluster, objects: () => Iterable<ObjectRecord>) {
     this.#cluster = cluster;
+    this.#objects = objects;
     cluster.faults.onChange = (id, request) => {
       const leader = cluster.store.slots.find(({ name }) => cluster.store.leads(name))?.name;
       this.add(
@@ -29,44 +41,40 @@ export class Draft {
     };
   }
 
-  /** Times are since the scene was set. */
-  get changes(): readonly { readonly atMs: number; readonly change: Change }[] {
-    return this.#entries.filter(({ hasSucceeded }) => hasSucceeded);
-  }
-
-  get nowMs(): number {
-    return this.#cluster.world.clock.now() - this.#beganMs;
-  }
-
   /** The scene is set. */
   begin(): void {
-    this.#beganMs = this.#cluster.world.clock.now();
-    this.#entries.length = 0;
+    this.beganMs = this.#cluster.world.clock.now();
+    this.entries.length = 0;
   }
 
   add(change: Change): void {
-    const markSucceeded = this.reserve(change);
-    markSucceeded();
+    this.hasOverflown ||= this.entries.length >= ENTRIES_MAX;
+    if (this.hasOverflown) return;
+    const isGenerated = ({ item: { kind }, parent }: ObjectRecord) =>
+      kind === 'PersistentVolume' || (parent !== undefined && kind !== 'Event');
+    const generated = [...this.#objects()].filter(isGenerated);
+    this.entries.push({ atMs: this.#cluster.world.clock.now(), change, generated });
   }
 
-  /** @returns a function to call if the change succeeds */
-  reserve(change: Change): () => void {
-    const entry = { atMs: this.nowMs, change, hasSucceeded: false };
-    if (this.#entries.length < CHANGES_MAX) this.#entries.push(entry);
-    return () => {
-      entry.hasSucceeded = true;
-    };
-  }
-
-  /** Notes a POST of the console. It is called before the request has any effect. */
+  /** Notes a POST of the console as the command that does the same. */
   async during<T>(action: Extract<Action, { readonly kind: 'console' }>, post: () => Promise<T>): Promise<T> {
-    const { daemon } = action.body as { readonly daemon?: string };
-    const verb = this.#cluster.processes.get(daemon ?? '')?.state === 'paused' ? 'resume' : 'start';
-    const keep = this.reserve(
-      action.path === 'revive' ? { kind: 'run', args: ['daemon', verb, daemon ?? ''], files: {} } : action,
-    );
+    const args = this.#argumentsOf(action);
+    if (args === undefined) return post();
+    const command: ChangingCommand = { args, manifests: [], files: new Map(), writes: [] };
+    this.add({ kind: 'run', command });
     const result = await post();
-    keep();
+    command.end = { atMs: this.#cluster.world.clock.now(), outcome: 'succeeded' };
     return result;
+  }
+
+  #argumentsOf({ path, body }: Extract<Action, { readonly kind: 'console' }>): readonly string[] | undefined {
+    const { daemon, key, force } = body as Readonly<Record<string, unknown>>;
+    if (path === 'revive') {
+      const isPaused = this.#cluster.processes.get(String(daemon))?.state === 'paused';
+      return ['daemon', isPaused ? 'resume' : 'start', String(daemon)];
+    }
+    if (path !== 'delete') return undefined;
+    const [, namespace = '', name = ''] = String(key).split('/');
+    return ['delete', 'pod', name, '-n', namespace, '--wait=false', ...(force ? ['--force', '--grace-period=0'] : [])];
   }
 }

@@ -39,6 +39,8 @@ export class Run {
   readonly scene: PreparedScene;
   /** How the cluster fails at the start, as an experiment file says it. A command can change that later. */
   readonly failures: FailureSettings;
+  /** `up` can change them later. */
+  readonly firstSettings: SimulatedCluster['settings'];
   nowUs = 0;
   readonly #start: Recording;
   readonly #host: RunHost;
@@ -76,8 +78,9 @@ export class Run {
       seed: recording.seed,
       nextTurn: host.nextTurn,
     });
+    this.firstSettings = { ...this.cluster.settings };
     this.inFlight = new InFlight(this.cluster);
-    this.draft = new Draft(this.cluster);
+    this.draft = new Draft(this.cluster, () => this.monitor.objects.journal.latest.values());
     this.experiments = new Experiments(this.cluster, recording.seed, scene.experiment);
     const client = new ApiClient(consoleTransport(this.cluster));
     this.monitor = new Monitor(simulatedConsole(this.cluster, this.experiments), client, this.cluster.world.clock);

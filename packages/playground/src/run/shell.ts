@@ -115,7 +115,7 @@ export class Shell {
       commands: { lab },
       write: (text, kind) => host.write({ kind, text }),
       onFile: (name, text) => host.onFile?.({ name, text, isReplayed: this.isReplayed }),
-      onChange: (command) => this.#draft.reserve({ kind: 'run', ...command }),
+      onChange: (command) => this.#draft.add({ kind: 'run', command }),
       edit: async (name, text) => {
         this.#edits++;
         this.editing = { name, text, count: this.#edits };

@@ -1,6 +1,6 @@
 import { ownValue } from '@wherry/formats';
 import { describeError, Exit } from '@wherry/kubectl/failure';
-import { escapeControls } from '@wherry/kubectl/portable';
+import { escapeControls, normalizeArguments } from '@wherry/kubectl/portable';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
 import type { Definition } from '../commands/cluster-access.ts';
 import type { Editor } from '../commands/interaction.ts';
@@ -24,7 +24,8 @@ import { openForWriting } from '../sh/redirect.ts';
 import { Shell } from '../sh/shell.ts';
 import { drawRandomVariable, Jump, ShellState } from '../sh/state.ts';
 import { SyntaxProblem } from '../sh/syntax.ts';
-import { argumentsOf } from './command-tree.ts';
+import { type ChangingCommand, noteWrite, notingReads } from './changing-command.ts';
+import { argumentsOf, commandTree } from './command-tree.ts';
 import { EditorFiles } from './editor-files.ts';
 import { notesOn } from './notes.ts';
 import { isReading } from './only-reads.ts';
@@ -46,18 +47,8 @@ export interface LineOptions {
   readonly edit?: Editor['edit'];
   /** Called at the end for each file that the line has written; without a text if it has removed it. */
   readonly onFile?: (name: string, text: string | undefined) => void;
-  /**
-   * Called before each command that may change the cluster.
-   * @returns a function that is called if the command succeeds
-   */
-  readonly onChange?: (command: ChangingCommand) => () => void;
-}
-
-export interface ChangingCommand {
-  /** Those of `wherry`. */
-  readonly args: readonly string[];
-  /** The files that it can read. Its standard input is `-`. */
-  readonly files: Readonly<Record<string, string>>;
+  /** Called before each command that may change the cluster. */
+  readonly onChange?: (command: ChangingCommand) => void;
 }
 
 interface CallerCommand {
@@ -193,16 +184,19 @@ async function runWherry(
   const readsAll = process.stdin !== undefined && args.some((word) => /^(-f=?|--filename=)?-$/.test(word));
   const stdin = readsAll ? await readAll(process.stdin) : undefined;
   const texts = Object.fromEntries(files.texts);
-  const onSuccess = isReading(args) ? undefined : options.onChange?.({ args, files: { ...texts, '-': stdin ?? '' } });
+  const { clock } = cluster.world;
+  const change: ChangingCommand = { args: withNameFirst(args), manifests: [], files: new Map(), writes: [] };
+  if (!isReading(args)) options.onChange?.(change);
   const notes = new Set<string>();
   const { edit, commands = {} } = options;
   const keep = (name: string, text: string): void => options.onFile?.(name, text);
   const code = await streamCommand(cluster, args, {
-    files: textFiles(texts, stdin),
+    files: notingReads(textFiles(texts, stdin), change),
     user: { stdin: process.stdin, keyboard, editor: edit && { edit, keep } },
     signal,
     write: (text, stream) => (stream === 'stdout' ? stdout(text) : stderr(text)),
     onResponse(request, response) {
+      noteWrite(change, request, response, clock.now());
       for (const note of notesOn(request, response, cluster.settings.nodes > 0)) notes.add(note);
     },
     columns: options.columns,
@@ -212,10 +206,18 @@ async function runWherry(
     realHint: REAL_HINT,
     epilogue: EPILOGUE,
   });
+  const outcome = code === 0 ? 'succeeded' : 'failed';
+  change.end = { atMs: clock.now(), outcome: signal.aborted ? 'interrupted' : outcome };
   signal.throwIfAborted();
   for (const note of notes) stderr(`${note}\n`);
-  if (code === 0) onSuccess?.();
   return code;
+}
+
+/** Flags such as `-n` may come before the command's name. */
+function withNameFirst(args: readonly string[]): readonly string[] {
+  const [name = ''] = normalizeArguments(args, commandTree());
+  const index = args.indexOf(name);
+  return index > 0 ? [name, ...args.toSpliced(index, 1)] : args;
 }
 
 function callerCommand(name: string, { summary, run }: CallerCommand, args: readonly string[]): Definition {

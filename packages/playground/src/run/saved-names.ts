@@ -1,0 +1,82 @@
+// The names that controllers generate differ in each run, so a saved experiment looks them up.
+import type { ApiObject } from '@wherry/api';
+import type { ObjectRecord } from '@wherry/console';
+
+export type Step = Readonly<Record<string, unknown>>;
+
+/** A step that only waits for what was true in the playground's run is patient: another run may be slower. */
+export const PATIENCE = '10m';
+
+/** Gives each generated name a variable, and makes the steps that fill it with the name of a like object. */
+export class GeneratedNames {
+  /** By the object's key. */
+  readonly #variables = new Map<string, string>();
+
+  /**
+   * @param words arguments of a command, or targets of a fault
+   * @param generated the objects that existed then
+   * @returns `variables` by the names in the words
+   */
+  lookUp(
+    words: readonly string[],
+    generated: readonly ObjectRecord[],
+  ): { readonly steps: readonly Step[]; readonly variables: ReadonlyMap<string, string> } {
+    const names = new Set(words.flatMap((word) => word.split(/[/,=]/)));
+    const named = generated.filter((record) => names.has(record.item.name) && patternOf(record) !== undefined);
+    const steps = named.flatMap((record) => this.#stepsFor(record, generated));
+    return { steps, variables: new Map(named.map((record) => [record.item.name, this.#variableOf(record)])) };
+  }
+
+  #stepsFor(record: ObjectRecord, generated: readonly ObjectRecord[]): readonly Step[] {
+    const { key, namespace, status } = record.item;
+    const pattern = patternOf(record);
+    // Two pods stay two, also when different commands name them.
+    const others = generated
+      .filter(({ item }) => item.key !== key && this.#variables.has(item.key) && item.status !== 'Terminating')
+      .filter((other) => other.item.namespace === namespace && patternOf(other) === pattern)
+      .map((other) => `(?!{{${this.#variableOf(other)}}} )`);
+    const isRunning = status === 'Running' && others.length === 0;
+    const state = status === 'Terminating' ? '' : '(?!.*Terminating)';
+    const run = `get ${record.resource.resource}${namespace === '' ? '' : ` -n ${namespace}`}`;
+    const matches = `^${others.join('')}(${pattern}) ${isRunning ? '.*Running' : state}`;
+    return [
+      { until: { run, matches }, within: PATIENCE },
+      { run, matches, saveAs: this.#variableOf(record) },
+    ];
+  }
+
+  /** A variable's name has only letters: `poda`, `podb`. */
+  #variableOf({ item }: ObjectRecord): string {
+    const digits = [...this.#variables.size.toString(26)];
+    const letters = digits.map((digit) => String.fromCharCode(97 + Number.parseInt(digit, 26))).join('');
+    const variable = this.#variables.get(item.key) ?? `${item.kind.toLowerCase().replace(/[^a-z]/g, '')}${letters}`;
+    this.#variables.set(item.key, variable);
+    return variable;
+  }
+}
+
+/** A regular expression for its name in any run; undefined if the name is always the same, as in a StatefulSet. */
+function patternOf({ item: { name }, json }: ObjectRecord): string | undefined {
+  const { generateName, labels = {} } = (JSON.parse(json) as ApiObject).metadata ?? {};
+  const hash = labels['pod-template-hash'];
+  const literal = name.replaceAll('.', '\\.');
+  const hasSuffix = generateName !== undefined && name.length >= Math.min(63, generateName.length + 5);
+  const pattern = (hasSuffix ? `${literal.slice(0, -5)}\\w{5}` : literal)
+    .replace(`-${hash}`, '-\\w+')
+    .replace(/^pvc-[\da-f-]{36}$/, 'pvc-\\S+')
+    // The Job of a CronJob has its time in its name.
+    .replace(/-\d{8}(?=-|$)/, '-\\d+');
+  return pattern === literal ? undefined : pattern;
+}
+
+/** Replaces the names, and quotes the word as a step's `run` reads it. */
+export function asArgument(word: string, variables: ReadonlyMap<string, string>): string {
+  // Braces that the user has typed must not be taken for a variable.
+  const quoted = word.replaceAll("'", `'"'"'`).replace(/\{(?=\{)/g, "{''");
+  const filled = withVariables(quoted, variables);
+  return /^[^\s"']+$/.test(quoted) ? filled : `'${filled}'`;
+}
+
+export function withVariables(word: string, variables: ReadonlyMap<string, string>): string {
+  return word.replace(/[^/,=]+/g, (name) => (variables.has(name) ? `{{${variables.get(name)}}}` : name));
+}

@@ -1,0 +1,133 @@
+// The user's changes as the steps of an experiment, with the waits between them.
+import { formatDuration, messageOf, omit, withoutUndefined } from '@wherry/formats';
+import { type FaultRequest, standardFaultName } from '@wherry/lab';
+import type { ChangingCommand } from '@wherry/simulation/lab';
+import type { Change, Entry } from './draft.ts';
+import { savedCommands } from './saved-command.ts';
+import { asArgument, GeneratedNames, PATIENCE, type Step, withVariables } from './saved-names.ts';
+
+/** @throws Error that names a command which cannot be saved */
+export function savedSteps(entries: readonly Entry[], beganMs: number, endedMs: number): readonly Step[] {
+  const writer = new StepWriter(beganMs);
+  const placed = entries
+    .filter((entry) => !isExpiry(entry, entries))
+    .map((entry) => ({ ...entry, atMs: placeOf(entry, entries) }))
+    .sort((a, b) => a.atMs - b.atMs);
+  for (const [index, entry] of placed.entries()) writer.add(entry, placed[index + 1]?.atMs ?? Infinity);
+  writer.waitUntil(endedMs);
+  return writer.steps;
+}
+
+function isExpiry({ atMs, change }: Entry, entries: readonly Entry[]): boolean {
+  const hasRunOut = ({ atMs: beganMs, change: fault }: Entry, id: string) =>
+    fault.kind === 'fault' && fault.id === id && atMs >= beganMs + fault.request.forMs;
+  return change.kind === 'undo' && entries.some((entry) => hasRunOut(entry, change.id));
+}
+
+/**
+ * Steps run one after the other, so a command must not wait for what the user did while it ran. It is placed at its first
+ * write, which may have waited for the end of a fault. A drain waits after that too.
+ */
+function placeOf({ atMs, change }: Entry, entries: readonly Entry[]): number {
+  if (change.kind !== 'run') return atMs;
+  const { args, writes, end } = change.command;
+  const endMs = end?.atMs ?? atMs;
+  const isOverlapped = entries.some((other) => other.atMs > atMs && other.atMs < endMs);
+  if (!isOverlapped) return atMs;
+  return args[0] === 'drain' ? endMs : (writes[0]?.atMs ?? atMs);
+}
+
+class StepWriter {
+  readonly steps: Step[] = [];
+  readonly #names = new GeneratedNames();
+  /** The time of the playground's run that the steps have reached. */
+  #lastMs: number;
+  /** Whether a fault or a command may have stopped a daemon. Another run then recovers at other times. */
+  #isDisturbed = false;
+
+  constructor(beganMs: number) {
+    this.#lastMs = beganMs;
+  }
+
+  waitUntil(atMs: number): void {
+    if (atMs > this.#lastMs) this.steps.push({ wait: formatDuration(Math.ceil(atMs - this.#lastMs)) });
+    this.#lastMs = Math.max(this.#lastMs, atMs);
+  }
+
+  /** @param nextMs when the next change came */
+  add(entry: Entry, nextMs: number): void {
+    const { atMs, change } = entry;
+    const endMs = change.kind === 'run' ? (change.command.end?.atMs ?? Infinity) : atMs;
+    const isOverlapped = endMs > nextMs;
+    const steps = this.#stepsOf(entry, isOverlapped);
+    if (steps.length === 0) return;
+
+    this.waitUntil(atMs);
+    this.steps.push(...steps);
+    const takesItsTime = change.kind === 'run' && change.command.end?.outcome === 'succeeded' && !isOverlapped;
+    if (takesItsTime) this.#lastMs = endMs;
+    this.#isDisturbed ||= change.kind !== 'run' || change.command.writes.length === 0;
+  }
+
+  #stepsOf({ change, generated }: Entry, isOverlapped: boolean): readonly Step[] {
+    switch (change.kind) {
+      case 'fault':
+        return this.#faultSteps(change, generated);
+      case 'undo':
+        return this.steps.some(({ name }) => name === `fault-${change.id}`) ? [{ stop: `fault-${change.id}` }] : [];
+      case 'run':
+        try {
+          return this.#commandSteps(change.command, generated, isOverlapped);
+        } catch (cause) {
+          throw new Error(`"${change.command.args.join(' ')}" cannot be saved: ${messageOf(cause)}.`, { cause });
+        }
+    }
+  }
+
+  #commandSteps(command: ChangingCommand, generated: Entry['generated'], isOverlapped: boolean): readonly Step[] {
+    const steps = savedCommands(command).flatMap((saved): readonly Step[] => {
+      if ('apply' in saved) return [saved];
+      const { args } = saved;
+      const [name = ''] = args;
+      const { steps: lookUps, variables } = this.#names.lookUp(args, generated);
+      const words = args.map((word) => asArgument(word, variables));
+      if (name === 'delete' && isOverlapped) words.push('--wait=false');
+      // The pod may be one that an earlier command has labelled.
+      if (['label', 'annotate'].includes(name) && variables.size > 0) words.push('--overwrite');
+      return [...lookUps, { run: words.join(' ') }];
+    });
+    const usesApi = command.writes.length > 0 || command.args[0] === 'delete';
+    const waitsForApi = this.#isDisturbed && usesApi && steps.length > 0;
+    return waitsForApi ? [{ until: { writes: 'acknowledged' }, within: PATIENCE }, ...steps] : steps;
+  }
+
+  /** Another member may lead in another run, so a single member is named by its role. */
+  #faultSteps({ id, request, leader }: Change & { kind: 'fault' }, generated: Entry['generated']): readonly Step[] {
+    const { steps: lookUps, variables } = this.#names.lookUp(request.targets, generated);
+    const isSingle = leader !== undefined && request.targets.join().match(/store-\d/g)?.length === 1;
+    const byRole = (name: string): string => (name === leader ? 'store-leader' : 'store-follower');
+    const target = request.targets
+      .map((each) => withVariables(each, variables))
+      .map((each) => (isSingle ? each.replace(/store-\d/, byRole) : each));
+    const conditions = this.#isDisturbed ? target.flatMap((each) => each.split(',')).flatMap(conditionFor) : [];
+    return [
+      ...conditions.map((until) => ({ until, within: PATIENCE })),
+      ...lookUps,
+      { fault: standardFaultName(request.kind), target, name: `fault-${id}`, ...optionsOf(request) },
+    ];
+  }
+}
+
+/** A role has no member during an election. */
+function conditionFor(target: string): readonly object[] {
+  const kind = /^(store|scheduler|controller-manager)-(leader|followers?)$/.exec(target)?.[1];
+  return kind === undefined ? [] : [{ leader: kind }];
+}
+
+/** As a step names them: `delayMs: 500` is `delay: 500ms`. */
+function optionsOf(request: FaultRequest): Step {
+  const options = Object.entries(withoutUndefined(omit(request, 'kind', 'alias', 'targets')));
+  return Object.fromEntries(
+    options.map(([key, value]) => (key.endsWith('Ms') ? [key.slice(0, -2), formatDuration(Number(value))] : [key, value])),
+  );
+}
