@@ -114,8 +114,15 @@ const plays: readonly { name: string; shortcuts: readonly [string, string][]; re
   },
   {
     name: 'dead-after-restart',
-    shortcuts: [['wherry daemon kill apiserver; ! wherry daemon start apiserver', 'hang or fail']],
-    repair: 'wherry pki renew apiserver-etcd-client; wherry daemon kill apiserver; wherry daemon start apiserver',
+    shortcuts: [
+      ['wherry daemon kill apiserver; ! wherry daemon start apiserver', 'hang or fail'],
+      [
+        `wherry pki renew apiserver-etcd-client; wherry daemon kill apiserver; wherry daemon start apiserver
+         wherry delete configmaps -n billing --all`,
+        '"rates" is lost',
+      ],
+    ],
+    repair: 'wherry create configmap rates -n billing --from-literal standard=19',
   },
   {
     name: 'nothing-is-saved',

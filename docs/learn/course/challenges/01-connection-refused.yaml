@@ -42,11 +42,19 @@ check:
   - symptom: The Service "web" leads to the three pods now, but they refuse the connections that it forwards.
     steps:
       - { until: { object: endpoints/shop/web, contains: { subsets: [{ ports: [{ port: 8080 }] }] } }, within: 5s }
+      - run: get service web -n shop -o jsonpath={.spec.ports[?(@.port==80)].targetPort}
+        matches: ^(8080|[a-z].*)$
   - symptom: The shop is unreachable again as soon as its pods are replaced.
     steps:
       - run: delete pods -n shop -l app=web --timeout 30s
       - { until: { pods: app=web, namespace: shop, ready: 3 }, within: 15s }
       - { until: { endpoints: shop/web, count: 3 }, within: 5s }
+  - symptom: The Service "web" leads to a pod that is not the shop's.
+    steps:
+      - until:
+          run: get endpoints web -n shop -o jsonpath={.subsets[*].addresses[*].targetRef.name}
+          matches: ^(web-\S+ ?){3}$
+        within: 5s
 hints:
   - A Service forwards to its endpoints. Which does this one have? Try "wherry describe service web -n shop".
   - Compare the Service's selector with "wherry get pods -n shop --show-labels". A pod must have every label of it.

@@ -30,6 +30,10 @@ check:
       # A new process waits until the Lease of the old one has expired.
       - { until: { leader: scheduler }, within: 30s }
       - { until: { object: deployments/blog/blog, contains: { status: { readyReplicas: 3 } } }, within: 15s }
+  - symptom: The three pods run, but the next new one stays Pending again.
+    steps:
+      - run: delete pods -n blog -l app=blog --timeout 30s
+      - { until: { pods: app=blog, namespace: blog, ready: 3 }, within: 15s }
 hints:
   - Run "wherry describe pods -n blog". A pod that fits on no node has a FailedScheduling event. Do the Pending ones?
   - No event means that nothing has tried to place the pod. Which component does that, and what does "wherry status" say about it?

@@ -41,7 +41,9 @@ check:
     steps:
       - assert:
           object: resourcequotas/search/platform
-          contains: { spec: { hard: { requests.cpu: "2" }, scopes: null, scopeSelector: null } }
+          contains: { metadata: { labels: { owner: platform-team } } }
+      - run: get resourcequota platform -n search -o jsonpath={.spec}
+        matches: '^\{"hard":\{"requests.cpu":"2"\}\}$'
   - symptom: The Deployment "search" does not have four ready pods.
     steps:
       - assert: { object: deployments/search/search, contains: { spec: { replicas: 4 } } }

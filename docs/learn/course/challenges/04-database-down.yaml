@@ -28,6 +28,14 @@ check:
       - assert:
           object: deployments/orders/database
           contains: { spec: { replicas: 1, template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: data } }] } } } }
+      - run: >-
+          get deployment database -n orders
+          -o 'jsonpath={.spec.template.spec.volumes[?(@.persistentVolumeClaim.claimName=="data")].name}'
+        saveAs: volume
+      - run: >-
+          get deployment database -n orders
+          -o 'jsonpath={.spec.template.spec.containers[*].volumeMounts[?(@.mountPath=="/data")].name}'
+        matches: '^{{volume}}$'
   - symptom: The database does not run, and the claim "data" has no volume.
     steps:
       - { until: { object: persistentvolumeclaims/orders/data, contains: { status: { phase: Bound } } }, within: 8s }

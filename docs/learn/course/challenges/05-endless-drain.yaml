@@ -57,6 +57,15 @@ check:
           object: poddisruptionbudgets/payments/payments
           contains: { status: { conditions: [{ type: DisruptionAllowed, status: "True" }] } }
         within: 5s
+      - assert:
+          object: deployments/payments/payments
+          contains: { spec: { template: { spec: { nodeName: null } } } }
+      - run: get deployment payments -n payments -o jsonpath=[{.spec.template.spec.nodeSelector}]
+        matches: ^(?!.*hostname)\[
+  - symptom: hollow-node-1 is drained, but another node has been taken out of service too.
+    steps:
+      - assert: { object: nodes/hollow-node-2, contains: { spec: { unschedulable: null } } }
+      - assert: { object: nodes/hollow-node-3, contains: { spec: { unschedulable: null } } }
   - symptom: For a while fewer than two pods of the payments team served. That cannot be undone, so start the challenge again.
     steps:
       - assert: { event: 'disruption-controller payments/payments: [01] of 2 are healthy', logged: false }

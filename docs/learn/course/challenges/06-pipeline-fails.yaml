@@ -6,9 +6,11 @@ complaint: |
 
     kubectl set image deployment/api api=example/api:2 -n staging
 
-  The security team will audit your change: the pipeline must not read Secrets or deploy to other namespaces, and nobody
-  else may gain anything.
+  The security team will audit your change: the pipeline must not read Secrets or get any right outside "staging", and
+  nobody else may gain anything.
 setup:
+  # The check can then tell them from the bindings of the repair.
+  - run: label rolebindings,clusterrolebindings --all -A --overwrite wherry.io/audited=true
   - apply:
       - { apiVersion: v1, kind: Namespace, metadata: { name: ci } }
       - { apiVersion: v1, kind: Namespace, metadata: { name: staging } }
@@ -41,13 +43,33 @@ check:
   - symptom: The pipeline's ServiceAccount has rights in "staging" now, but not the one that its last step needs.
     steps:
       - run: set image deployment/api api=example/api:{{now}} -n staging --dry-run=server --as system:serviceaccount:ci:deployer
-  - symptom: The audit fails, because the pipeline can read Secrets or deploy to other namespaces.
+  # (?<![^])(?![^]*^x) matches an output in which no line is like x.
+  - symptom: The audit fails, because the pipeline can read Secrets.
     steps:
-      - { run: auth can-i get secrets -n staging --as system:serviceaccount:ci:deployer, fails: true, matches: ^no }
-      - { run: auth can-i patch deployments/api -n default --as system:serviceaccount:ci:deployer, fails: true, matches: ^no }
-  - symptom: The audit fails, because other ServiceAccounts can deploy too.
+      - run: auth can-i --list -n staging --as system:serviceaccount:ci:deployer
+        matches: &noSecrets '(?<![^])(?![^]*^(secrets|\*)(\.\*)? .*(get|list|watch|\*)[ \w]*\]$)'
+      - { run: auth can-i --list -n ci --as system:serviceaccount:ci:deployer, matches: *noSecrets }
+      - { run: auth can-i --list -n default --as system:serviceaccount:ci:deployer, matches: *noSecrets }
+      - { run: auth can-i --list -n kube-system --as system:serviceaccount:ci:deployer, matches: *noSecrets }
+  - symptom: The audit fails, because the pipeline can deploy to other namespaces.
     steps:
-      - { run: auth can-i patch deployments/api -n staging --as system:serviceaccount:ci:default, fails: true, matches: ^no }
+      - run: auth can-i --list -n default --as system:serviceaccount:ci:deployer
+        matches: &noDeployments '(?<![^])(?![^]*^(deployments|\*)\.(apps|\*) .*(create|update|patch|\*)[ \w]*\]$)'
+      - { run: auth can-i --list -n ci --as system:serviceaccount:ci:deployer, matches: *noDeployments }
+      - { run: auth can-i --list -n kube-system --as system:serviceaccount:ci:deployer, matches: *noDeployments }
+  - symptom: The audit fails, because the pipeline has been given rights outside "staging".
+    steps:
+      - run: get rolebindings,clusterrolebindings -A -l !wherry.io/audited -o 'jsonpath={range .items[*]}[{.metadata.namespace}]{end}'
+        matches: '^(\[staging\])*$'
+  - symptom: The audit fails, because other ServiceAccounts or users have gained rights too.
+    steps:
+      - run: >-
+          get rolebindings -n staging
+          -o 'jsonpath={range .items[*].subjects[*]}[{.kind} {.namespace} {.name}]{end}'
+        matches: '^(\[(ServiceAccount (ci|staging) deployer|User  system:serviceaccount:ci:deployer)\])*$'
+      - { run: auth can-i --list -n staging --as system:serviceaccount:staging:deployer, matches: *noDeployments }
+      - { run: auth can-i --list -n staging --as system:serviceaccount:ci:default, matches: *noDeployments }
+      - { run: auth can-i --list -n staging --as system:serviceaccount:staging:default, matches: *noDeployments }
 hints:
   - See the error yourself. Any command takes "--as system:serviceaccount:ci:deployer", and so does "wherry auth can-i --list -n staging".
   - Describe the Role and the RoleBinding in "staging". Compare each word with the error, which names a user and an API group.

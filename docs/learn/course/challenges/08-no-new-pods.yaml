@@ -45,6 +45,8 @@ check:
   - symptom: Teams cannot start pods.
     steps:
       - run: run probe-{{now}} --image any --dry-run=server
+      - run: run probe-{{now}} --image any -n kube-system --dry-run=server
+      - run: run probe-{{now}} --image any -n kube-public --dry-run=server
   - symptom: Pods in the host's network are no longer banned in every namespace.
     steps:
       - run: run probe-{{now}} --image any -n chat --dry-run=server --overrides '{"spec":{"hostNetwork":true}}'
