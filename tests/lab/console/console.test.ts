@@ -184,6 +184,14 @@ test('cuts a member off, says that the quorum is lost, still shows objects, and 
   await shows('.inspector', 'It has been deleted');
 });
 
+test('a console that starts without the API says that the objects are not known', async () => {
+  await cluster.wherryOk(['daemon', 'kill', 'apiserver', '--name', cluster.name]);
+  await page.goto(await serve('console'));
+  for (const part of ['.nodes', '.services', '.workloads']) await shows(part, 'Not known');
+  await cluster.wherryOk(['daemon', 'start', 'apiserver', '--name', cluster.name]);
+  await shows('.workloads', 'There is no Deployment, and no pod.');
+});
+
 test('fits a phone', async () => {
   await page.setViewportSize({ width: 360, height: 740 });
   expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(360);

@@ -2,7 +2,7 @@
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { challengeCatalog } from '../../../packages/playground/src/course/catalog.ts';
 import { lessons } from '../../../packages/playground/src/course/lessons.ts';
-import { startSite } from '../playground/site.ts';
+import { cutTexts, startSite } from '../playground/site.ts';
 
 let site: Awaited<ReturnType<typeof startSite>>;
 beforeAll(async () => {
@@ -47,12 +47,37 @@ const evidence = {
   'quorum-lost': /The API acknowledged no write.*The application answered all/,
 };
 
+/** What the map shows while each lesson is paused at its result. */
+const onMap = {
+  'pod-deleted': /lab-web2 of 2 ready/,
+  'container-crashes': /3 restarts/,
+  'rollout-stuck': /ProgressDeadlineExceeded/,
+  'herd-after-restart': /200 of 200 clients are served/,
+  'retry-storm': /(?<!\d)\d\d? of 150 clients are served.*Queue1\d\d.*CPU(19|20) % of a core/,
+  'retry-storm-with-fairness': /150 of 150 clients are served/,
+  'machine-cut-off': /controller-manager-\dleader/,
+  'leader-kill': /^(?=.*not running).*leader, term [2-9]/,
+  'leader-cut-off': /^(?=.*partition).*leader, term [2-9]/,
+  'follower-returns': /leader, term 1/,
+  'apiserver-kill': /not running.*kubernetes1\/1 ready/,
+  'manager-kill': /not running.*made-meanwhile/,
+  'leader-frozen': /scheduler-\dleader/,
+  'node-dies': /lab-web4\/\d ready.*NotReady.*Terminating/,
+  'node-cut-off': /NotReady.*Terminating/,
+  'namespace-deleted': /Terminating.*Service × 50/,
+  'quorum-lost': /None of the last.*not running.*not running/,
+};
+
 test.each(lessons)('lesson $title', async ({ title, experiment, right }) => {
   const { page, predict, says, press, shows } = await visit(`#experiment=${experiment}`);
   await says('Choose an answer');
   await page.locator('.map.focused').waitFor();
   await predict(right);
   await says(/predicted right|did not go/);
+  await shows('.map', onMap[experiment]);
+  expect(await cutTexts(page)).toEqual([]);
+  await press('Play the rest');
+  await shows('.course', 'Open the report');
   const told = await page.locator('.narration li > :last-child').allTextContents();
   expect(told.length).toBeGreaterThan(2);
   for (const sentence of told) expect(sentence).toMatch(/^(?!The fault begins|until |wherry )[^{|]*\.$/);
@@ -116,6 +141,7 @@ test('a lesson by keyboard, with a wrong prediction; the progress outlasts the p
   expect(await focused()).toBe('Run the experiment');
   const source = page.getByRole('link', { name: 'The election' });
   expect(await source.getAttribute('href')).toBe('docs/source/packages/store/src/raft/election.ts.html');
+  await press('Play the rest');
   await press('Open the report');
   await page.frameLocator('dialog iframe').getByText("The store's leader dies").first().waitFor();
   await page.keyboard.press('Escape');
@@ -126,7 +152,7 @@ test('a lesson by keyboard, with a wrong prediction; the progress outlasts the p
   await page.goto('about:blank');
   await page.goto(site.url);
   await shows('.course .entry', /Raft and its leader.*try again/);
-  await shows('.course h2', 'Lessons 0 of 17');
+  await shows('.course h2', 'Lessons 1 of 17');
   page.once('dialog', (dialog) => dialog.accept());
   await press('Reset progress');
   await shows('.course .entry', /Raft and its leader\s*$/);

@@ -72,3 +72,22 @@ function userOf(page) {
     },
   };
 }
+
+/** The states and countdowns on the map that reach beyond an element which hides its overflow. */
+export function cutTexts(page) {
+  return page.evaluate(() => {
+    const isCut = (element) => {
+      const range = document.createRange();
+      range.selectNodeContents(element);
+      const text = range.getBoundingClientRect();
+      for (let around = element; !around.matches('.map'); around = around.parentElement) {
+        const box = around.getBoundingClientRect();
+        const isLimit = around.matches('.card') || getComputedStyle(around).overflowX === 'hidden';
+        if (isLimit && (text.right > box.right + 1 || text.bottom > box.bottom + 3)) return true;
+      }
+      return false;
+    };
+    const all = [...document.querySelectorAll('.map :is(.status, .countdown, .leader, .election)')];
+    return all.filter((each) => each.checkVisibility() && isCut(each)).map(({ textContent }) => textContent);
+  });
+}

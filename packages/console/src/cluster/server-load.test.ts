@@ -23,3 +23,9 @@ test('the load is that since the last reading, without watches, and begins anew 
     { queue: 42 },
   ]);
 });
+
+test('the CPU is the share of a core that the process has used since the last reading', () => {
+  const using = (seconds) => `${metrics(10, 1, 5)}process_cpu_seconds_total ${seconds}\n`;
+  const first = nextLoad(undefined, using(3), 1_000);
+  expect(nextLoad(first, using(3.5), 3_000).view.cpuPercent).toBe(25);
+});

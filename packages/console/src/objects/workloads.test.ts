@@ -19,6 +19,23 @@ const replicaSet = (revision, replicas, readyReplicas) =>
 
 const shapeOf = ({ groups }) => groups.map(({ revision, pods }) => [revision, ...pods.items.map(({ name }) => name)]);
 
+test('every pod is under its owner, of whichever kind, or under none if that is gone', () => {
+  const { workloads, unowned } = workloadsOf(
+    [
+      record('replicationcontrollers', 'old', undefined, { spec: { replicas: 1 }, status: { readyReplicas: 1 } }),
+      record('configmaps', 'other'),
+      record('nodes', 'node'),
+      ...['old', 'other', 'node', 'gone'].map((owner) => record('pods', `of-${owner}`, owner)),
+    ],
+    [],
+  );
+  expect(workloads.items.map((each) => [each.status, ...shapeOf(each)])).toEqual([
+    ['', [undefined, 'of-other']],
+    ['1 of 1 ready', [undefined, 'of-old']],
+  ]);
+  expect(unowned.items).toMatchObject([{ name: 'of-gone' }]);
+});
+
 test('a Deployment has its ReplicaSets that are in use, the oldest revision first', () => {
   const conditions = [{ type: 'Progressing', status: 'False', reason: 'ProgressDeadlineExceeded' }];
   const { workloads, unowned } = workloadsOf(

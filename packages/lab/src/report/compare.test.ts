@@ -33,3 +33,12 @@ test('an old record and an official run are aligned at their faults', () => {
     [0, 3000],
   ]);
 });
+
+test('two runs that differ only in their seeds or experiments have different headings', () => {
+  const headings = (a, b) => {
+    const runs = [a, b].map((more) => killedAt(1000, { expectations: [], invariants: [], ...more }));
+    return compareRuns(runs).runs.map(({ controlPlane }) => controlPlane.replace('Wherry, profile fast', 'W'));
+  };
+  expect(headings({ seed: 1 }, { seed: 2 })).toEqual(['W, seed 1', 'W, seed 2']);
+  expect(headings({ seed: 1, experiment: 'a' }, { seed: 1, experiment: 'b' })).toEqual(['a, W', 'b, W']);
+});

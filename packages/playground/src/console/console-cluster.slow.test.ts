@@ -70,6 +70,44 @@ it('does not show the failure of its own API server as that of the cluster', asy
   }
 }, 120_000);
 
+it('counts nothing down for a node while no manager can write', async () => {
+  const { cluster, get, post } = await start();
+  const outcomes = async (seconds) => {
+    const seen = new Set();
+    for (let second = 0; second < seconds; second++) {
+      await cluster.advance(1_000);
+      for (const { outcome } of (await get('view')).countdowns) seen.add(outcome);
+    }
+    return [...seen];
+  };
+  await post('fault', { kind: 'pause', targets: ['kubelet-node-1'], for: '5m' });
+  expect(await outcomes(25)).toEqual(['NotReady']);
+  await post('fault', { kind: 'kill', targets: ['apiserver-1'], for: '5m' });
+  expect(await outcomes(20)).not.toContain('NotReady');
+});
+
+it('gives a revision from before its start its own time or none, and the daemons no role', async () => {
+  const cluster = new SimulatedCluster({ seed: 1, nextTurn: setImmediate, stores: 3, nodes: 1 });
+  const { client, world, faults } = cluster;
+  await cluster.run(cluster.up());
+  await cluster.run(faults.begin({ kind: 'kill', targets: ['store-leader'], forMs: 30_000 }));
+  await cluster.advance(10_000);
+  const note = await cluster.run(client.create(resources.configmaps, { metadata: { name: 'note', namespace } }));
+  const revision = Number(note.metadata.resourceVersion);
+  const atMs = world.clock.now();
+  await cluster.advance(60_000);
+  const parts = simulatedConsole(cluster, { experiments: () => [] });
+  const monitor = new Monitor(parts, new ApiClient(consoleTransport(cluster)), world.clock);
+  monitor.run(new AbortController().signal).catch((error) => world.timeline.fail(error));
+  await cluster.advance(5_000);
+
+  const own = await monitor.view(revision);
+  expect(own.past.atMs).toBeCloseTo(atMs, -2);
+  expect(own.daemons.filter(({ state, raft }) => state !== 'unknown' || raft !== undefined)).toEqual([]);
+  // The next revisions are renewals of Leases, which no log has.
+  expect((await monitor.view(revision + 1)).past.atMs ?? atMs).toBeLessThan(atMs + 3_000);
+});
+
 describe('on three store members', () => {
   const shared = {};
   let slow = /^$/;

@@ -99,6 +99,9 @@ export class SimulatedDaemons {
     const { registry } = host.metrics;
     const present = loadMetrics.filter((name) => registry.getSingleMetric(name) !== undefined);
     const texts = await Promise.all(present.map((name) => registry.getSingleMetricAsString(name)));
+    // Only a daemon with a budget is charged for its CPU.
+    const { isLimited, cpuMs, costs } = host.budget;
+    if (isLimited) texts.push(`process_cpu_seconds_total ${(cpuMs + (nowMs * costs.idlePercent) / 100) / 1000}`);
     probe.reading = nextLoad(probe.reading, texts.join('\n'), nowMs);
   }
 }

@@ -55,6 +55,11 @@ export class Budget {
     return Math.round(this.#countLastingBytes() + this.#heldBytes);
   }
 
+  /** Of the work that it was charged for, without its use at rest. */
+  get cpuMs(): number {
+    return this.#cpu.usedMs;
+  }
+
   /** From now on, the process is charged for the memory of its watch cache. */
   chargeForCache(size: () => DataSize): void {
     this.#cacheSize = size;

@@ -20,12 +20,23 @@ export class SharedCpu {
   #cores = 0;
   /** The processor time that a job would have got if it had always been in progress. */
   #servedMs = 0;
+  #usedMs = 0;
   #updatedMs: number;
   #timer: Timer | undefined;
 
   constructor(clock: Clock) {
     this.#clock = clock;
     this.#updatedMs = clock.monotonicMs();
+  }
+
+  /** The processor time that all jobs have had. Reading it changes nothing. */
+  get usedMs(): number {
+    return this.#usedMs + this.#usedSinceUpdateMs;
+  }
+
+  get #usedSinceUpdateMs(): number {
+    const isBusy = this.#jobs.length > 0 && Number.isFinite(this.#cores);
+    return isBusy ? (this.#clock.monotonicMs() - this.#updatedMs) * this.#cores : 0;
   }
 
   /** @param cores 0 stops all jobs, and Infinity finishes them */
@@ -59,10 +70,10 @@ export class SharedCpu {
   }
 
   #catchUp(): void {
-    const nowMs = this.#clock.monotonicMs();
-    if (this.#jobs.length > 0 && Number.isFinite(this.#cores))
-      this.#servedMs += ((nowMs - this.#updatedMs) * this.#cores) / this.#jobs.length;
-    this.#updatedMs = nowMs;
+    const usedMs = this.#usedSinceUpdateMs;
+    if (usedMs > 0) this.#servedMs += usedMs / this.#jobs.length;
+    this.#usedMs += usedMs;
+    this.#updatedMs = this.#clock.monotonicMs();
   }
 
   #setTimer(): void {
