@@ -125,7 +125,9 @@ function ObjectDetails() {
       {tab === 'Events' && events.length === 0 && <Nothing text="No events." isKnown={!view.stale} />}
       {tab === 'Logs' && <Sections path={query('logs', { key })} everyMs={LOG_EVERY_MS} />}
       {tab === 'Why' && <Sections path={query('why', { key })} />}
-      {tab === 'Related' && <ItemList list={related} empty="It has no owner, and owns nothing." isKnown={!view.stale} />}
+      {tab === 'Related' && (
+        <ItemList list={related} empty="It has no owner, and owns nothing." isKnown={!view.stale} />
+      )}
     </>
   );
 }

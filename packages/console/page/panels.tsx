@@ -83,7 +83,11 @@ function Search() {
         onInput={(event) => setKey(event.currentTarget.value)}
       />
       {stale && <p class="notice busy">As last seen. Objects may have changed since.</p>}
-      {data === undefined || error ? <Pending error={error} /> : <ItemList list={data} empty="No object matches." isKnown={!stale} />}
+      {data === undefined || error ? (
+        <Pending error={error} />
+      ) : (
+        <ItemList list={data} empty="No object matches." isKnown={!stale} />
+      )}
     </>
   );
 }

@@ -33,7 +33,9 @@ export function Workloads() {
             </div>
           </div>
         )}
-        {workloads.total + unowned.total === 0 && <Nothing text="There is no Deployment, and no pod." isKnown={!stale} />}
+        {workloads.total + unowned.total === 0 && (
+          <Nothing text="There is no Deployment, and no pod." isKnown={!stale} />
+        )}
       </div>
       <More of={workloads} />
     </section>

@@ -28,6 +28,7 @@ export {
 export { readExperiment, writtenNames } from './experiments/read-experiment.ts';
 export { BadExperiment } from './experiments/read-file.ts';
 export { experimentSchema } from './experiments/schema.ts';
+export { protectInObject } from './experiments/substitution.ts';
 export { partLines } from './explain/part-lines.ts';
 export { causalChain, Writers, withCauses } from './explain/writers.ts';
 export { Coverage, type Exercised } from './explore/coverage.ts';
@@ -95,6 +96,7 @@ export {
 export { OpenRun } from './run/open-run.ts';
 export { type DoneStep, describeHits, type FaultTarget, injectAgain, perform, undo } from './run/perform-fault.ts';
 export type { Outage, RunResult, StepResult, TimePart } from './run/result.ts';
+export { stepMs } from './run/result.ts';
 export type { RunOptions } from './run/run-experiment.ts';
 export type { Faults } from './run/step-runner.ts';
 export { SecretValues } from './secrets/secret-values.ts';
@@ -128,5 +130,3 @@ export {
 } from './study/study.ts';
 export { fitColumns, rowsOf, studyCsv, studyRows, summaryTable } from './study/tables.ts';
 export { runWorkloadTables, studyWorkloadTables, type WorkloadTable } from './study/workload-tables.ts';
-export { protectInObject } from './experiments/substitution.ts';
-export { stepMs } from './run/result.ts';

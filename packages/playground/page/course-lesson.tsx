@@ -160,7 +160,11 @@ function Narration({ told, problem, hasResult, outcome }: ExperimentStatus) {
     list.current?.scrollTo({ top: list.current.scrollHeight });
   }, [told.length]);
   return (
-    <ol class={outcome === undefined && !hasResult ? 'narration live' : 'narration'} aria-label="What happened" ref={list}>
+    <ol
+      class={outcome === undefined && !hasResult ? 'narration live' : 'narration'}
+      aria-label="What happened"
+      ref={list}
+    >
       {told.map(({ afterMs, text }, index) => (
         <li key={index}>
           <span class="soft figures">{duration(afterMs)}</span> <span>{text}</span>

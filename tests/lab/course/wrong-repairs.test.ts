@@ -10,9 +10,11 @@ const podSpec = (what, spec) => merge(what, { spec: { template: { spec } } });
 
 const ssd = `echo '{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: ssd}, provisioner: wherry.io/local-path, volumeBindingMode: WaitForFirstConsumer}' | apply -f -`;
 const rule = (apiGroups, resources, verbs) => ({ apiGroups, resources, verbs });
-const role = (...more) => merge('role deployer -n staging', { rules: [rule(['apps'], ['deployments'], ['get', 'patch']), ...more] });
+const role = (...more) =>
+  merge('role deployer -n staging', { rules: [rule(['apps'], ['deployments'], ['get', 'patch']), ...more] });
 const account = (namespace, name) => ({ kind: 'ServiceAccount', namespace, name });
-const binding = (...more) => merge('rolebinding deployer -n staging', { subjects: [account('ci', 'deployer'), ...more] });
+const binding = (...more) =>
+  merge('rolebinding deployer -n staging', { subjects: [account('ci', 'deployer'), ...more] });
 const webhookIn = (operator, values) => {
   const value = { matchExpressions: [{ key: 'kubernetes.io/metadata.name', operator, values }] };
   const patch = [{ op: 'replace', path: '/webhooks/0/namespaceSelector', value }];
@@ -58,10 +60,19 @@ const repairs = [
   [
     'pending-forever',
     'too much: the nodes are cordoned afterwards',
-    ['daemon start scheduler-1', 'rollout status deployment blog -n blog', 'cordon hollow-node-1 hollow-node-2 hollow-node-3'],
+    [
+      'daemon start scheduler-1',
+      'rollout status deployment blog -n blog',
+      'cordon hollow-node-1 hollow-node-2 hollow-node-3',
+    ],
     'the next new one',
   ],
-  ['missing-replicas', 'too little: one pod more fits', ['scale deployment load-test -n search --replicas 1'], 'four ready pods'],
+  [
+    'missing-replicas',
+    'too little: one pod more fits',
+    ['scale deployment load-test -n search --replicas 1'],
+    'four ready pods',
+  ],
   [
     'missing-replicas',
     'too much: the quota gets another limit',
@@ -82,7 +93,12 @@ const repairs = [
     ],
     'keeps its data',
   ],
-  ['database-down', 'too much: two databases share the claim', [ssd, 'scale deployment database -n orders --replicas 2'], 'one replica'],
+  [
+    'database-down',
+    'too much: two databases share the claim',
+    [ssd, 'scale deployment database -n orders --replicas 2'],
+    'one replica',
+  ],
   [
     'endless-drain',
     'too little: the pods are tied to the next node',
@@ -101,9 +117,24 @@ const repairs = [
     'another node',
   ],
   ['pipeline-fails', 'too little: only the binding', [binding()], 'not the one that its last step needs'],
-  ['pipeline-fails', 'too much: it lists Secrets', [binding(), role(rule([''], ['secrets'], ['list']))], 'can read Secrets'],
-  ['pipeline-fails', 'too much: another account', [binding(account('staging', 'default')), role()], 'other ServiceAccounts'],
-  ['pipeline-fails', 'too much: a user', [binding({ kind: 'User', name: 'alice' }), role()], 'other ServiceAccounts or users'],
+  [
+    'pipeline-fails',
+    'too much: it lists Secrets',
+    [binding(), role(rule([''], ['secrets'], ['list']))],
+    'can read Secrets',
+  ],
+  [
+    'pipeline-fails',
+    'too much: another account',
+    [binding(account('staging', 'default')), role()],
+    'other ServiceAccounts',
+  ],
+  [
+    'pipeline-fails',
+    'too much: a user',
+    [binding({ kind: 'User', name: 'alice' }), role()],
+    'other ServiceAccounts or users',
+  ],
   [
     'pipeline-fails',
     'too much: a second namespace',
@@ -113,7 +144,9 @@ const repairs = [
   [
     'namespace-stays',
     'too little: the one namespace is forced',
-    [`echo '{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"preview-42"}}' | replace --raw /api/v1/namespaces/preview-42/finalize -f -`],
+    [
+      `echo '{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"preview-42"}}' | replace --raw /api/v1/namespaces/preview-42/finalize -f -`,
+    ],
     'stay Terminating',
   ],
   [
@@ -122,7 +155,12 @@ const repairs = [
     ['delete apiservice v1beta1.metrics.k8s.io v1beta1.custom.metrics.k8s.io'],
     'kubectl top',
   ],
-  ['no-new-pods', 'too little: two namespaces are let off', [webhookIn('NotIn', ['chat', 'default'])], 'cannot start pods'],
+  [
+    'no-new-pods',
+    'too little: two namespaces are let off',
+    [webhookIn('NotIn', ['chat', 'default'])],
+    'cannot start pods',
+  ],
   [
     'no-new-pods',
     'too much: the ban goes too',
@@ -146,7 +184,12 @@ const repairs = [
     'not replaced',
   ],
   ['nothing-is-saved', 'too little: only the alarm ends', ['store alarm disarm'], 'Writes are refused'],
-  ['nothing-is-saved', 'too much: all ConfigMaps go', ['delete configmaps -n reports --all', ...freeStore], '"schedule" is lost'],
+  [
+    'nothing-is-saved',
+    'too much: all ConfigMaps go',
+    ['delete configmaps -n reports --all', ...freeStore],
+    '"schedule" is lost',
+  ],
   ['after-the-outage', 'too little: two members run', ['daemon start store-2', 'sleep 20'], 'one more machine'],
   [
     'after-the-outage',

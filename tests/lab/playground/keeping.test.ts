@@ -132,9 +132,12 @@ test('the editor has the same files after a reload, and shares them with another
   await page.locator('.cm-content').waitFor();
   expect(await fileNames(page)).toEqual(names);
 
-  const [tab] = await Promise.all([page.context().waitForEvent('page'), page.evaluate((url) => {
-    open(url, '_blank', 'noopener');
-  }, site.url)]);
+  const [tab] = await Promise.all([
+    page.context().waitForEvent('page'),
+    page.evaluate((url) => {
+      open(url, '_blank', 'noopener');
+    }, site.url),
+  ]);
   await newFile(tab, 'other.yaml', configMap('other'));
   await tab.close();
   await newFile(page, 'last.yaml', configMap('last'));

@@ -66,7 +66,9 @@ export function daemonSampler(layout: ClusterLayout, clock: Clock): () => Promis
 }
 
 /** `wherry status` waits longer, so a daemon that is only late must not be called unhealthy. */
-export async function askStatus(daemon: ObservedDaemon): Promise<Pick<DaemonView, 'healthy' | 'leader' | 'isUnanswered'>> {
+export async function askStatus(
+  daemon: ObservedDaemon,
+): Promise<Pick<DaemonView, 'healthy' | 'leader' | 'isUnanswered'>> {
   const deadline = AbortSignal.timeout(SAMPLE_TIMEOUT_MS);
   const [status] = await daemonStatuses([daemon], SAMPLE_TIMEOUT_MS);
   return {

@@ -84,6 +84,11 @@ export class ActivityLog {
   between(afterMs: number, untilMs: number): readonly TimelineEvent[] {
     return this.#events.slice(countUntil(this.#events, afterMs), countUntil(this.#events, untilMs));
   }
+
+  /** The events that Activity has, unfolded and oldest first. */
+  find(isWanted: (event: TimelineEvent) => boolean): readonly Activity[] {
+    return this.#events.filter((event) => isWanted(event) && isNotable(event)).map(activityOf);
+  }
 }
 
 /**

@@ -16,7 +16,11 @@ function shownAt(events, timesMs, changes = {}, reachesApi = true) {
   for (const event of events) log.add(event);
   return timesMs.map((atMs) =>
     log
-      .at(atMs, [{ name: lane, kind: 'controller-manager', state: 'running', leader: true, ...changes }], () => reachesApi)
+      .at(
+        atMs,
+        [{ name: lane, kind: 'controller-manager', state: 'running', leader: true, ...changes }],
+        () => reachesApi,
+      )
       .map(({ target }) => target)
       .join(),
   );

@@ -39,7 +39,8 @@ export function workloadsOf(
   const lost: Owned = Map.groupBy(deleted, ({ parent }) => parent);
   const deployments = new Set(records.filter((each) => typeOf(each) === 'deployments.apps').map(({ uid }) => uid));
   const isWorkload = (record: ObjectRecord): boolean =>
-    workloadTypes.includes(typeOf(record)) || (typeOf(record) !== 'nodes' && owned.get(record.uid)?.some(isPod) === true);
+    workloadTypes.includes(typeOf(record)) ||
+    (typeOf(record) !== 'nodes' && owned.get(record.uid)?.some(isPod) === true);
   const roots = records
     .filter((each) => isWorkload(each) && !deployments.has(each.parent ?? ''))
     .sort((a, b) => isSystem(a) - isSystem(b) || byKey(a.item, b.item));

@@ -60,7 +60,10 @@ export class SimulatedDaemons {
     });
   }
 
-  #probed({ name, state }: Pick<DaemonView, 'name' | 'state'>): Pick<DaemonView, 'healthy' | 'isUnanswered' | 'rate' | 'load'> {
+  #probed({
+    name,
+    state,
+  }: Pick<DaemonView, 'name' | 'state'>): Pick<DaemonView, 'healthy' | 'isUnanswered' | 'rate' | 'load'> {
     const process = this.#cluster.process(name);
     const { host } = process;
     const probe = state === 'running' ? host && this.#probes.get(host) : undefined;

@@ -43,7 +43,11 @@ export function experimentFile(run: Run): string {
   };
   const flags = Object.entries(run.scene.settings).filter(([key]) => key.endsWith('Arg'));
   const items = steps.map((step) => `  - ${inOrder(step).trimEnd().replaceAll('\n', '\n    ')}\n`);
-  const head = { title: 'A run of the playground', description: DESCRIPTION, cluster: { ...size, ...Object.fromEntries(flags), ...run.failures } };
+  const head = {
+    title: 'A run of the playground',
+    description: DESCRIPTION,
+    cluster: { ...size, ...Object.fromEntries(flags), ...run.failures },
+  };
   const text = `${inOrder(head)}steps:\n${items.join('')}`;
   // This throws if the file is not valid.
   readExperiment('The saved experiment', text);

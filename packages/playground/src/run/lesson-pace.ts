@@ -32,7 +32,8 @@ export class LessonPace {
   get speed(): number | undefined {
     const { experiments, scene, nowUs } = this.#run;
     const { status } = experiments;
-    if (status === undefined || status.name !== scene.experiment?.name || status.outcome !== undefined) return undefined;
+    if (status === undefined || status.name !== scene.experiment?.name || status.outcome !== undefined)
+      return undefined;
     if (status.isCleaningUp && nowUs - this.#newsUs >= speeds[1].afterS * 1e6) return CLEANUP_SPEED;
     if (this.election?.state === 'slow') return ELECTION_SPEED;
     if (this.#caption === undefined) return BEFORE_FAULT_SPEED;

@@ -13,7 +13,11 @@ async function start(scene) {
   onTestFinished(() => {
     hasEnded = true;
   });
-  const player = new Player({ nextTurn: setImmediate, write: () => undefined }, { monotonicMs: () => nowMs, sleep }, expect.unreachable);
+  const player = new Player(
+    { nextTurn: setImmediate, write: () => undefined },
+    { monotonicMs: () => nowMs, sleep },
+    expect.unreachable,
+  );
   await player.start(newRecording('1', scene), 1);
   await player.recording();
   const until = async (isReached) => {
@@ -48,7 +52,10 @@ test('skipping over the election leaves no slow motion, and does not pass the re
   await player.act({ kind: 'experiment' });
   await player.pause();
   while (!player.status.experiment.hasResult) await player.skip();
-  expect(player.status).toMatchObject({ election: 'over', experiment: { caption: expect.stringMatching(/^Writes succeed/) } });
+  expect(player.status).toMatchObject({
+    election: 'over',
+    experiment: { caption: expect.stringMatching(/^Writes succeed/) },
+  });
 }, 180_000);
 
 test('a pause during a check leaves real time after it', async () => {

@@ -68,7 +68,8 @@ function appliedObjects({ args, manifests, writes, end }: ChangingCommand): read
 
   const namespace = /(?:^| )(?:-n[= ]?|--namespace[= ])(\S+)/.exec(args.join(' '))?.[1];
   const objects = manifests.flatMap((text) => readDocuments(text) as ApiObject[]).flatMap(itemsOf);
-  const wasWritten = ({ kind, metadata }: ApiObject) => writes.some(({ object }) => object === `${kind}/${metadata?.name}`);
+  const wasWritten = ({ kind, metadata }: ApiObject) =>
+    writes.some(({ object }) => object === `${kind}/${metadata?.name}`);
   return objects
     .filter((object) => end?.outcome === 'succeeded' || wasWritten(object))
     .map(asManifest)

@@ -128,6 +128,8 @@ function conditionFor(target: string): readonly object[] {
 function optionsOf(request: FaultRequest): Step {
   const options = Object.entries(withoutUndefined(omit(request, 'kind', 'alias', 'targets')));
   return Object.fromEntries(
-    options.map(([key, value]) => (key.endsWith('Ms') ? [key.slice(0, -2), formatDuration(Number(value))] : [key, value])),
+    options.map(([key, value]) =>
+      key.endsWith('Ms') ? [key.slice(0, -2), formatDuration(Number(value))] : [key, value],
+    ),
   );
 }
