@@ -8,7 +8,7 @@ export { unmetSpecs } from './checks/settled.ts';
 export type { StoreHash } from './checks/store-hashes.ts';
 export type { StoredHistory } from './checks/watch-gaps.ts';
 export { differences, WatchHistory } from './checks/watch-history.ts';
-export { FEW_CLIENTS } from './clients/loop.ts';
+export { isFlood } from './clients/loop.ts';
 export type { ContainerRuns, DaemonLog, ExperimentCluster } from './cluster/experiment-cluster.ts';
 export type { ClusterInternals, DaemonProcess, InternalsObserver, StoreWrite } from './cluster/internals.ts';
 export type { DaemonState, LabCluster, Member } from './cluster/lab-cluster.ts';
@@ -16,8 +16,10 @@ export * from './deprecated.ts';
 export type { Drill, DrillScript, DrillSign, DrillSize, DrillStep } from './drills/drill.ts';
 export { readDrill } from './drills/read-drill.ts';
 export { drillOfSeed } from './drills/seed.ts';
+export { mapArguments } from './experiments/arguments.ts';
 export { checkResourceInCluster } from './experiments/check-fault-resource.ts';
 export { allSteps, type Experiment, hasLimits, missingFlags } from './experiments/experiment.ts';
+export type { Locate } from './experiments/file-paths.ts';
 export {
   describeValue,
   describeValues,

@@ -1,8 +1,15 @@
 import { existsSync, readdirSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { didYouMean } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
-import { BadExperiment, describeValues, type Experiment, type GivenValues, readExperiment } from '@wherry/lab';
+import {
+  BadExperiment,
+  describeValues,
+  type Experiment,
+  type GivenValues,
+  type Locate,
+  readExperiment,
+} from '@wherry/lab';
 import type { Profile } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { readLabFile } from '../host/lab-file.ts';
@@ -37,14 +44,22 @@ export interface ExperimentFile {
   /** The file name without its extension. */
   readonly name: string;
   readonly text: string;
+  /** What its paths are relative to. Absent for a built-in one. */
+  readonly folder?: string;
 }
+
+/** For a file in this folder. */
+export const relativeTo =
+  (folder: string): Locate =>
+  (path) =>
+    folder === '.' || isAbsolute(path) || /^https?:\/\//.test(path) ? path : join(folder, path);
 
 /** @param name a built-in experiment, or a file path */
 export function findExperimentFile(context: Checkout, name: string): ExperimentFile {
   if (isExperimentFile(name)) {
     const path = resolve(name);
     if (!existsSync(path)) throw new Failure(`There is no file ${path}`);
-    return { name: nameOf(path), text: readLabFile(path) };
+    return { name: nameOf(path), text: readLabFile(path), folder: dirname(name) };
   }
   const all = builtInFiles(context);
   const found = all.find((path) => nameOf(path) === name);
@@ -78,13 +93,13 @@ export function clusterNameFor(experiment: string): string {
 
 /** @throws Failure for a mistake in the file, or a value that does not fit its place */
 export function experimentOf(
-  { name, text }: ExperimentFile,
+  { name, text, folder = '.' }: ExperimentFile,
   isSized = false,
   given: GivenValues = {},
   profile: Profile = 'upstream',
 ): Experiment {
   try {
-    return readExperiment(name, text, isSized, given, profile);
+    return readExperiment(name, text, isSized, given, profile, relativeTo(folder));
   } catch (error) {
     if (!(error instanceof BadExperiment)) throw error;
     const values = Object.keys(given).length === 0 ? '' : ` (with ${describeValues(given)})`;

@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import { basename, join } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { seededRandom, writeAtomically } from '@wherry/daemon';
 import { formatDuration, parseDuration } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
@@ -22,6 +22,7 @@ import type { Context } from '../context/context.ts';
 import { readLabFile } from '../host/lab-file.ts';
 import { shellWord } from '../host/shell-quote.ts';
 import { countOf } from './count-flag.ts';
+import { relativeTo } from './experiments.ts';
 import { CHECK_FAILED, chooseSeed, createRunFolder, saveRun } from './runs.ts';
 import { PARALLEL_MAX, TrialPool } from './trial-pool.ts';
 
@@ -101,7 +102,7 @@ export async function exploreLab(context: Context, flags: ExploreFlags): Promise
 
 function readFileOfUser(path: string): GivenFile {
   try {
-    return readGivenFile(basename(path), readLabFile(path));
+    return readGivenFile(basename(path), readLabFile(path), relativeTo(dirname(resolve(path))));
   } catch (error) {
     throw error instanceof BadExperiment ? new Failure(error.message) : error;
   }

@@ -1,7 +1,8 @@
-import type { ClusterFailures, Step } from '../experiments/experiment.ts';
+import { allSteps, type ClusterFailures, type Step } from '../experiments/experiment.ts';
+import { type Locate, locateSteps } from '../experiments/file-paths.ts';
 import { listOf, shape, text } from '../experiments/file-schema.ts';
 import { parseSteps, type RawStep } from '../experiments/parse-steps.ts';
-import { readFile } from '../experiments/read-file.ts';
+import { type Path, readFile } from '../experiments/read-file.ts';
 import { failureKeys, stepsSchema } from '../experiments/schema.ts';
 
 const difficulties = ['easy', 'medium', 'hard'] as const;
@@ -40,17 +41,33 @@ const challengeFile = shape('challenge', { ...parts, cluster }, Object.keys(part
 
 /**
  * Parses and validates a challenge file.
+ * @param locate replaces the paths in its steps; without it they stay as they are
  * @throws BadExperiment with the line of the first mistake
  */
-export function readChallenge(name: string, yaml: string): Challenge {
+export function readChallenge(name: string, yaml: string, locate: Locate = (path) => path): Challenge {
   const { content, errorAt } = readFile<Omit<Challenge<readonly RawStep[]>, 'name'>>(name, yaml, challengeFile);
+  const parse = (steps: readonly RawStep[], path: Path): readonly Step[] => {
+    const parsed = parseSteps(locateSteps(steps, path, errorAt, locate), path, errorAt);
+    for (const [index, step] of parsed.entries()) {
+      const [problem] = allSteps([step]).flatMap((each) => whyNotInChallenge(each) ?? []);
+      if (problem !== undefined) throw errorAt([...path, index], problem);
+    }
+    return parsed;
+  };
   return {
     ...content,
     name,
-    setup: parseSteps(content.setup, ['setup'], errorAt),
+    setup: parse(content.setup, ['setup']),
     check: content.check.map(({ symptom, steps }, index) => ({
       symptom,
-      steps: parseSteps(steps, ['check', index, 'steps'], errorAt),
+      steps: parse(steps, ['check', index, 'steps']),
     })),
   };
+}
+
+function whyNotInChallenge(step: Step): string | undefined {
+  if (step.kind === 'fault') return 'a challenge cannot have a fault, since that would end with its steps';
+  const condition = 'condition' in step ? step.condition : {};
+  const key = ['writes', 'fact', 'converged'].find((each) => each in condition);
+  return key && `a challenge cannot have the condition "${key}", which needs the observations of an experiment`;
 }

@@ -17,9 +17,9 @@ export class ApiLoad {
   readonly #connections: Pick<Transport, 'close'>[] = [];
   readonly #running: Promise<void>[] = [];
 
-  constructor(options: Omit<Crowd, 'tally' | 'signal'>) {
+  constructor(options: Omit<Crowd, 'tally' | 'writes' | 'signal'>) {
     this.tally = new Tally(options.request.clients, options.clock);
-    this.#crowd = { ...options, tally: this.tally, signal: this.#stop.signal };
+    this.#crowd = { ...options, tally: this.tally, writes: { count: 0 }, signal: this.#stop.signal };
   }
 
   get clients(): number {

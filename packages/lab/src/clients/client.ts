@@ -23,6 +23,8 @@ export interface Crowd {
   readonly name: string;
   readonly request: ApiLoadRequest;
   readonly tally: Tally;
+  /** How many writes the clients have begun. */
+  readonly writes: { count: number };
   readonly observations: Observations | undefined;
   readonly clock: Clock;
   readonly random: Random;

@@ -16,8 +16,10 @@ async function play(step, answers, forMs) {
   const [{ request }] = read({ clients: 1, request: '/things', ...step }).steps;
   const load = new ApiLoad({ name: 'a', request, clock, random: seededRandom(1), observations, isSimulated: false });
   const sent = [];
+  const requests = [];
   const transport = {
     async request(asked) {
+      requests.push(asked);
       sent.push(`${clock.monotonicMs()} ${asked.path.replace(/&allowWatchBookmarks=true|&timeoutSeconds=\d+/g, '')}`);
       return answers.shift() ?? never(asked);
     },
@@ -26,7 +28,7 @@ async function play(step, answers, forMs) {
   await load.start(async () => transport);
   await clock.advance(forMs);
   await load.stop();
-  return { sent, tally: load.tally, facts: observations.all.map(({ fact }) => fact) };
+  return { sent, requests, tally: load.tally, facts: observations.all.map(({ fact }) => fact) };
 }
 
 test.each([
@@ -54,7 +56,32 @@ test('a poller waits for its interval after a list, and for its retry after a ti
   expect(facts).toEqual(['a client timed out']);
 });
 
+test('clients write at their rate, whatever the answer, and no two writes are equal', async () => {
+  const body = { metadata: { name: 'a-$n' }, data: { text: '$padding' } };
+  const answers = [201, 500, 201, 201, 201, 201].map((status) => answer(status, '{}'));
+  const { sent, requests, tally } = await play({ clients: 2, method: 'POST', body, padding: 2, rate: 4 }, answers, 600);
+  expect(sent).toEqual([0, 0, 250, 250, 500, 500].map((atMs) => `${atMs} /things`));
+  expect(requests.map((each) => JSON.parse(each.body))).toEqual(
+    [1, 2, 3, 4, 5, 6].map((number) => ({ metadata: { name: `a-${number}` }, data: { text: 'x'.repeat(2048) } })),
+  );
+  expect(tally.totals).toMatchObject({ served: 5, failed: 1 });
+});
+
 test.each([
+  [{ method: 'PATCH', body: {} }, 'application/merge-patch+json'],
+  [{ method: 'PUT', body: {} }, 'application/json'],
+  [{ method: 'DELETE' }, undefined],
+])('a client with %j sends %s', async (step, type) => {
+  const { requests } = await play({ request: '/things/a-$n', ...step }, [], 10);
+  expect(requests).toMatchObject([{ method: step.method, path: '/things/a-1' }]);
+  expect(requests[0].headers['content-type']).toBe(type);
+});
+
+test.each([
+  [{ request: '/a', method: 'PUT' }, '"body" is needed for the method PUT'],
+  [{ request: '/a', body: {} }, '"body" needs the "method" POST, PUT or PATCH'],
+  [{ request: '/a', method: 'PUT', body: {}, padding: 1 }, '"padding" is of no use without $padding'],
+  [{ request: '/a', pattern: 'informer', rate: 1 }, '"rate" is of no use for the pattern "informer"'],
   [{}, '"request" is needed for clients without a "pattern"'],
   [{ request: '/a', timeout: '1s' }, '"timeout" is of no use for clients without a "pattern"'],
   [{ pattern: 'poller', request: '/a' }, '"every" is needed for the pattern "poller"'],

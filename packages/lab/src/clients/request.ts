@@ -1,11 +1,21 @@
 /** How each client of a `clients` step behaves. Without a pattern it repeats its request as fast as it is answered. */
 export const patterns = ['informer', 'poller', 'heartbeat'] as const;
 
+export const methods = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'] as const;
+
 /** A group of concurrent clients of the API. */
 export interface ApiLoadRequest {
   readonly clients: number;
-  /** Path and query of a GET. Heartbeats have none. */
+  /** Path and query. Heartbeats have none. */
   readonly path: string;
+  /** Absent for GET. In the path and the body of a write, `$n` is its number among those of the step. */
+  readonly method?: Exclude<(typeof methods)[number], 'GET'>;
+  /** An object, or a merge patch. */
+  readonly body?: object;
+  /** What `$padding` stands for in the body. */
+  readonly paddingKiB?: number;
+  /** The most requests that each client without a pattern sends in a second. */
+  readonly rate?: number;
   /** Read responses so slowly that they never complete. */
   readonly slowRead: boolean;
   /** Whom the clients impersonate. They are no administrators, so API Priority and Fairness does not exempt them. */

@@ -6,7 +6,7 @@ import { isLimit } from '../faults/limits.ts';
 import type { FaultRequest } from '../faults/request.ts';
 import type { ParameterValues } from './parameters.ts';
 
-/** How many of each component an experiment needs. The default is one of each daemon and no nodes. */
+/** How many of each component an experiment needs. The default is one of each daemon, and no nodes unless `needsNodes`. */
 export interface ClusterSize {
   readonly stores: number;
   readonly apiservers: number;

@@ -1,11 +1,15 @@
 import { parseDuration, withoutUndefined } from '@wherry/formats';
-import type { ApiLoadRequest } from '../clients/request.ts';
+import type { ApiLoadRequest, methods } from '../clients/request.ts';
 
 /** The keys of a `clients` step, as written in a file. */
 export interface RawClients {
   readonly name?: string;
   readonly clients?: number;
   readonly request?: string;
+  readonly method?: (typeof methods)[number];
+  readonly body?: object;
+  readonly padding?: number;
+  readonly rate?: number;
   readonly slowRead?: boolean;
   readonly user?: string;
   readonly pattern?: ApiLoadRequest['pattern'];
@@ -17,12 +21,14 @@ export interface RawClients {
 
 type Key = keyof RawClients;
 
+const loopKeys: readonly Key[] = ['slowRead', 'method', 'body', 'padding', 'rate'];
+
 /** The keys that each pattern needs, and those that it has no use for. */
 const keysOf: Readonly<Record<string, { readonly needs: readonly Key[]; readonly refuses: readonly Key[] }>> = {
   loop: { needs: ['request'], refuses: ['every', 'timeout', 'retry'] },
-  informer: { needs: ['request'], refuses: ['every', 'slowRead'] },
-  poller: { needs: ['request', 'every'], refuses: ['slowRead'] },
-  heartbeat: { needs: [], refuses: ['request', 'user', 'every', 'slowRead'] },
+  informer: { needs: ['request'], refuses: ['every', ...loopKeys] },
+  poller: { needs: ['request', 'every'], refuses: loopKeys },
+  heartbeat: { needs: [], refuses: ['request', 'user', 'every', ...loopKeys] },
 };
 
 /** A shorter pause would let one client keep a simulation from getting on. */
@@ -30,7 +36,7 @@ const PAUSE_MS_MIN = 100;
 
 /** @throws Error for keys that do not fit the pattern */
 export function parseClients(step: RawClients): ApiLoadRequest {
-  const { clients = 1, request: path = '', slowRead = false, user, pattern } = step;
+  const { clients = 1, request: path = '', slowRead = false, user, pattern, rate } = step;
   const who = pattern === undefined ? 'clients without a "pattern"' : `the pattern "${pattern}"`;
   const { needs = [], refuses = [] } = keysOf[pattern ?? 'loop'] ?? {};
   for (const key of needs) if (step[key] === undefined) throw new Error(`"${key}" is needed for ${who}`);
@@ -45,5 +51,18 @@ export function parseClients(step: RawClients): ApiLoadRequest {
     return value;
   };
   const times = { overMs: ms('over'), everyMs: ms('every'), timeoutMs: ms('timeout'), retryMs: ms('retry') };
-  return { clients, path, slowRead, ...withoutUndefined({ user, pattern, ...times }) };
+  return { clients, path, slowRead, ...withoutUndefined({ user, pattern, rate, ...times }), ...parseWrite(step) };
+}
+
+function parseWrite(step: RawClients): Pick<ApiLoadRequest, 'method' | 'body' | 'paddingKiB'> {
+  const { method = 'GET', body, padding } = step;
+  const takesBody = method !== 'GET' && method !== 'DELETE';
+  if (takesBody && body === undefined) throw new Error(`"body" is needed for the method ${method}`);
+  if (!takesBody && body !== undefined) throw new Error('"body" needs the "method" POST, PUT or PATCH');
+  if (padding !== undefined && !JSON.stringify(body ?? {}).includes('$padding')) {
+    throw new Error('"padding" is of no use without $padding in "body"');
+  }
+  if (method === 'GET') return {};
+  if (step.slowRead !== undefined) throw new Error(`"slowRead" is of no use for the method ${method}`);
+  return { method, ...withoutUndefined({ body, paddingKiB: padding }) };
 }

@@ -32,7 +32,6 @@ export interface RawStep extends ClientOptions, RawClients, NodeChoice {
   readonly jitter?: string;
   readonly percent?: number;
   readonly skew?: string;
-  readonly rate?: number;
   readonly oneWay?: boolean;
   readonly field?: string;
   readonly memory?: string;
@@ -42,7 +41,6 @@ export interface RawStep extends ClientOptions, RawClients, NodeChoice {
   readonly drain?: string;
   readonly stop?: string;
   readonly apply?: readonly ApiObject[];
-  readonly padding?: number;
   readonly run?: string;
   readonly fails?: boolean;
   readonly matches?: string;

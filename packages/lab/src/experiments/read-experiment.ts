@@ -2,7 +2,9 @@ import { readDocuments } from '@wherry/client';
 import { isObject, omit, withoutUndefined } from '@wherry/formats';
 import { hideBraces, restoreBraces } from './bare-placeholders.ts';
 import { checkNames } from './check-names.ts';
+import { DEFAULT_NODES, needsNodes } from './default-nodes.ts';
 import { defaultClusterSize, type Experiment } from './experiment.ts';
+import { givenPaths, type Locate, locateSteps } from './file-paths.ts';
 import { fillParameters } from './fill-parameters.ts';
 import { asMeasurement, stepForOtherValues } from './other-values.ts';
 import { chooseValues, type GivenValues, type ParameterValues, type Profile } from './parameters.ts';
@@ -27,6 +29,7 @@ export interface RawExperiment
  * @param isSized whether its cluster will be made as the file says; an existing one may have more daemons
  * @param given the values of parameters that do not keep their defaults
  * @param profile chooses among the defaults of a parameter that has one for each
+ * @param locate replaces the paths in its steps, apart from given ones; without it they stay as they are
  * @throws BadExperiment with the line of the first mistake
  */
 export function readExperiment(
@@ -35,18 +38,22 @@ export function readExperiment(
   isSized = false,
   given: GivenValues = {},
   profile: Profile = 'upstream',
+  locate?: Locate,
 ): Experiment {
-  const { content, parameters, hasOtherValues, errorAt } = readRawExperiment(name, text, given, profile);
+  const { content, parameters, hasOtherValues, errorAt } = readRawExperiment(name, text, given, profile, locate);
   const { steps, expect = [] } = hasOtherValues ? forOtherValues(content) : content;
   const { title, summary, description = '', incident, allowDataLoss, expectViolations } = content;
+  const parsed = parseSteps(steps, ['steps'], errorAt);
+  const namesNodes = content.cluster?.nodes !== undefined || content.cluster?.hollowNodes !== undefined;
+  const nodes = isSized && !namesNodes && needsNodes(parsed) ? DEFAULT_NODES : defaultClusterSize.nodes;
   const experiment = {
     name,
     title,
     ...(Object.keys(parameters).length > 0 && { parameters }),
     ...(hasOtherValues && { hasOtherValues }),
     learn: description.trim(),
-    cluster: withNodeSize({ ...defaultClusterSize, ...content.cluster }),
-    steps: parseSteps(steps, ['steps'], errorAt),
+    cluster: withNodeSize({ ...defaultClusterSize, nodes, ...content.cluster }),
+    steps: parsed,
     ...withoutUndefined({ summary: summary?.trim(), incident, allowDataLoss, expectViolations }),
     expect: expect.map((each, index) => parseExpectation(each, ['expect', index], errorAt)),
   };
@@ -91,7 +98,9 @@ export function readRawExperiment(
   text: string,
   given: GivenValues = {},
   profile: Profile = 'upstream',
+  locate: Locate = (path) => path,
 ): FilledFile {
+  let typedPaths: readonly string[] = [];
   let chosen: ReturnType<typeof chooseValues> = { values: {}, hasOtherValues: false };
   const prepare = (parsed: unknown, errorAt: ErrorAt): unknown => {
     const document = restoreBraces(parsed);
@@ -99,10 +108,13 @@ export function readRawExperiment(
       return document;
     }
     chosen = chooseValues(document['parameters'], given, profile, errorAt);
+    typedPaths = givenPaths(document['steps'], given);
     return fillParameters(omit(document, 'parameters'), chosen.values, errorAt);
   };
   const { content, errorAt } = readFile<RawExperiment>(name, hideBraces(text), experimentFile, prepare);
-  return { content, parameters: chosen.values, hasOtherValues: chosen.hasOtherValues, errorAt };
+  const isTyped = (path: string): boolean => typedPaths.some((typed) => `${path}/`.startsWith(`${typed}/`));
+  const steps = locateSteps(content.steps, ['steps'], errorAt, (path) => (isTyped(path) ? path : locate(path)));
+  return { content: { ...content, steps }, parameters: chosen.values, hasOtherValues: chosen.hasOtherValues, errorAt };
 }
 
 /** The title of a valid file and the names of its expectations, with `{{name}}` still in them. */

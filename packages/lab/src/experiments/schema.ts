@@ -1,6 +1,6 @@
 import { failureModes, mitigationNames } from '@wherry/daemon';
 import { invariantIds } from '../checks/invariants.ts';
-import { patterns } from '../clients/request.ts';
+import { methods, patterns } from '../clients/request.ts';
 import { FACT_PATTERN } from '../facts/names.ts';
 import { REQUESTS_MAX } from '../faults/client-faults.ts';
 import { standardFaultNames } from '../faults/request.ts';
@@ -105,6 +105,10 @@ const simpleSteps = [
     { clients: integer(1, 1000), name: text },
     {
       request: matching('^/', 'a path that begins with /'),
+      method: { enum: methods },
+      body: mapping,
+      padding: integer(1, 1000),
+      rate: number(0.01, 1000),
       slowRead: flag,
       user: matching('^[!-~]+$', 'a user name without spaces'),
       pattern: { title: 'pattern', enum: patterns },

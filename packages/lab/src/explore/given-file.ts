@@ -4,6 +4,7 @@ import { readDocuments, yamlProblem } from '@wherry/client';
 import type { Random } from '@wherry/daemon';
 import { isObject, omit } from '@wherry/formats';
 import { defaultClusterSize, type Experiment } from '../experiments/experiment.ts';
+import type { Locate } from '../experiments/file-paths.ts';
 import type { RawStep } from '../experiments/parse-steps.ts';
 import { type RawExperiment, readExperiment, readRawExperiment } from '../experiments/read-experiment.ts';
 import { BadExperiment } from '../experiments/read-file.ts';
@@ -19,8 +20,11 @@ export interface GivenFile {
   readonly gaps: readonly number[];
 }
 
-/** @throws BadExperiment if the text is neither an experiment nor manifests, or leaves no place for a fault */
-export function readGivenFile(name: string, text: string): GivenFile {
+/**
+ * @param locate replaces the paths in its steps, since the file of a finding is saved in another folder
+ * @throws BadExperiment if the text is neither an experiment nor manifests, or leaves no place for a fault
+ */
+export function readGivenFile(name: string, text: string, locate?: Locate): GivenFile {
   const manifests = manifestsIn(name, text);
   if (manifests !== undefined) return { content: experimentOf(name, manifests), gaps: [1, 2] };
   const experiment = readExperiment(name, text, true);
@@ -29,7 +33,9 @@ export function readGivenFile(name: string, text: string): GivenFile {
     throw new BadExperiment(
       `${name}: there is no place for a fault: after each step, a fault or a measured time of the file is going on`,
     );
-  return { content: readRawExperiment(name, text).content, gaps };
+  const { content } = readRawExperiment(name, text, {}, 'upstream', locate);
+  const cluster = content.cluster && { ...content.cluster, nodes: experiment.cluster.nodes };
+  return { content: { ...content, ...(cluster && { cluster }) }, gaps };
 }
 
 /** @returns undefined if no document has a `kind` */

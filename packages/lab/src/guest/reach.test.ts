@@ -52,6 +52,7 @@ test.each([
   [[{ delete: 'configmaps/yours' }], 'delete objects of yours', false],
   [[{ fault: 'pause', target: 'scheduler', for: '1s' }], 'the fault pause scheduler', true],
   [[{ fault: 'kill-node', target: 'node-1', for: '1s' }], 'your pods restart', false],
+  [[{ clients: 1, request: '/things/a', method: 'DELETE', name: 'c' }], 'may change or delete objects', false],
   [[{ clients: 500, request: '/version', name: 'c' }], 'load on the API server', true],
   [apply('admissionregistration.k8s.io/v1', 'MutatingWebhookConfiguration'), 'all namespaces', true],
   [apply('rbac.authorization.k8s.io/v1', 'ClusterRole'), 'whole cluster', true],

@@ -115,7 +115,11 @@ class Survey {
         this.add(`${describeStep(step)}: ${EVICTS}, and deletes those that no controller would replace`, false);
         return;
       case 'clients':
-        this.add(`load on the API server: ${describeStep(step)}`, true);
+        if (step.request.method === undefined) {
+          this.add(`load on the API server: ${describeStep(step)}`, true);
+        } else {
+          this.add(`${describeStep(step)}: may change or delete objects of yours, and fill the store`, false);
+        }
         return;
       case 'load':
         this.#addFiles(describeStep(step), step.path.split(','), step.namespace, false);

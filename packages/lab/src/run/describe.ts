@@ -52,6 +52,8 @@ function describeClients({
   clients,
   path,
   slowRead,
+  method,
+  rate,
   pattern,
   everyMs = 0,
   timeoutMs,
@@ -60,8 +62,14 @@ function describeClients({
   const subject = (one: string, many: string) => `${clients} ${clients === 1 ? one : many}`;
   const timeout = timeoutMs === undefined ? '' : `, giving up after ${formatDuration(timeoutMs)}`;
   const retry = retryMs === undefined ? '' : `, retrying after ${formatDuration(retryMs)}`;
-  if (pattern === undefined)
-    return `${subject('client requests', 'clients request')} ${path}${slowRead ? ', reading slowly' : ''}`;
+  if (pattern === undefined) {
+    const who =
+      method === undefined
+        ? subject('client requests', 'clients request')
+        : `${subject('client sends', 'clients send')} ${method}`;
+    const pace = rate === undefined ? '' : `, ${clients === 1 ? '' : 'each '}${howOften(rate)} a second`;
+    return `${who} ${path}${pace}${slowRead ? ', reading slowly' : ''}`;
+  }
   switch (pattern) {
     case 'informer':
       return `${subject('informer follows', 'informers follow')} ${path}${timeout}${retry}`;

@@ -81,6 +81,10 @@ export function redactDocument(value: unknown, onValue: OnValue): unknown {
     if (key === 'contains' && String(value['object']).startsWith('secrets/')) {
       return redactSecret(field, onValue);
     }
+    // A file calls the path `request`, and a parsed step `path`.
+    if (key === 'body' && /\/secrets\b/.test(String(value['request'] ?? value['path']))) {
+      return redactSecret(field, onValue);
+    }
     if (key === 'matches' && printsSecrets(String(value['run']))) {
       return takeAll(field, onValue);
     }

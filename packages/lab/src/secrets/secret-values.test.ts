@@ -17,6 +17,7 @@ test.each([
   [`steps:\n- run: |\n    patch secret a -p '{"stringData":{"key":"xyz"}}'`],
   [`steps:\n- run: |\n    patch secret/a --type json -p='[{"op":"add","path":"/data/key","value":"xyz"}]'`],
   ['steps: [{ until: { object: secrets/a, contains: { data: { key: xyz } } } }]'],
+  ['steps: [{ clients: 1, request: /api/v1/namespaces/a/secrets/b, body: { stringData: { key: xyz } } }]'],
   ["steps: [{ run: 'get secret key -o yaml', matches: xyz }]"],
   ['parameters: { word: xyz }\nsteps: [{ apply: [{ kind: Secret, stringData: { key: {{word}} } }] }]'],
 ])('the file %s keeps the key and loses the value', (text) => {

@@ -1,12 +1,8 @@
 import { revealInObject, SubstitutionLimit } from '../experiments/substitution.ts';
 
-type Variables = ReadonlyMap<string, string>;
+export { splitArguments } from '../experiments/arguments.ts';
 
-/** Splits a command line into arguments, honouring quotes as a shell does. Nothing is expanded. */
-export function splitArguments(line: string): readonly string[] {
-  const words = line.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? [];
-  return words.map((word) => word.replace(/"([^"]*)"|'([^']*)'/g, (_, double, single) => double ?? single));
-}
+type Variables = ReadonlyMap<string, string>;
 
 /**
  * Replaces each `{{name}}` with the output saved under that name.

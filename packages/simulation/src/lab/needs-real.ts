@@ -1,4 +1,4 @@
-import { allSteps, type Experiment, FEW_CLIENTS, hasLimits, splitArguments } from '@wherry/lab';
+import { allSteps, type Experiment, hasLimits, isFlood, splitArguments } from '@wherry/lab';
 import { whyNotSimulatedFault } from '../cluster/faults.ts';
 import { whyNotSimulatedCommand } from '../commands/names.ts';
 
@@ -6,19 +6,12 @@ import { whyNotSimulatedCommand } from '../commands/names.ts';
 export function whyNotSimulated({ steps }: Pick<Experiment, 'steps'>): string | undefined {
   const all = allSteps(steps);
   const ownProgram = all.some(({ kind }) => kind === 'traffic') && all.some(hasInlineProgram);
-  if (all.some(isFlood) && !hasLimits(steps))
+  if (all.some((step) => step.kind === 'clients' && isFlood(step.request)) && !hasLimits(steps))
     return 'it overloads a daemon, whose work takes virtual time only under a fault "limit-cpu" or "limit-memory"';
   const stepReason = all.map(reasonOf).find((reason) => reason !== undefined);
   if (stepReason !== undefined) return stepReason;
   if (ownProgram) return 'its traffic needs a program of its own, and simulated pods run only the sample images';
   return undefined;
-}
-
-/** Many clients that repeat a request as fast as they can. */
-function isFlood(step: Experiment['steps'][number]): boolean {
-  if (step.kind !== 'clients') return false;
-  const { clients, pattern, path } = step.request;
-  return pattern === undefined && clients > FEW_CLIENTS && !path.includes('watch=true');
 }
 
 const hasInlineProgram = (step: Experiment['steps'][number]): boolean =>
