@@ -1,4 +1,5 @@
 // Groups what happened to an object, and to the objects that it owns, by first cause.
+import { actionsOf } from '../record/deeds.ts';
 import type { TimelineEvent } from '../record/event.ts';
 
 /** A change, by a client or by a daemon on its own, and what followed from it. */
@@ -10,23 +11,8 @@ export interface Episode {
 
 type OpenEpisode = Episode & { readonly followed: TimelineEvent[] };
 
-export interface Action {
-  readonly verb: string;
-  /** `resource/namespace/name`, and for a kubelet also `/container`. */
-  readonly key: string;
-}
-
 /** A controller that meets its own write later than this has acted on a timer. */
 const REACTION_MS_MAX = 1_000;
-
-export function actionsOf({ kind, details = [] }: TimelineEvent): readonly Action[] {
-  if (kind !== 'plan') return [];
-  const actions = details.map((line) => {
-    const [verb = '', key = ''] = line.split(' ');
-    return { verb, key };
-  });
-  return actions.filter(({ verb }) => verb !== 'saw');
-}
 
 /** The controller and its key, or the user and the program. */
 export const actorOf = ({ text }: TimelineEvent): string => text.slice(0, text.indexOf(': '));

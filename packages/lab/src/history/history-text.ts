@@ -1,6 +1,7 @@
 import { counted, formatDuration } from '@wherry/formats';
+import { actionsOf } from '../record/deeds.ts';
 import type { TimelineEvent } from '../record/event.ts';
-import { actionsOf, actorOf, type Episode, isStatusChange } from './episodes.ts';
+import { actorOf, type Episode, isStatusChange } from './episodes.ts';
 import type { ObjectHistory } from './object-history.ts';
 
 /** Shown besides the creation: the latest that a client began, and the latest that a daemon began. */

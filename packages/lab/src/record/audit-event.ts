@@ -1,5 +1,6 @@
 import type { Status } from '@wherry/api';
-import type { TimelineEvent } from './event.ts';
+import type { AuditedRequest, TimelineEvent } from './event.ts';
+import { refusalIn } from './refusal.ts';
 
 /** The fields of an `audit.k8s.io/v1` Event that the timeline uses. */
 export interface AuditEvent {
@@ -16,13 +17,14 @@ export interface AuditEvent {
     readonly namespace?: string;
     readonly name?: string;
   };
-  readonly responseStatus?: Pick<Status, 'code' | 'details'>;
+  readonly responseStatus?: Pick<Status, 'code' | 'details' | 'message'>;
   readonly requestReceivedTimestamp?: string;
   readonly stageTimestamp?: string;
   readonly annotations?: Readonly<Record<string, string>>;
 }
 
 const REVISION = 'wherry.io/resource-version';
+const MESSAGE_CHARACTERS_MAX = 300;
 
 /** client-go can fill a cache from a watch that begins with all objects, instead of from a list. */
 const startsWithList = ({ verb, stage, requestURI = '' }: AuditEvent): boolean =>
@@ -33,6 +35,17 @@ function refusingBudget({ responseStatus, objectRef }: AuditEvent): string | und
   const cause = responseStatus?.details?.causes?.find(({ reason }) => reason === 'DisruptionBudget');
   const name = /^The disruption budget (\S+) /.exec(cause?.message ?? '')?.[1];
   return name === undefined ? undefined : `poddisruptionbudgets/${objectRef?.namespace}/${name}`;
+}
+
+/** Other messages are left out, because they may quote the values of any object. */
+function reasonIn({ responseStatus, objectRef, verb }: AuditEvent): Pick<AuditedRequest, 'refusal' | 'message'> {
+  const message = responseStatus?.message ?? '';
+  const refusal = refusalIn(message);
+  if (refusal !== undefined) {
+    return { refusal };
+  }
+  const createsPod = verb === 'create' && objectRef?.resource === 'pods' && objectRef.subresource === undefined;
+  return createsPod && message !== '' ? { message: message.slice(0, MESSAGE_CHARACTERS_MAX) } : {};
 }
 
 /** @returns undefined if the entry is not an audit event about objects, or is one of a plain watch */
@@ -52,13 +65,14 @@ export function parseAuditEvent(lane: string, entry: AuditEvent): TimelineEvent 
   const text = `${user} (${program}): ${verb} ${object}`;
   const request = {
     user,
+    program,
     verb,
     path: object,
     receivedMs: Date.parse(entry.requestReceivedTimestamp ?? stageTimestamp),
   };
   if (code < 200 || code > 299) {
     const budget = refusingBudget(entry);
-    const refused = { ...request, isRefused: true, ...(budget !== undefined && { budget }) } as const;
+    const refused = { ...request, isRefused: true, code, ...reasonIn(entry), ...(budget !== undefined && { budget }) } as const;
     return { atMs, lane, kind: 'request', text: `${text}, answered with ${code}`, request: refused };
   }
   if (verb === 'list') return { atMs, lane, kind: 'request', text, request };

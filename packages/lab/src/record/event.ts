@@ -1,4 +1,5 @@
 import type { Wait } from '@wherry/daemon';
+import type { Refusal } from './refusal.ts';
 
 export type EventKind =
   | 'step'
@@ -55,15 +56,26 @@ export interface TimelineEvent {
 
 export interface AuditedRequest {
   readonly user: string;
+  /** The first word of its User-Agent, such as `kubectl`. */
+  readonly program?: string;
   readonly verb: string;
   /** `resource/namespace/name/subresource`, or as much of that as the request has. */
   readonly path: string;
   /** The event has the time of its answer. */
   readonly receivedMs: number;
   readonly isRefused?: true;
+  /** The status code of a refusal. */
+  readonly code?: number;
+  /** Set if its answer names who has refused it. */
+  readonly refusal?: Refusal;
+  /** The answer to the creation of a pod that something else has refused. */
+  readonly message?: string;
   /** The PodDisruptionBudget that has refused an eviction, as `resource/namespace/name`. */
   readonly budget?: string;
 }
+
+/** Whether it is a request of a person or of a step, and not of a daemon or a ServiceAccount. */
+export const isOfUser = ({ request }: TimelineEvent): boolean => request?.user.startsWith('system:') === false;
 
 /** False for minor log records, and for daemons' own requests, which their plans describe better. */
 export const isNotable = ({ kind, text }: TimelineEvent): boolean =>

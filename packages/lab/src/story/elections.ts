@@ -1,3 +1,4 @@
+import { deedOf } from '../record/deeds.ts';
 import type { TimelineEvent } from '../record/event.ts';
 
 /** A member's vote in an election of the store. A candidate votes for itself. */
@@ -8,16 +9,15 @@ export interface Vote {
   readonly candidate: string;
 }
 
-/** etcd and Wherry's store log both in the same words, with the IDs of members. */
-const CANDIDACY = /^(\w+) became candidate at term/;
-const VOTE = /cast MsgVote for (\w+)/;
-
+/** The logs name members by their IDs, and a member tells its own when it becomes a candidate. */
 export function votesOf(events: readonly TimelineEvent[]): readonly Vote[] {
   const laneOfId = new Map<string, string>();
   const votes: { readonly atMs: number; readonly voter: string; readonly id: string }[] = [];
-  for (const { lane, atMs, text, details = [] } of events.filter((event) => event.lane.startsWith('store'))) {
-    const own = (CANDIDACY.exec(text) ?? CANDIDACY.exec(details[0] ?? ''))?.[1];
-    const id = own ?? VOTE.exec(text)?.[1];
+  for (const event of events.filter(({ lane }) => lane.startsWith('store'))) {
+    const { lane, atMs } = event;
+    const deed = deedOf(event);
+    const own = deed?.kind === 'candidacy' || deed?.kind === 'raft-role' ? deed.id : undefined;
+    const id = deed?.kind === 'vote' ? deed.candidateId : own;
     if (own !== undefined) {
       laneOfId.set(own, lane);
     }

@@ -14,7 +14,11 @@ const outage = (kind, members, fromMs = 1000, toMs = 8000, more = {}) => ({
   ...more,
 });
 const logs = (atMs, lane, kind, text, ...details) => ({ atMs, lane, kind, text, details });
-const plan = (atMs, lane, text, cause, ...details) => ({ atMs, lane, kind: 'plan', text, details, cause });
+function plan(atMs, lane, text, cause, ...details) {
+  const [controller, key] = text.split(/:? /);
+  return { atMs, lane, kind: 'plan', text, controller, key, details, cause };
+}
+const audited = (atMs, request) => ({ atMs, lane: 'apiserver-1', kind: 'request', text: 'a request', request });
 const span = (lane, what, fromMs, toMs, good = true) => ({ lane, what, good, fromMs, toMs });
 const record = (more) => ({
   title: 'A run',
@@ -122,7 +126,7 @@ describe('a dead node', () => {
 
 const elected = logs(4000, 'manager-2', 'leader', 'became leader', 'lease: l');
 const takesOver = 'detection 4000 manager-2: Finds the Lease l expired or free, and takes it.';
-const request = (atMs) => logs(atMs, 'apiserver-1', 'request', 'admin (wherry): create namespaces/n');
+const request = (atMs) => audited(atMs, { user: 'admin', verb: 'create', path: 'namespaces/n' });
 const account = (cause) =>
   plan(6000, 'manager-2', 'accounts n: none exists', cause, 'create serviceaccounts/n/default → 9');
 const managerKilled = [outage('kill', ['manager-1'])];
@@ -153,7 +157,7 @@ test.each([
   ],
   [
     'a stale Binding',
-    { events: [logs(2000, 'apiserver-1', 'request', 's (s): create pods/x/p/binding, answered with 409')] },
+    { events: [audited(2000, { user: 's', verb: 'create', path: 'pods/x/p/binding', isRefused: true, code: 409 })] },
     ['reaction 2000 apiserver-1: Refuses a Binding for pod x/p with 409 Conflict.'],
   ],
 ])('detection and reaction: %s', (_, run, wanted) => {
@@ -491,10 +495,8 @@ test('a condition is told at its event, and an assertion at its start', () => {
 });
 
 describe('a drain that a budget blocks', () => {
-  const refusal = (atMs) => ({
-    ...logs(atMs, 'apiserver-1', 'request', 'admin (wherry): create pods/x/a/eviction, answered with 429'),
-    request: { user: 'admin', isRefused: true, budget: 'poddisruptionbudgets/x/keep-both' },
-  });
+  const refusal = (atMs) =>
+    audited(atMs, { user: 'admin', path: 'pods/x/a/eviction', budget: 'poddisruptionbudgets/x/keep-both' });
   const drain = { what: 'wherry drain a --timeout=6s', startedMs: 1000, endedMs: 7000 };
   const run = { outages: [], events: [refusal(1010), refusal(6010)] };
   const refused =

@@ -1,4 +1,5 @@
-import type { TimelineEvent } from '../record/event.ts';
+import { actionsOf, deedOf } from '../record/deeds.ts';
+import { isOfUser, type TimelineEvent } from '../record/event.ts';
 import type { Outage, StepResult } from '../run/result.ts';
 import { describeOutage, listed } from './bands.ts';
 import { daemonStatements } from './daemon-statements.ts';
@@ -92,9 +93,7 @@ function stepEpisode(run: StoryRecord, { toMs }: Period): readonly Episode[] {
 }
 
 const requestsOf = ({ events }: StoryRecord, { startedMs, endedMs }: StepResult): readonly TimelineEvent[] =>
-  events.filter(
-    ({ kind, text, atMs }) => kind === 'request' && !text.startsWith('system:') && atMs >= startedMs && atMs <= endedMs,
-  );
+  events.filter((event) => isOfUser(event) && event.atMs >= startedMs && event.atMs <= endedMs);
 
 /** Where the fault is a change that looks like any other, the experiment gives steps a phase. */
 function markedEpisode(run: StoryRecord, main: Period): Episode | undefined {
@@ -125,17 +124,15 @@ function outageStatements(run: StoryRecord, outage: Outage, period: Period): rea
   const stop = run.steps.find(
     (step) => step.what.startsWith('end "') && step.startedMs <= toMs && toMs <= step.endedMs,
   );
-  const event = run.events.findIndex(
-    (each) =>
-      members.includes(each.lane) &&
-      isWithin({ ...period, fromMs: stop?.startedMs ?? toMs }, each.atMs) &&
-      each.text.startsWith('follower in term') &&
-      each.details?.includes('leader: 0') === false,
-  );
-  const follows = run.events[event];
-  if (follows === undefined) return statements;
-  const text = `Follows the leader of ${follows.text.replace('follower in ', '')}.`;
-  return [...statements, { phase: 'recovery', atMs: follows.atMs, lane: follows.lane, text, event }];
+  const sinceEnd = { ...period, fromMs: stop?.startedMs ?? toMs };
+  for (const [event, each] of run.events.entries()) {
+    const deed = members.includes(each.lane) && isWithin(sinceEnd, each.atMs) ? deedOf(each) : undefined;
+    if (deed?.kind === 'raft-role' && deed.role === 'follower' && deed.knowsLeader) {
+      const text = `Follows the leader of term ${deed.term}.`;
+      return [...statements, { phase: 'recovery', atMs: each.atMs, lane: each.lane, text, event }];
+    }
+  }
+  return statements;
 }
 
 /** Nodes that were NotReady and are Ready again, and the pods that the story's reactions created. */
@@ -146,8 +143,9 @@ function readyStatements(run: StoryRecord, period: Period, reactions: readonly S
       lane.startsWith('node ') && run.spans.some((span) => span.lane === lane && !span.good && span.toMs === fromMs),
   );
   const created = reactions
-    .flatMap(({ event = -1 }) => run.events[event]?.details ?? [])
-    .flatMap((line) => /^(?:create|bind) pods\/\S+\/(\S+)/.exec(line)?.[1] ?? []);
+    .flatMap(({ event = -1 }) => run.events[event] ?? [])
+    .flatMap(podsStartedBy)
+    .map((key) => key.split('/').at(-1));
   const pod = ready.find(({ lane, what }) => what.startsWith('ready') && created.includes(lane.replace('pod ', '')));
   const statements: Statement[] = [];
   if (pod)
@@ -160,6 +158,16 @@ function readyStatements(run: StoryRecord, period: Period, reactions: readonly S
     statements.push({ phase: 'recovery', atMs: group[0].fromMs, lane: group[0].lane, text });
   }
   return statements;
+}
+
+/** The keys of the pods that an event has created or bound. */
+function podsStartedBy(event: TimelineEvent): readonly string[] {
+  const deed = deedOf(event);
+  if (deed?.kind === 'pod-bound') {
+    return [deed.pod];
+  }
+  const actions = actionsOf(event).filter(({ verb }) => verb === 'create' || verb === 'bind');
+  return actions.map(({ key }) => key).filter((key) => key.startsWith('pods/'));
 }
 
 /** The repairs that only an operator can make. */
