@@ -1,12 +1,14 @@
 import { describeObserved, factRows, isAsExpected, type RunResult } from '@wherry/lab';
 
-/** Why a run did not pass; empty if it did. */
+/** Why a run did not pass, or has left its cluster broken; empty otherwise. */
 export function problemsOf({
   steps,
   expectations,
   invariants,
-}: Pick<RunResult, 'steps' | 'expectations' | 'invariants'>): readonly string[] {
+  endsBroken,
+}: Pick<RunResult, 'steps' | 'expectations' | 'invariants' | 'endsBroken'>): readonly string[] {
   return [
+    ...(endsBroken ? ['the API takes no write at the end'] : []),
     ...steps.flatMap(({ what, problem }) => (problem === undefined ? [] : `${what}: ${problem}`)),
     ...expectations.flatMap((each) => (each.held ? [] : `${each.what}: ${describeObserved(each)} (${each.wanted})`)),
     ...invariants.filter((each) => !isAsExpected(each)).map(({ id, problems }) => `${id}: ${problems.join('; ')}`),

@@ -29,7 +29,7 @@ export function whySite(context: Context, flags: ConnectionFlags): WhySite {
       undiciTransport({ ...(await session.authenticate()), headers: {}, proxyUrl: undefined, server }),
     async history(resource, object, all, isCompact) {
       const history = await loggedHistory(layout, resource, object);
-      return { changes: history.changes, lines: historyText(history, all, isCompact) };
+      return { ...history, lines: historyText(history, all, isCompact) };
     },
   };
 }

@@ -24,11 +24,16 @@ export async function hashProblems(
 ): Promise<readonly string[]> {
   for (let tries = 1; ; tries++) {
     const hashes = await fetchHashes();
-    const agreeOn = (field: keyof StoreHash) => new Set(hashes.map((each) => each[field])).size === 1;
     const summary = hashes.map((each) => `${each.endpoint} has ${each.hash} at ${each.revision}`).join(', ');
-    if (agreeOn('compactRevision') && hashes.every((each) => each.revision >= revision))
-      return agreeOn('hash') ? [] : [`their hashes differ: ${summary}`];
+    if (areComparable(hashes, revision)) return agreeOn(hashes, 'hash') ? [] : [`their hashes differ: ${summary}`];
     if (tries === TRIES) return [`not all have come to revision ${revision}: ${summary || 'none answers'}`];
     await clock.sleep(PAUSE_MS);
   }
 }
+
+/** Whether some members answer, and all of them have applied `revision` and the same compaction. */
+export const areComparable = (hashes: readonly StoreHash[], revision: bigint): boolean =>
+  agreeOn(hashes, 'compactRevision') && hashes.every((each) => each.revision >= revision);
+
+const agreeOn = (hashes: readonly StoreHash[], field: keyof StoreHash): boolean =>
+  new Set(hashes.map((each) => each[field])).size === 1;

@@ -57,8 +57,8 @@ export interface DaemonLog {
   readonly name: string;
   /** The cursor after the last line. The first line is at 0. */
   end(): Promise<number>;
-  /** The complete lines from a cursor on, and the cursor after them. */
-  read(from: number): Promise<{ readonly lines: readonly string[]; readonly next: number }>;
+  /** The complete lines from a cursor on, and the cursor after them. `isCut`: the first of them are gone. */
+  read(from: number): Promise<{ readonly lines: readonly string[]; readonly next: number; readonly isCut: boolean }>;
 }
 
 /** Records when the containers of all pods run, as their runtime and not the API sees it. */

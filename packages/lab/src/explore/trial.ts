@@ -52,6 +52,9 @@ export async function playTrial({ head, lines }: Plan, seed: number, play: Play)
     problem === undefined || isViolationExpected || excused.includes(id) ? [] : { invariant: id, problem },
   );
   const failed = result.steps.find(({ problem }) => problem !== undefined);
+  if (failed === undefined && result.endsBroken) {
+    return { lines, head, text, result, violations: broken, endedEarly: 'its end: the API takes no write' };
+  }
   if (failed === undefined)
     return { lines, head, text, result, violations: [...broken, ...missedExpectations(result)] };
   const problem = `${failed.what}: ${failed.problem}`;

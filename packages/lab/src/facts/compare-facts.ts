@@ -1,11 +1,11 @@
-import type { Facts } from './facts.ts';
+import { type Facts, wasObserved } from './facts.ts';
 import { WATCH_ENDED, WATCH_EXPIRED, WRITE_HUNG } from './names.ts';
 
 /** One fact in several runs. */
 export interface FactRow {
   /** As observed, or `step: …` and `expectation: …`, which are true if they passed. */
   readonly fact: string;
-  /** One for each run: null where it has no facts, or did not reach the step. */
+  /** One for each run: null where its record cannot tell, or it did not reach the step. */
   readonly values: readonly (boolean | null)[];
 }
 
@@ -22,7 +22,7 @@ export function factRows(runs: readonly (Facts | undefined)[]): readonly FactRow
       values: runs.map((facts) => facts?.[part][what] ?? null),
     }));
   return [
-    ...[...observed].map((fact) => ({ fact, values: runs.map((facts) => facts?.observed.includes(fact) ?? null) })),
+    ...[...observed].map((fact) => ({ fact, values: runs.map((facts) => (facts && wasObserved(fact, facts)) ?? null) })),
     ...verdicts('steps', 'step'),
     ...verdicts('expectations', 'expectation'),
   ];

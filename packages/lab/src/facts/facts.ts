@@ -1,5 +1,6 @@
 import type { TimelineEvent } from '../record/event.ts';
-import { exited, listedAgain, ranOutOfMemory, restarted } from './names.ts';
+import { type Gap, lacks } from '../record/gaps.ts';
+import { exited, type FactSource, sourceOf, listedAgain, ranOutOfMemory, restarted } from './names.ts';
 import type { Observation } from './observations.ts';
 
 /** What a run showed, without its times. Runs of one experiment on different programs are compared by these. */
@@ -10,6 +11,8 @@ export interface Facts {
   readonly expectations: Readonly<Record<string, boolean>>;
   /** The names of what happened, sorted: `a write hung`, `scheduler exited`. What is not here did not happen. */
   readonly observed: readonly string[];
+  /** The parts of the record that have gaps. A fact of theirs that is not in `observed` is not known. */
+  readonly incomplete?: readonly FactSource[];
 }
 
 /** A daemon ended without a fault or a command that ended it. */
@@ -32,6 +35,7 @@ interface Happenings {
 interface FactsRecord extends Happenings {
   readonly startedMs: number;
   readonly endedMs: number;
+  readonly gaps?: readonly Gap[];
   readonly steps: readonly { readonly what: string; readonly problem?: string; readonly ignoredProblem?: string }[];
   readonly expectations: readonly {
     readonly what: string;
@@ -55,11 +59,21 @@ export function factsOf(record: FactsRecord): Facts {
   // Whether a restart falls within a run depends on when the run ends, so only conditions can ask for one.
   const exits = record.exits?.map(({ restartedMs: _, ...exit }) => exit) ?? [];
   const observed = allObservations({ ...record, exits }).filter(({ atMs }) => atMs >= startedMs && atMs <= endedMs);
+  const incomplete = (['requests', 'exits'] as const).filter((part) => lacks(record.gaps ?? [], part));
   return {
     steps: numberRepeats(verdicts),
     expectations: numberRepeats(measured),
     observed: [...new Set(observed.map(({ fact }) => fact))].sort(),
+    ...(incomplete.length > 0 && { incomplete }),
   };
+}
+
+/** @returns undefined if the run's record cannot tell */
+export function wasObserved(fact: string, { observed, incomplete = [] }: Facts): boolean | undefined {
+  if (observed.includes(fact)) {
+    return true;
+  }
+  return incomplete.some((part) => part === sourceOf(fact)) ? undefined : false;
 }
 
 /** What the lab's clients saw, who exited, and who listed again. A fact may come several times. */

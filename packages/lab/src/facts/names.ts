@@ -19,6 +19,17 @@ export const listedAgain = (kind: string): string => `${kind} listed again`;
 const daemonKinds =
   'store|apiserver|scheduler|controller-manager|kubelet|proxy|hollow-nodes|dns|ingress|metrics-server|local-path|balancer';
 
+export type FactSource = 'requests' | 'exits';
+
+/** The part of a record that shows a fact about a daemon. The lab's own clients see all others. */
+export function sourceOf(fact: string): FactSource | undefined {
+  const [kind = ''] = fact.split(' ');
+  if (!daemonKinds.split('|').includes(kind)) {
+    return undefined;
+  }
+  return fact === listedAgain(kind) ? 'requests' : 'exits';
+}
+
 /** Every name that the condition `fact` takes. */
 export const FACT_PATTERN = `^(${[
   WRITE_HUNG,

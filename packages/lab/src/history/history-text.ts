@@ -1,6 +1,7 @@
 import { counted, formatDuration } from '@wherry/formats';
 import { actionsOf } from '../record/deeds.ts';
 import type { TimelineEvent } from '../record/event.ts';
+import { gapLines } from '../record/gaps.ts';
 import { actorOf, type Episode, isStatusChange } from './episodes.ts';
 import type { ObjectHistory } from './object-history.ts';
 
@@ -17,8 +18,8 @@ const NAMES_SHOWN = 3;
  * Each change with what followed from it. Unless `all` is set, status changes and repetitions are folded.
  * @param isCompact for a terminal: the margin is narrower, and what every new pod goes through is only counted
  */
-export function historyText({ key, episodes }: ObjectHistory, all: boolean, isCompact = false): readonly string[] {
-  if (episodes.length === 0) return ['The logs on this machine record no changes to it'];
+export function historyText({ key, episodes, gaps }: ObjectHistory, all: boolean, isCompact = false): readonly string[] {
+  if (episodes.length === 0) return gapLines(gaps);
   // An earlier episode may be about another object, as when one plan gives several new nodes their addresses.
   const creation = episodes.find(({ first }) => first.text.endsWith(`: create ${key}`)) ?? episodes[0];
   const others = episodes.filter((episode) => episode !== creation);
@@ -37,7 +38,7 @@ export function historyText({ key, episodes }: ObjectHistory, all: boolean, isCo
     skipped = 0;
     lines.push('', ...episodeText(episode, key, all, isCompact && !all));
   }
-  return lines;
+  return gaps.length === 0 ? lines : [...lines, '', ...gapLines(gaps)];
 }
 
 /** A row's time is that since the episode began, in tenths of a second. */

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { eventsOfLogs } from '../record/log-event.ts';
 import { historyText } from './history-text.ts';
 import { objectHistory } from './object-history.ts';
 
@@ -38,11 +37,25 @@ const asked = (ms: number, verb: string, path: string, revision: number, usernam
   };
 };
 
-function historyOf(path: string, lines: readonly object[]) {
+function historyOf(path: string, lines: readonly object[], more = {}) {
   const [resource, name] = path.split('/');
-  const events = eventsOfLogs([{ member: 'daemon-1', lines: lines.map((line) => JSON.stringify(line)) }]);
-  return objectHistory(events, { resource }, { metadata: { name, namespace: 'default', creationTimestamp: at(0) } });
+  const logs = [{ member: 'daemon-1', lines: lines.map((line) => JSON.stringify(line)), ...more }];
+  return objectHistory(logs, { resource }, { metadata: { name, namespace: 'default', creationTimestamp: at(0) } });
 }
+
+test.each([
+  ['no change of it', [asked(100, 'create', 'pods/b', 8)], {}, 'who has created or changed it'],
+  ['no requests', [plan(300, 'c a: missing', 9, 'create pods/a 10')], {}, 'no audit log'],
+  ['only its later changes', [asked(9000, 'patch', 'pods/a', 8)], { isCut: true }, 'dropped older lines'],
+  ['nothing readable', [], { problem: 'EACCES' }, 'cannot be read: EACCES'],
+])('logs with %s say what is not known', (_, lines, more, why) => {
+  expect(historyText(historyOf('pods/a', lines, more), false).join('\n')).toMatch(new RegExp(`Not known: .*${why}`));
+});
+
+test('lines that were dropped before an object was created are no gap in its history', () => {
+  const lines = [asked(-5000, 'create', 'pods/b', 7), asked(100, 'create', 'pods/a', 8)];
+  expect(historyOf('pods/a', lines, { isCut: true }).gaps).toEqual([]);
+});
 
 test('the history starts at the object’s creation, not with an earlier object of the same name', () => {
   const history = historyOf('pods/db-0', [

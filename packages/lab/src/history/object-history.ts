@@ -1,6 +1,9 @@
 import type { ApiObject, Resource } from '@wherry/api';
 import { causalChain, withCauses } from '../explain/writers.ts';
+import { isAuditLine } from '../record/audit-event.ts';
 import type { TimelineEvent } from '../record/event.ts';
+import { type Gap, gapInLog, NO_AUDIT_LOG, NO_LOGS } from '../record/gaps.ts';
+import { eventsOfLogs, type LogText, parseLogEvent } from '../record/log-event.ts';
 import { type Episode, episodesOf } from './episodes.ts';
 
 /** A change to an object followed by its causes, nearest first. */
@@ -12,15 +15,17 @@ export interface ObjectHistory {
   /** The writes to the object itself, oldest first. `why -o json` prints these. */
   readonly changes: readonly Change[];
   readonly episodes: readonly Episode[];
+  /** What the logs lack of the object's lifetime. */
+  readonly gaps: readonly Gap[];
 }
 
-/** @param logged the events of all daemons' logs, after `withoutOwnRequests` */
+/** @param logs those of all daemons */
 export function objectHistory(
-  logged: readonly TimelineEvent[],
+  logs: readonly LogText[],
   { resource }: Pick<Resource, 'resource'>,
   { metadata }: ApiObject,
 ): ObjectHistory {
-  const events = withCauses(logged);
+  const events = withCauses(eventsOfLogs(logs));
   const key = [resource, metadata?.namespace, metadata?.name].filter((part) => part !== undefined).join('/');
   // Exclude an earlier object of the same name, even if it was deleted within the same second.
   const createdMs = Math.floor(Date.parse(metadata?.creationTimestamp ?? '') / 1000) * 1000;
@@ -31,7 +36,40 @@ export function objectHistory(
     creation === undefined
       ? changes
       : [creation, ...changes.filter((change) => change !== creation && revisionOf(change) > revisionOf(creation))];
-  return { key, changes: own.map((event) => causalChain(events, event)), episodes: episodesOf(events, key, own) };
+  const gaps = gapsSince(createdMs, logs);
+  return {
+    key,
+    changes: own.map((event) => causalChain(events, event)),
+    episodes: episodesOf(events, key, own),
+    gaps: own.length === 0 && gaps.length === 0 ? [NEVER_LOGGED] : gaps,
+  };
+}
+
+/** The audit policy leaves some resources out, and an API server creates some objects without a request. */
+const NEVER_LOGGED: Gap = { of: ['requests'], text: 'who has created or changed it, because no log records that' };
+
+function gapsSince(createdMs: number, logs: readonly LogText[]): readonly Gap[] {
+  if (logs.length === 0) {
+    return [NO_LOGS];
+  }
+  const gaps = logs.flatMap((log) => {
+    if (log.problem !== undefined) {
+      return gapInLog(log.member, `its log cannot be read: ${log.problem}`);
+    }
+    return log.isCut && firstMs(log) >= createdMs ? gapInLog(log.member, 'its log has dropped older lines') : [];
+  });
+  const isAudited = logs.some(({ lines }) => lines.some(isAuditLine));
+  return isAudited ? gaps : [...gaps, NO_AUDIT_LOG];
+}
+
+function firstMs({ member, lines }: LogText): number {
+  for (const line of lines) {
+    const event = parseLogEvent(member, line);
+    if (event !== undefined) {
+      return event.atMs;
+    }
+  }
+  return Number.POSITIVE_INFINITY;
 }
 
 const isCreation = ({ kind, text, details = [] }: TimelineEvent, key: string): boolean =>

@@ -9,7 +9,7 @@ import type { Experiment } from '../experiments/experiment.ts';
 import { type Journal, journaledCluster } from '../guest/journal.ts';
 import { nodePortUrl } from '../load/node-port-url.ts';
 import { type PlayedOptions, playExperiment } from '../play/play-experiment.ts';
-import { readLines } from '../record/read-logs.ts';
+import { Rotations, readLines } from '../record/read-logs.ts';
 import type { RunResult } from '../run/result.ts';
 import { httpVisit } from './node-port.ts';
 import { reloadingTransport } from './reloading-client.ts';
@@ -29,6 +29,7 @@ export function runExperiment(experiment: Experiment, { journal, ...options }: R
 
 /** Reaches a cluster with the sockets and files of Node.js. */
 export function realCluster(cluster: LabCluster, clock: Clock): ExperimentCluster {
+  const rotations = new Rotations();
   return {
     ...cluster,
     members: () => cluster.members(),
@@ -43,8 +44,15 @@ export function realCluster(cluster: LabCluster, clock: Clock): ExperimentCluste
       (await cluster.logs()).map(({ member, path }) => ({
         member,
         name: path,
-        end: async () => (await stat(path)).size,
-        read: (from) => readLines(path, from),
+        async end() {
+          rotations.hasHappened(path);
+          return (await stat(path)).size;
+        },
+        async read(from) {
+          const isRotated = rotations.hasHappened(path);
+          const read = await readLines(path, isRotated ? 0 : from);
+          return { ...read, isCut: read.isCut || isRotated };
+        },
       })),
     reach: async (service, client) => httpVisit(await nodePortUrl(client, service)),
     observeContainers() {

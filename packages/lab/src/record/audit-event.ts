@@ -26,6 +26,9 @@ export interface AuditEvent {
 const REVISION = 'wherry.io/resource-version';
 const MESSAGE_CHARACTERS_MAX = 300;
 
+/** Cheaper than parsing the line. */
+export const isAuditLine = (line: string): boolean => line.includes('"audit.k8s.io/v1"');
+
 /** client-go can fill a cache from a watch that begins with all objects, instead of from a list. */
 const startsWithList = ({ verb, stage, requestURI = '' }: AuditEvent): boolean =>
   verb === 'watch' && stage === 'ResponseStarted' && requestURI.includes('sendInitialEvents=true');

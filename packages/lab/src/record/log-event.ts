@@ -52,10 +52,18 @@ const changes: Readonly<Record<string, DaemonChange>> = {
 };
 const TEXT_MAX = 300;
 
+/** The lines of one log. */
+export interface LogText {
+  readonly member: string;
+  readonly lines: readonly string[];
+  /** Older lines are gone. */
+  readonly isCut?: boolean;
+  /** Why it cannot be read. */
+  readonly problem?: string;
+}
+
 /** The events in the lines of all daemons' logs. */
-export function eventsOfLogs(
-  logs: readonly { readonly member: string; readonly lines: readonly string[] }[],
-): readonly TimelineEvent[] {
+export function eventsOfLogs(logs: readonly LogText[]): readonly TimelineEvent[] {
   const events = logs.flatMap(({ member, lines }) => lines.flatMap((line) => parseLogEvent(member, line) ?? []));
   return withoutOwnRequests(events);
 }

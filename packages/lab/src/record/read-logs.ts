@@ -1,7 +1,7 @@
+import { statSync } from 'node:fs';
 import { open } from 'node:fs/promises';
-import type { TimelineEvent } from './event.ts';
-import { parseLogEvent } from './log-event.ts';
-import { withoutOwnRequests } from './own-requests.ts';
+import { messageOf } from '@wherry/formats';
+import type { LogText } from './log-event.ts';
 
 /** At most this much is read from the end of each log. */
 const LOG_BYTES_MAX = 64 << 20;
@@ -12,32 +12,28 @@ export interface LogFile {
   readonly path: string;
 }
 
-/**
- * Reads the events in these logs.
- * @param from the byte offset to start at, by path; 0 if absent
- */
-export async function readLogs(
-  logs: readonly LogFile[],
-  from: ReadonlyMap<string, number> = new Map(),
-): Promise<readonly TimelineEvent[]> {
-  const events: TimelineEvent[] = [];
+/** What these logs still have. One that cannot be read has the reason in place of its lines. */
+export async function readLogs(logs: readonly LogFile[]): Promise<readonly LogText[]> {
+  const texts: LogText[] = [];
   for (const { member, path } of logs) {
-    for (const line of (await readLines(path, from.get(path) ?? 0)).lines) {
-      const event = parseLogEvent(member, line);
-      if (event !== undefined) events.push(event);
+    try {
+      const { lines, isCut } = await readLines(path, 0);
+      texts.push({ member, lines, isCut: isCut || rotatedMs(path) !== undefined });
+    } catch (error) {
+      texts.push({ member, lines: [], problem: messageOf(error) });
     }
   }
-  return withoutOwnRequests(events);
+  return texts;
 }
 
 /**
  * The complete lines from a byte offset on, and the offset after them. A log that is shorter than the offset was
- * rotated, and is read from its start.
+ * rotated, and is read from its start. `isCut` says that lines are missing before the first.
  */
 export async function readLines(
   path: string,
   from: number,
-): Promise<{ readonly lines: readonly string[]; readonly next: number }> {
+): Promise<{ readonly lines: readonly string[]; readonly next: number; readonly isCut: boolean }> {
   const file = await open(path, 'r');
   try {
     const { size } = await file.stat();
@@ -45,8 +41,24 @@ export async function readLines(
     const length = size - start;
     const { buffer } = await file.read(Buffer.alloc(length), 0, length, start);
     const end = buffer.lastIndexOf('\n') + 1;
-    return { lines: buffer.toString('utf8', 0, end).split('\n'), next: start + end };
+    return { lines: buffer.toString('utf8', 0, end).split('\n'), next: start + end, isCut: start !== from };
   } finally {
     await file.close();
+  }
+}
+
+/** A rotation moves a log's lines to this older file. */
+const rotatedMs = (path: string): number | undefined => statSync(`${path}.1`, { throwIfNoEntry: false })?.mtimeMs;
+
+/** Notices a rotation also where the log has grown beyond a reader's offset again. */
+export class Rotations {
+  readonly #latestMs = new Map<string, number | undefined>();
+
+  /** Whether the log was rotated since the last call for it. */
+  hasHappened(path: string): boolean {
+    const atMs = rotatedMs(path);
+    const isNew = this.#latestMs.has(path) && this.#latestMs.get(path) !== atMs;
+    this.#latestMs.set(path, atMs);
+    return isNew;
   }
 }

@@ -7,7 +7,7 @@ import { lateResponses } from '../checks/late-responses.ts';
 import { duplicateLeaders, termLed } from '../checks/leaders.ts';
 import { misplacedPods } from '../checks/placement.ts';
 import { podProblems } from '../checks/pod-rules.ts';
-import { hashProblems } from '../checks/store-hashes.ts';
+import { areComparable, hashProblems, type StoreHash } from '../checks/store-hashes.ts';
 import { surplusPods } from '../checks/surplus-pods.ts';
 import { type WatchHistory, withoutReplays } from '../checks/watch-history.ts';
 import type { ContainerRuns, ExperimentCluster } from '../cluster/experiment-cluster.ts';
@@ -23,6 +23,7 @@ import { Reader } from '../load/reader.ts';
 import type { TrafficRequest } from '../load/traffic.ts';
 import { ModelChecker } from '../models/model-checker.ts';
 import type { TimelineEvent } from '../record/event.ts';
+import { type Gap, lacks } from '../record/gaps.ts';
 import { checkHistory } from './check-history.ts';
 import { crashes, knowsOwnWrites } from './excuses.ts';
 import { judgeInvariants } from './invariants.ts';
@@ -59,6 +60,8 @@ interface Happened {
   readonly exits: readonly Exit[];
   readonly visits: readonly TrafficRequest[];
   readonly forgotten: LostWriteWindow | undefined;
+  readonly gaps: readonly Gap[];
+  readonly endsBroken: boolean;
 }
 
 /** Runs writers, readers and watchers for a whole run, and checks the invariants against what they observed. */
@@ -163,6 +166,8 @@ export class InvariantChecker {
     exits,
     visits,
     forgotten,
+    gaps,
+    endsBroken,
   }: Happened): Promise<readonly InvariantResult[]> {
     const hasStore = (await this.#cluster.logs()).some(({ member }) => member.startsWith('store'));
     const { writer, watchers } = this;
@@ -193,6 +198,7 @@ export class InvariantChecker {
     const isDeleted = pods.some(({ type, object }) => type === 'DELETED' || object.metadata?.deletionTimestamp);
     const isAnswered = visits.some(({ answer }) => answer !== undefined);
     const hasLeader = events.some((event) => termLed(event) !== undefined);
+    const incomplete = lacks(gaps, 'events') && 'the record lacks events';
     return judgeInvariants({
       ...(await checkHistory({
         history: this.#history,
@@ -205,13 +211,12 @@ export class InvariantChecker {
         readsStore: storedObjects !== undefined,
         isForgotten: (name) => forgotten !== undefined && writer.touches(name, forgotten),
       })),
-      'one-leader-per-term': finding(
-        aroundRestore(events, forgotten).flatMap(duplicateLeaders),
-        hasLeader,
-        hasStore ? 'no member led' : NO_STORE,
-      ),
+      'one-leader-per-term': {
+        problems: aroundRestore(events, forgotten).flatMap(duplicateLeaders),
+        unchecked: hasStore ? (incomplete ?? (hasLeader ? undefined : 'no member led')) : NO_STORE,
+      },
       'same-history': hasStore
-        ? await this.#compareMembers(rewound ? 0n : (this.#readers[0]?.revision ?? 0n))
+        ? await this.#compareMembers(rewound ? 0n : (this.#readers[0]?.revision ?? 0n), endsBroken)
         : { problems: [], unchecked: NO_STORE },
       'monotonic-resource-version':
         rewound ??
@@ -240,17 +245,20 @@ export class InvariantChecker {
     });
   }
 
-  async #compareMembers(readRevision: bigint): Promise<Finding> {
+  async #compareMembers(readRevision: bigint, endsBroken: boolean): Promise<Finding> {
     const { storeHashes } = this.#cluster;
     if (storeHashes === undefined) return { problems: [], unchecked: NO_STORE };
-    let answered = 0;
+    let latest: readonly StoreHash[] = [];
     const fetchHashes = async () => {
-      const hashes = await storeHashes();
-      answered = hashes.length;
-      return hashes;
+      latest = await storeHashes();
+      return latest;
     };
     const problems = await hashProblems(fetchHashes, readRevision, this.#clock);
-    return finding(problems, answered > 1, 'there is no second member to compare with');
+    // The members of a broken store need not answer or catch up.
+    if (endsBroken && !areComparable(latest, readRevision)) {
+      return { problems: [], unchecked: 'the store is still broken' };
+    }
+    return finding(problems, latest.length > 1, 'there is no second member to compare with');
   }
 }
 

@@ -1,42 +1,69 @@
+import { messageOf } from '@wherry/formats';
 import type { DaemonLog, ExperimentCluster } from '../cluster/experiment-cluster.ts';
+import { isAuditLine } from '../record/audit-event.ts';
+import { deedOf } from '../record/deeds.ts';
 import { inOrderOfTime, type TimelineEvent } from '../record/event.ts';
+import { type Gap, gapInLog, NO_AUDIT_LOG, NO_LOGS } from '../record/gaps.ts';
 import { parseLogEvent } from '../record/log-event.ts';
 import { withoutOwnRequests } from '../record/own-requests.ts';
 import { NAMESPACE } from './invariant-checker.ts';
 
 const EVENTS_MAX = 200_000;
 
-/** How far a log has been read, and its last `EVENTS_MAX` events. */
+/** How far a log has been read, and its last events. */
 interface Progress {
   readonly next: number;
   readonly events: readonly TimelineEvent[];
 }
 
+const UNREAD: Progress = { next: 0, events: [] };
+
 /** Collects what all daemons log between `start` and `stop`. They log anyway, so recording adds no load. */
 export class Recorder {
-  readonly #cluster: ExperimentCluster;
+  readonly #cluster: Pick<ExperimentCluster, 'logs' | 'members'>;
+  readonly #eventsMax: number;
   /** By the log's name. */
   readonly #read = new Map<string, Progress>();
   /** The leaders at the start. */
   readonly #leaders: TimelineEvent[] = [];
+  /** By their text. */
+  readonly #gaps = new Map<string, Gap>();
+  /** The requests of the background load show whether there is an audit log. */
+  #isAudited = false;
 
-  constructor(cluster: ExperimentCluster) {
+  constructor(cluster: Pick<ExperimentCluster, 'logs' | 'members'>, eventsMax = EVENTS_MAX) {
     this.#cluster = cluster;
+    this.#eventsMax = eventsMax;
   }
 
   async start(nowMs: number): Promise<void> {
     const logs = await this.#cluster.logs();
-    for (const log of logs) this.#read.set(log.name, { next: await log.end(), events: [] });
     const leaders = (await this.#cluster.members()).filter(({ leader }) => leader);
+    for (const log of logs) {
+      const next = await log.end().catch((error: unknown) => this.#noteUnreadable(log, error));
+      this.#read.set(log.name, { next: next ?? 0, events: [] });
+    }
     for (const log of logs.filter(({ member }) => leaders.some(({ name }) => name === member))) {
-      const elected = (await readOn(log)).events.findLast(({ kind, atMs }) => kind === 'leader' && atMs <= nowMs);
+      const read = await log.read(0).catch((error: unknown) => this.#noteUnreadable(log, error));
+      const events = (read?.lines ?? []).flatMap((line) => parseLogEvent(log.member, line) ?? []);
+      const elected = events.findLast(({ kind, atMs }) => kind === 'leader' && atMs <= nowMs);
       if (elected !== undefined) this.#leaders.push({ ...elected, atMs: nowMs });
     }
   }
 
+  /** What the events that were read so far lack. */
+  get gaps(): readonly Gap[] {
+    if (this.#read.size === 0) {
+      return [NO_LOGS];
+    }
+    return [...this.#gaps.values()];
+  }
+
   /** The events logged since `start`, grouped by log. */
   async logged(): Promise<readonly TimelineEvent[]> {
-    for (const log of await this.#cluster.logs()) this.#read.set(log.name, await readOn(log, this.#read.get(log.name)));
+    for (const log of await this.#cluster.logs()) {
+      this.#read.set(log.name, await this.#readOn(log, this.#read.get(log.name) ?? UNREAD));
+    }
     return withoutOwnRequests([...this.#read.values()].flatMap(({ events }) => events));
   }
 
@@ -45,24 +72,53 @@ export class Recorder {
     return [...this.#leaders, ...(await this.logged())].sort((a, b) => a.atMs - b.atMs);
   }
 
-  /** All events since `start` plus the lab's `own` events, in the order of time. */
-  async stop(own: readonly TimelineEvent[]): Promise<readonly TimelineEvent[]> {
-    const events = [...this.#leaders, ...own, ...(await this.logged())];
-    if (events.length > EVENTS_MAX) {
-      const atMs = events[EVENTS_MAX]?.atMs ?? 0;
-      events.length = EVENTS_MAX;
-      events.push({ atMs, lane: 'lab', kind: 'problem', text: `more than ${EVENTS_MAX} events: the rest is left out` });
+  /**
+   * All events since `start` plus the lab's `own` events, in the order of time.
+   * @param hasWritten whether a write of the background load was acknowledged since `start`
+   */
+  async stop(own: readonly TimelineEvent[], hasWritten: boolean): Promise<readonly TimelineEvent[]> {
+    const events = inOrderOfTime([...this.#leaders, ...own, ...(await this.logged())]);
+    if (hasWritten && !this.#isAudited) {
+      this.#note(NO_AUDIT_LOG);
     }
-    return inOrderOfTime(events);
+    if (events.length > this.#eventsMax) {
+      const text = `what happened after the first ${this.#eventsMax} events, because a record has no more`;
+      this.#note({ of: ['events', 'requests'], text });
+    }
+    return events.slice(0, this.#eventsMax);
   }
-}
 
-async function readOn(log: DaemonLog, before: Progress = { next: 0, events: [] }): Promise<Progress> {
-  const { lines, next } = await log.read(before.next);
-  const added = lines.flatMap((line) => (isOwnRequest(line) ? [] : (parseLogEvent(log.member, line) ?? [])));
-  return { next, events: added.length === 0 ? before.events : before.events.concat(added).slice(-EVENTS_MAX) };
+  async #readOn(log: DaemonLog, before: Progress): Promise<Progress> {
+    const read = await log.read(before.next).catch((error: unknown) => this.#noteUnreadable(log, error));
+    if (read === undefined) {
+      return before;
+    }
+    const { lines, next, isCut } = read;
+    const others = lines.filter((line) => !isOwnRequest(line));
+    this.#isAudited ||= others.length < lines.length;
+    const added = others.flatMap((line) => parseLogEvent(log.member, line) ?? []);
+    if (isCut) {
+      this.#note(gapInLog(log.member, 'its log has dropped older lines'));
+    }
+    if (added.some((event) => event.kind === 'problem' && deedOf(event)?.kind === 'audit-events-lost')) {
+      this.#note(gapInLog(log.member, 'it could not write to its audit log'));
+    }
+    if (before.events.length + added.length > this.#eventsMax) {
+      this.#note(gapInLog(log.member, `it has logged more than ${this.#eventsMax} events`));
+    }
+    return { next, events: added.length === 0 ? before.events : before.events.concat(added).slice(-this.#eventsMax) };
+  }
+
+  #noteUnreadable({ member }: DaemonLog, error: unknown): undefined {
+    this.#note(gapInLog(member, `its log cannot be read: ${messageOf(error)}`));
+    return undefined;
+  }
+
+  #note(gap: Gap): void {
+    this.#gaps.set(gap.text, gap);
+  }
 }
 
 /** An audit event of the background load. There are thousands, so the report draws them as a curve. */
 const isOwnRequest = (line: string): boolean =>
-  line.includes(`/namespaces/${NAMESPACE}/`) && line.includes('"audit.k8s.io/v1"');
+  line.includes(`/namespaces/${NAMESPACE}/`) && isAuditLine(line);

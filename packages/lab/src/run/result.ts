@@ -4,6 +4,7 @@ import type { ParameterValues } from '../experiments/parameters.ts';
 import type { Exit, Facts } from '../facts/facts.ts';
 import type { Observation } from '../facts/observations.ts';
 import type { TimelineEvent } from '../record/event.ts';
+import type { Gap } from '../record/gaps.ts';
 import type { HostLoad } from '../record/host-load.ts';
 import type { Obstacle } from '../steps/obstacles.ts';
 import type { WorkloadResult } from '../workloads/harm.ts';
@@ -60,6 +61,10 @@ export interface RunResult extends ClusterFailures {
   readonly facts?: Facts;
   /** The description of the failed step, if it has kept the run from doing all that the experiment does. */
   readonly endedAt?: string;
+  /** What the record lacks, if anything. */
+  readonly gaps?: readonly Gap[];
+  /** The API took no write after the last step and the end of all faults. That does not fail the run. */
+  readonly endsBroken?: true;
   /** Whether all steps, expectations and invariants passed. */
   readonly held: boolean;
   /** `inconclusive`: only times missed their bounds, and the host was overloaded. Absent in old records, like `host`. */

@@ -18,7 +18,7 @@ import type { TimelineEvent } from '../record/event.ts';
 import { type Cpus, measureLoad } from '../record/host-load.ts';
 import { NeverHolds } from '../steps/conditions.ts';
 import { giveZones } from '../steps/nodes.ts';
-import { pollUntil } from '../steps/polling.ts';
+import { pollMs, pollUntil } from '../steps/polling.ts';
 import { reportWaits } from '../steps/report-waits.ts';
 import { harmIn, type WorkloadResult } from '../workloads/harm.ts';
 import { CurveSampler } from './curves.ts';
@@ -44,7 +44,7 @@ const AFTERWARDS_MS = 5_000;
 
 /** The options of the steps that a run provides itself. */
 type OwnOptions =
-  'client' | 'acknowledgedMs' | 'record' | 'events' | 'observed' | 'observations' | 'onStep' | 'onMoment' | 'pace';
+  'client' | 'acknowledgedMs' | 'record' | 'events' | 'gaps' | 'observed' | 'observations' | 'onStep' | 'onMoment' | 'pace';
 
 /** A program that acts on the cluster itself, after the experiment's steps. */
 export interface OutsideScript {
@@ -96,6 +96,7 @@ class Run {
   readonly #steps: StepResult[] = [];
   /** Without the steps of an outside script. */
   readonly #played: PlayedStep[] = [];
+  #endsBroken = false;
 
   constructor(experiment: Experiment, options: RunOptions, transport: Transport) {
     this.#experiment = experiment;
@@ -143,6 +144,7 @@ class Run {
       acknowledgedMs: this.#checker.writer.acknowledgedMs,
       record: { events: () => this.#recorder.inOrder(), outages: () => this.#outages(), changes: this.#changes },
       events: () => this.#recorder.logged(),
+      gaps: () => this.#recorder.gaps,
       observations,
       observed: (fromMs) => this.#observedFrom(fromMs),
       onMoment: (step) => this.#gauges.readAt(step),
@@ -172,11 +174,7 @@ class Run {
       await this.#gauges.stop();
       await this.#options.outside?.run((step) => this.#recordStep(step));
       await during('end the faults', this.#runner.stopAll());
-      const what = 'writes are acknowledged again';
-      const recovered = this.#until(() => this.#hasRecovered(), RECOVERY_MS_MAX);
-      await during(what, recovered).catch((error: Error) =>
-        this.#recordStep({ what, startedMs: clock.now(), endedMs: clock.now(), problem: error.message }),
-      );
+      this.#endsBroken = !(await during('wait for a write after the last step', this.#takesWritesAgain()));
       await clock.sleep(AFTERWARDS_MS, this.#options.signal);
       ended.abort();
       await observing;
@@ -269,7 +267,9 @@ class Run {
     const endedMs = clock.now();
     const observations = this.#observations.all;
     const outages = this.#outages();
-    const events = await this.#recorder.stop(this.#steps.map(stepEvent));
+    const hasWritten = writer.acknowledgedMs.some((atMs) => atMs > startedMs);
+    const events = await this.#recorder.stop(this.#steps.map(stepEvent), hasWritten);
+    const { gaps } = this.#recorder;
     const exits = this.#exits(events);
     const visits = [...this.#runner.traffic.values()].flatMap((traffic) => traffic.visits);
     const members = this.#runner.members ?? this.#members;
@@ -290,6 +290,8 @@ class Run {
         exits,
         visits,
         forgotten: this.#allowedLoss(),
+        gaps,
+        endsBroken: this.#endsBroken,
       }),
     });
     const since = (times: readonly number[]) => times.filter((time) => time >= startedMs);
@@ -338,6 +340,8 @@ class Run {
       events,
       observations,
       exits,
+      ...(gaps.length > 0 && { gaps }),
+      ...(this.#endsBroken && { endsBroken: true }),
       held,
     };
   }
@@ -449,12 +453,15 @@ class Run {
     }, READY_MS_MAX);
   }
 
-  #lastWriteMs(): number {
-    return this.#checker.writer.acknowledgedMs.at(-1) ?? 0;
-  }
-
-  async #hasRecovered(): Promise<true | string> {
-    return this.#lastWriteMs() > (this.#steps.at(-1)?.endedMs ?? 0) || 'no write was acknowledged since';
+  /** An experiment may leave its cluster broken, so the wait ends without an error. */
+  async #takesWritesAgain(): Promise<boolean> {
+    const { clock, signal } = this.#options;
+    const startedMs = clock.now();
+    const hasWritten = () => (this.#checker.writer.acknowledgedMs.at(-1) ?? 0) > (this.#steps.at(-1)?.endedMs ?? 0);
+    while (!hasWritten() && clock.now() <= startedMs + RECOVERY_MS_MAX) {
+      await clock.sleep(pollMs(clock.now() - startedMs, this.#options), signal);
+    }
+    return hasWritten();
   }
 }
 

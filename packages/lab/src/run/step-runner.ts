@@ -56,7 +56,7 @@ interface BegunFault {
 }
 
 export interface StepOptions
-  extends Pick<ConditionContext, 'acknowledgedMs' | 'events' | 'observed' | 'containers' | 'models'>,
+  extends Pick<ConditionContext, 'acknowledgedMs' | 'events' | 'gaps' | 'observed' | 'containers' | 'models'>,
     WaitOptions {
   readonly cluster: ExperimentCluster;
   readonly client: ApiClient;

@@ -7,10 +7,12 @@ import { settledResources } from '../checks/settled.ts';
 import type { ApiLoad } from '../clients/api-load.ts';
 import type { ContainerRuns, ExperimentCluster } from '../cluster/experiment-cluster.ts';
 import type { Condition, ConditionOn } from '../experiments/experiment.ts';
+import { sourceOf } from '../facts/names.ts';
 import type { Observation } from '../facts/observations.ts';
 import type { Traffic } from '../load/traffic.ts';
 import type { ModelChecker } from '../models/model-checker.ts';
 import type { TimelineEvent } from '../record/event.ts';
+import { type Gap, lacks } from '../record/gaps.ts';
 import { splitArguments, substituteVariables } from './command-line.ts';
 import { judgeEndpoints, judgeNode, judgeObject, judgePods, slicesOf, unmetSpecsOf } from './judge-objects.ts';
 import { findObject } from './objects.ts';
@@ -32,6 +34,8 @@ export interface ConditionContext {
   readonly traffic: ReadonlyMap<string, Pick<Traffic, 'recentFailures' | 'succeedingSinceMs' | 'failingSinceMs'>>;
   /** The events logged since the run began. */
   readonly events?: () => Promise<readonly TimelineEvent[]>;
+  /** What those events lack. */
+  readonly gaps?: () => readonly Gap[];
   /** What has happened from a time on. A fact has at least its first such time. */
   readonly observed?: (fromMs: number) => Promise<readonly Observation[]>;
   /** By step name, the first time that counts as after the step. */
@@ -124,7 +128,7 @@ async function check(
   if ('event' in condition) {
     if (context.events === undefined) throw new Error('the condition "event" needs the record of an experiment');
     const found = firstMatching(await context.events(), condition.event);
-    if (found === undefined) return !condition.logged || 'no daemon has logged it';
+    if (found === undefined) return notKnown('events', context) ?? (!condition.logged || 'no daemon has logged it');
     return condition.logged || eventLine(found);
   }
   if ('fact' in condition) return checkFact(condition, context);
@@ -171,7 +175,15 @@ async function checkFact(
   const observations = await observedSince(since, context);
   if (observations === undefined) return `the step "${since}" has not completed`;
   const facts = new Set(observations.map((each) => each.fact));
+  const unknown = facts.has(fact) ? undefined : notKnown(sourceOf(fact), context);
+  if (unknown !== undefined) return unknown;
   return facts.has(fact) === seen || `seen: ${[...facts].sort().join(', ') || 'nothing'}`;
+}
+
+/** What a record lacks is no proof that it did not happen. */
+function notKnown(part: Gap['of'][number] | undefined, { gaps }: ConditionContext): string | undefined {
+  const gap = part && lacks(gaps?.() ?? [], part);
+  return gap && `not known: ${gap.text}`;
 }
 
 function checkConverged({ models }: ConditionContext): true | string {

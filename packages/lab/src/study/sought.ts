@@ -2,6 +2,7 @@
 import { suggest } from '@wherry/formats';
 import { allSteps, type Experiment } from '../experiments/experiment.ts';
 import { quoted } from '../experiments/parameters.ts';
+import { wasObserved } from '../facts/facts.ts';
 import { FACT_PATTERN } from '../facts/names.ts';
 import { describeStep } from '../run/describe.ts';
 import { isMeasurement } from '../run/evaluate.ts';
@@ -75,7 +76,7 @@ export function isFound(
 ): boolean | undefined {
   switch (sought.kind) {
     case 'fact':
-      return facts && hasFact(sought.name, facts.observed, endedAt);
+      return facts && wasObserved(sought.name, facts) !== undefined ? hasFact(sought.name, facts.observed, endedAt) : undefined;
     case 'step': {
       const played = steps.filter(({ name, what }) => name === sought.name || what === sought.name);
       const hasFailed = played.some(({ problem, ignoredProblem }) => (problem ?? ignoredProblem) !== undefined);

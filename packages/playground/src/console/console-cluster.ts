@@ -75,10 +75,8 @@ export function simulatedConsole(
       return log.lines(log.count - LOG_LINES).join('\n');
     },
     async why(resource, object) {
-      const events = eventsOfLogs(
-        [...processes.values()].map(({ name, log }) => ({ member: name, lines: log.lines() })),
-      );
-      return historyText(objectHistory(events, resource, object), false).join('\n');
+      const logs = [...processes.values()].map(({ name, log }) => ({ member: name, ...log.kept() }));
+      return historyText(objectHistory(logs, resource, object), false).join('\n');
     },
     experiments: () => experiments.experiments(),
     clients: () => experiments.clients?.() ?? [],

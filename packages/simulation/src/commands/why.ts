@@ -1,5 +1,5 @@
 import * as kubectl from '@wherry/kubectl/portable';
-import { eventsOfLogs, historyText, objectHistory } from '@wherry/lab';
+import { historyText, objectHistory } from '@wherry/lab';
 import type { Command } from 'commander';
 import type { ClusterAccess } from './cluster-access.ts';
 
@@ -10,9 +10,8 @@ export function whyCommand(parent: Command, context: kubectl.Context, { cluster,
       schedulers: processes.flatMap(({ spec }) => (spec.kind === 'scheduler' ? [`https://${spec.addresses[0]}`] : [])),
       connect: async (scheduler) => connect(scheduler.replace(/^https?:\/\//, '')),
       async history(resource, object, all, isCompact) {
-        const events = eventsOfLogs(processes.map(({ name, log }) => ({ member: name, lines: log.lines() })));
-        const history = objectHistory(events, resource, object);
-        return { changes: history.changes, lines: historyText(history, all, isCompact) };
+        const history = objectHistory(processes.map(({ name, log }) => ({ member: name, ...log.kept() })), resource, object);
+        return { ...history, lines: historyText(history, all, isCompact) };
       },
     };
   });

@@ -38,7 +38,7 @@ export function experimentCluster(cluster: SimulatedCluster, signal: AbortSignal
         member: name,
         name,
         end: async () => log.count,
-        read: async (from) => ({ lines: log.lines(from), next: log.count }),
+        read: async (from) => ({ ...log.kept(from), next: log.count }),
       })),
     reach: (service, client) => reach(cluster, service, client),
     observeContainers: () =>

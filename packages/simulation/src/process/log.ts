@@ -24,6 +24,15 @@ export class Log {
     this.#newerCharacters = 0;
   }
 
+  /**
+   * The lines that it still has, and whether it has dropped earlier ones.
+   * @param from an earlier `count`
+   */
+  kept(from = 0): { readonly lines: readonly string[]; readonly isCut: boolean } {
+    const lines = this.lines(from);
+    return { lines, isCut: lines.length < this.count - from };
+  }
+
   /** @param from an earlier `count` */
   lines(from = 0): readonly string[] {
     const wanted = this.count - from;

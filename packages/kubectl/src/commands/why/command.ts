@@ -16,13 +16,13 @@ export interface WhySite {
   /** The URLs of the cluster's schedulers. Undefined if they are of a kind that records no attempts. */
   readonly schedulers: readonly string[] | undefined;
   connect(scheduler: string, session: Session): Promise<Transport>;
-  /** @returns the changes for `-o json`, and the lines for a reader */
+  /** @returns the changes and what the logs lack for `-o json`, and the lines for a reader */
   history(
     resource: Resource,
     object: ApiObject,
     all: boolean,
     isCompact?: boolean,
-  ): Promise<{ readonly changes: readonly object[]; readonly lines: readonly string[] }>;
+  ): Promise<{ readonly changes: readonly object[]; readonly gaps: readonly object[]; readonly lines: readonly string[] }>;
 }
 
 export type OpenWhySite = (flags: WhyFlags) => Promise<WhySite>;
