@@ -22,7 +22,10 @@ export function factRows(runs: readonly (Facts | undefined)[]): readonly FactRow
       values: runs.map((facts) => facts?.[part][what] ?? null),
     }));
   return [
-    ...[...observed].map((fact) => ({ fact, values: runs.map((facts) => (facts && wasObserved(fact, facts)) ?? null) })),
+    ...[...observed].map((fact) => ({
+      fact,
+      values: runs.map((facts) => (facts && wasObserved(fact, facts)) ?? null),
+    })),
     ...verdicts('steps', 'step'),
     ...verdicts('expectations', 'expectation'),
   ];

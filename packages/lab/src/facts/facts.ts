@@ -1,6 +1,6 @@
 import type { TimelineEvent } from '../record/event.ts';
 import { type Gap, lacks } from '../record/gaps.ts';
-import { exited, type FactSource, sourceOf, listedAgain, ranOutOfMemory, restarted } from './names.ts';
+import { exited, type FactSource, listedAgain, ranOutOfMemory, restarted, sourceOf } from './names.ts';
 import type { Observation } from './observations.ts';
 
 /** What a run showed, without its times. Runs of one experiment on different programs are compared by these. */

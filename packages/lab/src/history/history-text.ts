@@ -18,7 +18,11 @@ const NAMES_SHOWN = 3;
  * Each change with what followed from it. Unless `all` is set, status changes and repetitions are folded.
  * @param isCompact for a terminal: the margin is narrower, and what every new pod goes through is only counted
  */
-export function historyText({ key, episodes, gaps }: ObjectHistory, all: boolean, isCompact = false): readonly string[] {
+export function historyText(
+  { key, episodes, gaps }: ObjectHistory,
+  all: boolean,
+  isCompact = false,
+): readonly string[] {
   if (episodes.length === 0) return gapLines(gaps);
   // An earlier episode may be about another object, as when one plan gives several new nodes their addresses.
   const creation = episodes.find(({ first }) => first.text.endsWith(`: create ${key}`)) ?? episodes[0];

@@ -75,7 +75,13 @@ export function parseAuditEvent(lane: string, entry: AuditEvent): TimelineEvent 
   };
   if (code < 200 || code > 299) {
     const budget = refusingBudget(entry);
-    const refused = { ...request, isRefused: true, code, ...reasonIn(entry), ...(budget !== undefined && { budget }) } as const;
+    const refused = {
+      ...request,
+      isRefused: true,
+      code,
+      ...reasonIn(entry),
+      ...(budget !== undefined && { budget }),
+    } as const;
     return { atMs, lane, kind: 'request', text: `${text}, answered with ${code}`, request: refused };
   }
   if (verb === 'list') return { atMs, lane, kind: 'request', text, request };

@@ -46,7 +46,10 @@ type Reader = readonly [RegExp, Read];
 /** For the reason of a plan. */
 const ofPlans: Readonly<Record<string, readonly Reader[]>> = {
   'node-lifecycle-controller': [
-    [/^no heartbeat for (\d+) ms/, ([ms], { key = '' }) => ({ kind: 'heartbeat-missed', node: key, silentMs: Number(ms) })],
+    [
+      /^no heartbeat for (\d+) ms/,
+      ([ms], { key = '' }) => ({ kind: 'heartbeat-missed', node: key, silentMs: Number(ms) }),
+    ],
     [/^(?:no heartbeat|Ready is (?:Unknown|False))/, (_, { key = '' }) => ({ kind: 'node-not-ready', node: key })],
   ],
   kubelet: [
@@ -57,7 +60,10 @@ const ofPlans: Readonly<Record<string, readonly Reader[]>> = {
     [/^no sandbox exists$/, () => ({ kind: 'first-sandbox' })],
   ],
   scheduler: [
-    [/^priority (-?\d+) preempts/, ([priority], { key = '' }) => ({ kind: 'preemption', pod: key, priority: Number(priority) })],
+    [
+      /^priority (-?\d+) preempts/,
+      ([priority], { key = '' }) => ({ kind: 'preemption', pod: key, priority: Number(priority) }),
+    ],
   ],
 };
 
@@ -80,16 +86,30 @@ const ofMessages: readonly Reader[] = [
   [/^Error in audit plugin 'log'/, () => ({ kind: 'audit-events-lost' })],
   [
     /^Node hasn't been updated: (\S+)/,
-    ([node = ''], event) => ({ kind: 'heartbeat-missed', node, silentMs: parseDuration(field(event, 'duration')) ?? 0 }),
+    ([node = ''], event) => ({
+      kind: 'heartbeat-missed',
+      node,
+      silentMs: parseDuration(field(event, 'duration')) ?? 0,
+    }),
   ],
   [/^Node is \w+\. Adding it to the Taint queue: (\S+)/, ([node = '']) => ({ kind: 'taint-queued', node })],
   [/^Updating ready status of pod to false(?:: (\S+))?/, ([pod = '']) => ({ kind: 'pod-marked-not-ready', pod })],
-  [/^Deleting pod: (\S+)/, ([pod = ''], event) => ({ kind: 'pod-deleted', pod, controller: field(event, 'controller') })],
+  [
+    /^Deleting pod: (\S+)/,
+    ([pod = ''], event) => ({ kind: 'pod-deleted', pod, controller: field(event, 'controller') }),
+  ],
   [
     /^Too few replicas: (\S+)/,
-    ([replicaSet = ''], event) => ({ kind: 'replicas-missing', replicaSet, creating: Number(field(event, 'creating')) }),
+    ([replicaSet = ''], event) => ({
+      kind: 'replicas-missing',
+      replicaSet,
+      creating: Number(field(event, 'creating')),
+    }),
   ],
-  [/^Successfully bound pod to node: (\S+)/, ([pod = ''], event) => ({ kind: 'pod-bound', pod, node: field(event, 'node') })],
+  [
+    /^Successfully bound pod to node: (\S+)/,
+    ([pod = ''], event) => ({ kind: 'pod-bound', pod, node: field(event, 'node') }),
+  ],
 ];
 
 /** @returns undefined for an event that says nothing which the lab looks for, and for a request, which has fields */
@@ -143,7 +163,13 @@ function field({ details = [] }: TimelineEvent, name: string): string {
 function readRaftRole([role, term]: readonly string[], event: TimelineEvent): Deed {
   const id = CANDIDACY.exec(event.details?.[0] ?? '')?.[1];
   const knowsLeader = !['', '0'].includes(field(event, 'leader'));
-  return { kind: 'raft-role', role: role as RaftRole, term: Number(term), knowsLeader, ...(id !== undefined && { id }) };
+  return {
+    kind: 'raft-role',
+    role: role as RaftRole,
+    term: Number(term),
+    knowsLeader,
+    ...(id !== undefined && { id }),
+  };
 }
 
 function readFailedRequest(_: readonly string[], { details = [] }: TimelineEvent): Deed | undefined {

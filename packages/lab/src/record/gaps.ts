@@ -33,5 +33,7 @@ const SHOWN_MAX = 3;
 export function gapLines(gaps: readonly Gap[]): readonly string[] {
   const texts = [...new Set(gaps.map(({ text }) => text))];
   const lines = texts.slice(0, SHOWN_MAX).map((text) => `Not known: ${text}.`);
-  return texts.length <= SHOWN_MAX ? lines : [...lines, `Not known: ${texts.length - SHOWN_MAX} more parts of the record.`];
+  return texts.length <= SHOWN_MAX
+    ? lines
+    : [...lines, `Not known: ${texts.length - SHOWN_MAX} more parts of the record.`];
 }

@@ -12,7 +12,10 @@ const answered = (resource, message) =>
 
 test.each([
   ['admission webhook "a.example" denied the request: no', ['webhook', 'a.example', 'no']],
-  ['admission webhook "a.example" denied the request without explanation', ['webhook', 'a.example', 'without explanation']],
+  [
+    'admission webhook "a.example" denied the request without explanation',
+    ['webhook', 'a.example', 'without explanation'],
+  ],
   ['Internal error occurred: failed calling webhook "a.example": late', ['failed-webhook', 'a.example', 'late']],
   ['pods "p" is forbidden: exceeded quota: q, requested: pods=1', ['quota', 'q', 'requested: pods=1']],
   ['pods "p" is forbidden: failed quota: q: must specify cpu', ['quota', 'q', 'must specify cpu']],

@@ -1,3 +1,4 @@
+import { systemClock } from '@wherry/daemon';
 import { expect, test } from 'vitest';
 import { factRows } from '../facts/compare-facts.ts';
 import { factsOf } from '../facts/facts.ts';
@@ -28,7 +29,17 @@ test.each([
   ['rotated lines', [server, log('dns', [line(1)], true)], ['dns did, because its log has dropped older lines']],
   ['a log', [server, { ...log('dns', []), read: () => Promise.reject(new Error('EACCES')) }], ['read: EACCES']],
   ['audit events', [log('apiserver-1', [audited, line(1, "Error in audit plugin 'log'", 40)])], ['its audit log']],
-  ['the oldest events of a log', [server, log('dns', [1, 2, 3, 4].map((at) => line(at)))], ['more than 3 events']],
+  [
+    'the oldest events of a log',
+    [
+      server,
+      log(
+        'dns',
+        [1, 2, 3, 4].map((at) => line(at)),
+      ),
+    ],
+    ['more than 3 events'],
+  ],
 ])('a record that lacks %s says so', async (_, logs, texts) => {
   const { gaps } = await recorded(logs);
   expect(gaps.map(({ text }) => text)).toEqual(texts.map((text) => expect.stringContaining(text)));
@@ -48,8 +59,7 @@ test('a fact that a record cannot show is not known, in a comparison and in a co
   expect(rows).toContainEqual({ fact: 'scheduler listed again', values: [null, true] });
   expect(rows).toContainEqual({ fact: 'a write hung', values: [false, true] });
 
-  const clock = { setTimer: () => ({ cancel() {} }) };
-  const context = { clock, gaps: () => gaps, events: async () => [], observed: async () => [] };
+  const context = { clock: systemClock, gaps: () => gaps, events: async () => [], observed: async () => [] };
   expect(await checkCondition({ fact: 'scheduler exited', seen: false }, 0, context)).toMatch(/^not known: /);
   expect(await checkCondition({ event: 'a', logged: false }, 0, context)).toMatch(/^not known: /);
   expect(await checkCondition({ fact: 'a write hung', seen: false }, 0, context)).toBe(true);

@@ -120,5 +120,4 @@ export class Recorder {
 }
 
 /** An audit event of the background load. There are thousands, so the report draws them as a curve. */
-const isOwnRequest = (line: string): boolean =>
-  line.includes(`/namespaces/${NAMESPACE}/`) && isAuditLine(line);
+const isOwnRequest = (line: string): boolean => line.includes(`/namespaces/${NAMESPACE}/`) && isAuditLine(line);

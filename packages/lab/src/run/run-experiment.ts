@@ -44,7 +44,16 @@ const AFTERWARDS_MS = 5_000;
 
 /** The options of the steps that a run provides itself. */
 type OwnOptions =
-  'client' | 'acknowledgedMs' | 'record' | 'events' | 'gaps' | 'observed' | 'observations' | 'onStep' | 'onMoment' | 'pace';
+  | 'client'
+  | 'acknowledgedMs'
+  | 'record'
+  | 'events'
+  | 'gaps'
+  | 'observed'
+  | 'observations'
+  | 'onStep'
+  | 'onMoment'
+  | 'pace';
 
 /** A program that acts on the cluster itself, after the experiment's steps. */
 export interface OutsideScript {

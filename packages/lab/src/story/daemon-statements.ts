@@ -125,7 +125,9 @@ function groupsToTell({ phase, subject, isNeverMerged }: Rule, all: readonly Ent
 
 /** A plan's last action other than a status update, which the scheduler's patch of a pod is too. The kubelet's earlier ones only prepare for it. */
 const mainAction = (plan: TimelineEvent): Action | undefined =>
-  actionsOf(plan).findLast(({ verb, key }) => verb !== 'update-status' && !(verb === 'patch' && key.startsWith('pods/')));
+  actionsOf(plan).findLast(
+    ({ verb, key }) => verb !== 'update-status' && !(verb === 'patch' && key.startsWith('pods/')),
+  );
 
 const verbs: Readonly<Record<string, string>> = {
   create: 'creates',

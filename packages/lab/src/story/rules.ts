@@ -34,13 +34,18 @@ interface RuleOf<Said> {
 
 export type Rule = RuleOf<unknown>;
 
-const rule = <Said>(given: RuleOf<Said>): Rule => given;
+function rule<Said>(read: (entry: Entry) => Said | undefined, rest: Omit<RuleOf<NoInfer<Said>>, 'read'>): Rule {
+  return { read, ...rest };
+}
 
 function deed<Kind extends Deed['kind']>(...kinds: readonly Kind[]): (entry: Entry) => DeedOf<Kind> | undefined {
   return ({ said }) => (kinds.some((kind) => kind === said?.kind) ? (said as DeedOf<Kind>) : undefined);
 }
 
 const request = ({ event }: Entry): AuditedRequest | undefined => event.request;
+
+const evictedPod = ({ event }: Entry): string | undefined =>
+  event.controller === 'taint-eviction-controller' ? event.key : undefined;
 
 /** The pod of a request for one of its subresources, as `namespace/name`. */
 const podOf = ({ path }: AuditedRequest): string => path.split('/').slice(1, 3).join('/');
@@ -80,27 +85,25 @@ function hitsItsKind({ event: { lane } }: Entry<unknown>, { run, period }: Scene
 /** Whether the period has an earlier event of one of these kinds. */
 function follows({ event: { atMs } }: Entry<unknown>, { entries, period }: Scene, ...kinds: Deed['kind'][]): boolean {
   return entries.some(
-    ({ event, said }) => said !== undefined && kinds.includes(said.kind) && event.atMs > period.fromMs && event.atMs <= atMs,
+    ({ event, said }) =>
+      said !== undefined && kinds.includes(said.kind) && event.atMs > period.fromMs && event.atMs <= atMs,
   );
 }
 
 /** For upstream's programs. They name no revisions, so each event counts by what it follows in time. */
 const officialRules: readonly Rule[] = [
-  rule({
+  rule(deed('taint-queued'), {
     phase: 'reaction',
-    read: deed('taint-queued'),
     label: 'taint',
     say: ({ said }) => `Queues ${said.node} for its NoExecute taint.`,
   }),
-  rule({
+  rule(deed('pod-marked-not-ready'), {
     phase: 'reaction',
-    read: deed('pod-marked-not-ready'),
     subject: itsPod,
     say: (_, all) => `Marks ${countPods(all)} not ready.`,
   }),
-  rule({
+  rule(request, {
     phase: 'reaction',
-    read: request,
     when: (entry, scene) =>
       entry.said.user === `${CONTROLLERS}endpointslice-controller` &&
       entry.said.verb === 'update' &&
@@ -108,29 +111,25 @@ const officialRules: readonly Rule[] = [
       follows(entry, scene, 'pod-marked-not-ready'),
     say: ({ said }) => `Accepts the endpointslice-controller's update of ${said.path}.`,
   }),
-  rule({
+  rule(deed('pod-deleted'), {
     phase: 'reaction',
-    read: deed('pod-deleted'),
     label: 'eviction',
     when: ({ said }) => said.controller === 'taint-eviction-controller',
     subject: itsPod,
     say: (_, all) => `Evicts ${countPods(all)} because of a taint.`,
   }),
-  rule({
+  rule(deed('replicas-missing'), {
     phase: 'reaction',
-    read: deed('replicas-missing'),
     when: (entry, scene) => follows(entry, scene, 'pod-deleted', 'lease-taken'),
     say: ({ said }) => `Creates ${counted(said.creating, 'pod')} for ReplicaSet ${said.replicaSet}.`,
   }),
-  rule({
+  rule(deed('pod-bound'), {
     phase: 'reaction',
-    read: deed('pod-bound'),
     when: (entry, scene) => follows(entry, scene, 'replicas-missing', 'lease-taken'),
     say: ({ said }) => `Binds pod ${said.pod} to ${said.node}.`,
   }),
-  rule({
+  rule(request, {
     phase: 'reaction',
-    read: request,
     when: (entry, scene) =>
       entry.said.user.startsWith(CONTROLLERS) &&
       entry.said.program === 'kube-controller-manager' &&
@@ -142,83 +141,73 @@ const officialRules: readonly Rule[] = [
 ];
 
 const detections: readonly Rule[] = [
-  rule({
+  rule(deed('raft-role'), {
     phase: 'detection',
-    read: deed('raft-role'),
     label: 'election',
     when: ({ said }) => said.role === 'preCandidate' || said.role === 'candidate',
     say: ({ said }) =>
       `Knows no leader, and asks the other members for ${said.role === 'candidate' ? 'votes' : 'pre-votes'}.`,
   }),
-  rule({
+  rule(deed('raft-role'), {
     phase: 'detection',
-    read: deed('raft-role'),
     label: 'steps down',
     when: ({ event, said }, { run }) =>
       said.role === 'follower' && run.spans.some(({ lane, toMs }) => lane === event.lane && toMs === event.atMs),
     say: ({ said }) => `Steps down as the Raft leader, and is a follower in term ${said.term}.`,
   }),
-  rule({
+  rule(deed('lease-taken'), {
     phase: 'detection',
-    read: deed('lease-taken'),
     label: 'takes the Lease',
     when: hitsItsKind,
     say: ({ said }) => `Finds the Lease ${said.lease} expired or free, and takes it.`,
   }),
-  rule({
+  rule(deed('lease-lost'), {
     phase: 'detection',
-    read: deed('lease-lost'),
     label: 'exits',
     subject: ({ event }) => `${event.lane} ${event.atMs}`,
     isNeverMerged: true,
     say: () => 'Has not renewed its Lease in time, and exits.',
   }),
-  rule({
+  rule(deed('starts-anew'), {
     phase: 'detection',
-    read: deed('starts-anew'),
     label: 'restarts',
     subject: ({ event }) => event.lane,
     isNeverMerged: true,
     say: ({ said }) => `Gives up and restarts: ${said.reason}.`,
   }),
-  rule({ phase: 'detection', read: deed('heartbeat-missed'), label: 'NotReady', subject: itsNode, say: sayNotReady }),
-  rule({
+  rule(deed('heartbeat-missed'), { phase: 'detection', label: 'NotReady', subject: itsNode, say: sayNotReady }),
+  rule(deed('peer-lost'), {
     phase: 'detection',
-    read: deed('peer-lost'),
     say: ({ event, said }) => `Logs “${event.text}” about ${said.peer || 'a peer'}.`,
   }),
-  rule({
+  rule(deed('request-failed'), {
     phase: 'detection',
-    read: deed('request-failed'),
     label: 'webhook',
     when: ({ said }) => said.refusal.by === 'failed-webhook',
     say: ({ said }) => `Cannot call the webhook "${said.refusal.name}", and refuses the request.`,
   }),
-  rule({
+  rule(deed('request-failed'), {
     phase: 'detection',
-    read: deed('request-failed'),
     label: 'NOSPACE',
     when: ({ said }) => said.refusal.by === 'full-store',
     say: () => 'Gets “database space exceeded” from the store, and refuses the write.',
   }),
-  rule({
+  rule(deed('certificate-expired'), {
     phase: 'detection',
-    read: deed('certificate-expired'),
     label: 'certificate',
     say: () => 'Cannot connect to the API server, whose certificate has expired.',
   }),
-  rule({
+  rule(deed('probe-failed'), {
     phase: 'detection',
-    read: deed('probe-failed'),
     label: 'probe',
-    say: ({ said }) => `Finds that ${said.container} in pod ${said.pod} has failed its ${said.probe} probe, and kills it.`,
+    say: ({ said }) =>
+      `Finds that ${said.container} in pod ${said.pod} has failed its ${said.probe} probe, and kills it.`,
   }),
 ];
 
 const reactions: readonly Rule[] = [
-  rule({
+  rule(deed('preemption'), {
     phase: 'reaction',
-    read: deed('preemption'),
     label: 'preemption',
     subject: itsPod,
     say: ({ said }, all) => {
@@ -226,16 +215,14 @@ const reactions: readonly Rule[] = [
       return `Preempts to make room for ${said.pod} with priority ${said.priority}${more}: ${counted(countActions(all, 'delete'), 'pod')} deleted in all.`;
     },
   }),
-  rule({
+  rule(deed('raft-role'), {
     phase: 'reaction',
-    read: deed('raft-role'),
     label: 'elected',
     when: ({ said }) => said.role === 'leader',
     say: ({ said }) => `Wins the election, and is the Raft leader of term ${said.term}.`,
   }),
-  rule({
+  rule(deed('heartbeat-missed', 'node-not-ready'), {
     phase: 'reaction',
-    read: deed('heartbeat-missed', 'node-not-ready'),
     label: 'taint',
     when: (entry) => countActions([entry], 'taint') > 0,
     subject: itsNode,
@@ -245,22 +232,19 @@ const reactions: readonly Rule[] = [
       return `Taints ${listed([...new Set(all.map(itsNode))])}${marks}.`;
     },
   }),
-  rule({
+  rule(evictedPod, {
     phase: 'reaction',
-    read: ({ event }) => (event.controller === 'taint-eviction-controller' ? event.key : undefined),
     label: 'eviction',
     subject: ({ said: pod }) => pod,
     say: ({ event }, all) => `Evicts ${counted(countActions(all, 'delete'), 'pod')}: ${reasonOf(event)}.`,
   }),
-  rule({
+  rule(deed('lease-taken'), {
     phase: 'recovery',
-    read: deed('lease-taken'),
     when: (entry, scene) => !hitsItsKind(entry, scene),
     say: ({ said }) => `Takes the Lease ${said.lease}.`,
   }),
-  rule({
+  rule(request, {
     phase: 'reaction',
-    read: request,
     label: 'budget',
     when: ({ said }) => said.budget !== undefined,
     subject: ({ said }) => said.budget ?? '',
@@ -268,9 +252,8 @@ const reactions: readonly Rule[] = [
     say: ({ said }) =>
       `Refuses to evict pod ${podOf(said)}, because the PodDisruptionBudget ${said.budget?.split('/').at(-1)} allows no disruption.`,
   }),
-  rule({
+  rule(request, {
     phase: 'reaction',
-    read: request,
     label: '409',
     when: ({ said }) => said.code === 409 && said.path.startsWith('pods/') && said.path.endsWith('/binding'),
     say: ({ said }) => `Refuses a Binding for pod ${podOf(said)} with 409 Conflict.`,

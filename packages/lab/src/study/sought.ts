@@ -76,7 +76,9 @@ export function isFound(
 ): boolean | undefined {
   switch (sought.kind) {
     case 'fact':
-      return facts && wasObserved(sought.name, facts) !== undefined ? hasFact(sought.name, facts.observed, endedAt) : undefined;
+      return facts && wasObserved(sought.name, facts) !== undefined
+        ? hasFact(sought.name, facts.observed, endedAt)
+        : undefined;
     case 'step': {
       const played = steps.filter(({ name, what }) => name === sought.name || what === sought.name);
       const hasFailed = played.some(({ problem, ignoredProblem }) => (problem ?? ignoredProblem) !== undefined);

@@ -10,7 +10,11 @@ export function whyCommand(parent: Command, context: kubectl.Context, { cluster,
       schedulers: processes.flatMap(({ spec }) => (spec.kind === 'scheduler' ? [`https://${spec.addresses[0]}`] : [])),
       connect: async (scheduler) => connect(scheduler.replace(/^https?:\/\//, '')),
       async history(resource, object, all, isCompact) {
-        const history = objectHistory(processes.map(({ name, log }) => ({ member: name, ...log.kept() })), resource, object);
+        const history = objectHistory(
+          processes.map(({ name, log }) => ({ member: name, ...log.kept() })),
+          resource,
+          object,
+        );
         return { ...history, lines: historyText(history, all, isCompact) };
       },
     };

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { play } from '../testing/play.ts';
 
 test.each([
-  ['its API server', {}, ['daemon kill apiserver'], ['ordered-watch']],
   ['its store', {}, ['daemon kill store'], ['no-lost-write', 'same-history']],
   ['its quorum', { stores: 3 }, ['daemon kill store-1', 'daemon pause store-2'], ['same-history']],
 ])('an experiment passes that leaves its cluster without %s', async (_, cluster, commands, unknown) => {

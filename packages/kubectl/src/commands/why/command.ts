@@ -22,7 +22,11 @@ export interface WhySite {
     object: ApiObject,
     all: boolean,
     isCompact?: boolean,
-  ): Promise<{ readonly changes: readonly object[]; readonly gaps: readonly object[]; readonly lines: readonly string[] }>;
+  ): Promise<{
+    readonly changes: readonly object[];
+    readonly gaps: readonly object[];
+    readonly lines: readonly string[];
+  }>;
 }
 
 export type OpenWhySite = (flags: WhyFlags) => Promise<WhySite>;

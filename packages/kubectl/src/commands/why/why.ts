@@ -26,9 +26,15 @@ export function why(context: Context, words: readonly string[], flags: WhyFlags,
     const hasAttempts = isPod && schedulers !== undefined;
     const attempts = hasAttempts ? await fetchAttempts(session, site, schedulers, object) : [];
     const width = columnsOf(context);
-    const { changes: history, gaps, lines } = await site.history(resource, object, flags.all === true, width !== undefined);
+    const {
+      changes: history,
+      gaps,
+      lines,
+    } = await site.history(resource, object, flags.all === true, width !== undefined);
     if (flags.output === 'json') {
-      return context.terminal.out(JSON.stringify({ attempts, history, ...(gaps.length > 0 && { gaps }) }, undefined, 2));
+      return context.terminal.out(
+        JSON.stringify({ attempts, history, ...(gaps.length > 0 && { gaps }) }, undefined, 2),
+      );
     }
     const isRecordMissing = hasAttempts && attempts.length === 0 && Boolean((object as Pod).spec?.nodeName);
     const scheduling = isPod
