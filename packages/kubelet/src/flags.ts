@@ -68,6 +68,11 @@ export const kubeletFlags = {
     default: '/var/lib/wherry/kubelet',
     help: 'directory for volumes and other files of pods',
   },
+  'boot-id-file': {
+    kind: 'list',
+    default: ['/proc/sys/kernel/random/boot_id'],
+    help: "files to check for the machine's boot ID; the first that exists is used",
+  },
   'node-log-dir': {
     kind: 'string',
     default: '/var/log',

@@ -123,7 +123,7 @@ async function createAdapters(
 ): Promise<KubeletAdapters> {
   const { clock, random, logger, metrics, scope } = host;
   const { client: unlimited, closeIdleConnections } = connection;
-  const machine = await machineInfo(config.rootDirectory);
+  const machine = await machineInfo(config.rootDirectory, flags['boot-id-file']);
   const api = { ...kubeletClients(unlimited, flags, failureChoices(host).qps, host), closeIdleConnections };
   const common = { ...api, mitigations: host.mitigations, machine, clock, random, logger, metrics, scope };
   if (flags.runtime === 'hollow') {

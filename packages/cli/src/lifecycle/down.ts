@@ -17,12 +17,13 @@ import { removeContainersAndNetwork, stopContainers } from '../nodes/containers.
 import { admitNeighbours } from '../nodes/neighbours.ts';
 import { ownerOfName } from '../nodes/network.ts';
 import { runNft } from '../nodes/nft.ts';
-import type { ClusterConfig } from '../state/config.ts';
+import { type ClusterConfig, nodeNames } from '../state/config.ts';
 import { readFaults, removeFaultRecords } from '../state/fault-records.ts';
 import { unlessDamaged } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
 import { containerdNodes, powerOff } from './containerd.ts';
+import { clearKernelState } from './start-nodes.ts';
 import { removeClusterFolder } from './remove-folder.ts';
 import { removeServerAddresses } from './server-addresses.ts';
 
@@ -125,6 +126,9 @@ async function stopOrRemoveContainers(
         await removeControlGroups(context, layout.name);
       } else {
         await stopContainers(docker, layout.name);
+        for (const node of config === undefined ? [] : nodeNames(config)) {
+          await clearKernelState(context, layout, node);
+        }
       }
       await admitNeighbours(context, layout.name);
     },

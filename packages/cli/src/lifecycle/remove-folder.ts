@@ -80,13 +80,15 @@ function hasContents(path: string): boolean {
 
 /** Removes a folder, first unmounting the pod volumes that kubelets mounted in it. */
 export async function removeFolder(context: Context, folder: string): Promise<void> {
-  if (!existsSync(folder)) return;
-  // The kernel lists mounts by their real paths.
-  await unmountBelow(context, await realpath(folder));
+  await unmountBelow(context, folder);
   await rm(folder, { recursive: true, force: true });
 }
 
-async function unmountBelow(context: Context, folder: string): Promise<void> {
+/** Does nothing if the folder is missing. */
+export async function unmountBelow(context: Context, given: string): Promise<void> {
+  if (!existsSync(given)) return;
+  // The kernel lists mounts by their real paths.
+  const folder = await realpath(given);
   const mounts = mountPoints().filter((path) => path.startsWith(`${folder}/`));
   // Newest first, because a nested mount keeps its parent busy and a stacked mount hides the one below.
   for (const path of mounts.toReversed()) {

@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { allSettledOrThrow } from '@wherry/daemon';
 import { architectureOf, ensureImages, sandboxImage } from '@wherry/images';
 import type Docker from 'dockerode';
@@ -11,6 +12,7 @@ import { isPrivate } from '../specs/addresses.ts';
 import { type ClusterConfig, clusterCidrFlag, nodeAddresses, nodeNames, nodeNetworks } from '../state/config.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { containerdNodes, powerOff } from './containerd.ts';
+import { unmountBelow } from './remove-folder.ts';
 import type { Undo } from './undo.ts';
 
 /** The PID of each virtual node's anchor container, by node name. */
@@ -54,6 +56,16 @@ export async function startNodes(
   const startAnchor = async (node: string, index: number) =>
     [node, await ensureAnchor(docker, layout, node, nodeAddresses(config, index))] as const;
   return new Map(await allSettledOrThrow(nodeNames(config).map(startAnchor)));
+}
+
+/**
+ * Removes what a virtual node has left in this host's kernel, and a reboot would clear: its cgroups, and the mounts of
+ * its volumes with all that was kept in memory. The official kubelet waits 6 s for each cgroup of a dead container.
+ * End the node's daemons and containers first.
+ */
+export async function clearKernelState(context: Context, layout: ClusterLayout, node: string): Promise<void> {
+  await unmountBelow(context, join(layout.data, node));
+  await removeControlGroups(context, layout.name, node);
 }
 
 /** The nodes' daemons have been stopped. */

@@ -1,11 +1,13 @@
 import { readFileSync } from 'node:fs';
+import { writeAtomically } from '@wherry/daemon';
+import { sha256 } from '@wherry/formats';
 import { createRequest, SANDBOX_IMAGE_REFERENCE } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type Docker from 'dockerode';
 import { unlessMissing } from '../engine/docker.ts';
 import { unlessCode } from '../host/unless-code.ts';
-import type { ClusterLayout } from '../state/layout.ts';
+import { bootIdFile, type ClusterLayout } from '../state/layout.ts';
 import { anchorName } from './anchor-name.ts';
 import { CLUSTER_LABEL, HOME_LABEL, NODE_LABEL, networkName, ROLE_LABEL } from './network.ts';
 
@@ -32,11 +34,22 @@ export async function ensureAnchor(
   }
   // It may have been disconnected, or belong to a network that was pruned. It holds no data.
   const isAttached = found?.NetworkSettings.Networks[name]?.NetworkID === network.Id;
-  if (isAttached && found?.State.Running === true) return checkedPid(found);
+  if (isAttached && found?.State.Running === true) return booted(layout, node, found);
   if (found !== undefined && !isAttached) await container.remove({ force: true });
   if (!isAttached) await create(docker, layout, node, addresses);
   await container.start();
-  return checkedPid(await container.inspect());
+  return booted(layout, node, await container.inspect());
+}
+
+/**
+ * Each start of its anchor is a boot of the node, and gives it another boot ID.
+ * @returns the anchor's PID
+ */
+async function booted(layout: ClusterLayout, node: string, anchor: Docker.ContainerInspectInfo): Promise<number> {
+  const digits = sha256(`${anchor.Id} ${anchor.State.StartedAt}`).toString('hex');
+  const bootId = digits.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5');
+  await writeAtomically(bootIdFile(layout, node), `${bootId}\n`);
+  return checkedPid(anchor);
 }
 
 /** The PID of the node's anchor; undefined if it is not running. */

@@ -5,24 +5,31 @@ import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
 import { unlessCode } from '../host/unless-code.ts';
 
-/** Removes the cgroups that the kubelets of virtual nodes created for pods. Remove the containers first. */
-export async function removeControlGroups(context: Context, cluster: string): Promise<void> {
+/**
+ * Removes the cgroups that the kubelets of virtual nodes created for pods. End the containers first.
+ * @param node by default all nodes
+ */
+export async function removeControlGroups(context: Context, cluster: string, node?: string): Promise<void> {
   if (context.platform !== 'linux') return;
-  if (existsSync('/run/systemd/system')) await stopSlices(cluster, (args) => runProgram('systemctl', args, context));
+  const names = node === undefined ? [cluster] : [cluster, node];
+  if (existsSync('/run/systemd/system')) await stopSlices(names, (args) => runProgram('systemctl', args, context));
   const mounts = (await readFile('/proc/self/mounts', 'utf8')).split('\n').map((line) => line.split(' '));
   for (const [, path = '', type] of mounts) {
     if (type !== 'cgroup' && type !== 'cgroup2') continue;
-    removeGroup(join(path, 'wherry', cluster));
-    removeIfEmpty(join(path, 'wherry'));
+    removeGroup(join(path, 'wherry', ...names));
+    if (node === undefined) removeIfEmpty(join(path, 'wherry'));
   }
 }
 
-/** Stops the cluster's systemd slice and its children, and `wherry.slice` after the last cluster. */
+/**
+ * Stops a systemd slice and its children, and `wherry.slice` after the last cluster.
+ * @param names of a cluster, or of a cluster and one of its nodes
+ */
 export async function stopSlices(
-  cluster: string,
+  names: readonly string[],
   systemctl: (args: readonly string[]) => Promise<string>,
 ): Promise<void> {
-  const own = `wherry-${cluster.replaceAll('-', '_')}.slice`;
+  const own = `wherry-${names.map((name) => name.replaceAll('-', '_')).join('-')}.slice`;
   const active = async (): Promise<readonly string[]> => {
     const units = await systemctl([
       'list-units',

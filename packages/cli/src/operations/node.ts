@@ -7,6 +7,7 @@ import { dockerAt } from '../engine/docker.ts';
 import { dockerHost } from '../engine/provider.ts';
 import { powerOff, prepareContainerd } from '../lifecycle/containerd.ts';
 import { restartDaemon } from '../lifecycle/restart-daemon.ts';
+import { clearKernelState } from '../lifecycle/start-nodes.ts';
 import { waitForStarted } from '../lifecycle/wait-for-started.ts';
 import { ensureAnchor } from '../nodes/anchors.ts';
 import { killContainers } from '../nodes/containers.ts';
@@ -25,7 +26,10 @@ export async function killNode(context: Context, cluster: string, node: string):
   );
   await Promise.all(daemons.map((daemon) => killOnRequest(context, layout, daemon, '"wherry node kill"')));
   let containers = config.runtime === 'containerd' ? await powerOff(context, layout, node, 0) : 0;
-  if (config.runtime !== 'hollow') containers += await killContainers(dockerAt(dockerHost(context)), layout.name, node);
+  if (config.runtime !== 'hollow') {
+    containers += await killContainers(dockerAt(dockerHost(context)), layout.name, node);
+    await clearKernelState(context, layout, node);
+  }
   context.terminal.out(
     `node ${node} killed (${counted(daemons.length, 'daemon')}, ${counted(containers, 'container')})`,
   );

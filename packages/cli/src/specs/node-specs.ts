@@ -12,7 +12,7 @@ import {
 } from '../state/config.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { configOverrides } from '../state/extra-flags.ts';
-import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
+import { bootIdFile, type ClusterLayout, containerdFiles } from '../state/layout.ts';
 import { kubeconfigFile, LOOPBACK } from './addresses.ts';
 import { containerdSpec } from './containerd.ts';
 import type { HostInfo } from './host-info.ts';
@@ -98,6 +98,7 @@ function kubelet(config: ClusterConfig, layout: ClusterLayout, host: HostInfo, n
             `--node-log-dir=${join(layout.data, node.name, 'log')}`,
             `--pod-logs-dir=${join(layout.data, node.name, 'log', 'pods')}`,
             ...hostPathFlags(config, layout, node.name),
+            `--boot-id-file=${bootIdFile(layout, node.name)}`,
             `--cni-conf-dir=${layout.cni}`,
             `--node-container=${anchorName(config.name, node.name)}`,
             `--cluster-cidr=${clusterCidrFlag(config)}`,

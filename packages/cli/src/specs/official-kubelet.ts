@@ -11,7 +11,7 @@ import { evictionThresholds } from './node-specs.ts';
 
 /** The flags of Wherry's kubelet that upstream's takes as they are. The others are fields of its file, or Wherry's own. */
 const sharedFlags =
-  /^--(kubeconfig|hostname-override|node-ip|root-dir|container-runtime-endpoint|client-ca-file|tls-[a-z-]+|address|port|healthz-port|pod-manifest-path|eviction-hard|node-status-update-frequency)=/;
+  /^--(kubeconfig|hostname-override|node-ip|root-dir|boot-id-file|container-runtime-endpoint|client-ca-file|tls-[a-z-]+|address|port|healthz-port|pod-manifest-path|eviction-hard|node-status-update-frequency)=/;
 
 /** Of those flags, the defaults. A flag would win over the user's files, so with such files they are fields too. */
 const defaultFlags = /^--(pod-manifest-path|eviction-hard|node-status-update-frequency)=/;

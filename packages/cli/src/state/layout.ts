@@ -82,3 +82,6 @@ export function containerdFiles(layout: ClusterLayout, node: string) {
     state: join(folder, 'state'),
   };
 }
+
+/** Virtual nodes share this host's kernel, so each has a file with a boot ID of its own. */
+export const bootIdFile = (layout: ClusterLayout, node: string): string => join(layout.run, `${node}.boot-id`);

@@ -16,7 +16,6 @@ export const oneWayFlags = {
 /** Upstream's kubelet has these by mistake, from the cAdvisor that it embeds. */
 const cadvisorFlags: FixedFlags['ignored'] = {
   'application-metrics-count-limit': 100,
-  'boot-id-file': '/proc/sys/kernel/random/boot_id',
   'container-hints': '/etc/cadvisor/container_hints.json',
   containerd: '/run/containerd/containerd.sock',
   'containerd-namespace': 'k8s.io',

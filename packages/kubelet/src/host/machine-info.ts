@@ -17,7 +17,7 @@ export function goArchitecture(): string {
 }
 
 /** @param directory on the file system that holds pods' data */
-export async function machineInfo(directory: string): Promise<MachineInfo> {
+export async function machineInfo(directory: string, bootIdFiles?: readonly string[]): Promise<MachineInfo> {
   const disk = await statfs(directory);
   return {
     cpuMillis: machineCpuMillis(),
@@ -25,16 +25,20 @@ export async function machineInfo(directory: string): Promise<MachineInfo> {
     diskBytes: disk.blocks * disk.bsize,
     architecture: goArchitecture(),
     hasAppArmor: (await readOr('/sys/module/apparmor/parameters/enabled', 'N')) === 'Y',
-    systemInfo,
+    systemInfo: (runtimeVersion) => systemInfo(runtimeVersion, bootIdFiles),
   };
 }
 
-export async function systemInfo(runtimeVersion: string): Promise<NodeSystemInfo> {
+export async function systemInfo(
+  runtimeVersion: string,
+  bootIdFiles: readonly string[] = ['/proc/sys/kernel/random/boot_id'],
+): Promise<NodeSystemInfo> {
+  const bootIds = await Promise.all(bootIdFiles.map((file) => readOr(file, '')));
   const osRelease = await readOr('/etc/os-release', '');
   const machineId = await readOr('/etc/machine-id', '');
   return {
     architecture: goArchitecture(),
-    bootID: await readOr('/proc/sys/kernel/random/boot_id', ''),
+    bootID: bootIds.find((id) => id !== '') ?? '',
     containerRuntimeVersion: runtimeVersion,
     kernelVersion: release(),
     kubeProxyVersion: '',

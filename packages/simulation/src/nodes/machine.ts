@@ -61,7 +61,10 @@ export function machineAdapters(
   const { files, volumes: disk } = node.runtime;
   return {
     ...base,
-    machine,
+    machine: {
+      ...machine,
+      systemInfo: async (version) => ({ ...(await machine.systemInfo(version)), bootID: node.bootId }),
+    },
     onNode: simulateDevices(base),
     prober: (probe, target, signal) =>
       (runtime.hasProgram(target.containerId) ? prober : hollow.prober)(probe, target, signal),

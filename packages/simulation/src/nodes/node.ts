@@ -14,6 +14,9 @@ export class SimulatedNode {
   /** Programmed by the kubelet, as are the host ports. */
   podCidr: string | undefined;
   hostPorts: readonly HostPort[] = [];
+  /** Differs after each loss of power. */
+  bootId: string;
+  #boots = 1;
   readonly #newLife: () => Life;
   #life: Life;
 
@@ -21,6 +24,7 @@ export class SimulatedNode {
     const { world } = options;
     this.name = options.node;
     this.ip = options.nodeIp;
+    this.bootId = bootIdOf(this.name, this.#boots);
     this.#newLife = () => new Life(world.timeline);
     this.#life = this.#newLife();
     const clock: Clock = {
@@ -44,11 +48,17 @@ export class SimulatedNode {
   powerOff(): void {
     this.#life.end();
     this.runtime.killAll();
+    this.runtime.volumes.loseMemory();
     void this.rules.cleanUp();
     this.hostPorts = [];
   }
 
   powerOn(): void {
-    if (this.#life.isDead) this.#life = this.#newLife();
+    if (!this.#life.isDead) return;
+    this.#life = this.#newLife();
+    this.#boots++;
+    this.bootId = bootIdOf(this.name, this.#boots);
   }
 }
+
+const bootIdOf = (node: string, boots: number): string => `${node}-boot-${boots}`;

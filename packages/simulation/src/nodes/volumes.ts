@@ -23,6 +23,8 @@ export class NodeDisk {
   readonly #ofPods = new Map<string, Map<string, Volume>>();
   /** Those that outlive their pods: by the UID of the claim, or by the host's path. */
   readonly #lasting = new Map<string, Volume>();
+  /** Those of the medium `Memory`. */
+  readonly inMemory = new WeakSet<Volume>();
 
   find(podUid: string, name: string): Volume | undefined {
     return this.#ofPods.get(podUid)?.get(name);
@@ -34,6 +36,15 @@ export class NodeDisk {
     if (lasting !== undefined) this.#lasting.set(lasting, volume);
     getOrInsert(this.#ofPods, podUid, () => new Map()).set(name, volume);
     return volume;
+  }
+
+  /** A reboot loses the volumes that are in memory, and the kubelet makes empty ones. */
+  loseMemory(): void {
+    for (const volumes of this.#ofPods.values()) {
+      for (const [name, volume] of volumes) {
+        if (this.inMemory.has(volume)) volumes.delete(name);
+      }
+    }
   }
 
   removePod(podUid: string): void {
@@ -135,6 +146,7 @@ async function setUpVolume(
         ? undefined
         : await client.get(resources.persistentvolumeclaims, claimName, { namespace });
     const volume = disk.add(uid, spec.name, claim?.metadata?.uid ?? spec.hostPath?.path);
+    if (spec.emptyDir?.medium === 'Memory') disk.inMemory.add(volume);
     if (isTokenVolume(spec)) addTokenFiles(volume, namespace);
     else if ((claim ?? spec.hostPath ?? spec.emptyDir) === undefined)
       volume.set('/', { ...directory(), isUnknown: true });
