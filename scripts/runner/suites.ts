@@ -286,7 +286,12 @@ const full: Queue = [
     packages: [...nodes, 'containerd', 'openssl'],
     needsKubectl: true,
   },
-  { name: 'lab/faults', formerName: 'lab-faults', what: 'each fault of a daemon takes effect and ends', load: 'waits' },
+  {
+    name: 'lab/faults',
+    formerName: 'lab-faults',
+    what: 'each fault of a daemon takes effect, outlasts its restarts, and ends',
+    load: 'waits',
+  },
   {
     name: 'lab/guest',
     what: 'however a run ends, it leaves a cluster as it found it, or removes its own',

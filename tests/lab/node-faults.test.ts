@@ -59,6 +59,21 @@ test('kill-node: nothing runs until the fault ends, also on a node that was unpl
   await eventually('the pod runs again', async () => expect(await containers()).not.toBe(''));
 });
 
+test('a disconnected node stays so across its reboot and up, and a killed one stays down', async () => {
+  const linksDown = async () => (await machine.run('ip', '-o', 'link')).match(/veth.* master br-.* state DOWN/g) ?? [];
+  await begin('unplug', 'node-1');
+  const [power = ''] = (await begin('kill-node', 'node-1')).split(':');
+  await expect(machine.wherry('node', 'start', 'node-1')).rejects.toThrow(`stays down until fault ${power} ends`);
+  await machine.wherry('up');
+  expect(await containers()).toBe('');
+  await machine.wherry('fault', 'clear', power);
+  await machine.wherry('up');
+  expect(await linksDown()).toHaveLength(1);
+  await endAll();
+  expect(await linksDown()).toEqual([]);
+  await eventually('the pod runs again', async () => expect(await containers()).not.toBe(''));
+});
+
 test('a cluster that is taken down leaves no dead engine behind', async () => {
   await begin('kill', 'docker');
   await expect(containers()).rejects.toThrow('docker.sock');

@@ -6,6 +6,7 @@ const exceptions = {
   'daemon/src/host/state-files.ts': 'these functions',
   'daemon/src/host/log-output.ts': 'a log',
   'daemon/src/host/process-name.ts': 'a setting of the kernel',
+  'daemon/src/faults/record-files.ts': 'a counter of fixed length, which is written at each hit of a fault',
   'apiserver/src/audit/audit-log.ts': 'a log',
   'cli/src/host/spawn-detached.ts': 'a log',
   'cli/src/lifecycle/restart-exited.ts': 'a log',

@@ -6,7 +6,6 @@ export { bugFlag, bugParts } from './faults/bugs.ts';
 export { DelayLine } from './faults/delay-line.ts';
 export { DelayQueue } from './faults/delay-queue.ts';
 export {
-  type ActiveFault,
   type ClientEffect,
   type ClientFault,
   type Direction,
@@ -15,6 +14,7 @@ export {
   parseFault,
 } from './faults/fault.ts';
 export type { FaultInjector } from './faults/fault-injector.ts';
+export { type FaultRecords, faultStepId, faultsOfDaemon, type Tally } from './faults/fault-records.ts';
 export { FaultRegistry } from './faults/fault-registry.ts';
 export { faultyClock } from './faults/faulty-clock.ts';
 export {
@@ -27,6 +27,7 @@ export {
   mitigationNames,
   mitigationsOf,
 } from './faults/mitigations.ts';
+export { readTally, talliesFolder, writeTally } from './faults/record-files.ts';
 export { CONFIG_BYTES_MAX } from './files/limits.ts';
 export { parseFile, readBytes, readText, readTextIfExists } from './files/read-file.ts';
 export {

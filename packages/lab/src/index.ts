@@ -42,10 +42,12 @@ export { type Agreement, agreement, type FactRow, factRows, isVerdict } from './
 export type { Facts } from './facts/facts.ts';
 export { isClientFault } from './faults/client-faults.ts';
 export { type FaultFlags, parseFaultFlags } from './faults/flags.ts';
+export { describeHits, HITS_NOT_KNOWN, sumHits } from './faults/hits.ts';
 export { isLimit, isLimitStep, type LimitStep, rejectSecondLimit } from './faults/limits.ts';
-export { beginLoss, endLoss } from './faults/packet-loss.ts';
+export { beginLoss, endLoss, listLoss, lostPackets } from './faults/packet-loss.ts';
 export { type FaultStep, killsEngine, type PodStep, planFault } from './faults/plan.ts';
 export { planInCompose, planOnHost, planOnMachines } from './faults/plan-external.ts';
+export { type FaultRecord, type Faults, stepsOf, withoutFaults } from './faults/record.ts';
 export {
   checkRequest,
   describeFaultKinds,
@@ -96,11 +98,10 @@ export {
   isWithinBounds,
 } from './run/evaluate.ts';
 export { OpenRun } from './run/open-run.ts';
-export { type DoneStep, describeHits, type FaultTarget, injectAgain, perform, undo } from './run/perform-fault.ts';
+export { type FaultTarget, perform, undo } from './run/perform-fault.ts';
 export type { Outage, RunResult, StepResult, TimePart } from './run/result.ts';
 export { stepMs } from './run/result.ts';
 export type { RunOptions } from './run/run-experiment.ts';
-export type { Faults } from './run/step-runner.ts';
 export { SecretValues } from './secrets/secret-values.ts';
 export { splitArguments, substituteVariables } from './steps/command-line.ts';
 export { describeObstacles } from './steps/obstacles.ts';

@@ -12,3 +12,6 @@ export const secondsLeft = (endsAtMs: number, nowMs: number): number =>
 
 export const faultLine = ({ id, description, endsInSeconds }: FaultStatus): string =>
   `Fault ${id} is active for another ${endsInSeconds}s: ${description}`;
+
+/** How many faults a cluster remembers after their end. */
+export const ENDED_FAULTS_MAX = 1_000;

@@ -20,8 +20,9 @@ export {
   replacedValuesOf,
   replaceFlags,
 } from './extra-flags.ts';
+export { type Hold, heldMessage, holdOn, holdOnApi, holdOnNode, isHindered, isUnplugged } from './fault-holds.ts';
 export { faultOptions } from './fault-options.ts';
-export { type FaultStatus, faultLine, secondsLeft } from './fault-status.ts';
+export { ENDED_FAULTS_MAX, type FaultStatus, faultLine, secondsLeft } from './fault-status.ts';
 export { commandFor, DEFAULT_CLUSTER, hintFor, type NamedCluster } from './hints.ts';
 export {
   changeFailures,

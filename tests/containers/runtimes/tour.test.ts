@@ -91,9 +91,16 @@ it('runs a pod through the deaths of its kubelet, its containerd and its node, a
   expect(await cluster.kubectlOk(['logs', 'echo'])).toContain('listening');
   expect(await served(0)).toBe(id);
 
+  const bootId = () => cluster.kubectlOk(['get', 'node/node-1', '-o', 'jsonpath={.status.nodeInfo.bootID}']);
+  const formerBootId = await bootId();
   await cluster.wherryOk(['node', 'kill', 'node-1']);
+  expect(await succeed('find', ['/sys/fs/cgroup/', '-maxdepth', '4', '-path', `*/wherry/${cluster.name}/node-1`])).toBe(
+    '',
+  );
+  expect(readFileSync('/proc/self/mounts', 'utf8')).not.toContain(`${cluster.path('data/node-1')}/`);
   await cluster.wherryOk(['node', 'start', 'node-1']);
   await served(1);
+  expect(await bootId()).not.toBe(formerBootId);
 
   await cluster.down();
   expect(await succeed('ps', ['-eo', 'args'])).not.toContain(cluster.home);

@@ -143,7 +143,10 @@ test('status and up name a fault, and a daemon without a record is still listed'
   expect({ healthy, faults }).toMatchObject({ healthy: false, faults: [{ kind: 'kill', targets: ['local-path'] }] });
   const line = `Fault ${faults[0].id} is active for another \\d+s: kill local-path`;
   expect(await cluster.wherry(['status'])).toMatchObject({ code: 2, stdout: expect.stringMatching(line) });
-  expect((await cluster.wherry(['up'])).stderr).toMatch(new RegExp(`Warning: ${line} .no longer affects local-path`));
+  expect((await cluster.wherry(['up'])).stderr).toMatch(new RegExp(`Warning: ${line}`));
+  expect((await cluster.wherry(['daemon', 'start', 'local-path'])).stderr).toContain(
+    `local-path stays down until fault ${faults[0].id} ends`,
+  );
   await cluster.wherryOk(['fault', 'clear', '--all', '--name', cluster.name]);
   await cluster.allHealthy();
 });

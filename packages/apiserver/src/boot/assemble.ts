@@ -217,7 +217,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     random,
     logger,
     faults,
-    clientFaults: faults && new ClientFaults(faults, clock, logger),
+    clientFaults: faults && new ClientFaults(faults, clock, logger, () => watchCache.revision),
     consistency: { ...consistencyRules, ...options.bugs },
     watchMetrics: new WatchMetrics(metrics),
     watchSecondsMin: options.watchSecondsMin || WATCH_SECONDS_MIN,

@@ -97,6 +97,26 @@ it('ends a stalled watch with 410 in the place of its events, if asked', async (
   expect(await stalled.next()).toBeUndefined();
 });
 
+it('keeps that history expired for its client and resource, who can watch from a new list', async () => {
+  const { resourceVersion } = (await create({})).json.metadata;
+  const id = add({ effect: 'stall-watch', expire: true, resource: 'configmaps' });
+  const other = await watchFromNow({});
+  await create({}, 'dropped');
+  await create({}, 'kept', secrets);
+  await other.next();
+  registry.clear(id);
+  const resume = async (who, path = configMaps) =>
+    (await api.watch(`${path}?watch=true&resourceVersion=${resourceVersion}`, who)).next();
+  for (const _ of [1, 2])
+    expect(await resume(operator)).toMatchObject({ type: 'ERROR', object: { code: 410, reason: 'Expired' } });
+  expect((await resume({})).object.metadata.name).toBe('dropped');
+  expect((await resume(operator, secrets)).object.metadata.name).toBe('kept');
+
+  const relisted = await watchFromNow(operator);
+  await create({}, 'next');
+  expect((await relisted.next()).object.metadata.name).toBe('next');
+});
+
 it('serves a delayed request when the fault ends', async () => {
   const id = add({ effect: 'delay', delayMs: 3_600_000 });
   const delayed = create(operator, 'delayed');

@@ -3,6 +3,7 @@ import { codeOfReason, StatusError } from '@wherry/api';
 import type { ClientFault, Clock, FaultRegistry, Logger, Timer } from '@wherry/daemon';
 import type { ApiResponse, StreamOutput } from '../request/exchange.ts';
 import { isMutating, type RequestInfo } from '../request/request-info.ts';
+import { ExpiredHistory } from './expired-history.ts';
 import { HeldOutput } from './held-output.ts';
 import { type Client, matchesClient, matchesRequest } from './match-client.ts';
 
@@ -16,13 +17,14 @@ export class ClientFaults {
   readonly #registry: FaultRegistry;
   readonly #clock: Clock;
   readonly #logger: Logger;
-  /** How many requests each fault has counted. */
-  readonly #counts = new WeakMap<ClientFault, number>();
+  readonly #expired: ExpiredHistory;
   readonly #logged = new WeakSet<ClientFault>();
   /** The open watches. Each is told when a fault begins or ends, and when a client is cut off. */
   readonly #watches = new Set<() => void>();
 
-  constructor(registry: FaultRegistry, clock: Clock, logger: Logger) {
+  /** @param revision that of the watch cache */
+  constructor(registry: FaultRegistry, clock: Clock, logger: Logger, revision: () => number) {
+    this.#expired = new ExpiredHistory(registry, revision);
     this.#registry = registry;
     this.#clock = clock;
     this.#logger = logger;
@@ -36,6 +38,11 @@ export class ClientFaults {
   serve(client: Client, info: RequestInfo, signal: AbortSignal, next: Next): Promise<ApiResponse> {
     if (this.#faultsOf(client).length === 0 || healthPaths.test(info.path)) return next();
     return this.#serve(client, info, signal, next);
+  }
+
+  /** The oldest revision from which this client may watch, since a fault has dropped the events up to it; else 0. */
+  oldestRevision(client: Client, info: RequestInfo): number {
+    return this.#expired.oldestRevision(client, info);
   }
 
   /**
@@ -162,11 +169,11 @@ export class ClientFaults {
   }
 
   #hasTimesLeft(times: number | undefined, fault: ClientFault): boolean {
-    return times === undefined || (this.#counts.get(fault) ?? 0) < times;
+    return times === undefined || (this.#registry.stateOf(fault)?.counted ?? 0) < times;
   }
 
   #count(fault: ClientFault, change: number): void {
-    this.#counts.set(fault, (this.#counts.get(fault) ?? 0) + change);
+    this.#registry.countRequests(fault, change);
     if (fault.effect === 'cut-off') this.#updateWatches();
   }
 

@@ -133,7 +133,7 @@ async function upOnHost(
   progress: Progress,
   findEngine: FindEngine,
 ): Promise<UpSummary> {
-  // First, since a fault may make the start wait, and again afterwards, since the start may have undone it.
+  // First, since a fault may make the start wait, and again afterwards, since the cluster is not whole.
   for (const line of await faultLines(context, layout)) progress.note(line);
   const start = () => upWithReadableSecrets(context, layout, flags, progress, findEngine);
   const result = await start()

@@ -57,8 +57,7 @@ export const daemonCommands: CommandDefinition = (parent, context) => {
   }).action(async (daemon: string, code: string, { name }, command) => {
     await reachDaemons(context, command, USE_USUAL_TOOLS);
     const { restartExited } = await import('../lifecycle/restart-exited.ts');
-    const isRestarted = await restartExited(context, name, daemon, Number(code));
-    if (isRestarted) await (await import('../lab/fault-actions.ts')).resume(context, name, daemon);
+    await restartExited(context, name, daemon, Number(code));
   });
   group
     .command('exec <kind> [flags...]')

@@ -6,6 +6,7 @@ import { followLogs, historyText, httpVisit, nodePortUrl, parseFaultFlags } from
 import { commandFor, describeFailures, hasMitigation } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { asUserError } from '../context/user-error.ts';
+import { rejectHeld } from '../daemons/holds.ts';
 import { findDaemon, observeDaemons } from '../daemons/records.ts';
 import { beginFault, endFault } from '../lab/fault-lifecycle.ts';
 import { hostCpus } from '../lab/host-cpus.ts';
@@ -44,7 +45,11 @@ export function consoleCluster(context: Context, layout: ClusterLayout, client: 
     daemons: daemonSampler(layout, context.clock),
     ...consoleFaults(context, layout, ownSite(context, layout)),
     revive: (daemon) =>
-      refusing(() => (requireDaemon(daemon).state === 'paused' ? lab.resume(daemon) : lab.start(daemon))),
+      refusing(() => {
+        const { record, state } = requireDaemon(daemon);
+        rejectHeld(context, layout, record.spec, state);
+        return state === 'paused' ? lab.resume(daemon) : lab.start(daemon);
+      }),
     events: (signal, onRead) =>
       followLogs(async () => listLogs(layout), context.clock, signal, LOG_HISTORY_BYTES, onRead),
     reach: async (service) => httpVisit(await nodePortUrl(client, service)),
@@ -111,5 +116,5 @@ export async function askWhy(
 function faultViews(layout: ClusterLayout): readonly FaultView[] {
   const records = readFaults(layout);
   const specs = records.length === 0 ? [] : observeDaemons(layout).map(({ record }) => record.spec);
-  return records.map((record) => faultView({ ...record, endsAtMs: record.endsAt }, specs));
+  return records.map((record) => faultView(record, specs));
 }

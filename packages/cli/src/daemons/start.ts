@@ -11,6 +11,7 @@ import { spawnDetached } from '../host/spawn-detached.ts';
 import { type DaemonKind, type DaemonSpec, programOf } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { configContents } from './config-files.ts';
+import { holdOf } from './holds.ts';
 import { limitNewProcess, limitsOf } from './limits.ts';
 import { lastLogMessage, logPath, rotateLargeLog } from './logs.ts';
 import { daemonSettings, nodeFlags } from './node-flags.ts';
@@ -116,6 +117,7 @@ async function recordStart(
   const written: DaemonRecord = { spec, command, digest, process: identity, startedAt, ...restarting };
   try {
     limitNewProcess(limitsOf(layout, spec.name), identity.pid);
+    if (holdOf(context, layout, spec)?.state === 'paused') signalProcess(identity, 'SIGSTOP');
     await writeRecord(layout, written);
   } catch (error) {
     // No command would find it, and it would hold its ports.

@@ -1,5 +1,4 @@
 import { type CustomResourceDefinition, resources } from '@wherry/api';
-import type { ActiveFault } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
@@ -7,8 +6,8 @@ import {
   checkResourceInCluster,
   describeFault,
   describeFaultKinds,
-  describeHits,
   type FaultFlags,
+  HITS_NOT_KNOWN,
   parseFaultFlags,
 } from '@wherry/lab';
 import { hintFor, mitigatedNote, secondsLeft } from '@wherry/presets';
@@ -16,17 +15,15 @@ import type { Context } from '../context/context.ts';
 import { isBackingOff, type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
 import { waitForStarted } from '../lifecycle/wait-for-started.ts';
-import { undoneNote } from '../operations/active-faults.ts';
 import type { FaultSite } from '../operations/fault-site.ts';
 import { requireKnown } from '../specs/joined-node.ts';
-import { faultSocket, isServer } from '../specs/specs.ts';
-import { damagedFaults, type FaultRecord, readFaults, removeFaultRecord } from '../state/fault-records.ts';
+import { isServer } from '../specs/specs.ts';
+import { damagedFaults, readFaults, removeFaultRecord } from '../state/fault-records.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
-import { beginFault, endAllFaults, endFault, keepFaults, resumeFaults } from './fault-lifecycle.ts';
+import { beginFault, endAllFaults, endFault, hitsOf, keepFaults } from './fault-lifecycle.ts';
 import { composeSite } from './sites/compose.ts';
 import { hostSite } from './sites/host.ts';
-import { listInjected } from './sites/injection-client.ts';
 import { ownSite } from './sites/local-cluster.ts';
 
 const REQUEST_MS_MAX = 10_000;
@@ -82,28 +79,14 @@ export async function listFaults(context: Context, flags: SiteFlags): Promise<vo
     context.terminal.out('No faults');
     return;
   }
-  const layout = ownLayout(context, flags);
-  const daemons = layout === undefined ? [] : observeDaemons(layout);
-  const injected = layout && (await injectedFaults(layout, faults));
-  const rows = faults.map((fault) => [
+  const rows = faults.map(async (fault) => [
     fault.id,
-    describeFault(fault.request) + undoneNote(fault, daemons),
+    describeFault(fault.request),
     fault.owner,
     `${secondsLeft(fault.endsAt, context.clock.now())}s`,
-    describeHits(fault.steps, (member) => injected?.get(member)),
+    String((await hitsOf(site, fault)) ?? HITS_NOT_KNOWN),
   ]);
-  context.terminal.out(table(['ID', 'FAULT', 'MADE BY', 'ENDS IN', 'HITS'], rows));
-}
-
-/** What each daemon with an injected fault reports. */
-async function injectedFaults(
-  layout: ClusterLayout,
-  faults: readonly FaultRecord[],
-): Promise<ReadonlyMap<string, readonly ActiveFault[] | undefined>> {
-  const steps = faults.flatMap((fault) => fault.steps);
-  const members = new Set(steps.flatMap(({ step }) => (step.act === 'inject' ? [step.member] : [])));
-  const ask = async (member: string) => [member, await listInjected(faultSocket(layout, member))] as const;
-  return new Map(await Promise.all([...members].map(ask)));
+  context.terminal.out(table(['ID', 'FAULT', 'MADE BY', 'ENDS IN', 'HITS'], await Promise.all(rows)));
 }
 
 /** @throws Failure if `fault clear` names none */
@@ -162,9 +145,6 @@ async function waitForRecovery(
   // Afterwards, because an API server counts as healthy for a moment after it has lost its store.
   if (isWhole) await waitForStarted(context, layout, names(servers), true);
 }
-
-export const resume = (context: Context, name: string, member: string): Promise<void> =>
-  resumeFaults(context, selectSite(context, { name }), member);
 
 export const keep = (context: Context, flags: SiteFlags): Promise<void> =>
   keepFaults(context, selectSite(context, flags));

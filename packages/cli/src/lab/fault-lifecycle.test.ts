@@ -1,17 +1,17 @@
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { seededRandom, systemClock } from '@wherry/daemon';
+import { faultStepId, seededRandom, systemClock, writeTally } from '@wherry/daemon';
 import { Progress } from '@wherry/kubectl';
 import type { FaultTarget } from '@wherry/lab';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Context } from '../context/context.ts';
 import { down } from '../lifecycle/down.ts';
 import type { FaultSite } from '../operations/fault-site.ts';
-import { readFaults, removeFaultRecords, writeFault } from '../state/fault-records.ts';
+import { faultsFolder, readFaults, recordedFaults, removeFaultRecords, writeFault } from '../state/fault-records.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { Locked } from '../state/lock.ts';
-import { beginFault, endAllFaults, endFault, keepFaults } from './fault-lifecycle.ts';
+import { beginFault, endAllFaults, endFault, hitsOf, keepFaults } from './fault-lifecycle.ts';
 import { ownSite } from './sites/local-cluster.ts';
 
 const owner = { name: 'a test', bound: false };
@@ -50,7 +50,7 @@ beforeEach(async () => {
     ...layout,
     flag: '--name=broken',
     parts: { kill, start, pause: vi.fn(), resume: vi.fn() },
-    plan: async ({ targets }) => targets.map((member) => ({ act: 'kill', member })),
+    plan: async ({ targets }) => ({ steps: targets.map((member) => ({ act: 'kill', member })) }),
   };
 });
 afterEach(async () => {
@@ -152,22 +152,43 @@ test('stopping a cluster removes the nftables tables that a killed run left', as
 });
 
 test('a partition is injected into both ends at the same time, and removed from both at the same time', async () => {
-  /** Answers only when it has been called twice. */
-  const rendezvous = () => {
-    const both = Promise.withResolvers();
-    const call = vi.fn((member) => {
-      if (call.mock.calls.length === 2) both.resolve();
-      return both.promise.then(() => member);
-    });
-    return call;
+  // It answers only when it has been called for both.
+  let both = Promise.withResolvers();
+  const seen = [];
+  const refreshFaults = (member) => {
+    seen.push([member, readFaults(site).map(({ isEnding }) => !isEnding)]);
+    const { promise, resolve } = both;
+    if (seen.length % 2 === 0) {
+      both = Promise.withResolvers();
+      resolve();
+    }
+    return promise;
   };
-  const inject = rendezvous();
-  const withdraw = rendezvous();
-  const plan = async ({ targets }) => targets.map((member) => ({ act: 'inject', member, fault: { kind: 'link' } }));
-  site = { ...site, parts: { ...site.parts, inject, withdraw }, plan };
-  await endFault(context, site, (await begin('a', 'b')).id);
-  expect(withdraw.mock.calls).toEqual([
-    ['b', 'b'],
-    ['a', 'a'],
+  const plan = async ({ targets }) => ({
+    steps: targets.map((member) => ({ act: 'inject', member, fault: { kind: 'link' } })),
+  });
+  site = { ...site, parts: { ...site.parts, refreshFaults }, plan };
+  const fault = await begin('a', 'b');
+  writeTally(faultsFolder(site), faultStepId(fault.id, 1), { hits: 7, counted: 0 });
+  await endFault(context, site, fault.id);
+  // Each daemon is told only after the record has changed.
+  expect(seen).toEqual([
+    ['a', [true]],
+    ['b', [true]],
+    ['b', [false]],
+    ['a', [false]],
   ]);
+  expect(recordedFaults(site)).toMatchObject([{ id: fault.id }]);
+  expect(await hitsOf(site, fault)).toBe(7);
+});
+
+test('of two faults that keep the same daemon down, the later end starts it', async () => {
+  const request = { kind: 'kill', targets: ['a'], forMs: 600_000 };
+  begun += 2;
+  const first = await beginFault(context, site, request, owner);
+  const second = await beginFault(context, site, request, owner);
+  await endFault(context, site, first.id);
+  expect(started()).toEqual([]);
+  await endFault(context, site, second.id);
+  expect(started()).toEqual(['a']);
 });

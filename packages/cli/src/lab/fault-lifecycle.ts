@@ -1,13 +1,32 @@
-import { spawn } from 'node:child_process';
 import { join } from 'node:path';
-import { randomSuffix } from '@wherry/daemon';
+import { faultStepId, randomSuffix, readTally, writeTally } from '@wherry/daemon';
 import { describeError, Failure } from '@wherry/kubectl/failure';
-import { type DoneStep, type FaultRequest, injectAgain, perform, undo } from '@wherry/lab';
-import { commandLineFile } from '../bundles/programs.ts';
+import {
+  type FaultRecord,
+  type FaultRequest,
+  type FaultStep,
+  type Faults,
+  perform,
+  stepsOf,
+  sumHits,
+  undo,
+} from '@wherry/lab';
 import type { Context } from '../context/context.ts';
-import { identify, stateOf } from '../host/process-identity.ts';
+import { startKeeper } from '../daemons/keeper.ts';
+import { identify } from '../host/process-identity.ts';
 import type { FaultSite } from '../operations/fault-site.ts';
-import { type FaultRecord, readFaults, removeFaultRecord, writeFault } from '../state/fault-records.ts';
+import {
+  faultsFolder,
+  faultsInForce,
+  isDue,
+  markEnded,
+  markEnding,
+  readFaults,
+  recordedFaults,
+  removeFaultRecord,
+  type StoredFault,
+  writeFault,
+} from '../state/fault-records.ts';
 import { Locked, withLock } from '../state/lock.ts';
 
 const POLL_MS = 200;
@@ -22,6 +41,16 @@ export interface FaultOwner {
   readonly bound: boolean;
 }
 
+/** A site's faults as a run sees them. */
+export function faultsOfSite(context: Context, site: FaultSite, owner: FaultOwner): Faults {
+  return {
+    begin: (request) => beginFault(context, site, request, owner),
+    end: (id) => endFault(context, site, id),
+    recorded: () => recordedFaults(site),
+    hitsOf: async (fault) => (recordedFaults(site).some(({ id }) => id === fault.id) ? hitsOf(site, fault) : undefined),
+  };
+}
+
 /**
  * Starts a fault, and a keeper process (`wherry fault keep`) that ends it when it expires or its owner dies. If a step
  * fails, the earlier steps are undone.
@@ -33,23 +62,25 @@ export async function beginFault(
   owner: FaultOwner,
 ): Promise<FaultRecord> {
   const id = randomSuffix(context.random);
-  const plan = await site.plan(request, id);
+  const { steps, members } = await site.plan(request, id);
   const now = context.clock.now();
   const ownerProcess = owner.bound ? identify(context.pid) : undefined;
-  const record: FaultRecord = {
+  const record: StoredFault = {
     id,
     request,
     owner: owner.name,
     ...(ownerProcess === undefined ? {} : { ownerProcess }),
     startedAt: now,
     endsAt: now + request.forMs,
-    steps: plan.map((step) => ({ step })),
+    steps: steps.map((step) => ({ step })),
+    ...(members && { members }),
   };
   try {
     return await withSiteLock(context, site, `fault-${id}`, async () => {
       await writeFault(site, record);
-      startKeeper(context, site);
-      return performAll(site, record);
+      startKeeper(context, site.flag);
+      await performAll(site, record);
+      return record;
     });
   } catch (error) {
     await endFault(context, site, id);
@@ -57,50 +88,48 @@ export async function beginFault(
   }
 }
 
-async function performAll(site: FaultSite, record: FaultRecord): Promise<FaultRecord> {
-  const performOne = ({ step }: DoneStep) =>
-    perform(site.parts, step, `${record.owner} (${record.id})`, record.request.forMs).catch(async (error: unknown) => {
-      // The step may be half done. Try to undo it only once, since the same error usually prevents that too.
-      await undo(site.parts, { step }).catch(() => undefined);
-      throw error;
-    });
-  const steps: DoneStep[] = [];
-  for (const batch of batches(record.steps)) {
-    const results = await Promise.allSettled(batch.map(performOne));
-    for (const result of results) {
-      if (result.status === 'fulfilled') steps.push(result.value);
-    }
-    const failed = results.find((result) => result.status === 'rejected');
-    // After a failure, the record keeps only the steps that must be undone.
-    const remaining = failed ? [] : record.steps.slice(steps.length);
-    await writeFault(site, { ...record, steps: [...steps, ...remaining] });
-    if (failed) throw failed.reason;
+async function performAll(site: FaultSite, record: StoredFault): Promise<void> {
+  const done: FaultStep[] = [];
+  for (const batch of batches(stepsOf([record]))) {
+    const results = await Promise.allSettled(batch.map((step) => perform(site.parts, step, record.request.forMs)));
+    done.push(...batch.filter((_, index) => results[index]?.status === 'fulfilled'));
+    const failure = results.find((result) => result.status === 'rejected');
+    if (failure === undefined) continue;
+    // The record keeps only the steps that must be undone.
+    await writeFault(site, { ...record, steps: done.map((step) => ({ step })) });
+    // A step may be half done. Try to undo it only once, since the same error usually prevents that too.
+    const others = stepsOf(readFaults(site).filter(({ id }) => id !== record.id));
+    await Promise.allSettled(
+      batch.filter((step) => !done.includes(step)).map((step) => undo(site.parts, step, others)),
+    );
+    throw failure.reason;
   }
-  return { ...record, steps };
 }
 
 /**
  * A link fault begins and ends on both sides at once, or one side would still receive messages. Other steps run one
  * by one, because starting a daemon takes the cluster's lock.
  */
-function batches(steps: readonly DoneStep[]): readonly (readonly DoneStep[])[] {
-  const isLink = steps.every(
-    ({ step }) => step.act === 'lose' || (step.act === 'inject' && step.fault.kind === 'link'),
-  );
+function batches(steps: readonly FaultStep[]): readonly (readonly FaultStep[])[] {
+  const isLink = steps.every((step) => step.act === 'lose' || (step.act === 'inject' && step.fault.kind === 'link'));
   return isLink ? [steps] : steps.map((step) => [step]);
 }
 
-/** Gives a daemon that was restarted the faults that it had. */
-export async function resumeFaults(context: Context, site: FaultSite, member: string): Promise<void> {
-  const resume = async (id: string): Promise<void> => {
-    const record = readFaults(site).find((fault) => fault.id === id);
-    const leftMs = (record?.endsAt ?? 0) - context.clock.now();
-    if (record === undefined || leftMs <= 0) return;
-    const steps = await injectAgain(site.parts, record.steps, member, `${record.owner} (${id})`, leftMs);
-    await writeFault(site, { ...record, steps });
-  };
-  for (const { id } of readFaults(site))
-    await whenUnlocked(context, () => withSiteLock(context, site, `fault-${id}`, () => resume(id)));
+/** @returns undefined if that is not known */
+export async function hitsOf(site: FaultSite, fault: FaultRecord): Promise<number | undefined> {
+  const isActive = readFaults(site).some(({ id, isEnding }) => id === fault.id && !isEnding);
+  const lost = isActive ? await countLosses(site, fault) : undefined;
+  return sumHits(fault, (stepId) => lost?.get(stepId) ?? readTally(faultsFolder(site), stepId)?.hits);
+}
+
+/** The packets that nftables has dropped, by the ID of the step. */
+async function countLosses(site: FaultSite, { id, steps }: FaultRecord): Promise<ReadonlyMap<string, number>> {
+  const counts = new Map<string, number>();
+  for (const [index, { step }] of steps.entries()) {
+    const count = step.act === 'lose' ? await site.parts.countLoss?.(step.loss) : undefined;
+    if (count !== undefined) counts.set(faultStepId(id, index), count);
+  }
+  return counts;
 }
 
 /**
@@ -148,14 +177,31 @@ export async function endAllFaults(context: Context, site: FaultSite, onEnded: (
 function tryEndFault(context: Context, site: FaultSite, id: string): Promise<void> {
   return withSiteLock(context, site, `fault-${id}`, async () => {
     // Read under the lock: another process may have ended the fault or stopped the cluster.
-    const steps = readFaults(site).find((fault) => fault.id === id)?.steps ?? [];
+    const record = readFaults(site).find((fault) => fault.id === id);
+    if (record === undefined) return removeFaultRecord(site, id);
+    await markEnding(site, record);
+    // On a full disk, the fault must end all the same.
+    const warn = (error: unknown) =>
+      context.terminal.err(`Warning: cannot record all of fault ${id}: ${describeError(error)}`);
+    await saveLosses(site, record).catch(warn);
+    const others = stepsOf(faultsInForce(site, context.clock.now()));
     const failures: unknown[] = [];
-    for (const batch of batches(steps.toReversed()))
-      await Promise.all(batch.map((step) => undo(site.parts, step).catch((error: unknown) => failures.push(error))));
-    if (failures.length === 0) return removeFaultRecord(site, id);
+    for (const batch of batches(stepsOf([record]).toReversed())) {
+      await Promise.all(
+        batch.map((step) => undo(site.parts, step, others).catch((error: unknown) => failures.push(error))),
+      );
+    }
+    if (failures.length === 0) return markEnded(site, record, context.clock.now()).catch(warn);
     const message = `Cannot end fault ${id}: ${failures.map(describeError).join('; ')}`;
     throw failures.every((failure) => failure instanceof Locked) ? new Locked(message) : new Failure(message);
   });
+}
+
+/** The counters go with the table. */
+async function saveLosses(site: FaultSite, record: FaultRecord): Promise<void> {
+  for (const [stepId, hits] of await countLosses(site, record)) {
+    writeTally(faultsFolder(site), stepId, { hits, counted: 0 });
+  }
 }
 
 /** The keeper: ends expired and orphaned faults until none is left. Only one keeper runs per site. */
@@ -172,10 +218,9 @@ export async function keepFaults(context: Context, site: FaultSite): Promise<voi
 async function endExpiredFaults(context: Context, site: FaultSite): Promise<void> {
   for (let records = readFaults(site); records.length > 0; records = readFaults(site)) {
     let sleepMs = POLL_MS;
-    for (const { id, ownerProcess, endsAt } of records.toReversed()) {
-      const isOrphan = ownerProcess !== undefined && stateOf(ownerProcess) === 'gone';
-      if (!isOrphan && context.clock.now() < endsAt) continue;
-      await tryEndFault(context, site, id).catch((error: unknown) => {
+    for (const record of records.toReversed()) {
+      if (!isDue(record, context.clock.now())) continue;
+      await tryEndFault(context, site, record.id).catch((error: unknown) => {
         context.terminal.err(describeError(error));
         sleepMs = RETRY_MS;
       });
@@ -192,15 +237,4 @@ function withSiteLock<T>(
   work: () => Promise<T>,
 ): Promise<T> {
   return withLock({ name, folder, lock: join(folder, `${lock}.lock`) }, context.pid, work);
-}
-
-/** The keeper is detached, so it survives this process. */
-function startKeeper(context: Context, site: FaultSite): void {
-  const child = spawn(context.node, [commandLineFile(context.root), 'fault', 'keep', site.flag], {
-    detached: true,
-    stdio: 'ignore',
-    env: { ...context.environment, WHERRY_HOME: context.home },
-  });
-  child.on('error', (error) => context.terminal.err(`This fault will not end automatically: ${error.message}`));
-  child.unref();
 }

@@ -1,7 +1,7 @@
 import { readConnection } from '@wherry/client';
 import { nodeMachine } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import { allSteps, type Experiment, type Faults, type LabCluster } from '@wherry/lab';
+import { allSteps, type Experiment, type Faults, type LabCluster, withoutFaults } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { runWherry } from './sites/lab-cluster.ts';
 
@@ -19,11 +19,13 @@ export const worksAnywhere = ({ steps }: Experiment): boolean =>
       : !('daemon' in condition || 'leader' in condition || 'event' in condition);
   });
 
+const NOT_OWN = 'Only daemons that "wherry up" started can be broken: this is another cluster';
+
 const unsupported = (): never => {
-  throw new Failure('Only daemons that "wherry up" started can be broken: this is another cluster');
+  throw new Failure(NOT_OWN);
 };
 
-export const noFaults: Faults = { begin: unsupported, end: async () => undefined };
+export const noFaults: Faults = withoutFaults(NOT_OWN);
 
 /** Any Kubernetes cluster, reached through its API only. It supports no faults and provides no logs. */
 export function foreignCluster(context: Context, kubeconfig: string, folder: string): LabCluster {
@@ -41,8 +43,6 @@ export function foreignCluster(context: Context, kubeconfig: string, folder: str
     killNode: unsupported,
     startNode: unsupported,
     plug: unsupported,
-    inject: unsupported,
-    withdraw: unsupported,
     command: (words) => runWherry(context, [`--kubeconfig=${kubeconfig}`, ...words], {}),
     readSource: (source, recursive) => nodeMachine.readSource(source, recursive, context.environment),
     connection: async () => connection,

@@ -32,7 +32,7 @@ import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { chosenComponents, officialVersions } from '../state/official.ts';
 import { readConfig, requireConfig } from '../state/stored-config.ts';
 import { clusterNameFor, experimentOf, findExperimentFile, isExperimentFile } from './experiments.ts';
-import { beginFault, endFault } from './fault-lifecycle.ts';
+import { faultsOfSite } from './fault-lifecycle.ts';
 import { foreignCluster, noFaults, requireWorksAnywhere } from './foreign-cluster.ts';
 import { effectsOn, namespaceOf, requireConsent } from './guest/consent.ts';
 import { withEveryEnding } from './guest/endings.ts';
@@ -283,11 +283,7 @@ function checkCluster(context: Context, layout: ClusterLayout, experiment: Exper
 }
 
 function experimentFaults(context: Context, layout: ClusterLayout, experiment: Experiment): Faults {
-  const site = ownSite(context, layout);
-  return {
-    begin: (request) => beginFault(context, site, request, { name: `lab ${experiment.name}`, bound: true }),
-    end: (id) => endFault(context, site, id),
-  };
+  return faultsOfSite(context, ownSite(context, layout), { name: `lab ${experiment.name}`, bound: true });
 }
 
 interface RunTarget extends RunSetting {

@@ -5,7 +5,7 @@ import { mkdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { architectureOf, type ImageSource, sandboxImage } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
-import { timings } from '@wherry/presets';
+import { holdOn, timings } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { missingCapabilities } from '../engine/capabilities.ts';
 import { runtimeWrapper } from '../engine/runtime-wrapper.ts';
@@ -15,6 +15,7 @@ import { endContainers, ensureNodeImages, waitForContainerd } from '../nodes/con
 import { containerdConfigFiles } from '../specs/containerd.ts';
 import { officialKubeletFiles, officialKubeletPaths } from '../specs/official-kubelet.ts';
 import { type ClusterConfig, nodeAddresses, nodeNames, nodeNetwork } from '../state/config.ts';
+import { faultsInForce } from '../state/fault-records.ts';
 import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
 import { cniFolderWith } from './node-programs.ts';
 import { readUsersKubeletFiles } from './official-kubelet-files.ts';
@@ -77,6 +78,7 @@ export async function prepareContainerd(
   node: string,
   anchor: number,
 ): Promise<void> {
+  if (isContainerdHeld(context, layout, node)) return;
   await waitForContainerd(context, layout, node);
   await ensureNodeImages(context, layout, [node], [sandboxImage(architectureOf(process.arch))]);
   // containerd reads the host's resolv.conf, and a resolver on the host's loopback is out of a node's reach. The
@@ -92,10 +94,21 @@ export async function prepareContainerd(
   );
 }
 
-/** Loads built images on all nodes; undefined if they run on Docker. */
+function isContainerdHeld({ clock }: Context, layout: ClusterLayout, node: string): boolean {
+  const daemon = { name: `containerd-${node}`, kind: 'containerd', node };
+  return holdOn(faultsInForce(layout, clock.now()), daemon) !== undefined;
+}
+
+/** Loads built images on all nodes whose containerd no fault holds; undefined if they run on Docker. */
 export function imageLoader(context: Context, layout: ClusterLayout, config: ClusterConfig) {
   if (config.runtime !== 'containerd') return undefined;
-  return (sources: readonly ImageSource[]) => ensureNodeImages(context, layout, nodeNames(config), sources);
+  return (sources: readonly ImageSource[]) =>
+    ensureNodeImages(
+      context,
+      layout,
+      nodeNames(config).filter((node) => !isContainerdHeld(context, layout, node)),
+      sources,
+    );
 }
 
 /**

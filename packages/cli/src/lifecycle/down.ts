@@ -18,14 +18,14 @@ import { admitNeighbours } from '../nodes/neighbours.ts';
 import { ownerOfName } from '../nodes/network.ts';
 import { runNft } from '../nodes/nft.ts';
 import { type ClusterConfig, nodeNames } from '../state/config.ts';
-import { readFaults, removeFaultRecords } from '../state/fault-records.ts';
+import { damagedFaults, markEnded, readFaults, removeFaultRecord } from '../state/fault-records.ts';
 import { unlessDamaged } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
 import { containerdNodes, powerOff } from './containerd.ts';
-import { clearKernelState } from './start-nodes.ts';
 import { removeClusterFolder } from './remove-folder.ts';
 import { removeServerAddresses } from './server-addresses.ts';
+import { clearKernelState } from './start-nodes.ts';
 
 const STOP_GRACE_MS = 5_000;
 
@@ -69,7 +69,7 @@ async function releaseHost(
 ): Promise<void> {
   const former = origin?.layout;
   await undoLastingFaults(context, layout);
-  await removeFaultRecords(layout);
+  await closeFaultRecords(context, layout);
   if (former !== undefined)
     await Promise.all(containerdNodes(layout).map((node) => endContainers(context, former, node, STOP_GRACE_MS)));
   await Promise.all(containerdNodes(layout).map((node) => powerOff(context, layout, node, STOP_GRACE_MS)));
@@ -79,6 +79,16 @@ async function releaseHost(
   if (former === undefined) return stopOrRemoveContainers(context, layout, config, remove, progress);
   // Their labels and mounts name the former path, so they cannot be used again.
   await stopOrRemoveContainers(context, former, config, true, progress);
+}
+
+/** A stopped cluster has nothing to undo, and the keeper must not restart its daemons. */
+async function closeFaultRecords(context: Context, layout: ClusterLayout): Promise<void> {
+  for (const record of readFaults(layout)) {
+    await markEnded(layout, record, context.clock.now()).catch((error: unknown) =>
+      context.terminal.err(`  ! cannot record the end of fault ${record.id}: ${describeError(error)}`),
+    );
+  }
+  for (const id of damagedFaults(layout)) await removeFaultRecord(layout, id);
 }
 
 /** A killed engine, the cgroups of limits and the host's nftables tables would outlast the cluster. */

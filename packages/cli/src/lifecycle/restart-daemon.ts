@@ -1,6 +1,7 @@
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
+import { holdOf } from '../daemons/holds.ts';
 import { hasLostNode } from '../daemons/lost-node.ts';
 import { findDaemon } from '../daemons/records.ts';
 import { desiredDaemon, type RestartHistory, specProgram, startDaemon } from '../daemons/start.ts';
@@ -10,7 +11,7 @@ import type { ClusterLayout } from '../state/layout.ts';
 
 /**
  * Starts a stopped daemon, or one that has lost its node.
- * @returns false if it is already running
+ * @returns false if it is already running, or a fault keeps it down
  * @throws Failure if its node's anchor is not running, or the Docker engine does not respond
  */
 export async function restartDaemon(
@@ -19,6 +20,7 @@ export async function restartDaemon(
   spec: DaemonSpec,
   history?: RestartHistory,
 ): Promise<boolean> {
+  if (holdOf(context, layout, spec)?.state === 'gone') return false;
   const found = findDaemon(layout, spec.name);
   const isStranded = found !== undefined && hasLostNode(found);
   if (found !== undefined && found.state !== 'gone' && !isStranded) return false;

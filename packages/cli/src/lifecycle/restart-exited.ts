@@ -25,15 +25,14 @@ const levels = { info: 30, error: 50 } as const;
 /**
  * `wherry daemon exited`, which a daemon's restarter becomes: records the exit, waits for the back-off, and starts the
  * daemon again. A command that stops or starts the daemon in the meantime kills this process first.
- * @returns whether it has started the daemon
  */
-export async function restartExited(context: Context, cluster: string, name: string, code: number): Promise<boolean> {
+export async function restartExited(context: Context, cluster: string, name: string, code: number): Promise<void> {
   const layout = clusterLayout(context.home, cluster);
   let record = ownRecord(context, layout, name);
-  if (record === undefined) return false;
+  if (record === undefined) return;
   const isOutOfMemory = ranOutOfMemory(layout, name);
   // A daemon that the user has killed stays dead.
-  if (!isOutOfMemory && code === KILLED_CODE) return false;
+  if (!isOutOfMemory && code === KILLED_CODE) return;
   let reason = isOutOfMemory ? OOM_KILLED : await exitReason(layout, name);
   let ranMs = context.clock.now() - Date.parse(record.startedAt);
   // This process began when the daemon ended, and has taken a while to load.
@@ -63,7 +62,7 @@ function ownRecord(context: Context, layout: ClusterLayout, name: string): Daemo
 }
 
 /** Waits for any command that is changing the cluster. */
-async function startInTurn(context: Context, layout: ClusterLayout, name: string): Promise<boolean> {
+async function startInTurn(context: Context, layout: ClusterLayout, name: string): Promise<void> {
   for (;;) {
     try {
       return await withLock(layout, context.pid, () => start(context, layout, name));
@@ -74,14 +73,14 @@ async function startInTurn(context: Context, layout: ClusterLayout, name: string
   }
 }
 
-async function start(context: Context, layout: ClusterLayout, name: string): Promise<boolean> {
+async function start(context: Context, layout: ClusterLayout, name: string): Promise<void> {
   const record = ownRecord(context, layout, name);
-  if (record === undefined) return false;
+  if (record === undefined) return;
   const spec = knownSpecs(layout, readHostInfo(context)).find((each) => each.name === name);
-  if (spec === undefined) return false;
+  if (spec === undefined) return;
   const restarts = (record.restarts ?? 0) + 1;
   await log(context, layout, record, { level: levels.info, restarts, msg: RESTARTING_MESSAGE });
-  return restartDaemon(context, layout, spec, { restarts, ...(record.lastExit && { lastExit: record.lastExit }) });
+  await restartDaemon(context, layout, spec, { restarts, ...(record.lastExit && { lastExit: record.lastExit }) });
 }
 
 /** Adds a line to the daemon's log, in the format of Wherry's daemons. */

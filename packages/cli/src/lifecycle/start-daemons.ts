@@ -1,11 +1,12 @@
 import { allSettledOrThrow, END_BACKOFFS_SIGNAL } from '@wherry/daemon';
 import type { Context } from '../context/context.ts';
 import { isExperimentStep } from '../context/experiment-step.ts';
+import { holdOf } from '../daemons/holds.ts';
 import { hasLostNode } from '../daemons/lost-node.ts';
 import { type DaemonAction, planDaemons } from '../daemons/plan.ts';
-import { findDaemon, isBackingOff, observeDaemons } from '../daemons/records.ts';
+import { findDaemon, isBackingOff, type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { desiredDaemon, specProgram, startDaemon } from '../daemons/start.ts';
-import { inStoppingOrder, stopDaemon, stopDaemons, stopPromptly } from '../daemons/stop.ts';
+import { inStoppingOrder, killDaemon, stopDaemon, stopDaemons, stopPromptly } from '../daemons/stop.ts';
 import { signalProcess } from '../host/process-identity.ts';
 import { isOwnProgram } from '../specs/specs.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
@@ -28,15 +29,18 @@ interface StartOptions {
 
 /**
  * Starts, restarts or resumes these daemons concurrently, as `planDaemons` decides. Outdated bundles are rebuilt first.
+ * A daemon that a fault has killed or paused stays so.
  */
 export async function startDaemons(
   context: Context,
   layout: ClusterLayout,
-  specs: readonly DaemonSpec[],
+  wanted: readonly DaemonSpec[],
   pids: AnchorPids,
   undo: Undo,
   options: StartOptions = {},
 ): Promise<readonly DaemonAction[]> {
+  const heldState = (spec: DaemonSpec) => holdOf(context, layout, spec)?.state;
+  const specs = wanted.filter((spec) => heldState(spec) !== 'gone');
   const desired = await allSettledOrThrow(
     specs.map(async (spec) => {
       const namespace = spec.namespace === undefined ? undefined : pids.get(spec.namespace);
@@ -45,12 +49,16 @@ export async function startDaemons(
   );
   const names = new Set(specs.map((spec) => spec.name));
   const observed = observeDaemons(layout).filter((daemon) => names.has(daemon.record.spec.name));
-  const actions = planDaemons(desired, observed, observed.filter(hasLostNode), options.whyRestart);
+  const actions = planDaemons(desired, observed, observed.filter(hasLostNode), options.whyRestart).filter(
+    (action) => action.kind !== 'resume' || heldState(action.running.record.spec) === undefined,
+  );
   // Stop all before starting any, because a new daemon may need a freed port: the balancer takes over the API server's.
   const replaced = actions.filter((action) => action.kind === 'replace');
-  const stop = isExperimentStep(context) ? stopDaemon : stopPromptly;
-  for (const group of inStoppingOrder(replaced.map(({ running }) => running)))
-    await allSettledOrThrow(group.map((daemon) => stop(context, daemon)));
+  const stopInOrder = isExperimentStep(context) ? stopDaemon : stopPromptly;
+  // A paused daemon would have to run in order to stop.
+  const stop = (daemon: ObservedDaemon) =>
+    (heldState(daemon.record.spec) === 'paused' ? killDaemon : stopInOrder)(context, daemon);
+  for (const group of inStoppingOrder(replaced.map(({ running }) => running))) await allSettledOrThrow(group.map(stop));
   await options.beforeStart?.(actions);
   await allSettledOrThrow(actions.map((action) => perform(context, layout, action, undo)));
   return actions;

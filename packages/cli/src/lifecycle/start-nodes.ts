@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { allSettledOrThrow } from '@wherry/daemon';
 import { architectureOf, ensureImages, sandboxImage } from '@wherry/images';
+import { holdOnNode, isUnplugged } from '@wherry/presets';
 import type Docker from 'dockerode';
 import type { Context } from '../context/context.ts';
 import { ensureAnchor } from '../nodes/anchors.ts';
@@ -8,8 +9,10 @@ import { removeControlGroups } from '../nodes/cgroups.ts';
 import { removeContainersAndNetwork } from '../nodes/containers.ts';
 import { admitNeighbours, keepOutNeighbours } from '../nodes/neighbours.ts';
 import { bridgeOf, claimIpv6Gateway, ensureNetwork, networkName } from '../nodes/network.ts';
+import { plugNode } from '../nodes/node-link.ts';
 import { isPrivate } from '../specs/addresses.ts';
 import { type ClusterConfig, clusterCidrFlag, nodeAddresses, nodeNames, nodeNetworks } from '../state/config.ts';
+import { faultsInForce } from '../state/fault-records.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { containerdNodes, powerOff } from './containerd.ts';
 import { unmountBelow } from './remove-folder.ts';
@@ -32,7 +35,7 @@ export async function startNetwork(
 }
 
 /**
- * Creates the nodes' anchor containers, if missing. No neighbour reaches those of a private cluster.
+ * Creates the nodes' anchor containers, if missing and no fault keeps the node down. No neighbour reaches those of a private cluster.
  * @param network resolves when the network exists
  */
 export async function startNodes(
@@ -54,8 +57,28 @@ export async function startNodes(
   };
   await allSettledOrThrow([prepareFilter(), prepareImage()]);
   const startAnchor = async (node: string, index: number) =>
-    [node, await ensureAnchor(docker, layout, node, nodeAddresses(config, index))] as const;
-  return new Map(await allSettledOrThrow(nodeNames(config).map(startAnchor)));
+    [node, await bootNode(context, docker, layout, node, nodeAddresses(config, index))] as const;
+  const faults = faultsInForce(layout, context.clock.now());
+  const anchors = nodeNames(config).flatMap((node, index) =>
+    holdOnNode(faults, node) ? [] : startAnchor(node, index),
+  );
+  return new Map(await allSettledOrThrow(anchors));
+}
+
+/**
+ * As `ensureAnchor`. A node that a fault has disconnected stays so, although it gets a new link.
+ * @returns the anchor's PID
+ */
+export async function bootNode(
+  context: Context,
+  docker: Docker,
+  layout: ClusterLayout,
+  node: string,
+  addresses: readonly string[],
+): Promise<number> {
+  const pid = await ensureAnchor(docker, layout, node, addresses);
+  if (isUnplugged(faultsInForce(layout, context.clock.now()), node)) await plugNode(context, layout.name, node, false);
+  return pid;
 }
 
 /**

@@ -9,7 +9,7 @@ import { counted } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { readIfExists } from '@wherry/pki';
-import { auditPolicy, hintFor, hollowNodeNames, replacedValues } from '@wherry/presets';
+import { auditPolicy, hintFor, hollowNodeNames, isHindered, replacedValues } from '@wherry/presets';
 import { deleteIfExists, ensureHollowRbac, ensureMetricsApi } from '@wherry/presets/addons';
 import type Docker from 'dockerode';
 import { ensureAddons } from '../addons/addons.ts';
@@ -24,10 +24,12 @@ import type { Context } from '../context/context.ts';
 import { tryFlags } from '../daemons/check-flags.ts';
 import { configPaths } from '../daemons/config-files.ts';
 import { FileWarnings } from '../daemons/file-warnings.ts';
+import { rejectFaultsOnApi } from '../daemons/holds.ts';
 import { isolationWarnings } from '../daemons/isolation.ts';
+import { startKeeper } from '../daemons/keeper.ts';
 import { lastWarning, logPath, withoutLogPaths } from '../daemons/logs.ts';
 import { type DaemonAction, meansOutage } from '../daemons/plan.ts';
-import { observeDaemons } from '../daemons/records.ts';
+import { findDaemon, observeDaemons } from '../daemons/records.ts';
 import { specProgram } from '../daemons/start.ts';
 import { killOrphans } from '../daemons/stop.ts';
 import { dockerAt } from '../engine/docker.ts';
@@ -48,7 +50,7 @@ import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { finishDataSwitch } from '../state/data-switch.ts';
 import { ensureEncryptionConfig, newEncryptionKey, usesEncryption } from '../state/encryption-config.ts';
 import { changedKinds, expandShorthands } from '../state/extra-flags.ts';
-import { readFaults } from '../state/fault-records.ts';
+import { faultsInForce, readFaults, type StoredFault } from '../state/fault-records.ts';
 import { hasClusterData, hasRecord, isStoreEmpty, namesIn, readRemains } from '../state/folder-contents.ts';
 import { removeVersioned } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
@@ -132,6 +134,7 @@ class Startup {
   readonly #progress: Progress;
   readonly #undo: Undo;
   readonly #findEngine: FindEngine;
+  readonly #faults: readonly StoredFault[];
 
   constructor(context: Context, layout: ClusterLayout, progress: Progress, undo: Undo, findEngine: FindEngine) {
     this.#findEngine = findEngine;
@@ -139,6 +142,7 @@ class Startup {
     this.#layout = layout;
     this.#progress = progress;
     this.#undo = undo;
+    this.#faults = faultsInForce(layout, context.clock.now());
   }
 
   /** Also chooses the bind address of a cluster that has none yet. If that is down, it starts on loopback to be asked. */
@@ -163,6 +167,10 @@ class Startup {
   }
 
   async run(given: UpFlags): Promise<UpResult> {
+    const hasFaults = readFaults(this.#layout).length > 0;
+    // The keeper may have ended with the host.
+    if (hasFaults) startKeeper(this.#context, `--name=${this.#layout.name}`);
+    rejectFaultsOnApi(this.#layout, this.#faults);
     await killOrphans(this.#context, this.#layout);
     if (await finishDataSwitch(this.#layout)) this.#progress.note('finished an interrupted restore or recovery');
     const recorded = readCheckedConfig(this.#layout);
@@ -211,12 +219,11 @@ class Startup {
       await setCniSample(this.#layout, config, flags.cni, (text) => this.#progress.note(text));
     const isNewCluster = isFirst && config.etcd === undefined;
     const warnings = new FileWarnings(this.#layout, this.#daemonsWithExtraFlags(config));
-    const hasFaults = readFaults(this.#layout).length > 0;
     const { actions, leading } = await this.#start(config, isNewCluster, hasFaults);
-    const names = nodeNames(config);
+    const names = nodeNames(config).filter((node) => this.#isAwaited(`kubelet-${node}`));
     const nodes = names.length === 0 ? [] : await this.#waitForNodes(names);
     await this.#hollowNodes(config);
-    const unhealthy = await waitForHealth(this.#context, this.#layout);
+    const unhealthy = await waitForHealth(this.#context, this.#layout, { select: (name) => this.#isAwaited(name) });
     for (const warning of await warnings.read()) this.#progress.note(warning);
     const broken = unhealthy.find((each) => !isStoreAlarm(each) && changed.some(({ name }) => name === each.name));
     if (broken !== undefined) throw new Failure(`${broken.name} does not work with its new flags: ${broken.problem}`);
@@ -226,6 +233,12 @@ class Startup {
     // A request that was under way at the first time may have failed since.
     if (held.size > 0 && !hasFaults) endBackoffs(this.#context, this.#layout);
     return { config, before: recorded, nodes, actions, isNewCluster };
+  }
+
+  /** A daemon that a fault hinders may not get healthy before that ends. */
+  #isAwaited(name: string): boolean {
+    const daemon = this.#faults.length === 0 ? undefined : findDaemon(this.#layout, name);
+    return daemon === undefined || !isHindered(this.#faults, daemon.record.spec);
   }
 
   /**
@@ -380,7 +393,8 @@ class Startup {
   }
 
   /** Fails early: a node that cannot reach the API would just never register. */
-  async #checkFirewall(config: ClusterConfig, [first]: AnchorPids): Promise<void> {
+  async #checkFirewall(config: ClusterConfig, pids: AnchorPids): Promise<void> {
+    const first = [...pids].find(([node]) => this.#isAwaited(`kubelet-${node}`));
     const check = first && (await checkApiReachable(this.#context, config, first[1]));
     if (check?.verdict === 'fail') throw new Failure(describeCheck(check));
   }
@@ -407,7 +421,7 @@ class Startup {
     const done = (count: number) => (count === 0 ? undefined : `${counted(count, 'hollow node')} removed`);
     await this.#progress.step('removing hollow nodes', remove, done);
     const names = hollowNodeNames(config);
-    if (names.length === 0) return;
+    if (names.length === 0 || !this.#isAwaited('hollow-nodes')) return;
     await this.#progress.step(
       'waiting for hollow nodes',
       () => waitForHollowNodes(this.#context, this.#layout, names.length, (detail) => this.#progress.detail(detail)),

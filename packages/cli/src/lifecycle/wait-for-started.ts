@@ -1,6 +1,7 @@
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
-import { findDaemon } from '../daemons/records.ts';
+import { holdOf } from '../daemons/holds.ts';
+import { findDaemon, observeDaemons } from '../daemons/records.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { isStoreAlarm, waitForHealth } from './wait.ts';
 
@@ -8,7 +9,7 @@ import { isStoreAlarm, waitForHealth } from './wait.ts';
 const IDLE_MS_MAX = 5_000;
 
 /**
- * Waits until daemons that were just started are healthy.
+ * Waits until daemons that were just started are healthy, except those that a fault keeps down or paused.
  * @param isClusterWhole nothing that they depend on is known to be down, so they must get healthy
  * @returns whether they are. The problem of one that runs and is not healthy is printed.
  * @throws Failure if one has ended, or is not healthy in a whole cluster
@@ -19,7 +20,12 @@ export async function waitForStarted(
   names: readonly string[],
   isClusterWhole = false,
 ): Promise<boolean> {
-  const wait = { select: (name: string) => names.includes(name), ...(!isClusterWhole && { idleMsMax: IDLE_MS_MAX }) };
+  const daemons = observeDaemons(layout).map(({ record }) => record.spec);
+  const held = daemons.filter((spec) => holdOf(context, layout, spec) !== undefined).map(({ name }) => name);
+  const wait = {
+    select: (name: string) => names.includes(name) && !held.includes(name),
+    ...(!isClusterWhole && { idleMsMax: IDLE_MS_MAX }),
+  };
   const problems = await waitForHealth(context, layout, wait);
   for (const each of problems) {
     const { name, problem } = each;

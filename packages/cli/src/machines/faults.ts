@@ -2,7 +2,7 @@ import { createRequest } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Member, planOnMachines } from '@wherry/lab';
 import { asUserError } from '../context/user-error.ts';
-import type { FaultSite } from '../operations/fault-site.ts';
+import { type FaultSite, lossScripts } from '../operations/fault-site.ts';
 import type { Machine, MachineState } from './machine.ts';
 import type { MachineCluster } from './machine-cluster.ts';
 import { isUnit, type MachineStatus, processName } from './observe.ts';
@@ -17,7 +17,12 @@ export function machineSite(cluster: MachineCluster): FaultSite {
     flag: `--name=${name}`,
     parts: {
       kill: (member) => act(cluster, 'kill', member),
-      start: (member) => act(cluster, 'start', member),
+      async start(member) {
+        await act(cluster, 'start', member);
+        for (const script of await lossScripts(cluster.context, folder, member)) {
+          await nft(cluster, containerOf(cluster, member), script);
+        }
+      },
       pause: (member) => act(cluster, 'pause', member),
       resume: (member) => act(cluster, 'resume', member),
       nft: (node, script) => nft(cluster, containerOf(cluster, node), script),
@@ -27,7 +32,7 @@ export function machineSite(cluster: MachineCluster): FaultSite {
       const machines = await Promise.all(observed.map((status) => toMember(cluster, status)));
       const programs = observed.flatMap((machine) => machine.programs);
       machines.push(await balancerMember(cluster.balancer));
-      return asUserError(() => planOnMachines(request, machines, programs, id));
+      return { steps: asUserError(() => planOnMachines(request, machines, programs, id)) };
     },
   };
 }

@@ -3,6 +3,7 @@ import { table } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor, noDataMessage, notRunningMessage, startMessage } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
+import { rejectHeld } from '../daemons/holds.ts';
 import { findDaemon, isBackingOff, type ObservedDaemon } from '../daemons/records.ts';
 import { killDaemon, killOnRequest } from '../daemons/stop.ts';
 import { signalProcess } from '../host/process-identity.ts';
@@ -48,6 +49,7 @@ export async function pause(context: Context, cluster: string, name: string): Pr
 
 export async function resume(context: Context, cluster: string, name: string): Promise<void> {
   const daemon = requireRunning(context, cluster, name);
+  rejectHeld(context, clusterLayout(context.home, cluster), daemon.record.spec, 'paused');
   signalProcess(daemon.record.process, 'SIGCONT');
   context.terminal.out(`${daemon.record.spec.name} resumed`);
 }
@@ -57,6 +59,7 @@ export async function start(context: Context, cluster: string, name: string): Pr
   const layout = clusterLayout(context.home, cluster);
   const find = () => select(knownSpecs(layout, readHostInfo(context)), name, layout);
   const { name: own } = find();
+  rejectHeld(context, layout, find(), findDaemon(layout, own)?.state ?? 'gone');
   const started = await withLock(layout, context.pid, async () => {
     await finishDataSwitch(layout);
     // A process that has lost its record still holds the ports.
@@ -64,7 +67,7 @@ export async function start(context: Context, cluster: string, name: string): Pr
     if (earlier?.recordProblem !== undefined && earlier.state !== 'gone') await killDaemon(context, earlier);
     return restartDaemon(context, layout, find());
   });
-  if (findDaemon(layout, own)?.state === 'paused')
+  if (!started && findDaemon(layout, own)?.state === 'paused')
     throw new Failure(`${own} is paused: ${hintFor(layout, `daemon resume ${own}`)} lets it run`);
   if (started) await waitForStarted(context, layout, [own]).finally(() => warnOfFaults(context, layout));
   context.terminal.out(startMessage(own, started));

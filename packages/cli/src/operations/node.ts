@@ -1,5 +1,6 @@
 import { counted, didYouMean } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
+import { heldMessage, holdOnNode, isHindered } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { isBackingOff, observeDaemons } from '../daemons/records.ts';
 import { killOnRequest } from '../daemons/stop.ts';
@@ -7,16 +8,17 @@ import { dockerAt } from '../engine/docker.ts';
 import { dockerHost } from '../engine/provider.ts';
 import { powerOff, prepareContainerd } from '../lifecycle/containerd.ts';
 import { restartDaemon } from '../lifecycle/restart-daemon.ts';
-import { clearKernelState } from '../lifecycle/start-nodes.ts';
+import { bootNode, clearKernelState } from '../lifecycle/start-nodes.ts';
 import { waitForStarted } from '../lifecycle/wait-for-started.ts';
-import { ensureAnchor } from '../nodes/anchors.ts';
 import { killContainers } from '../nodes/containers.ts';
 import { readHostInfo } from '../specs/host-info.ts';
 import { daemonSpecs } from '../specs/specs.ts';
 import { type ClusterConfig, nodeAddresses, nodeNames } from '../state/config.ts';
+import { faultsInForce } from '../state/fault-records.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import { requireConfig } from '../state/stored-config.ts';
+import { warnOfFaults } from './active-faults.ts';
 
 /** Simulates a power failure. The daemons are killed first, so that they cannot react to their containers' deaths. */
 export async function killNode(context: Context, cluster: string, node: string): Promise<void> {
@@ -37,9 +39,15 @@ export async function killNode(context: Context, cluster: string, node: string):
 
 /** `wherry node start`. */
 export async function startNodeAndWait(context: Context, cluster: string, node: string): Promise<void> {
-  await startNode(context, cluster, node);
   const layout = clusterLayout(context.home, cluster);
-  const own = observeDaemons(layout).filter(({ record }) => record.spec.node === node);
+  const faults = faultsInForce(layout, context.clock.now());
+  const hold = holdOnNode(faults, node);
+  if (hold !== undefined) throw new Failure(heldMessage(hold, layout));
+  await startNode(context, cluster, node);
+  await warnOfFaults(context, layout);
+  const own = observeDaemons(layout).filter(
+    ({ record }) => record.spec.node === node && !isHindered(faults, record.spec),
+  );
   const names = own.map(({ record }) => record.spec.name);
   await waitForStarted(context, layout, names);
   context.terminal.out(`node ${node} started`);
@@ -50,7 +58,7 @@ export async function startNode(context: Context, cluster: string, node: string)
   const host = dockerHost(context);
   await withLock(layout, context.pid, async () => {
     const addresses = nodeAddresses(config, nodeNames(config).indexOf(node));
-    const anchor = addresses.length > 0 ? await ensureAnchor(dockerAt(host), layout, node, addresses) : 0;
+    const anchor = addresses.length > 0 ? await bootNode(context, dockerAt(host), layout, node, addresses) : 0;
     const specs = daemonSpecs(config, layout, readHostInfo(context)).filter((spec) => spec.node === node);
     for (const spec of specs.filter(({ kind }) => kind === 'containerd')) {
       if (await restartDaemon(context, layout, spec)) await prepareContainerd(context, layout, config, node, anchor);

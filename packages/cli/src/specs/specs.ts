@@ -12,6 +12,7 @@ import {
 } from '../state/config.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { withExtraFlags } from '../state/extra-flags.ts';
+import { faultsFolder } from '../state/fault-records.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { loadBalancerCidrs } from '../state/ranges/subnet.ts';
 import { kubeconfigFile, LOOPBACK, publicAddress } from './addresses.ts';
@@ -46,9 +47,12 @@ export function daemonSpecs(config: ClusterConfig, layout: ClusterLayout, host: 
   if (config.faultInjection !== true) return specs;
   return specs.map((spec) => {
     if (!isOwnProgram(spec)) return spec;
-    const flag = `--enable-fault-injection=${faultSocket(layout, spec.name)}`;
+    const flags = [
+      `--enable-fault-injection=${faultSocket(layout, spec.name)}`,
+      `--fault-records=${faultsFolder(layout)}`,
+    ];
     const own = bugs.filter(({ name, daemon }) => daemon === spec.kind && config.bugs?.includes(name));
-    return { ...spec, flags: [...spec.flags, flag, ...own.map(({ name }) => `--bug=${name}`)] };
+    return { ...spec, flags: [...spec.flags, ...flags, ...own.map(({ name }) => `--bug=${name}`)] };
   });
 }
 

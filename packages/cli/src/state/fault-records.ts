@@ -1,25 +1,21 @@
-import { rm } from 'node:fs/promises';
+// A site's folder `faults` has `<id>.json` for each fault in force, which daemons read too, and `<id>.ending` while one
+// is being undone. `ended` has the latest that are over, and `hits` the tallies of them all.
+import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { writeAtomically } from '@wherry/daemon';
+import { faultStepId, renameDurably, talliesFolder, writeAtomically } from '@wherry/daemon';
 import type { Shape } from '@wherry/formats';
-import type { DoneStep, FaultRequest } from '@wherry/lab';
-import type { ProcessIdentity } from '../host/process-identity.ts';
-import { jsonNamesIn } from './folder-contents.ts';
+import type { FaultRecord } from '@wherry/lab';
+import { ENDED_FAULTS_MAX } from '@wherry/presets';
+import { type ProcessIdentity, stateOf } from '../host/process-identity.ts';
+import { jsonNamesIn, visibleNamesIn } from './folder-contents.ts';
 import { readJsonFile } from './json-file.ts';
 
-/** The record of a fault. It is written before the fault starts, so that any later process can end it. */
-export interface FaultRecord {
-  readonly id: string;
-  readonly request: FaultRequest;
-  /** The creator, for display. */
-  readonly owner: string;
+/** It is written before the fault starts, so that any later process can end it. */
+export interface StoredFault extends FaultRecord {
   /** The fault ends when this process exits. Absent for `wherry fault add`. */
   readonly ownerProcess?: ProcessIdentity;
-  /** Milliseconds since the Unix epoch. */
-  readonly startedAt: number;
-  readonly endsAt: number;
-  /** The steps that were performed, or are about to be. */
-  readonly steps: readonly DoneStep[];
+  /** Its end has begun, or has failed. */
+  readonly isEnding?: true;
 }
 
 /** A cluster's layout, or another `FaultSite`. */
@@ -27,18 +23,50 @@ interface Site {
   readonly folder: string;
 }
 
-const faultsFolder = (site: Site): string => join(site.folder, 'faults');
-const recordFile = (site: Site, id: string): string => join(faultsFolder(site), `${id}.json`);
+const ENDING = '.ending';
 
-export async function writeFault(site: Site, record: FaultRecord): Promise<void> {
+export const faultsFolder = (site: Site): string => join(site.folder, 'faults');
+const endedFolder = (site: Site): string => join(faultsFolder(site), 'ended');
+const recordFile = (site: Site, id: string): string => join(faultsFolder(site), `${id}.json`);
+const endingFile = (site: Site, id: string): string => join(faultsFolder(site), `${id}${ENDING}`);
+const endedFile = (site: Site, id: string): string => join(endedFolder(site), `${id}.json`);
+
+export async function writeFault(site: Site, record: StoredFault): Promise<void> {
   await writeAtomically(recordFile(site, record.id), JSON.stringify(record), 0o600);
+  await mkdir(talliesFolder(faultsFolder(site)), { recursive: true, mode: 0o700 });
+}
+
+/** Takes a fault out of force before its steps are undone. That needs no free space. */
+export async function markEnding(site: Site, { id, isEnding }: StoredFault): Promise<void> {
+  if (!isEnding) await renameDurably(recordFile(site, id), endingFile(site, id));
+}
+
+/**
+ * Moves a fault to those that have ended, for the runs that tell of it.
+ * @throws Error if that cannot be written; the fault is out of the list then too
+ */
+export async function markEnded(site: Site, record: StoredFault, nowMs: number): Promise<void> {
+  const { isEnding: _, ...ended } = { ...record, endsAt: Math.min(record.endsAt, nowMs) };
+  try {
+    await writeAtomically(endedFile(site, record.id), JSON.stringify(ended), 0o600);
+  } finally {
+    await removeFaultRecord(site, record.id);
+  }
+  if (jsonNamesIn(endedFolder(site)).length <= ENDED_FAULTS_MAX) return;
+  for (const { id, steps } of readEnded(site).slice(0, -ENDED_FAULTS_MAX)) {
+    await rm(endedFile(site, id), { force: true });
+    for (const index of steps.keys()) {
+      await rm(join(talliesFolder(faultsFolder(site)), faultStepId(id, index)), { force: true });
+    }
+  }
 }
 
 export async function removeFaultRecord(site: Site, id: string): Promise<void> {
-  await rm(recordFile(site, id), { force: true });
+  await rm(recordFile(site, id), { force: true, recursive: true });
+  await rm(endingFile(site, id), { force: true, recursive: true });
 }
 
-/** For a stopped cluster: there is nothing to undo, and the keeper must not restart its daemons. */
+/** For a cluster that is gone or replaced: there is nothing to undo, and the keeper must not restart its daemons. */
 export async function removeFaultRecords(site: Site): Promise<void> {
   await rm(faultsFolder(site), { recursive: true, force: true });
 }
@@ -46,17 +74,42 @@ export async function removeFaultRecords(site: Site): Promise<void> {
 const recordShape: Shape = { id: 'string', request: { targets: ['string'] }, endsAt: 'float', steps: [{ step: {} }] };
 
 function readRecords(site: Site) {
-  return jsonNamesIn(faultsFolder(site)).map((id) => ({
-    id,
-    record: readJsonFile<FaultRecord>(recordFile(site, id), recordShape),
-  }));
+  const ids = visibleNamesIn(faultsFolder(site)).flatMap((name) => /^(.+)\.(?:json|ending)$/.exec(name)?.[1] ?? []);
+  return [...new Set(ids)].map((id) => {
+    const inForce = readJsonFile<StoredFault>(recordFile(site, id), recordShape);
+    if (inForce !== 'missing') return { id, record: inForce };
+    const ending = readJsonFile<StoredFault>(endingFile(site, id), recordShape);
+    return { id, record: typeof ending === 'string' ? ending : { ...ending, isEnding: true as const } };
+  });
 }
 
-/** Oldest first. */
-export function readFaults(site: Site): readonly FaultRecord[] {
-  return readRecords(site)
-    .flatMap(({ record }) => (typeof record === 'string' ? [] : [record]))
-    .sort((a, b) => a.startedAt - b.startedAt);
+const oldestFirst = (records: readonly (StoredFault | string)[]): readonly StoredFault[] =>
+  records.filter((record) => typeof record !== 'string').sort((a, b) => a.startedAt - b.startedAt);
+
+/** Those that have not been undone, oldest first. */
+export function readFaults(site: Site): readonly StoredFault[] {
+  return oldestFirst(readRecords(site).map(({ record }) => record));
+}
+
+/** Whether its time is over, or the process to which it is bound has exited. */
+export const isDue = ({ endsAt, ownerProcess }: StoredFault, nowMs: number): boolean =>
+  nowMs >= endsAt || (ownerProcess !== undefined && stateOf(ownerProcess) === 'gone');
+
+/** Those that commands must respect. */
+export function faultsInForce(site: Site, nowMs: number): readonly StoredFault[] {
+  return readFaults(site).filter((fault) => !fault.isEnding && !isDue(fault, nowMs));
+}
+
+function readEnded(site: Site): readonly StoredFault[] {
+  const ids = jsonNamesIn(endedFolder(site));
+  return oldestFirst(ids.map((id) => readJsonFile<StoredFault>(endedFile(site, id), recordShape)));
+}
+
+/** Also those that have ended, oldest first. */
+export function recordedFaults(site: Site): readonly StoredFault[] {
+  // In this order, a fault that ends meanwhile is read twice, and its later record counts.
+  const byId = new Map([...readFaults(site), ...readEnded(site)].map((fault) => [fault.id, fault]));
+  return oldestFirst([...byId.values()]);
 }
 
 /** The IDs of the faults that cannot be undone, because their records are damaged. */

@@ -5,11 +5,11 @@ import { OpenRun, type RunResult, runExperiment } from '@wherry/lab';
 import type { SimulatedCluster } from '@wherry/simulation';
 import type { Simulation } from '../bundles/simulation.ts';
 import type { Context } from '../context/context.ts';
-import { noFaults } from '../lab/foreign-cluster.ts';
+import { faultsOfSite } from '../lab/fault-lifecycle.ts';
 import { saveRun } from '../lab/runs.ts';
 import { labCluster } from '../lab/sites/lab-cluster.ts';
+import { ownSite } from '../lab/sites/local-cluster.ts';
 import type { CheckResult } from '../library/types.ts';
-import { readFaults } from '../state/fault-records.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
 
@@ -31,14 +31,12 @@ export function openRealRun(context: Context, layout: ClusterLayout): OpenRun {
     profile,
     ...mode,
     seed: 0,
-    faults: noFaults,
+    faults: faultsOfSite(context, ownSite(context, layout), { name: 'startCluster', bound: true }),
     random: seededRandom(0),
   };
   return new OpenRun({
     play: async (experiment, outside) => ({ ...(await runExperiment(experiment, { ...options, outside })), ...mode }),
     nowMs: () => clock.now(),
-    members: () => cluster.members(),
-    faults: () => new Map(readFaults(layout).map((fault) => [fault.id, fault])),
   });
 }
 
@@ -54,8 +52,6 @@ export function openVirtualRun(
     play: (experiment, outside) =>
       simulation.playOn(cluster, experiment, { ...common, signal, profile, seed, outside }),
     nowMs: () => cluster.world.clock.now(),
-    members: () => cluster.members(),
-    faults: () => cluster.faults.active,
   });
 }
 

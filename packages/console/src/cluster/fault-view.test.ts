@@ -2,7 +2,7 @@
 import { faultNames, planFault } from '@wherry/lab';
 import { expect, test } from 'vitest';
 import { wiresOf } from '../view/wiring.ts';
-import { faultView } from './fault-view.ts';
+import { existingPartition, faultView } from './fault-view.ts';
 
 const names = [
   'publish-30080',
@@ -43,7 +43,7 @@ function changed(kind, targets, all = members) {
     ...Object.fromEntries((faultNames[kind].needs ?? []).map((name) => [name, options[name]])),
   };
   const steps = planFault(request, all, '/engine').map((step) => ({ step }));
-  const view = faultView({ id: 'f', owner: 'test', endsAtMs: 1_000, request, steps }, all);
+  const view = faultView({ id: 'f', owner: 'test', endsAt: 1_000, request, steps }, all);
   expect(view.targets).not.toEqual([]);
   const isStopped = ({ name, node }) =>
     steps.some(
@@ -117,4 +117,17 @@ test('a disconnected machine keeps only the wires between its own daemons', () =
     ['store-1', 'apiserver-1'].includes(member.name) ? { ...member, machine: 'm' } : member,
   );
   expect(changed('unplug', ['m'], machine)).toEqual(['cut apiserver-1 balancer', 'cut store-1 store-2']);
+});
+
+test.each([
+  ['cut', ['store-1', 'store'], true],
+  ['partition', ['store-2', 'store-1'], true],
+  ['cut', ['store-1', 'store,apiserver'], false],
+  ['cut', ['scheduler-1', 'apiserver'], false],
+  ['delay', ['store-1', 'store'], false],
+])('while store-1 is cut from the other members, %s %j is there already: %s', (kind, targets, isThere) => {
+  const request = { kind: 'cut', targets: ['store-1', 'store'], forMs: 1_000 };
+  const steps = planFault(request, members, '').map((step) => ({ step }));
+  const view = faultView({ id: 'f', owner: 'test', endsAt: 1_000, request, steps }, members);
+  expect(existingPartition({ kind, targets }, [view], members)).toBe(isThere ? view : undefined);
 });

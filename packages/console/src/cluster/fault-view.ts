@@ -1,14 +1,9 @@
-import { type DoneStep, describeFault, type FaultRequest, type Member, standardFaultName } from '@wherry/lab';
-import type { FaultView } from '../view/view.ts';
-
-interface Fault extends Pick<FaultView, 'id' | 'owner' | 'endsAtMs'> {
-  readonly request: FaultRequest;
-  readonly steps: readonly DoneStep[];
-}
+import { describeFault, type FaultRecord, type FaultStep, type Member, standardFaultName } from '@wherry/lab';
+import type { DaemonView, FaultOrder, FaultView } from '../view/view.ts';
 
 /** @param daemons all of the cluster, to name the far ends of links */
-export function faultView(fault: Fault, daemons: readonly Pick<Member, 'name' | 'addresses'>[]): FaultView {
-  const { id, request, owner, endsAtMs, steps } = fault;
+export function faultView(fault: FaultRecord, daemons: readonly Pick<Member, 'name' | 'addresses'>[]): FaultView {
+  const { id, request, owner, endsAt: endsAtMs, steps } = fault;
   const links: [string, string][] = [];
   const targets = new Set<string>();
   for (const { step } of steps) {
@@ -39,16 +34,35 @@ export function faultView(fault: Fault, daemons: readonly Pick<Member, 'name' | 
   };
 }
 
-type Step = DoneStep['step'];
+/** The partition that cuts all the links that this order would. */
+export function existingPartition(
+  { kind, targets }: FaultOrder,
+  faults: readonly FaultView[],
+  daemons: readonly Pick<DaemonView, 'name' | 'kind'>[],
+): FaultView | undefined {
+  if (standardFaultName(kind) !== 'partition') return undefined;
+  const [near = [], far = []] = targets.map((target) => {
+    const words = target.split(',');
+    return daemons
+      .filter((daemon) => words.includes(daemon.name) || words.includes(daemon.kind))
+      .map(({ name }) => name);
+  });
+  const wanted = near.flatMap((from) => far.filter((to) => !near.includes(to)).map((to) => `${from} ${to}`));
+  if (wanted.length === 0) return undefined;
+  return faults.find((fault) => {
+    const cut = fault.links.flatMap(([from, to]) => [`${from} ${to}`, `${to} ${from}`]);
+    return fault.kind === 'cut' && !fault.oneWay && wanted.every((link) => cut.includes(link));
+  });
+}
 
 /** The far ends of a fault on a link. That of one of upstream's programs is a loss of packets. */
-function peersOf(step: Step): readonly string[] | undefined {
+function peersOf(step: FaultStep): readonly string[] | undefined {
   if (step.act === 'inject') return step.fault.kind === 'link' ? step.fault.peers : undefined;
   return step.act === 'lose' ? step.loss.connections?.peers : undefined;
 }
 
 /** The links to an API server of the daemons whose requests a fault hits. */
-function clientLinks(step: Step, daemons: readonly Pick<Member, 'name'>[]): readonly [string, string][] {
+function clientLinks(step: FaultStep, daemons: readonly Pick<Member, 'name'>[]): readonly [string, string][] {
   if (step.act !== 'inject' || step.fault.kind !== 'client') return [];
   const { user = '', agent = '' } = step.fault;
   const client = `${user} ${agent}`;

@@ -70,7 +70,13 @@ export class Stories {
       pods: this.#versions('pods/', startedMs, endedMs),
       nodes: this.#versions('nodes/', startedMs, endedMs),
     });
-    const lines = statements.map(({ phase, atMs, lane, text }) => ({ phase, atMs, lane, text }));
+    // A daemon that is down without a fault may have exited by itself.
+    const unasked = outages.filter(({ fault }) => fault === undefined);
+    const lines = statements.map(({ phase, atMs, lane, text }) => {
+      const isUnasked =
+        phase === 'fault' && unasked.some(({ members, fromMs }) => fromMs === atMs && members.includes(lane));
+      return { phase: isUnasked ? 'outage' : phase, atMs, lane, text };
+    });
     return { title: listed(outages.map(({ what }) => what)), fromMs, lines };
   }
 

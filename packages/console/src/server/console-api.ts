@@ -1,6 +1,7 @@
 import { messageOf, ownValue } from '@wherry/formats';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { Refused } from '../cluster/console-cluster.ts';
+import { existingPartition } from '../cluster/fault-view.ts';
 import { daemonLog, deletePod, inspect, logs, revealSecret, search, why } from '../monitor/inspect.ts';
 import type { Monitor } from '../monitor/monitor.ts';
 import type { FaultOrder } from '../view/view.ts';
@@ -50,7 +51,12 @@ const commands: Readonly<Record<string, Route>> = {
   fault: route<FaultOrder>(
     { kind: text, targets: { type: 'array', items: text, maxItems: 2 }, for: text },
     { delay: text, percent: text },
-    ({ cluster, daemons }, order) => cluster.beginFault(order).then(() => daemons.noteFaults()),
+    async ({ cluster, daemons }, order) => {
+      const same = existingPartition(order, cluster.faults(), daemons.samples.last?.daemons ?? []);
+      if (same !== undefined) throw new Refused(409, `That link is cut already, by “${same.text}”.`);
+      await cluster.beginFault(order);
+      daemons.noteFaults();
+    },
   ),
   undo: route<{ id: string }>({ id: text }, {}, async ({ cluster, daemons }, { id }) => {
     daemons.noteFaults();

@@ -1,6 +1,8 @@
 import type { Clock, Timer } from '../clock/clock.ts';
+import type { Logger } from '../logging/logger.ts';
 import type { Random } from '../random/random.ts';
 import { type ActiveFault, type Direction, FAULT_MS_MAX, type Fault, type FaultKind } from './fault.ts';
+import type { FaultRecords, RecordedFault } from './fault-records.ts';
 
 const FAULTS_MAX = 100;
 
@@ -9,17 +11,26 @@ type OfKind<K extends FaultKind> = Extract<Fault, { readonly kind: K }>;
 interface Entry {
   readonly fault: Fault;
   readonly owner: string;
+  /** On the wall clock. */
+  readonly startedAt: number;
   endsAtMs: number;
   timer: Timer;
   hits: number;
+  counted: number;
 }
 
-/** The active faults of this process. Each expires unless renewed, so a crashed experiment leaves none behind. */
+/**
+ * The faults that this process applies. Those of a cluster come from its record, and so hold in each of a daemon's
+ * processes. Each expires unless renewed, so a crashed experiment leaves none behind.
+ */
 export class FaultRegistry {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #faults = new Map<string, Entry>();
   readonly #listeners = new Set<() => void>();
+  #source: { readonly records: FaultRecords; readonly logger: Logger } | undefined;
+  /** The IDs that the record had when it was last read. */
+  #recorded: ReadonlySet<string> = new Set();
 
   /** @param clock the real clock, so that a clock fault cannot delay its own expiry */
   constructor(clock: Clock, random: Random) {
@@ -31,14 +42,47 @@ export class FaultRegistry {
     return this.#faults.size === 0;
   }
 
+  /** Takes the faults that are in force. Call it before the daemon opens any connection or file. */
+  follow(records: FaultRecords, logger: Logger): void {
+    this.#source = { records, logger };
+    const nowMs = this.#clock.now();
+    const over = records.inForce().filter(({ endsAt }) => endsAt <= nowMs);
+    this.#recorded = new Set(over.map(({ id }) => id));
+    this.refresh();
+  }
+
+  /** Reads the record again. A new fault whose time is over already applies for a moment. */
+  refresh(): void {
+    const faults = this.#source?.records.inForce() ?? [];
+    const before = this.#recorded;
+    this.#recorded = new Set(faults.map(({ id }) => id));
+    for (const id of before) {
+      if (!this.#recorded.has(id)) this.clear(id);
+    }
+    for (const fault of faults) {
+      if (!before.has(fault.id)) this.#take(fault);
+    }
+  }
+
+  #take({ id, fault, owner, startedAt, endsAt }: RecordedFault): void {
+    const { hits = 0, counted = 0 } = this.#source?.records.readTally(id) ?? {};
+    const expiry = this.#expiry(id, Math.max(0, endsAt - this.#clock.now()));
+    this.#faults.set(id, { fault, owner, startedAt, hits, counted, ...expiry });
+    if (fault.kind === 'clock') this.countHit(fault);
+    this.#notify();
+    this.#source?.logger.warn({ event: { kind: 'fault', id, fault } }, 'fault begins');
+  }
+
   /**
+   * Adds a fault that no cluster knows of. It ends with this process.
    * @returns the fault's id
    * @throws Error if there are too many faults
    */
   add(fault: Fault, owner: string, forMs: number): string {
     if (this.#faults.size >= FAULTS_MAX) throw new Error(`There are ${FAULTS_MAX} faults already: clear some first`);
     const id = this.#random.uuid();
-    this.#faults.set(id, { fault, owner, hits: 0, ...this.#expiry(id, forMs) });
+    const startedAt = this.#clock.now();
+    this.#faults.set(id, { fault, owner, startedAt, hits: 0, counted: 0, ...this.#expiry(id, forMs) });
     this.#notify();
     return id;
   }
@@ -79,9 +123,29 @@ export class FaultRegistry {
 
   /** Counts one hit for each of these faults that is still active. */
   countHit(...faults: readonly Fault[]): void {
-    for (const entry of this.#faults.values()) {
-      if (faults.includes(entry.fault)) entry.hits++;
+    for (const [id, entry] of this.#faults) {
+      if (!faults.includes(entry.fault)) continue;
+      entry.hits++;
+      this.#save(id, entry);
     }
+  }
+
+  /** Changes how many requests count towards the `times` or `writes` of an active fault. */
+  countRequests(fault: Fault, change: number): void {
+    for (const [id, entry] of this.#faults) {
+      if (entry.fault !== fault) continue;
+      entry.counted += change;
+      this.#save(id, entry);
+    }
+  }
+
+  /** @returns undefined if the fault has ended */
+  stateOf(fault: Fault): Readonly<Pick<Entry, 'startedAt' | 'hits' | 'counted'>> | undefined {
+    return [...this.#faults.values()].find((entry) => entry.fault === fault);
+  }
+
+  #save(id: string, { hits, counted }: Entry): void {
+    if (this.#recorded.has(id)) this.#source?.records.writeTally(id, { hits, counted });
   }
 
   /** The oldest active fault of a kind. */

@@ -20,7 +20,7 @@ export interface FaultServerOptions {
 
 /**
  * Serves the fault injection API, JSON over HTTP: `GET /faults`, `POST /faults {fault, owner, forMs}`, `PUT /faults/ID
- * {forMs}`, `DELETE /faults/ID`, `DELETE /faults`.
+ * {forMs}`, `DELETE /faults/ID`, `DELETE /faults`. `POST /refresh` makes the daemon read its cluster's record again.
  * @returns a function that closes the server
  */
 export async function startFaultServer(options: FaultServerOptions): Promise<() => Promise<void>> {
@@ -41,6 +41,10 @@ interface Reply {
 async function handle(options: FaultServerOptions, request: IncomingMessage): Promise<Reply> {
   const { registry, logger } = options;
   const [, collection, id] = (request.url ?? '').split('/');
+  if (collection === 'refresh' && request.method === 'POST') {
+    registry.refresh();
+    return { status: 200 };
+  }
   if (collection !== 'faults') return { status: 404, body: { message: 'There is only /faults here' } };
   switch (`${request.method} ${id === undefined ? 'all' : 'one'}`) {
     case 'GET all':

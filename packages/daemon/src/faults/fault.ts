@@ -43,8 +43,8 @@ export type Fault =
   | { readonly kind: 'clock'; readonly skewMs: number; readonly rate: number }
   | { readonly kind: 'disk'; readonly effect: 'slow'; readonly delayMs: number }
   /**
-   * `full`: creating files fails with ENOSPC. `fsync`: the next sync fails. `torn`: the process dies halfway through
-   * the next write. `corrupt`: a bit of the last write flips, which the next start detects.
+   * `full`: creating files fails with ENOSPC. `fsync`: each sync fails. `torn`: the process dies halfway through
+   * a write. `corrupt`: one bit of the last write flips, which the next start detects.
    */
   | { readonly kind: 'disk'; readonly effect: 'full' | 'fsync' | 'torn' | 'corrupt' }
   /** The API server's watch cache, and so every watch, lags the store by `lagMs`. */

@@ -3,7 +3,8 @@ import type { FaultRegistry } from './fault-registry.ts';
 
 /** Wraps a clock so that clock faults apply to it. Running timers keep the rate at which they were set. */
 export function faultyClock(real: Clock, registry: FaultRegistry): Clock {
-  let rate = 1;
+  const currentRate = () => registry.all('clock').reduce((product, fault) => product * fault.rate, 1);
+  let rate = currentRate();
   let fromMs = 0;
   let fromRealMs = 0;
   const monotonicMs = () => fromMs + (real.monotonicMs() - fromRealMs) * rate;
@@ -11,13 +12,13 @@ export function faultyClock(real: Clock, registry: FaultRegistry): Clock {
     const reachedMs = monotonicMs();
     fromRealMs = real.monotonicMs();
     fromMs = reachedMs;
-    rate = registry.all('clock').reduce((product, fault) => product * fault.rate, 1);
+    rate = currentRate();
   });
   const clock: Clock = {
     // When the fault ends, the wall clock steps back to the real time, as with NTP.
     now: () => {
-      const skewMs = registry.all('clock').reduce((sum, fault) => sum + fault.skewMs, 0);
-      return real.now() + skewMs + gainedMs(real, rate, fromRealMs);
+      const nowMs = real.now();
+      return registry.isEmpty ? nowMs : nowMs + aheadMs(registry, nowMs);
     },
     monotonicMs,
     setTimer: (ms, fn) => real.setTimer(ms / rate, fn),
@@ -26,5 +27,14 @@ export function faultyClock(real: Clock, registry: FaultRegistry): Clock {
   return clock;
 }
 
-const gainedMs = (real: Clock, rate: number, sinceMs: number): number =>
-  Math.round((real.monotonicMs() - sinceMs) * (rate - 1));
+/** The skews, and what the rates have gained since their faults began, which may be before this process did. */
+function aheadMs(registry: FaultRegistry, nowMs: number): number {
+  let sumMs = 0;
+  let rate = 1;
+  for (const fault of registry.all('clock')) {
+    const sinceMs = nowMs - (registry.stateOf(fault)?.startedAt ?? nowMs);
+    sumMs += fault.skewMs + Math.round(sinceMs * rate * (fault.rate - 1));
+    rate *= fault.rate;
+  }
+  return sumMs;
+}

@@ -54,6 +54,11 @@ const commonFlags = {
     optional: true,
     help: 'Unix socket on which to serve the fault injection API; for experiments only',
   },
+  'fault-records': {
+    kind: 'string',
+    optional: true,
+    help: "folder of the cluster's faults; the daemon applies those of the name that its fault injection socket has",
+  },
   ...failureFlags,
 } as const satisfies FlagSpec;
 

@@ -1,4 +1,5 @@
 import dns from 'node:dns';
+import { basename } from 'node:path';
 import type { Gated } from '@wherry/formats';
 import { END_BACKOFFS_SIGNAL, withBackoffEnds } from '../clock/back-off.ts';
 import type { Clock } from '../clock/clock.ts';
@@ -9,6 +10,7 @@ import { FaultRegistry } from '../faults/fault-registry.ts';
 import { startFaultServer } from '../faults/fault-server.ts';
 import { faultyClock } from '../faults/faulty-clock.ts';
 import type { Mitigated } from '../faults/mitigations.ts';
+import { faultRecordsIn } from '../faults/record-files.ts';
 import { gateStates } from '../flags/feature-gates.ts';
 import type { FlagSpec, FlagValues } from '../flags/flags.ts';
 import { FATAL_EXIT_CODE, type Logger, type LogLevel } from '../logging/logger.ts';
@@ -119,7 +121,9 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
   const isComponent = daemon.standIn !== undefined && !daemon.readsFeatureGates;
   if (isComponent) registerFeatureGates(metrics, daemon.name, flags['feature-gates'] as string[]);
   const faultSocket = flags['enable-fault-injection'] as string | undefined;
-  const faults = faultSocket === undefined ? undefined : enableFaultInjection(daemon, faultSocket, logger, scope);
+  const faultFolder = flags['fault-records'] as string | undefined;
+  const faults =
+    faultSocket === undefined ? undefined : enableFaultInjection(daemon, faultSocket, faultFolder, logger, scope);
   const { clock, endBackoffs } = withBackoffEnds(
     faults === undefined ? systemClock : faultyClock(systemClock, faults.registry),
   );
@@ -169,14 +173,18 @@ function registerFeatureGates(metrics: Metrics, daemon: string, items: readonly 
 function enableFaultInjection(
   daemon: Pick<Daemon<FlagSpec>, 'name' | 'faultKinds'>,
   socket: string,
+  folder: string | undefined,
   logger: Logger,
   scope: Scope,
 ): FaultInjector {
   const registry = new FaultRegistry(systemClock, systemRandom);
+  if (folder !== undefined) registry.follow(faultRecordsIn(folder, basename(socket, '.sock'), logger), logger);
   const kinds = new Set<FaultKind>(['link', 'clock', ...(daemon.faultKinds ?? [])]);
   scope.run('fault server', async () => {
     const close = await startFaultServer({ socket, registry, kinds, daemon: daemon.name, logger });
     scope.onClose(close);
+    // Nobody could tell it of a change before it listened.
+    registry.refresh();
   });
   logger.warn({ socket }, 'fault injection is enabled');
   return createFaultInjector(socket, { registry, clock: systemClock, random: systemRandom, logger });

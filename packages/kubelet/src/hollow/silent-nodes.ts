@@ -3,13 +3,16 @@ import { connectionError, type Transport } from '@wherry/client';
 import type { FaultRegistry } from '@wherry/daemon';
 
 export class SilentNodes {
-  #names: ReadonlySet<string> = new Set();
+  #names: ReadonlySet<string>;
 
   /** @param onReturn called for each node whose fault has ended */
   constructor(faults: FaultRegistry | undefined, prefix: string, onReturn: (name: string) => void) {
+    const silent = () =>
+      new Set(faults?.all('nodes').flatMap(({ numbers }) => numbers.map((each) => `${prefix}-${each}`)));
+    this.#names = silent();
     faults?.onChange(() => {
       const before = this.#names;
-      this.#names = new Set(faults.all('nodes').flatMap(({ numbers }) => numbers.map((each) => `${prefix}-${each}`)));
+      this.#names = silent();
       for (const name of [...before].filter((each) => !this.has(each))) onReturn(name);
     });
   }

@@ -1,4 +1,5 @@
 import { ApiClient } from '@wherry/client';
+import { withoutFaults } from '../faults/record.ts';
 import { Recorder } from '../run/recorder.ts';
 import type { StepResult } from '../run/result.ts';
 import { type StepOptions, StepRunner } from '../run/step-runner.ts';
@@ -12,10 +13,7 @@ const apiAnswers: Challenge['check'][number] = {
   steps: [{ kind: 'until', condition: { object: 'namespaces/default' }, withinMs: 4_000 }],
 };
 
-const noFaults = {
-  begin: () => Promise.reject(new Error('a challenge cannot use a fault step, because those faults expire')),
-  end: async () => undefined,
-};
+const noFaults = withoutFaults('a challenge cannot use a fault step, because those faults expire');
 
 /**
  * Breaks the cluster.

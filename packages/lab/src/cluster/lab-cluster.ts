@@ -1,6 +1,5 @@
 import type { ApiObject } from '@wherry/api';
 import type { ServerConnection, Source } from '@wherry/client';
-import type { Fault } from '@wherry/daemon';
 import type { Containers } from '../checks/container-observer.ts';
 import type { StoreHash } from '../checks/store-hashes.ts';
 import type { StoredHistory } from '../checks/watch-gaps.ts';
@@ -58,21 +57,13 @@ export interface LabCluster {
   readdress(member: string): Promise<void>;
   pause(member: string): Promise<void>;
   resume(member: string): Promise<void>;
-  /** Does nothing if the daemon is running. */
+  /** Does nothing if the daemon is running, or a fault keeps it down. */
   start(member: string): Promise<void>;
   /** Kills the node's kubelet, proxy and containers, like a power failure. */
   killNode(node: string): Promise<void>;
   startNode(node: string): Promise<void>;
   /** Connects a node to the cluster network, or disconnects it. */
   plug(node: string, connected: boolean): Promise<void>;
-  /**
-   * Injects a fault into a daemon.
-   * @returns the fault's ID in that daemon
-   * @throws Error when the daemon runs without --enable-fault-injection
-   */
-  inject(member: string, fault: Fault, owner: string, forMs: number): Promise<string>;
-  /** Removes an injected fault. Does nothing if the fault or the daemon is gone. */
-  withdraw(member: string, id: string): Promise<void>;
   /** Runs a `wherry` command against this cluster. */
   command(words: readonly string[]): Promise<{ readonly code: number; readonly output: string }>;
   readonly readSource?: ReadSource;

@@ -51,14 +51,18 @@ export async function playTrial({ head, lines }: Plan, seed: number, play: Play)
   const broken = result.invariants.flatMap(({ id = '', problems: [problem], isViolationExpected }) =>
     problem === undefined || isViolationExpected || excused.includes(id) ? [] : { invariant: id, problem },
   );
-  const failed = result.steps.find(({ problem }) => problem !== undefined);
+  // Added faults and drains may take away what a fault of the user's file would have hit.
+  const isDisturbed = lines.some(({ isGiven }) => !isGiven);
+  const failed = result.steps.find(
+    ({ problem, isUnhitFault }) => problem !== undefined && !(isUnhitFault && isDisturbed),
+  );
   if (failed === undefined && result.endsBroken) {
     return { lines, head, text, result, violations: broken, endedEarly: 'its end: the API takes no write' };
   }
   if (failed === undefined)
     return { lines, head, text, result, violations: [...broken, ...missedExpectations(result)] };
   const problem = `${failed.what}: ${failed.problem}`;
-  const isGiven = lines.some(({ step, isGiven }) => isGiven && step.note === failed.note);
+  const isGiven = failed.isUnhitFault || lines.some(({ step, isGiven }) => isGiven && step.note === failed.note);
   if (failed.note !== REQUIRED && !isGiven)
     return { lines, head, text, result, violations: broken, endedEarly: problem };
   return {

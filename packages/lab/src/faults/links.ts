@@ -3,7 +3,7 @@ import type { Fault } from '@wherry/daemon';
 import type { Member } from '../cluster/lab-cluster.ts';
 import type { PacketLoss } from './packet-loss.ts';
 import type { FaultRequest } from './request.ts';
-import { running, select, withMachines } from './select.ts';
+import { select, withMachines } from './select.ts';
 
 export type LinkStep =
   | { readonly act: 'lose'; readonly member: string; readonly loss: PacketLoss }
@@ -19,11 +19,12 @@ const isApiClient = (member: Member): boolean => !['store', 'apiserver'].include
 /**
  * Traffic from A to B flows over connections that either side opened: it leaves A on A's outgoing connections, and
  * reaches B on B's. So the fault is injected into both sides. For one of upstream's programs, nftables drops the packets.
+ * A daemon that does not run gets the fault when it starts.
  * @throws Error if the two sides have no connection that the fault could hit
  */
 export function linkSteps(request: FaultRequest, members: readonly Member[], id: string): readonly LinkStep[] {
   const [from = '', to = ''] = request.targets;
-  const first = running(members, withMachines(members, from));
+  const first = select(members, withMachines(members, from));
   if (from === to) return meshSteps(request, select(members, withMachines(members, from)), id);
   const second = select(members, withMachines(members, to)).filter((member) => !first.includes(member));
   if (second.length === 0) throw new Error(`"${to}" has no daemon other than "${from}"`);
@@ -61,18 +62,16 @@ function sideSteps(
   const peers = others.flatMap(({ addresses }) => addresses);
   const directions = request.oneWay === true ? [direction] : (['in', 'out'] as const);
   const fault: Fault = { kind: 'link', peers, directions, ...linkEffect(request) };
-  return ends
-    .filter(({ state }) => state === 'running')
-    .map(({ name, group }) => {
-      if (group === undefined) return { act: 'inject', member: name, fault };
-      const loss = { fault: id, connections: { group, peers, directions }, percent: request.percent ?? 100 };
-      return { act: 'lose', member: name, loss };
-    });
+  return ends.map(({ name, group }) => {
+    if (group === undefined) return { act: 'inject', member: name, fault };
+    const loss = { fault: id, connections: { group, peers, directions }, percent: request.percent ?? 100 };
+    return { act: 'lose', member: name, loss };
+  });
 }
 
 /** Whether the client opens connections to the server, and a fault can break them. */
 function connectsTo(client: Member, server: Member, isBalanced: boolean): boolean {
-  if (client.state !== 'running' || client.unbreakablePeers?.includes(server.kind)) return false;
+  if (client.unbreakablePeers?.includes(server.kind)) return false;
   if (client.kind === 'store') return server.kind === 'store';
   if (isBalancer(client)) return server.kind === 'apiserver';
   const isKubelet = server.kind === 'kubelet' || server.kind === 'hollow-nodes';
@@ -100,7 +99,7 @@ export function engineLinkSteps(
   engineSocket: string,
 ): readonly LinkStep[] {
   const [from = ''] = request.targets;
-  const found = running(members, from);
+  const found = select(members, from);
   if (!found.some(({ kind, unbreakablePeers }) => kind === 'kubelet' && !unbreakablePeers?.includes(DOCKER)))
     throw new Error(`"${from}" has no kubelet that runs its pods on Docker`);
   const directions = request.oneWay === true ? (['out'] as const) : (['in', 'out'] as const);

@@ -41,8 +41,9 @@ export function beginLoss(loss: PacketLoss, forMs: number): string {
     ].map((match) => `${match} ${verdict}`);
   // An arriving packet has no owner, so the connection is marked as a packet leaves.
   const marks = peers.map((peer) => `meta skgid ${group} ${endpoint('d', peer)} ct mark set ${group}`);
+  const counted = verdict.replace(/drop$/, 'counter drop');
   const marked = directions.flatMap((direction) =>
-    peers.map((peer) => `ct mark ${group} ${endpoint(direction === 'in' ? 's' : 'd', peer)} ${verdict}`),
+    peers.map((peer) => `ct mark ${group} ${endpoint(direction === 'in' ? 's' : 'd', peer)} ${counted}`),
   );
   const chain = (hook: string, lines: readonly string[]) =>
     lines.length === 0 ? [] : [`chain tracked-${hook} { type filter hook ${hook} priority 0;`, ...lines, '}'];
@@ -70,5 +71,15 @@ function endpoint(end: 's' | 'd', peer: string): string {
 /** The nft script that ends the loss. It adds the table first, because deleting a missing table is an error. */
 export const endLoss = ({ fault }: PacketLoss): string =>
   `add table ${tableName(fault)}; delete table ${tableName(fault)}`;
+
+/** The nft script whose output `lostPackets` reads. */
+export const listLoss = ({ fault }: PacketLoss): string => `list table ${tableName(fault)}`;
+
+/** @returns undefined if no rule counts the packets of this group's connections */
+export function lostPackets(listing: string, { connections }: PacketLoss): number | undefined {
+  const rules = [...listing.matchAll(/ct mark (0x[\da-f]+) .* counter packets (\d+)/g)];
+  const own = rules.filter(([, mark]) => Number(mark) === connections?.group);
+  return own.length === 0 ? undefined : own.reduce((sum, [, , packets]) => sum + Number(packets), 0);
+}
 
 const tableName = (fault: string): string => `inet wherry-fault-${fault}`;

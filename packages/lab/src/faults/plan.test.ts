@@ -38,13 +38,14 @@ test('processes are found by name, kind, node and role', () => {
 test('a cut concerns the connections that either side has opened', () => {
   const link = { kind: 'link', effect: 'cut' };
   expect(plan({ kind: 'cut', targets: ['store-leader', 'store'] })).toEqual([
-    // A stopped member may restart during the fault; the running members then cut it off.
+    // store-3 is stopped, and may start during the fault.
     {
       act: 'inject',
       member: 'store-2',
       fault: { ...link, peers: ['store-1:1', 'store-3:1'], directions: ['in', 'out'] },
     },
     { act: 'inject', member: 'store-1', fault: { ...link, peers: ['store-2:1'], directions: ['in', 'out'] } },
+    { act: 'inject', member: 'store-3', fault: { ...link, peers: ['store-2:1'], directions: ['in', 'out'] } },
   ]);
 });
 

@@ -107,8 +107,26 @@ export function planFault(
 
 export const killsEngine = ({ kind, targets }: FaultRequest): boolean => kind === 'kill' && targets[0] === DOCKER;
 
-const injectSteps = (members: readonly Member[], target: string, fault: Fault): readonly FaultStep[] =>
-  running(members, target).map(({ name }) => ({ act: 'inject', member: name, fault }));
+/** Which kind of daemon has each fault. All have `link` and `clock`. */
+const daemonKinds: Readonly<Partial<Record<Fault['kind'], string>>> = {
+  disk: 'store',
+  cache: 'apiserver',
+  watch: 'apiserver',
+  field: 'apiserver',
+  client: 'apiserver',
+  nodes: 'hollow-nodes',
+};
+
+/** A daemon that does not run gets the fault when it starts. */
+function injectSteps(members: readonly Member[], target: string, fault: Fault): readonly FaultStep[] {
+  const wanted = daemonKinds[fault.kind];
+  return select(members, target).map(({ name, kind }) => {
+    if (wanted !== undefined && kind !== wanted) {
+      throw new Error(`${name} has no ${fault.kind} to break: this fault is for the target "${wanted}"`);
+    }
+    return { act: 'inject', member: name, fault };
+  });
+}
 
 /** A hollow node has no machine, so either fault only makes it silent. */
 function nodeSteps(members: readonly Member[], target: string, act: 'killNode' | 'unplug'): readonly FaultStep[] {

@@ -67,8 +67,8 @@ export const faultNames = {
   },
   'slow-disk': { what: "delays each fsync on a store member's disk", targets: 1, needs: ['delayMs'] },
   'full-disk': { what: "leaves no space for new files on a store member's disk", targets: 1 },
-  'failing-disk': { what: "fails one fsync on a store member's disk; the member exits", targets: 1 },
-  'torn-write': { what: 'kills a store member in the middle of a write', targets: 1 },
+  'failing-disk': { what: "fails each fsync on a store member's disk; the member exits", targets: 1 },
+  'torn-write': { what: 'kills a store member in the middle of each write', targets: 1 },
   'corrupt-disk': { what: 'flips a bit in the latest write of a store member; the next start detects it', targets: 1 },
   clock: { what: "skews a daemon's clock, or changes its rate", targets: 1, takes: ['skewMs', 'rate'] },
   'stale-cache': {

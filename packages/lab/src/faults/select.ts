@@ -22,11 +22,11 @@ export function running(members: readonly Member[], target: string): readonly Me
 }
 
 /**
- * Like `running`, with the daemons that would be started again after their back-off.
+ * Like `running`, with the daemons that are paused, or would be started again after their back-off.
  * @throws Error when there is none
  */
 export function killable(members: readonly Member[], target: string): readonly Member[] {
-  const found = select(members, target).filter(({ state, backingOff }) => state === 'running' || backingOff);
+  const found = select(members, target).filter(({ state, backingOff }) => state !== 'gone' || backingOff);
   if (found.length === 0) throw new Error(`"${target}" does not run`);
   return found;
 }

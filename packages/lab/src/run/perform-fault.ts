@@ -1,7 +1,6 @@
-import type { ActiveFault } from '@wherry/daemon';
 import type { LabCluster } from '../cluster/lab-cluster.ts';
 import type { LimitStep } from '../faults/limits.ts';
-import { beginLoss, endLoss } from '../faults/packet-loss.ts';
+import { beginLoss, endLoss, type PacketLoss } from '../faults/packet-loss.ts';
 import type { FaultStep, PodStep } from '../faults/plan.ts';
 
 /**
@@ -9,7 +8,9 @@ import type { FaultStep, PodStep } from '../faults/plan.ts';
  */
 export interface FaultTarget
   extends Pick<LabCluster, 'kill' | 'start' | 'pause' | 'resume'>,
-    Partial<Pick<LabCluster, 'readdress' | 'killNode' | 'startNode' | 'plug' | 'inject' | 'withdraw'>> {
+    Partial<Pick<LabCluster, 'readdress' | 'killNode' | 'startNode' | 'plug'>> {
+  /** Makes a daemon read the record of faults again. One that does not run reads it when it starts. */
+  refreshFaults?(member: string): Promise<void>;
   /** Kills a daemon together with its machine. `start` undoes it. */
   powerOff?(member: string): Promise<void>;
   killEngine?(): Promise<void>;
@@ -17,6 +18,8 @@ export interface FaultTarget
   startEngine?(): Promise<void>;
   /** Runs `nft` in a member's network namespace. Does nothing if the namespace is gone. */
   nft?(member: string, script: string): Promise<void>;
+  /** How many packets a step has dropped; undefined if that is not known. */
+  countLoss?(loss: PacketLoss): Promise<number | undefined>;
   limit?(step: LimitStep): Promise<void>;
   /** Does nothing if the limit was never set. */
   endLimit?(step: LimitStep): Promise<void>;
@@ -25,92 +28,45 @@ export interface FaultTarget
   restorePod?(step: PodStep): Promise<void>;
 }
 
-/** A performed step, with the data needed to undo it. */
-export interface DoneStep {
-  readonly step: FaultStep;
-  /** The ID of a fault injected into a daemon. */
-  readonly id?: string;
-}
-
-export async function perform(cluster: FaultTarget, step: FaultStep, owner: string, forMs: number): Promise<DoneStep> {
+/** The fault must be in the cluster's record already. */
+export async function perform(cluster: FaultTarget, step: FaultStep, forMs: number): Promise<void> {
   switch (step.act) {
     case 'kill':
-      await cluster.kill(step.member);
-      return { step };
+      return cluster.kill(step.member);
     case 'move':
       await cluster.kill(step.member);
-      await required(cluster.readdress)(step.member);
-      return { step };
+      return required(cluster.readdress)(step.member);
     case 'powerOff':
       if (cluster.powerOff === undefined) throw new Error('Only a simulated daemon can lose power: use "kill"');
-      await cluster.powerOff(step.member);
-      return { step };
+      return cluster.powerOff(step.member);
     case 'pause':
-      await cluster.pause(step.member);
-      return { step };
+      return cluster.pause(step.member);
     case 'killNode':
-      await required(cluster.killNode)(step.node);
-      return { step };
+      return required(cluster.killNode)(step.node);
     case 'unplug':
-      await required(cluster.plug)(step.node, false);
-      return { step };
+      return required(cluster.plug)(step.node, false);
     case 'killEngine':
-      await required(cluster.killEngine)();
-      return { step };
+      return required(cluster.killEngine)();
     case 'lose':
-      await required(cluster.nft)(step.member, beginLoss(step.loss, forMs));
-      return { step };
+      return required(cluster.nft)(step.member, beginLoss(step.loss, forMs));
     case 'pausePod':
     case 'unplugPod':
     case 'slowPod':
-      await required(cluster.breakPod)(step, forMs);
-      return { step };
+      return required(cluster.breakPod)(step, forMs);
     case 'limit':
-      await required(cluster.limit)(step);
-      return { step };
+      return required(cluster.limit)(step);
     case 'inject':
-      return { step, id: await required(cluster.inject)(step.member, step.fault, owner, forMs) };
+      return required(cluster.refreshFaults)(step.member);
   }
 }
 
 /**
- * An injected fault ends with its daemon's process, although the partition or the disk that it stands for would not.
- * So a daemon that is restarted after a back-off gets it again.
- * @returns the fault's steps, with the new IDs
+ * Reverts a step of a fault that is not in force any more. Safe to call even if the step never ran. A daemon that
+ * another fault keeps down is not started.
+ * @param inForce the steps of the other faults
  */
-export async function injectAgain(
-  cluster: FaultTarget,
-  steps: readonly DoneStep[],
-  member: string,
-  owner: string,
-  forMs: number,
-): Promise<readonly DoneStep[]> {
-  const again: DoneStep[] = [];
-  for (const done of steps) {
-    const isOwn = done.step.act === 'inject' && done.step.member === member;
-    again.push(isOwn ? await perform(cluster, done.step, owner, forMs) : done);
-  }
-  return again;
-}
-
-/**
- * The column HITS of `fault list`: `-` for a fault that counts none, and with `+` if a daemon's count is missing.
- * @param faultsOf what a daemon reports; nothing if it does not answer
- */
-export function describeHits(
-  steps: readonly DoneStep[],
-  faultsOf: (member: string) => readonly ActiveFault[] | undefined,
-): string {
-  if (steps.some(({ step }) => step.act !== 'inject' || step.fault.kind === 'clock')) return '-';
-  const counts = steps.map(({ step, id }) =>
-    'member' in step ? faultsOf(step.member)?.find((fault) => fault.id === id)?.hits : undefined,
-  );
-  const total = counts.reduce((sum: number, count) => sum + (count ?? 0), 0);
-  return counts.includes(undefined) ? `${total}+` : String(total);
-}
-
-/** Reverts a step. Safe to call even if the step never ran. */
-export async function undo(cluster: FaultTarget, { step, id }: DoneStep): Promise<void> {
+export async function undo(cluster: FaultTarget, step: FaultStep, inForce: readonly FaultStep[]): Promise<void> {
+  if (inForce.some((other) => isSameOutage(step, other))) return;
   switch (step.act) {
     case 'kill':
     case 'move':
@@ -133,10 +89,22 @@ export async function undo(cluster: FaultTarget, { step, id }: DoneStep): Promis
     case 'limit':
       return required(cluster.endLimit)(step);
     case 'inject':
-      if (id !== undefined) await required(cluster.withdraw)(step.member, id);
-      // Some disk faults make the store exit.
-      if (step.fault.kind === 'disk') await cluster.start(step.member);
+      await required(cluster.refreshFaults)(step.member);
+      // These faults may have made the store exit.
+      if (step.fault.kind === 'disk' && step.fault.effect !== 'slow') await cluster.start(step.member);
   }
+}
+
+/** Whether undoing one of the steps would undo both. */
+function isSameOutage(step: FaultStep, other: FaultStep): boolean {
+  if (step.act !== other.act) return false;
+  if ('node' in step && 'node' in other) return step.node === other.node;
+  return (
+    ['kill', 'pause', 'killEngine'].includes(step.act) &&
+    'member' in step &&
+    'member' in other &&
+    step.member === other.member
+  );
 }
 
 function required<T>(operation: T | undefined): T {

@@ -47,6 +47,8 @@ export interface RunResult extends ClusterFailures {
   readonly costs?: { readonly measuredOn: string; readonly rows: readonly (readonly string[])[] };
   /** Which daemons were affected by a fault, and when. */
   readonly outages: readonly Outage[];
+  /** Each fault that was in force, whoever began it. Absent in old records. */
+  readonly faults?: readonly FaultResult[];
   /** Periods of leadership, and states of nodes and pods. */
   readonly spans: readonly Span[];
   /** The waits that decided a time or a step of the story, and those that counted down. Absent in old records. */
@@ -135,6 +137,15 @@ export interface StepResult {
   readonly output?: string;
   /** Set on the step from which the first expectation is measured. */
   readonly isOrigin?: true;
+  /** Set on the failed step that a run adds at its end for a fault that has hit nothing. */
+  readonly isUnhitFault?: true;
+}
+
+export interface FaultResult extends Pick<Outage, 'what' | 'fromMs' | 'toMs'> {
+  /** Absent if it is not known. */
+  readonly hits?: number;
+  /** What `hits` counts, in the singular: `request`, `packet`, `daemon`. */
+  readonly unit: string;
 }
 
 export interface Outage {

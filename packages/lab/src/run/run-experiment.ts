@@ -59,7 +59,6 @@ type OwnOptions =
 export interface OutsideScript {
   /** Resolves when the program is done, and all its faults have ended. */
   run(onStep: (result: StepResult) => void): Promise<void>;
-  outages(): readonly Outage[];
 }
 
 export interface RunOptions
@@ -184,6 +183,8 @@ class Run {
       await this.#options.outside?.run((step) => this.#recordStep(step));
       await during('end the faults', this.#runner.stopAll());
       this.#endsBroken = !(await during('wait for a write after the last step', this.#takesWritesAgain()));
+      const { faults, failed } = await this.#runner.faultLog.judge(clock.now());
+      for (const step of failed) this.#recordStep(step);
       await clock.sleep(AFTERWARDS_MS, this.#options.signal);
       ended.abort();
       await observing;
@@ -191,7 +192,7 @@ class Run {
       await during('stop the background load', this.#checker.stopLoad());
       const result = await during('check the invariants', this.#result(startedMs, server));
       const host = await load;
-      const more = { ...(host && { host }), ...(sampler && { curves: sampler.curves }) };
+      const more = { faults, ...(host && { host }), ...(sampler && { curves: sampler.curves }) };
       return this.#playedRun({ ...result, facts: factsOf(result), ...more, verdict: runVerdict(result, host) });
     } finally {
       ended.abort();
@@ -245,9 +246,7 @@ class Run {
 
   #outages(): readonly Outage[] {
     const members = this.#runner.members ?? this.#members;
-    const { clock, outside } = this.#options;
-    const faults = [...this.#runner.outages.values(), ...(outside?.outages() ?? [])];
-    return [...faults, ...commandOutages(this.#steps, members, clock.now())];
+    return [...this.#runner.outages.values(), ...commandOutages(this.#steps, members, this.#options.clock.now())];
   }
 
   #exits(events: readonly TimelineEvent[]): readonly Exit[] {
@@ -434,6 +433,7 @@ class Run {
     const isOrigin = step?.as !== undefined && step.as === this.#experiment.expect[0]?.from;
     const recorded = { ...result, ...(step?.as !== undefined && { name: step.as }), ...(isOrigin && { isOrigin }) };
     this.#steps.push(recorded);
+    this.#runner.faultLog.afterCommand(result, step?.optional === true);
     if (step !== undefined) this.#played.push({ step, result });
     this.#options.onStep(recorded);
   }

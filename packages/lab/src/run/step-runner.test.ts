@@ -17,7 +17,7 @@ async function run(steps) {
   const runner = new StepRunner({
     cluster: { folder: '/lab', members: async () => [], command },
     client: { apply: async (_, object) => applied.push(object) },
-    faults: { begin: async () => ({ id: 'f1', steps: [] }), end: async (id) => ended.push(id) },
+    faults: { begin: async () => ({ id: 'f1', steps: [] }), end: async (id) => ended.push(id), recorded: () => [] },
     clock: systemClock,
     random: seededRandom(1),
     profile: 'fast',

@@ -8,6 +8,7 @@ import type { Member } from '../cluster/lab-cluster.ts';
 import { CHOSEN_NODES, type Condition, type NodeChoice, type Step, timeFor } from '../experiments/experiment.ts';
 import type { Observations } from '../facts/observations.ts';
 import { observedClients } from '../facts/observed-transport.ts';
+import type { Faults } from '../faults/record.ts';
 import type { FaultRequest } from '../faults/request.ts';
 import { FULL_RATE_MS, type Pace } from '../load/pace.ts';
 import { Traffic } from '../load/traffic.ts';
@@ -25,9 +26,8 @@ import { recoveredMs } from '../workloads/harm.ts';
 import { Loader } from '../workloads/loader.ts';
 import { dateCondition, type RunRecord } from './date-condition.ts';
 import { describeStep } from './describe.ts';
+import { FaultLog } from './fault-log.ts';
 import { NAMESPACE } from './invariant-checker.ts';
-import { faultOutage } from './outages.ts';
-import type { DoneStep } from './perform-fault.ts';
 import { needsApi, RestartedDaemons } from './restarted-daemons.ts';
 import type { Outage, StepResult } from './result.ts';
 
@@ -40,20 +40,6 @@ const OBSTACLES_MS_MAX = 2_000;
 /** How long the requests to a loaded application may take to succeed. */
 const FIRST_ANSWERS_MS_MAX = 20_000;
 const kindsWithLeader = ['store', 'scheduler', 'controller-manager'];
-
-/** Starts and ends faults. A fault ends with this process at the latest. */
-export interface Faults {
-  begin(request: FaultRequest): Promise<BegunFault>;
-  /** Does nothing if the fault has ended. */
-  end(id: string): Promise<void>;
-}
-
-interface BegunFault {
-  readonly id: string;
-  readonly steps: readonly DoneStep[];
-  /** When its first step began, if planning it took time. */
-  readonly startedAt?: number;
-}
 
 export interface StepOptions
   extends Pick<ConditionContext, 'acknowledgedMs' | 'events' | 'gaps' | 'observed' | 'containers' | 'models'>,
@@ -104,8 +90,9 @@ export class StepRunner {
   /** By step name. Those that were stopped stay, because their requests are evaluated at the end. */
   readonly clients = new Map<string, ApiLoad>();
   readonly traffic = new Map<string, Traffic>();
+  readonly faultLog: FaultLog;
   /** By fault ID. A `stop` step shortens the outage. */
-  readonly outages = new Map<string, Omit<Outage, 'toMs'> & { toMs: number }>();
+  readonly outages: ReadonlyMap<string, Outage>;
   /** The daemons when the latest fault began. */
   members: readonly Member[] | undefined;
   /** What `{{name}}` stands for in commands. */
@@ -122,6 +109,8 @@ export class StepRunner {
   constructor(options: StepOptions) {
     this.#options = options;
     this.loader = new Loader(options);
+    this.faultLog = new FaultLog(options.faults, options.clock.now());
+    this.outages = this.faultLog.outages;
     this.#restarted = new RestartedDaemons(this.outages, options);
     this.variables = new Map([
       ['folder', options.cluster.folder],
@@ -289,7 +278,7 @@ export class StepRunner {
         const targets = step.request.targets.map((target) =>
           target === CHOSEN_NODES ? String(nodes) : substituteVariables(target, this.variables),
         );
-        return this.#beginFault({ ...step.request, targets }, step.as);
+        return this.#beginFault({ ...step.request, targets }, step);
       }
       case 'load':
         await this.loader.load(step, signal);
@@ -420,7 +409,7 @@ export class StepRunner {
     return chooseNodes(names, choice, random);
   }
 
-  async #beginFault(request: FaultRequest, name: string | undefined): Promise<number> {
+  async #beginFault(request: FaultRequest, { as: name, optional }: Step): Promise<number> {
     const { cluster, clock, faults } = this.#options;
     const members = await cluster.members();
     this.members = members;
@@ -428,17 +417,15 @@ export class StepRunner {
       const leader = members.find((member) => member.kind === kind && member.leader);
       if (leader !== undefined) this.#ledBefore.set(kind, leader.name);
     }
-    const askedMs = clock.now();
-    const { id, steps, startedAt: atMs = askedMs } = await faults.begin(request);
-    const planned = steps.map((done) => done.step);
-    const outage = { ...faultOutage(request, planned, members, atMs) };
-    this.outages.set(id, outage);
+    const { id, startedAt } = await faults.begin(request);
+    this.faultLog.update();
+    if (optional !== true) this.faultLog.require(id);
     this.#active.set(name ?? id, async () => {
       await faults.end(id);
-      outage.toMs = Math.min(outage.toMs, clock.now());
-      return outage.toMs;
+      this.faultLog.update();
+      return this.outages.get(id)?.toMs ?? clock.now();
     });
-    return atMs;
+    return startedAt;
   }
 
   /** @returns for a fault, when it ended */

@@ -246,3 +246,18 @@ describe('on three store members', () => {
     expect(overload).toContain('9 threads want its 2 cores');
   });
 });
+
+it('refuses to cut a link twice, and does not call the exit of a daemon a fault', async () => {
+  const { cluster, get, post } = await start({});
+  await cluster.advance(2_000);
+  cluster.process('scheduler').host.crash(new Error('broken'));
+  await cluster.advance(15_000);
+  const story = told(await get('view'));
+  expect(story).toMatch(/^outage: scheduler-1 is not running/);
+  expect(story).not.toMatch(/fault/);
+
+  const cut = { kind: 'cut', targets: ['scheduler-1', 'apiserver'], for: '10m' };
+  await post('fault', cut);
+  await expect(post('fault', cut)).rejects.toThrow('That link is cut already');
+  expect(cluster.faults.active.size).toBe(1);
+});

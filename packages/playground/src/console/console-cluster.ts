@@ -11,7 +11,7 @@ import {
 import { pause } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { eventsOfLogs, historyText, objectHistory, parseFaultFlags } from '@wherry/lab';
-import { type FailureSettings, hasMitigation } from '@wherry/presets';
+import { type FailureSettings, hasMitigation, heldMessage } from '@wherry/presets';
 import { reach, type SimulatedCluster, type SimulatedProcess, whyNotSimulatedFault } from '@wherry/simulation';
 import { countServiceRequests } from './service-requests.ts';
 import { SimulatedDaemons } from './simulated-daemons.ts';
@@ -49,7 +49,7 @@ export function simulatedConsole(
     },
     faults() {
       const specs = [...processes.values()].map(({ spec }) => spec);
-      return [...faults.active].map(([id, fault]) => faultView({ ...fault, id, owner: 'the playground' }, specs));
+      return faults.inForce.map((fault) => faultView({ ...fault, owner: 'the playground' }, specs));
     },
     async beginFault({ kind, targets, ...flags }) {
       try {
@@ -63,6 +63,8 @@ export function simulatedConsole(
       await faults.end(id);
     },
     async revive(name) {
+      const hold = requireDaemon(name).faults?.hold();
+      if (hold?.state === requireDaemon(name).state) throw new Refused(400, heldMessage(hold));
       const isPaused = requireDaemon(name).state === 'paused';
       return isPaused ? faults.target.resume(name) : faults.target.start(name);
     },

@@ -2,7 +2,7 @@ import { resources } from '@wherry/api';
 import { ApiClient, readBody, type Transport } from '@wherry/client';
 import { didYouMean } from '@wherry/formats';
 import type { Member } from '@wherry/lab';
-import { bugs, type ExtraFlagChanges, failureFlagsFor, replaceFlags } from '@wherry/presets';
+import { bugs, type ExtraFlagChanges, failureFlagsFor, heldMessage, holdOnApi, replaceFlags } from '@wherry/presets';
 import { apiserverFiles, apiserverSpecs } from '../daemons/apiserver.ts';
 import { balancerSpecs } from '../daemons/balancer.ts';
 import { controllerManagerSpecs, schedulerSpecs } from '../daemons/leaders.ts';
@@ -127,8 +127,13 @@ export class SimulatedCluster {
     return members;
   }
 
-  /** Starts the daemons that are not running, like `wherry up`. Resolves, while time passes, when all are ready. */
+  /**
+   * Starts the daemons that are not running, like `wherry up`. Resolves, while time passes, when all are ready that no
+   * fault hinders.
+   * @throws Error at once if a fault keeps the API down
+   */
   async up(): Promise<void> {
+    this.#rejectHeldApi();
     const all = this.#specs().map(({ name }) => this.process(name));
     const isNewCluster = all.every(({ log }) => log.count === 0);
     for (const process of all.filter(isServer)) process.start();
@@ -140,20 +145,28 @@ export class SimulatedCluster {
     await checkAlarm(all.filter(({ spec }) => spec.kind === 'store'));
     await ensureAddons(this.client, this.settings, isNewCluster);
     for (const process of all) process.start();
-    await this.untilReady(all);
+    await this.untilReady(all.filter((process) => !this.faults.hinders(process)));
     // Pods are refused until the controller-manager has created it.
     const account = () => this.client.get(resources.serviceaccounts, 'default', { namespace: 'default' });
     await untilNoProblem(this.world.clock, () => account().then(() => undefined));
-    await untilNoProblem(this.world.clock, () => this.nodes.unreadiness(this.client));
+    const isAwaited = (node: string) => !this.faults.hinders(this.process(`kubelet-${node}`));
+    await untilNoProblem(this.world.clock, () => this.nodes.unreadiness(this.client, isAwaited));
   }
 
-  /** Stops all daemons gracefully, the servers last. Disks and containers stay. */
+  #rejectHeldApi(): void {
+    const hold = holdOnApi(this.faults.inForce, this.#specs());
+    if (hold !== undefined) throw new Error(heldMessage(hold));
+  }
+
+  /** Stops all daemons gracefully, the servers last, and ends all faults. Disks and containers stay. */
   async down(): Promise<void> {
+    for (const { id } of this.faults.inForce.toReversed()) await this.faults.end(id);
     for (const process of [...this.processes.values()].reverse()) await process.stop();
   }
 
   /** Restarts the daemons whose flags change, one by one. If one does not start, the old settings return. */
   async reconfigure(settings: ClusterSettings): Promise<void> {
+    this.#rejectHeldApi();
     const before = this.settings;
     const apply = async (next: ClusterSettings): Promise<void> => {
       const old = new Map([...this.processes.values()].map((process) => [process, process.spec.args.join('\n')]));
@@ -163,7 +176,7 @@ export class SimulatedCluster {
         if (process.state === 'gone' || args === process.spec.args.join('\n')) continue;
         await process.stop();
         process.start();
-        await this.untilReady([process]);
+        if (!this.faults.hinders(process)) await this.untilReady([process]);
       }
       await this.up();
     };
@@ -199,9 +212,7 @@ export class SimulatedCluster {
     for (const spec of this.#specs()) {
       const process = this.processes.get(spec.name) ?? new SimulatedProcess(this.world, spec);
       process.spec = spec;
-      process.onRestart = () => {
-        void this.faults.resume(spec.name).catch((error: unknown) => this.world.timeline.fail(error));
-      };
+      process.faults ??= this.faults.partOf(process);
       this.processes.set(spec.name, process);
     }
   }

@@ -1,12 +1,11 @@
-import { randomSuffix, type Timer } from '@wherry/daemon';
+import { faultStepId, faultsOfDaemon, randomSuffix, type Tally, type Timer } from '@wherry/daemon';
 import {
   checkRequest,
-  type DoneStep,
   describeFault,
+  type FaultRecord,
   type FaultRequest,
   type Faults,
   type FaultTarget,
-  injectAgain,
   killsEngine,
   type Member,
   type PodStep,
@@ -14,66 +13,115 @@ import {
   planFault,
   rejectSecondLimit,
   standardFaultName,
+  stepsOf,
+  sumHits,
   targetedPod,
   undo,
 } from '@wherry/lab';
-import { type FaultStatus, secondsLeft } from '@wherry/presets';
+import {
+  ENDED_FAULTS_MAX,
+  type FaultStatus,
+  holdOn,
+  holdOnNode,
+  isHindered,
+  isUnplugged,
+  secondsLeft,
+} from '@wherry/presets';
 import type { SimulatedProcess } from '../process/process.ts';
 import type { SimulatedCluster } from './cluster.ts';
 
-export interface ActiveFault {
-  readonly request: FaultRequest;
-  readonly endsAtMs: number;
-  readonly steps: readonly DoneStep[];
-  readonly expiry: Timer;
-}
-
-/** The lab's faults in a simulated cluster. All steps of a fault take effect in one moment. */
+/** The record of a simulated cluster's faults. All steps of a fault take effect in one moment. */
 export class SimulatedFaults implements Faults {
-  readonly active = new Map<string, ActiveFault>();
-  readonly target: Required<Omit<FaultTarget, 'killEngine' | 'startEngine' | 'nft'>>;
+  readonly active = new Map<string, FaultRecord>();
+  readonly target: Required<Omit<FaultTarget, 'killEngine' | 'startEngine' | 'nft' | 'countLoss'>>;
   /** Called before a fault takes effect, and without the request when it ends. */
   onChange: (id: string, request?: FaultRequest) => void = () => undefined;
   readonly #cluster: SimulatedCluster;
+  readonly #ended: FaultRecord[] = [];
+  /** By the ID of a fault. */
+  readonly #expiries = new Map<string, Timer>();
+  /** By the ID of a step. */
+  readonly #tallies = new Map<string, Tally>();
 
   constructor(cluster: SimulatedCluster) {
     this.#cluster = cluster;
     this.target = faultTarget(cluster);
   }
 
+  get inForce(): readonly FaultRecord[] {
+    return [...this.active.values()];
+  }
+
   /** @throws Error if the target does not exist, or the fault needs real containers */
-  async begin(request: FaultRequest): Promise<{ readonly id: string; readonly steps: readonly DoneStep[] }> {
+  async begin(request: FaultRequest): Promise<FaultRecord> {
     const { random, clock, timeline, trace } = this.#cluster.world;
     const reason = whyNotSimulatedFault(request);
     if (reason !== undefined) throw new Error(`This fault needs a real cluster: ${reason}`);
     const id = randomSuffix(random);
-    const plan = this.#planOnPod(request, id) ?? planFault(request, await this.#members(), '', id);
-    const active = [...this.active.values()].flatMap(({ steps }) => steps.map(({ step }) => step));
-    rejectSecondLimit(plan, active);
+    const members = await this.#members();
+    const plan = this.#planOnPod(request, id) ?? planFault(request, members, '', id);
+    rejectSecondLimit(plan, stepsOf(this.inForce));
     this.#cluster.world.idle?.wake();
     trace.line(`fault ${id}: ${JSON.stringify(request)}`);
-    const steps: DoneStep[] = [];
+    const startedAt = clock.now();
+    const steps = plan.map((step) => ({ step }));
+    const record = {
+      id,
+      request,
+      owner: 'the simulation',
+      startedAt,
+      endsAt: startedAt + request.forMs,
+      steps,
+      members,
+    };
     const expiry = clock.setTimer(request.forMs, () => {
       void this.end(id).catch((error: unknown) => timeline.fail(error));
     });
-    this.active.set(id, { request, endsAtMs: clock.now() + request.forMs, steps, expiry });
+    this.#expiries.set(id, expiry);
+    this.active.set(id, record);
     this.onChange(id, request);
     try {
-      for (const step of plan) steps.push(await perform(this.target, step, id, request.forMs));
+      for (const step of plan) await perform(this.target, step, request.forMs);
     } catch (error) {
       await this.end(id);
       throw error;
     }
-    return { id, steps };
+    return record;
+  }
+
+  recorded(): readonly FaultRecord[] {
+    return [...this.#ended, ...this.active.values()].sort((a, b) => a.startedAt - b.startedAt);
+  }
+
+  async hitsOf(fault: FaultRecord): Promise<number | undefined> {
+    const isKept = this.active.has(fault.id) || this.#ended.some(({ id }) => id === fault.id);
+    return isKept ? sumHits(fault, (stepId) => this.#tallies.get(stepId)?.hits) : undefined;
+  }
+
+  /** What the daemon's processes read when they start. */
+  partOf(process: SimulatedProcess): NonNullable<SimulatedProcess['faults']> {
+    return {
+      inForce: () => faultsOfDaemon(this.inForce, process.name),
+      readTally: (stepId) => this.#tallies.get(stepId),
+      writeTally: (stepId, tally) => {
+        this.#tallies.set(stepId, tally);
+      },
+      hold: () => holdOn(this.inForce, process.spec),
+    };
+  }
+
+  /** Whether a fault may keep the daemon from getting ready. */
+  hinders({ spec }: SimulatedProcess): boolean {
+    return isHindered(this.inForce, spec);
   }
 
   statuses(): readonly FaultStatus[] {
-    return [...this.active].map(([id, { request, endsAtMs }]) => ({
+    return [...this.active].map(([id, { request, endsAt }]) => ({
       id,
       kind: request.kind,
       targets: request.targets,
       description: describeFault(request),
-      endsInSeconds: secondsLeft(endsAtMs, this.#cluster.world.clock.now()),
+      endsInSeconds: secondsLeft(endsAt, this.#cluster.world.clock.now()),
     }));
   }
 
@@ -99,24 +147,23 @@ export class SimulatedFaults implements Faults {
     return [request.kind === 'pause' ? { act: 'pausePod', pod, uid } : { act: 'unplugPod', pod, uid, loss }];
   }
 
-  /** Gives a daemon that was restarted the faults that it had. */
-  async resume(member: string): Promise<void> {
-    for (const [id, fault] of this.active) {
-      const leftMs = fault.endsAtMs - this.#cluster.world.clock.now();
-      if (leftMs <= 0) continue;
-      const steps = await injectAgain(this.target, fault.steps, member, id, leftMs);
-      if (this.active.has(id)) this.active.set(id, { ...fault, steps });
-    }
-  }
-
   /** Does nothing if the fault has ended. */
   async end(id: string): Promise<void> {
     const fault = this.active.get(id);
     if (fault === undefined) return;
     this.active.delete(id);
     this.onChange(id);
-    fault.expiry.cancel();
-    for (const step of fault.steps.toReversed()) await undo(this.target, step);
+    this.#expiries.get(id)?.cancel();
+    this.#expiries.delete(id);
+    this.#remember({ ...fault, endsAt: Math.min(fault.endsAt, this.#cluster.world.clock.now()) });
+    for (const { step } of fault.steps.toReversed()) await undo(this.target, step, stepsOf(this.inForce));
+  }
+
+  #remember(ended: FaultRecord): void {
+    this.#ended.push(ended);
+    const forgotten = this.#ended.length > ENDED_FAULTS_MAX ? this.#ended.shift() : undefined;
+    if (forgotten === undefined) return;
+    for (const index of forgotten.steps.keys()) this.#tallies.delete(faultStepId(forgotten.id, index));
   }
 }
 
@@ -124,16 +171,6 @@ export function whyNotSimulatedFault(request: FaultRequest): string | undefined 
   if (killsEngine(request)) return 'a simulated node has no Docker engine';
   return request.kind === 'slow-cpu' ? 'the programs of simulated pods take no time' : undefined;
 }
-
-/** Which kind of daemon has each fault. All have `link` and `clock`. */
-const ownFaults: Readonly<Record<string, string>> = {
-  disk: 'store',
-  cache: 'apiserver',
-  watch: 'apiserver',
-  field: 'apiserver',
-  client: 'apiserver',
-  nodes: 'hollow-nodes',
-};
 
 function faultTarget(cluster: SimulatedCluster): SimulatedFaults['target'] {
   const { network } = cluster.world;
@@ -144,6 +181,10 @@ function faultTarget(cluster: SimulatedCluster): SimulatedFaults['target'] {
     if (process.state === 'gone' && process.machine === process.name) network.setReachable(process.machine, true);
     process.start();
   };
+  const updateLink = (node: string): void => {
+    const { inForce } = cluster.faults;
+    network.setReachable(node, !isUnplugged(inForce, node) && holdOnNode(inForce, node) === undefined);
+  };
   const setPod = ({ act, uid }: PodStep, isBroken: boolean): void =>
     act === 'pausePod' ? cluster.nodes.pausePod(uid, isBroken) : cluster.nodes.unplugPod(uid, isBroken);
   return {
@@ -152,7 +193,7 @@ function faultTarget(cluster: SimulatedCluster): SimulatedFaults['target'] {
     pause: async (member) => cluster.process(member).pause(),
     resume: async (member) => cluster.process(member).resume(),
     readdress: async (member) => cluster.store.readdress(member),
-    plug: async (node, isConnected) => network.setReachable(node, isConnected),
+    plug: async (node) => updateLink(node),
     async powerOff(member) {
       const process = cluster.process(member);
       network.setReachable(process.machine, false);
@@ -166,7 +207,7 @@ function faultTarget(cluster: SimulatedCluster): SimulatedFaults['target'] {
       for (const { name } of on(node).filter(({ spec }) => spec.kind === 'store')) cluster.store.powerOff(name);
     },
     async startNode(node) {
-      network.setReachable(node, true);
+      updateLink(node);
       if (isWorker(node)) cluster.nodes.powerOn(node);
       for (const process of on(node)) start(process);
     },
@@ -174,17 +215,6 @@ function faultTarget(cluster: SimulatedCluster): SimulatedFaults['target'] {
     endLimit: async ({ member, resource }) => cluster.process(member).limit({ [resource]: undefined }),
     breakPod: async (step) => setPod(step, true),
     restorePod: async (step) => setPod(step, false),
-    async inject(member, fault, owner, forMs) {
-      const { host, spec } = cluster.process(member);
-      if ((ownFaults[fault.kind] ?? spec.kind) !== spec.kind)
-        throw new Error(`${member} has no ${fault.kind} to break`);
-      if (host === undefined) throw new Error(`${member} does not run`);
-      const id = host.linkFaults.add(fault, owner, forMs);
-      host.logger.warn({ event: { kind: 'fault', id, fault } }, 'fault begins');
-      return id;
-    },
-    withdraw: async (member, id) => {
-      cluster.process(member).host?.linkFaults.clear(id);
-    },
+    refreshFaults: async (member) => cluster.process(member).host?.linkFaults.refresh(),
   };
 }

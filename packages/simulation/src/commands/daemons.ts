@@ -11,6 +11,7 @@ import {
   extraFlagOptions,
   type FailureChanges,
   faultLine,
+  heldMessage,
   NOT_HEALTHY_CODE,
   noDataMessage,
   notRunningMessage,
@@ -117,6 +118,8 @@ export function daemonCommand(parent: Command, { terminal, clock, signal }: Cont
     .description('resume a paused daemon')
     .action((name: string) => {
       const process = running(name);
+      const hold = process.faults?.hold();
+      if (hold !== undefined) throw new Failure(heldMessage(hold));
       process.resume();
       terminal.out(`${process.name} resumed`);
     });
@@ -126,8 +129,11 @@ export function daemonCommand(parent: Command, { terminal, clock, signal }: Cont
     .action(async (name: string) => {
       const process = cluster.process(name);
       const wasGone = process.state === 'gone';
+      const hold = process.faults?.hold();
+      if (hold?.state === process.state) throw new Failure(heldMessage(hold));
       process.start();
-      if (wasGone) await cluster.untilReady([process]);
+      if (wasGone && !cluster.faults.hinders(process)) await cluster.untilReady([process]);
+      if (wasGone) for (const fault of cluster.faults.statuses()) terminal.err(`Warning: ${faultLine(fault)}`);
       terminal.out(startMessage(process.name, wasGone));
     });
 }

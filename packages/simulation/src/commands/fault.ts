@@ -7,8 +7,8 @@ import {
   checkResourceInCluster,
   describeFault,
   describeFaultKinds,
-  describeHits,
   type FaultFlags,
+  HITS_NOT_KNOWN,
   parseFaultFlags,
 } from '@wherry/lab';
 import { faultOptions, MITIGATED_NOTE, secondsLeft } from '@wherry/presets';
@@ -63,13 +63,13 @@ export function faultCommand(parent: Command, { terminal, clock }: Context, acce
   group
     .command('list')
     .description('list the active faults, and how often each has hit')
-    .action(() => {
-      const rows = [...faults.active].map(([id, { request, endsAtMs, steps }]) => [
-        id,
-        describeFault(request),
-        `${secondsLeft(endsAtMs, clock.now())}s`,
-        describeHits(steps, (member) => cluster.process(member).host?.linkFaults.list()),
-      ]);
+    .action(async () => {
+      const rows: string[][] = [];
+      for (const fault of faults.inForce) {
+        const { id, request, endsAt } = fault;
+        const hits = (await faults.hitsOf(fault)) ?? HITS_NOT_KNOWN;
+        rows.push([id, describeFault(request), `${secondsLeft(endsAt, clock.now())}s`, String(hits)]);
+      }
       terminal.out(rows.length === 0 ? 'No faults' : table(['ID', 'FAULT', 'ENDS IN', 'HITS'], rows));
     });
   group

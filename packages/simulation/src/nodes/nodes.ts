@@ -68,8 +68,8 @@ export class SimulatedNodes {
   }
 
   /** Names a node that is not Ready. Hollow nodes are in the health checks of their daemon. */
-  async unreadiness(client: ApiClient): Promise<string | undefined> {
-    for (const name of this.#nodes.keys()) {
+  async unreadiness(client: ApiClient, isAwaited = (_node: string) => true): Promise<string | undefined> {
+    for (const name of [...this.#nodes.keys()].filter(isAwaited)) {
       const { status } = await client.get(resources.nodes, name);
       if (!isConditionTrue(status?.conditions, 'Ready')) return `${name} is not Ready`;
     }

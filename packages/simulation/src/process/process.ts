@@ -1,6 +1,7 @@
 import type { ReflectedCache } from '@wherry/client';
 import {
   declareWait,
+  type FaultRecords,
   FaultRegistry,
   failureFlags,
   faultyClock,
@@ -18,6 +19,7 @@ import { messageOf } from '@wherry/formats';
 import {
   type DaemonExit,
   EXITED_MESSAGE,
+  type Hold,
   KILLED_CODE,
   OOM_KILLED,
   RESTARTING_MESSAGE,
@@ -99,8 +101,8 @@ export class SimulatedProcess {
   readonly log = new Log();
   /** Called after each death. */
   readonly onEnd = new Set<(host: SimulatedHost) => void>();
-  /** Called after each start that follows a back-off. */
-  onRestart: () => void = () => undefined;
+  /** Its part of the cluster's faults, which applies to each of its processes. */
+  faults: (FaultRecords & { hold(): Hold | undefined }) | undefined;
   readonly #world: World;
   #startedMs = 0;
   #restarts = 0;
@@ -137,11 +139,11 @@ export class SimulatedProcess {
   }
 
   /**
-   * Does nothing if the process exists.
+   * Does nothing if the process exists, or a fault keeps it down.
    * @param clockRate see `Life`
    */
   start(clockRate = 1): void {
-    if (this.host !== undefined) return;
+    if (this.host !== undefined || this.faults?.hold()?.state === 'gone') return;
     this.#cancelRestart();
     this.#restarts = 0;
     this.#lastExit = undefined;
@@ -170,6 +172,7 @@ export class SimulatedProcess {
       host.hasStarted = true;
     };
     host.life.setTimer(0, () => host.scope.run('start', begin));
+    if (this.faults?.hold()?.state === 'paused') this.pause();
   }
 
   /** Like SIGKILL. What it has already sent may still take effect. */
@@ -212,7 +215,6 @@ export class SimulatedProcess {
       this.#restarts++;
       logger.info({ restarts: this.#restarts }, RESTARTING_MESSAGE);
       this.#begin();
-      this.onRestart();
     });
   }
 
@@ -264,6 +266,7 @@ export class SimulatedProcess {
       world.onCrash(name, error);
     };
     const registry = new FaultRegistry(world.clock, random);
+    if (this.faults !== undefined) registry.follow(this.faults, logger);
     registry.onChange(() => world.network.faultsChanged(life));
     const routine = world.idle?.clockOf(life);
     const caches = new Set<ReflectedCache>();

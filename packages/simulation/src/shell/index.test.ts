@@ -76,7 +76,7 @@ describe('runCommand', () => {
     await wherry('create configmap late');
     for (const user of ['a', 'b', 'd']) await wherry(`get secrets --as ${user}`);
     const lastColumn = (await wherry('fault list')).stdout.match(/\S+$/gm);
-    expect(lastColumn).toEqual(['HITS', '2', '0', expect.stringMatching(/^[1-9]\d*$/), '-', '-']);
+    expect(lastColumn).toEqual(['HITS', '2', '0', expect.stringMatching(/^[1-9]\d*$/), '1', '1']);
     await wherry('fault clear --all');
   });
 

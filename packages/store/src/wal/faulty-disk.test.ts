@@ -53,6 +53,16 @@ test('corruption changes the last write, and nothing after its end', async () =>
   await file.close();
 });
 
+test('corruption waits for a first write, and no later change or write flips a bit', async () => {
+  const file = await disk.open('log');
+  begin('corrupt');
+  await file.writeDurably(Buffer.from('abcd'), 0);
+  begin('full');
+  await file.writeDurably(Buffer.from('efgh'), 4);
+  expect(String(await disk.read('log'))).toBe('abbdefgh');
+  await file.close();
+});
+
 test('a full disk rejects new files but not writes to existing ones', async () => {
   const file = await disk.open('log');
   begin('full');

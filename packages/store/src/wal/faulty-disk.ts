@@ -17,9 +17,14 @@ export function faultyDisk(disk: Disk, registry: FaultRegistry, clock: Clock): D
     return faults.length > 0;
   };
   let last: Written | undefined;
-  registry.onChange(() => {
-    if (last !== undefined && isHit('corrupt')) void corrupt(last);
-  });
+  /** Each fault flips one bit, however often the member starts. A process that has not written yet waits for its first write. */
+  const corruptOnce = async (): Promise<void> => {
+    const due = withEffect('corrupt').filter((fault) => registry.stateOf(fault)?.hits === 0);
+    if (last === undefined || due.length === 0) return;
+    registry.countHit(...due);
+    await corrupt(last);
+  };
+  registry.onChange(() => void corruptOnce());
   /** Runs before each durable write or sync. */
   const beforeSync = async () => {
     const delaysMs = registry.all('disk').map((fault) => (fault.effect === 'slow' ? fault.delayMs : 0));
@@ -36,6 +41,7 @@ export function faultyDisk(disk: Disk, registry: FaultRegistry, clock: Clock): D
       await beforeSync();
       await file.writeDurably(bytes, position, mayBlock);
       last = { file, position, bytes };
+      if (!registry.isEmpty) await corruptOnce();
     },
     async sync() {
       await beforeSync();

@@ -132,7 +132,7 @@ function run(
 }
 
 function startOf(
-  { storedKind: { cache }, registry }: StoredContext,
+  { storedKind: { cache }, registry, request, user, info }: StoredContext,
   options: ListOptions,
   selection: EntrySelection,
 ): Start {
@@ -152,10 +152,14 @@ function startOf(
   }
   const afterRevision = registry.consistency.watchRevision(resourceVersion, revision);
   const position = cache.history.positionAfter(afterRevision);
-  if (position === undefined) {
-    return {
-      expired: expired(`too old resource version: ${resourceVersion} (${cache.history.oldestRevision})`).status,
-    };
+  // A restore may have set the revision back, and a client that lists must be able to watch from there.
+  const droppedUntil = Math.min(
+    revision,
+    registry.clientFaults?.oldestRevision(clientOf(request, user.name), info) ?? 0,
+  );
+  if (position === undefined || afterRevision < droppedUntil) {
+    const oldest = Math.max(cache.history.oldestRevision, droppedUntil);
+    return { expired: expired(`too old resource version: ${resourceVersion} (${oldest})`).status };
   }
   return { position, afterRevision };
 }

@@ -6,7 +6,7 @@ import type { Context } from '../../context/context.ts';
 import { asUserError } from '../../context/user-error.ts';
 import { reportsLeader } from '../../daemons/health.ts';
 import { runProgram } from '../../host/run-program.ts';
-import { type FaultSite, outsideFolder } from '../../operations/fault-site.ts';
+import { type FaultSite, lossScripts, outsideFolder } from '../../operations/fault-site.ts';
 import { leaderProbes } from './leader-probes.ts';
 
 const LABEL = 'com.docker.compose';
@@ -25,17 +25,22 @@ export function composeSite(context: Context, project = defaultProject(context))
       if (states.includes(stateOf(found))) await docker(context, args(found));
     }
   };
+  const folder = outsideFolder(context, `compose.${project}`);
+  const nft = (service: string, script: string) =>
+    forContainers(service, ['running', 'paused'], (found) => [...nftSidecar(found), script]);
   return {
     name: project,
-    folder: outsideFolder(context, `compose.${project}`),
+    folder,
     flag: `--compose=${project}`,
     parts: {
       kill: (service) => forContainers(service, ['running', 'paused'], ({ Id }) => ['kill', Id]),
-      start: (service) => forContainers(service, ['gone'], ({ Id }) => ['start', Id]),
+      async start(service) {
+        await forContainers(service, ['gone'], ({ Id }) => ['start', Id]);
+        for (const script of await lossScripts(context, folder, service)) await nft(service, script);
+      },
       pause: (service) => forContainers(service, ['running'], ({ Id }) => ['pause', Id]),
       resume: (service) => forContainers(service, ['paused'], ({ Id }) => ['unpause', Id]),
-      nft: (service, script) =>
-        forContainers(service, ['running', 'paused'], (found) => [...nftSidecar(found), script]),
+      nft,
     },
     async plan(request, id) {
       const found = await containers(context, project);
@@ -46,7 +51,7 @@ export function composeSite(context: Context, project = defaultProject(context))
       }
       const members = await Promise.all(found.map((container) => toMember(context, container)));
       members.sort((a, b) => a.name.localeCompare(b.name, 'en'));
-      return asUserError(() => planInCompose(request, members, id));
+      return { steps: asUserError(() => planInCompose(request, members, id)) };
     },
   };
 }

@@ -32,14 +32,16 @@ export function hostSite(context: Context): FaultSite {
       start: (kind) => start(context, folder, kind),
       pause: (kind) => signal(kind, 'SIGSTOP'),
       resume: (kind) => signal(kind, 'SIGCONT'),
-      nft: (_host, script) => runNft(context, script),
+      async nft(_host, script) {
+        await runNft(context, script);
+      },
     },
     async plan(request, id) {
       const members = await Promise.all(hostDaemons().map(toMember));
       const steps = asUserError(() => planOnHost(request, members, id));
       const isAmbiguous = steps.some((step) => 'member' in step && ofKind(step.member).length > 1);
       if (isAmbiguous) throw new Failure(`"${request.targets[0]}" is ambiguous: several of one kind run on this host`);
-      return steps;
+      return { steps };
     },
   };
 }

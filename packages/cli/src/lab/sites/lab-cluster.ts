@@ -16,7 +16,7 @@ import { groupOf } from '../../daemons/start.ts';
 import { killDaemon } from '../../daemons/stop.ts';
 import { dockerAt } from '../../engine/docker.ts';
 import { dockerHost } from '../../engine/provider.ts';
-import { signalProcess, stateOf } from '../../host/process-identity.ts';
+import { signalProcess } from '../../host/process-identity.ts';
 import { memoryBytesOf } from '../../host/process-memory.ts';
 import { restartDaemon } from '../../lifecycle/restart-daemon.ts';
 import { diagnoseDaemon, isStoreAlarm } from '../../lifecycle/wait.ts';
@@ -27,14 +27,12 @@ import { killNode, startNode } from '../../operations/node.ts';
 import { readHostInfo } from '../../specs/host-info.ts';
 import { knownSpecs } from '../../specs/joined-node.ts';
 import { storeName } from '../../specs/server-specs.ts';
-import { faultSocket } from '../../specs/specs.ts';
 import { nodeNetwork } from '../../state/config.ts';
 import type { ClusterLayout } from '../../state/layout.ts';
 import { withLock } from '../../state/lock.ts';
 import { requireConfig, writeConfig } from '../../state/stored-config.ts';
 import { fetchHashes } from '../../store/hashes.ts';
 import { storedHistory, storedObjects } from '../../store/stored-objects.ts';
-import { injectFault, withdrawFault } from './injection-client.ts';
 
 /** Only the end of a command's output is kept. */
 const OUTPUT_CHARACTERS_MAX = 10_000;
@@ -73,17 +71,6 @@ export function labCluster(context: Context, layout: ClusterLayout): LabCluster 
     killNode: (node) => killNode(quiet, name, node),
     startNode: (node) => startNode(context, name, node),
     plug: (node, connected) => plugNode(context, name, node, connected),
-    inject(member, fault, owner, forMs) {
-      const { spec, process } = findDaemon(layout, member)?.record ?? {};
-      const target = {
-        name: member,
-        socket: faultSocket(layout, member),
-        isInjectable: spec?.flags.some((flag) => flag.startsWith('--enable-fault-injection')) === true,
-        isAlive: () => process !== undefined && stateOf(process) !== 'gone',
-      };
-      return injectFault(context, { ...target, cluster: layout }, { fault, owner, forMs });
-    },
-    withdraw: (member, id) => withdrawFault(faultSocket(layout, member), id),
     command: (words) =>
       runWherry(context, words, {
         ...EXPERIMENT_STEP,

@@ -1,4 +1,17 @@
-import { isLimit, isLimitStep, killsEngine, type Member, planFault, rejectSecondLimit, targetedPod } from '@wherry/lab';
+import { Failure } from '@wherry/kubectl/failure';
+import {
+  type FaultStep,
+  isLimit,
+  isLimitStep,
+  killsEngine,
+  listLoss,
+  lostPackets,
+  type Member,
+  planFault,
+  rejectSecondLimit,
+  targetedPod,
+} from '@wherry/lab';
+import { hintFor } from '@wherry/presets';
 import type { Context } from '../../context/context.ts';
 import { asUserError } from '../../context/user-error.ts';
 import { isLeader } from '../../daemons/health.ts';
@@ -8,10 +21,12 @@ import { killEngine, requireOwnEngine, restartEngine } from '../../engine/crash.
 import { dockerHost } from '../../engine/provider.ts';
 import { runNft } from '../../nodes/nft.ts';
 import type { FaultSite } from '../../operations/fault-site.ts';
+import { faultSocket } from '../../specs/specs.ts';
 import type { ClusterLayout } from '../../state/layout.ts';
 import { withLock } from '../../state/lock.ts';
 import { chosenComponents } from '../../state/official.ts';
 import { readConfig } from '../../state/stored-config.ts';
+import { refreshFaults } from './injection-client.ts';
 import { labCluster } from './lab-cluster.ts';
 import { beginLimit, endLimit, requireCgroups, withCgroup } from './limit-faults.ts';
 import { checkOfficialFault } from './official-faults.ts';
@@ -33,7 +48,21 @@ export function ownSite(caller: Context, layout: ClusterLayout): FaultSite {
     flag: `--name=${layout.name}`,
     parts: {
       ...cluster,
-      nft: (_member, script) => runNft(context, script),
+      refreshFaults: (name) =>
+        refreshFaults(context, {
+          name,
+          socket: faultSocket(layout, name),
+          state: () => findDaemon(layout, name)?.state ?? 'gone',
+        }),
+      async nft(_member, script) {
+        await runNft(context, script);
+      },
+      countLoss: (loss) =>
+        runNft(context, listLoss(loss)).then(
+          (listing) => lostPackets(listing, loss),
+          // The table is not there yet, or this user may not read it.
+          () => undefined,
+        ),
       limit: async (step) => beginLimit(layout, step),
       endLimit: async (step) => endLimit(layout, step),
       breakPod: (step, forMs) => breakPod(context, step, forMs),
@@ -43,7 +72,7 @@ export function ownSite(caller: Context, layout: ClusterLayout): FaultSite {
     },
     async plan(request, id) {
       const pod = targetedPod(request);
-      if (pod !== undefined) return [await planOnPod(layout, request, pod, id)];
+      if (pod !== undefined) return { steps: [await planOnPod(layout, request, pod, id)], members: [] };
       const config = readConfig(layout);
       checkOfficialFault(context, request, chosenComponents(undefined, config?.official));
       if (isLimit(request.kind)) requireCgroups(context);
@@ -55,9 +84,20 @@ export function ownSite(caller: Context, layout: ClusterLayout): FaultSite {
         .map((member) => ({ ...member, unbreakablePeers: unbreakablePeers(member, config?.runtime) }));
       const steps = asUserError(() => planFault(request, members, dockerHost(context).replace('unix://', ''), id));
       asUserError(() => rejectSecondLimit(steps, limitsOf(layout)));
-      return steps.map((step) => (isLimitStep(step) ? withCgroup(layout, step) : step));
+      for (const step of steps) requireInjectable(layout, step);
+      return { steps: steps.map((step) => (isLimitStep(step) ? withCgroup(layout, step) : step)), members };
     },
   };
+}
+
+/** @throws Failure for a step inside a daemon that does not read the record of faults */
+function requireInjectable(layout: ClusterLayout, step: FaultStep): void {
+  if (step.act !== 'inject') return;
+  const flags = findDaemon(layout, step.member)?.record.spec.flags ?? [];
+  if (flags.some((flag) => flag.startsWith('--fault-records='))) return;
+  throw new Failure(
+    `Cannot break ${step.member} from inside: it runs without --enable-fault-injection. Allow it with ${hintFor(layout, 'up --enable-fault-injection')}`,
+  );
 }
 
 /** Wherry's daemons apply link faults only as clients of the store, the API or Docker. nftables applies them to any connection. */

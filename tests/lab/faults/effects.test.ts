@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { type ConfigMap, resources } from '@wherry/api';
 import { type ApiClient, createClient } from '@wherry/client';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
-import { Cluster } from '../harness/cluster.ts';
-import { eventually, holds } from '../harness/eventually.ts';
-import { repository } from '../harness/repository.ts';
-import { succeed } from '../harness/run.ts';
+import { Cluster } from '../../harness/cluster.ts';
+import { eventually, holds } from '../../harness/eventually.ts';
+import { repository } from '../../harness/repository.ts';
+import { succeed } from '../../harness/run.ts';
 
 const cluster = new Cluster({
   name: 'lab-faults',
@@ -241,7 +241,7 @@ test('a lab that is killed leaves no fault behind', async () => {
 
 test('a fault that a daemon does not support is refused with a remedy', async () => {
   const other = await cluster.wherry(['fault', 'add', 'slow-disk', 'apiserver', '--delay', '1s', ...named]);
-  expect(other.stderr).toContain('kube-apiserver has no disk to break: it has link, clock, cache, watch');
+  expect(other.stderr).toContain('apiserver-1 has no disk to break: this fault is for the target "store"');
   expect(other.code).toBe(1);
 });
 

@@ -1,0 +1,17 @@
+import { spawn } from 'node:child_process';
+import { commandLineFile } from '../bundles/programs.ts';
+import type { Context } from '../context/context.ts';
+
+/**
+ * Starts `wherry fault keep`, which ends faults that are due. It is detached, so it survives this process.
+ * @param flag selects the cluster
+ */
+export function startKeeper(context: Context, flag: string): void {
+  const child = spawn(context.node, [commandLineFile(context.root), 'fault', 'keep', flag], {
+    detached: true,
+    stdio: 'ignore',
+    env: { ...context.environment, WHERRY_HOME: context.home },
+  });
+  child.on('error', (error) => context.terminal.err(`This fault will not end automatically: ${error.message}`));
+  child.unref();
+}
