@@ -1,3 +1,4 @@
+import { seededRandom } from '@wherry/daemon';
 import { expect, test } from 'vitest';
 import { studyOf, studyRun } from '../testing/studies.ts';
 import { compareStudies, conclusionsOf, describeAgreement } from './compare-studies.ts';
@@ -7,19 +8,20 @@ const times = (count, run) => Array.from({ length: count }, () => run);
 
 test.each([
   [[10, 10.2, 10.4], [10.3, 10.5, 10.4], 'agree'],
-  [[10, 10.2, 10.4], [13, 13.5, 14], 'disagree'],
-  [[13, 13.5, 14], [10, 10.2, 10.4], 'disagree'],
+  [[10, 10.2, 10.4, 10.1, 10.3], [13, 13.5, 14, 13.2], 'disagree'],
+  [[13, 13.5, 14, 13.2], [10, 10.2, 10.4, 10.1, 10.3], 'disagree'],
+  [[10, 10, 10], [20, 20, 20], 'unclear'],
   [[0.1, 0.1, 0.1], [0.4, 0.4], 'agree'],
   [[100, 100, 100], [111, 111, 111], 'agree'],
   [[1, 1, 1], [1.5, 1.5, 1.5], 'agree'],
-  [[10, 10, 10, 10], [null, null, null, null], 'disagree'],
+  [times(6, 10), times(6, null), 'disagree'],
   [[2, 2.1], [14, 17], 'unclear'],
-  [[5, 5, 5, 5, 5], [300, 300, 300, 300, 5], 'disagree'],
-  [[null, null, null], [null, null, null], 'agree'],
-  [[null, null, null, null], [10, 10, 10, 10], 'disagree'],
+  [times(6, 5), [...times(5, 300), 5], 'disagree'],
+  [times(6, null), times(6, null), 'agree'],
+  [times(6, null), times(6, 10), 'disagree'],
   [[null, null], [10], 'unclear'],
   [[10, 10, null], [10, 10, 10], 'unclear'],
-  [[10, 10, 10, null], [20, 20, null], 'disagree'],
+  [[...times(5, 10), null], [...times(5, 20), null], 'disagree'],
 ])('the times %j and %j: %s', (first, second, agreement) => {
   const [a, b] = [first, second].map((times) => studyOf(times.map((time) => studyRun({ x: 1 }, time))));
   expect(compareStudies(a, b).rows.find(({ what }) => what === 'exit').agreement).toBe(agreement);
@@ -27,15 +29,15 @@ test.each([
 
 test('runs are matched by their values, however those are spelt, and the rest is named', () => {
   const facts = ['scheduler exited'];
-  const a = studyOf([...times(4, studyRun({ x: '60s', y: 1 }, 5, { facts })), studyRun({ x: '2m', y: 1 }, 5)], {
+  const a = studyOf([...times(8, studyRun({ x: '60s', y: 1 }, 5, { facts })), studyRun({ x: '2m', y: 1 }, 5)], {
     varied: ['x'],
   });
-  const b = studyOf(times(4, studyRun({ x: '1m', y: 2 }, 5)), { varied: [] });
+  const b = studyOf(times(8, studyRun({ x: '1m', y: 2 }, 5)), { varied: [] });
   const comparison = compareStudies(a, b);
   expect(comparison.differingValues).toEqual([{ y: 1 }, { y: 2 }]);
   expect(conclusionsOf(comparison)).toEqual([
     'The studies disagree in 1 of 3 comparisons:',
-    '  x=60s: scheduler exited: 4/4 in A, 0/4 in B',
+    '  x=60s: scheduler exited: 8/8 in A, 0/8 in B',
     'Only A has: x=2m',
   ]);
 });
@@ -50,21 +52,21 @@ test('studies without common values, and crashed runs, agree in nothing', () => 
 test('a value that a search did not try is compared with its neighbours there', () => {
   const tried = ['5s', '10s', '20s'].flatMap((x) => times(3, studyRun({ x }, null, { found: x !== '5s' })));
   const search = studyOf(tried, { sought: { kind: 'fact', name: 'it' } });
-  const check = studyOf(['8s', '15s', '1m'].flatMap((x) => times(2, studyRun({ x }, null))));
+  const check = studyOf(['8s', '15s', '1m'].flatMap((x) => times(6, studyRun({ x }, null))));
   expect(compareStudies(search, check).rows).toEqual([
-    { values: { x: '8s' }, what: 'it', seen: ['3/6 at 5s and 10s', '0/2'], agreement: 'unclear' },
-    { values: { x: '15s' }, what: 'it', seen: ['6/6 at 10s and 20s', '0/2'], agreement: 'disagree' },
+    { values: { x: '8s' }, what: 'it', seen: ['3/6 at 5s and 10s', '0/6'], agreement: 'unclear' },
+    { values: { x: '15s' }, what: 'it', seen: ['6/6 at 10s and 20s', '0/6'], agreement: 'disagree' },
   ]);
-  expect(compareStudies(check, search).rows[1].seen).toEqual(['0/2', '6/6 at 10s and 20s']);
+  expect(compareStudies(check, search).rows[1].seen).toEqual(['0/6', '6/6 at 10s and 20s']);
 });
 
 test('a value between two at which a search never found it is expected to lack it', () => {
   const tried = ['5s', '10s'].flatMap((x) => times(3, studyRun({ x }, null, { found: false })));
   const sought = { kind: 'failure' };
   const search = studyOf(tried, { sought });
-  const check = (more) => studyOf(times(4, studyRun({ x: '8s' }, null, { found: false })), more);
+  const check = (more) => studyOf(times(6, studyRun({ x: '8s' }, null, { found: false })), more);
   expect(compareStudies(search, check({ sought })).rows).toMatchObject([
-    { seen: ['0/6 at 5s and 10s', '0/4'], agreement: 'agree' },
+    { seen: ['0/6 at 5s and 10s', '0/6'], agreement: 'agree' },
   ]);
   expect(compareStudies(search, check()).rows, 'unless the other study did not look for it').toEqual([]);
 });
@@ -112,7 +114,7 @@ test('it says how many more seeds would tell, and asks the simulation first', ()
   const simulated = studyOf(times(2, studyRun({ x: 1 }, 5, { facts: ['it'] })));
   const real = studyOf(times(2, studyRun({ x: 1 }, 5)), { simulated: false });
   const lines = conclusionsOf(compareStudies(simulated, real));
-  expect(lines).toContain('  x=1: it: 2/2 in A, 0/2 in B; about 3 more seeds in A would tell');
+  expect(lines).toContain('  x=1: it: 2/2 in A, 0/2 in B; about 5 more seeds in A and 5 more seeds in B would tell');
   expect(lines).toContain('  x=1: exit: 5s in A, 5s in B; about 1 more seed in A would tell');
 });
 
@@ -162,3 +164,29 @@ test.each([[{ name: 'exit', unit: '%' }], [{ name: 'other', unit: 's' }]])(
     expect(unmatchedMeasurements.map(({ length }) => length)).toEqual([1, 1]);
   },
 );
+
+const PAIRS = 200;
+const chances = {
+  'an even spread': (random) => 60 * random.next(),
+  'one of two values': (random) => (random.next() < 0.5 ? 10 : 20),
+  'a rare long one': (random) => (random.next() < 0.2 ? 300 : 5),
+  'one that often does not come': (random) => (random.next() < 0.5 ? null : 10 + 10 * random.next()),
+};
+
+test.each([
+  [3, 3],
+  [6, 6],
+  [20, 3],
+  [20, 20],
+])('equal studies of %d and %d seeds disagree in at most one of twenty comparisons', (seedsOfA, seedsOfB) => {
+  const random = seededRandom(1);
+  const draws = Object.values(chances).flatMap((draw) => [draw, draw]);
+  const measurements = draws.map((_, index) => ({ name: `time ${index}`, unit: 's' }));
+  const facts = Array.from({ length: 20 }, (_, index) => `fact ${index}`);
+  const run = () =>
+    studyRun({}, 0, { measured: draws.map((draw) => draw(random)), facts: facts.filter(() => random.next() < 0.5) });
+  const study = (seeds) => studyOf(Array.from({ length: seeds }, run), { measurements });
+  const comparisons = Array.from({ length: PAIRS }, () => compareStudies(study(seedsOfA), study(seedsOfB)));
+  const disagreeing = comparisons.filter(({ rows }) => rows.some(({ agreement }) => agreement === 'disagree'));
+  expect(disagreeing.length).toBeLessThanOrEqual(PAIRS / 20);
+});

@@ -3,9 +3,9 @@ import { jsonEqual } from '@wherry/formats';
 import { describeValues, type ParameterValues, quoted } from '../experiments/parameters.ts';
 import { counted } from '../story/statement.ts';
 import { amountsOf } from './amount.ts';
-import { judgeShares, judgeSpreads, type Pair, type Verdict } from './judge.ts';
+import { type Question, questionOfShares, questionOfSpreads, type Verdict, verdictOf } from './judge.ts';
 import { pointsOf } from './search.ts';
-import type { Agreement } from './significance.ts';
+import { type Agreement, standardFor } from './significance.ts';
 import { describeSought } from './sought.ts';
 import {
   factShare,
@@ -37,25 +37,37 @@ export interface StudyComparison {
   readonly warnings: readonly string[];
 }
 
-interface ComparedRow extends Verdict {
+interface Row {
   readonly values: ParameterValues;
   readonly what: string;
   /** What each study saw, as in its table. */
   readonly seen: readonly [string, string];
 }
 
+type AskedRow = Row & { readonly question: Question };
+type ComparedRow = Row & Verdict;
+
+/** For what no number of runs would settle. */
+const OPEN_QUESTION: Question = { tests: 0, answer: () => 'unclear' };
+
 export function compareStudies(a: Study, b: Study): StudyComparison {
   const shared = a.parameters.filter((name) => b.parameters.includes(name));
   const matchedBy = [...new Set([...a.varied, ...b.varied])].filter((name) => shared.includes(name));
   const groupsOfA = groupsOf(a.runs, matchedBy);
   const groupsOfB = groupsOf(b.runs, matchedBy);
-  const rows = groupsOfA.flatMap((group) => {
+  const asked = groupsOfA.flatMap((group) => {
     const other = groupsOfB.find(({ key }) => key === group.key);
     return other === undefined ? compareWithSearch(group, a, b, 'B') : compareGroups(a, group, b, other);
   });
   for (const group of groupsOfB.filter(({ key }) => !groupsOfA.some((other) => other.key === key))) {
-    rows.push(...compareWithSearch(group, b, a, 'A'));
+    asked.push(...compareWithSearch(group, b, a, 'A'));
   }
+  const tests = asked.reduce((sum, { question }) => sum + question.tests, 0);
+  const standard = standardFor(Math.max(1, tests));
+  const rows = asked.map(({ question, ...row }) => ({
+    ...row,
+    ...verdictOf(question, standard, [a.simulated, b.simulated]),
+  }));
 
   const without = (groups: readonly Group[], others: readonly Group[]) =>
     groups.filter(({ key }) => !others.some((other) => other.key === key)).map(({ values }) => values);
@@ -93,21 +105,19 @@ function experimentWarnings(a: Study, b: Study): readonly string[] {
   return [`${which}, so a difference need not be one between the clusters.`];
 }
 
-const whichAreSimulated = (a: Study, b: Study): Pair<boolean> => [a.simulated, b.simulated];
-
 export const indexOfMeasurement = ({ measurements }: Study, { name, unit }: Measurement): number =>
   measurements.findIndex((each) => each.name === name && each.unit === unit);
 
-function compareGroups(a: Study, first: Group, b: Study, second: Group): readonly ComparedRow[] {
+function compareGroups(a: Study, first: Group, b: Study, second: Group): readonly AskedRow[] {
   const { values } = first;
-  const shareRow = (what: string, shareIn: (runs: Group['runs']) => Share): ComparedRow => {
+  const shareRow = (what: string, shareIn: (runs: Group['runs']) => Share): AskedRow => {
     const one = shareIn(first.runs);
     const other = shareIn(second.runs);
     return {
       values,
       what,
       seen: [formatShare(one), formatShare(other)],
-      ...judgeShares(one, other, whichAreSimulated(a, b)),
+      question: questionOfShares(one, other),
     };
   };
 
@@ -119,7 +129,7 @@ function compareGroups(a: Study, first: Group, b: Study, second: Group): readonl
       const one = spreadOf(first.runs, index);
       const other = spreadOf(second.runs, otherIndex);
       const seen = [formatSpread(one, unit), formatSpread(other, unit)] as const;
-      rows.push({ values, what: name, seen, ...judgeSpreads(one, other, unit, whichAreSimulated(a, b)) });
+      rows.push({ values, what: name, seen, question: questionOfSpreads(one, other, unit) });
     }
   }
   const [sought, otherSought] = [a, b].map((study) => study.sought && describeSought(study.sought));
@@ -136,7 +146,7 @@ function compareGroups(a: Study, first: Group, b: Study, second: Group): readonl
  * A search says what to expect between the values that it tried. So a value that only the other study has is compared
  * with its two neighbours in the search.
  */
-function compareWithSearch(group: Group, own: Study, search: Study, searchSide: 'A' | 'B'): readonly ComparedRow[] {
+function compareWithSearch(group: Group, own: Study, search: Study, searchSide: 'A' | 'B'): readonly AskedRow[] {
   const { sought } = search;
   const [parameter = '', ...others] = search.varied;
   if (sought === undefined || (sought.kind !== 'fact' && !jsonEqual(sought, own.sought))) {
@@ -161,13 +171,10 @@ function compareWithSearch(group: Group, own: Study, search: Study, searchSide: 
   const what = sought.kind === 'fact' ? sought.name : describeSought(sought);
   // Between a value at which it never happened and one at which it did, the search expects neither.
   if (expected.count > 0 && expected.count < expected.of) {
-    return [{ values: group.values, what, seen, agreement: 'unclear' }];
+    return [{ values: group.values, what, seen, question: OPEN_QUESTION }];
   }
-  const verdict =
-    searchSide === 'A'
-      ? judgeShares(expected, share, whichAreSimulated(search, own))
-      : judgeShares(share, expected, whichAreSimulated(own, search));
-  return [{ values: group.values, what, seen, ...verdict }];
+  const question = searchSide === 'A' ? questionOfShares(expected, share) : questionOfShares(share, expected);
+  return [{ values: group.values, what, seen, question }];
 }
 
 const LISTED_MAX = 10;

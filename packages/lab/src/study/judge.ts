@@ -1,5 +1,5 @@
 // The verdict on one row of a comparison, and how many runs would settle it if there are too few.
-import { type Agreement, compareMeans, compareShares, sampleOf } from './significance.ts';
+import { type Agreement, compareMeans, compareShares, LEVEL, type Standard, sampleOf } from './significance.ts';
 import type { Share, Spread } from './statistics.ts';
 import type { Measurement } from './study.ts';
 
@@ -8,7 +8,7 @@ const MARGIN_SHARE = 0.1;
 const MARGIN_SECONDS = 0.5;
 const MORE_RUNS_MAX = 200;
 
-export const COMPARISON_RULE = `Each test has a level of 5%. Measurements disagree if Welch's t-test shows that their means are more than ${100 * MARGIN_SHARE}% apart, and times also more than ${MARGIN_SECONDS}s; they agree if it shows that they are closer. How often something happened disagrees by Fisher's exact test, and agrees if the two shares are shown to be less than a half apart. Otherwise there are too few runs to say.`;
+export const COMPARISON_RULE = `A row agrees if the studies are shown to be closer than a margin, and disagrees if they are shown to be further apart. Otherwise there are too few runs to say. The margin of a measurement's mean is ${100 * MARGIN_SHARE}%, and for a time at least ${MARGIN_SECONDS}s; that of how often something happened is a third. The rows share one level of ${100 * LEVEL}%, so the more there are, the more runs a disagreement needs.`;
 
 /** For A and B. */
 export type Pair<T> = readonly [T, T];
@@ -19,16 +19,20 @@ export interface Verdict {
   readonly moreRuns?: Pair<number>;
 }
 
-/** The verdict if each study had this many more runs like its own. */
-type Test = (more: Pair<number>) => Agreement;
+/** What a row compares. It can be judged only when all rows of the comparison are known. */
+export interface Question {
+  /** How many tests can make it disagree. */
+  readonly tests: number;
+  /** The verdict if each study had this many more runs like its own. */
+  answer(standard: Standard, more: Pair<number>): Agreement;
+}
 
-/** @param isCheap whether each study is simulated */
-export function judgeShares(one: Share, other: Share, isCheap: Pair<boolean>): Verdict {
-  return verdictOf((more) => compareShares(grown(one, more[0]), grown(other, more[1])), isCheap);
+export function questionOfShares(one: Share, other: Share): Question {
+  return { tests: 1, answer: (standard, more) => compareShares(grown(one, more[0]), grown(other, more[1]), standard) };
 }
 
 /** Both how often the value came, and how large it was, must agree. */
-export function judgeSpreads(one: Spread, other: Spread, unit: Measurement['unit'], isCheap: Pair<boolean>): Verdict {
+export function questionOfSpreads(one: Spread, other: Spread, unit: Measurement['unit']): Question {
   const hasValues = one.values.length > 0 && other.values.length > 0;
   const alwaysCame = hasValues && one.never.count + other.never.count === 0;
   const first = sampleOf(one.values);
@@ -36,9 +40,9 @@ export function judgeSpreads(one: Spread, other: Spread, unit: Measurement['unit
   const larger = Math.max(Math.abs(first.mean), Math.abs(second.mean));
   const margin = Math.max(MARGIN_SHARE * larger, unit === 's' ? MARGIN_SECONDS : 0);
 
-  const test: Test = (more) => {
+  const answer: Question['answer'] = (standard, more) => {
     const shares = [grown(one.never, more[0]), grown(other.never, more[1])] as const;
-    const agreements: Agreement[] = alwaysCame ? [] : [compareShares(...shares)];
+    const agreements: Agreement[] = alwaysCame ? [] : [compareShares(...shares, standard)];
     if (hasValues) {
       // One value does not show how much runs vary, so the estimate borrows that from the other study.
       const variances = [first.variance, second.variance].filter(Number.isFinite);
@@ -47,22 +51,26 @@ export function judgeSpreads(one: Spread, other: Spread, unit: Measurement['unit
         mean: sample.mean,
         variance: sample.size > 1 ? sample.variance : Math.max(0, ...variances),
       });
-      agreements.push(compareMeans(resized(first, shares[0]), resized(second, shares[1]), margin));
+      agreements.push(compareMeans(resized(first, shares[0]), resized(second, shares[1]), margin, standard));
     }
     if (agreements.includes('disagree')) {
       return 'disagree';
     }
     return agreements.includes('unclear') ? 'unclear' : 'agree';
   };
-  return verdictOf(test, isCheap);
+  return { tests: hasValues && !alwaysCame ? 2 : 1, answer };
 }
 
 function grown({ count, of }: Share, more: number): Share {
   return of === 0 ? { count, of } : { count: Math.round((count * (of + more)) / of), of: of + more };
 }
 
-/** Further runs of a simulated study alone are preferred, since those of real processes take minutes. */
-function verdictOf(test: Test, isCheap: Pair<boolean>): Verdict {
+/**
+ * Further runs of a simulated study alone are preferred, since those of real processes take minutes.
+ * @param isCheap whether each study is simulated
+ */
+export function verdictOf(question: Question, standard: Standard, isCheap: Pair<boolean>): Verdict {
+  const test = (more: Pair<number>): Agreement => question.answer(standard, more);
   const agreement = test([0, 0]);
   if (agreement !== 'unclear') {
     return { agreement };

@@ -1,6 +1,6 @@
 import { seededRandom } from '@wherry/daemon';
 import { describe, expect, test } from 'vitest';
-import { compareMeans, compareShares, fisherExact, sampleOf, studentTails } from './significance.ts';
+import { compareMeans, compareShares, sampleOf, standardFor, studentTails } from './significance.ts';
 
 const share = (count, of) => ({ count, of });
 
@@ -15,37 +15,43 @@ test.each([1, 2, 3, 4, 9, 30])("Student's t with %d degrees of freedom has the t
   }
 });
 
+// From a table of the normal distribution.
 test.each([
-  [share(3, 3), share(0, 3), 2 / 20],
-  [share(3, 4), share(1, 4), 34 / 70],
-  [share(5, 5), share(0, 2), 1 / 21],
-  [share(4, 4), share(9, 9), 1],
-  [share(2_000, 4_000), share(2_000, 4_000), 1],
-])("Fisher's test of %j and %j gives %d", (one, other, p) => {
-  expect(fisherExact(one, other)).toBeCloseTo(p, 9);
+  [1, 1.96],
+  [5, 2.576],
+  [50, 3.291],
+])('with %d tests, each must reach %d standard deviations', (tests, z) => {
+  expect(standardFor(tests).z).toBeCloseTo(z, 1);
 });
+
+const single = standardFor(1);
 
 test.each([
   [share(1, 20), share(19, 20), 'disagree'],
-  [share(3, 3), share(3, 3), 'agree'],
-  [share(2, 2), share(2, 2), 'unclear'],
+  [share(6, 6), share(6, 6), 'agree'],
+  [share(5, 5), share(5, 5), 'unclear'],
   [share(3, 3), share(0, 3), 'unclear'],
   [share(10, 20), share(11, 20), 'agree'],
+  [share(0, 20), share(4, 20), 'unclear'],
+  [share(0, 200), share(6, 200), 'agree'],
+  [share(0, 200), share(90, 200), 'disagree'],
   [share(0, 0), share(9, 9), 'unclear'],
 ])('the shares %j and %j: %s', (one, other, agreement) => {
-  expect(compareShares(one, other)).toBe(agreement);
+  expect(compareShares(one, other, single)).toBe(agreement);
 });
 
 test('one value is too few, however many the other sample has', () => {
-  expect(compareMeans({ size: 1, mean: 1, variance: 0 }, { size: 9, mean: 9, variance: 0 }, 1)).toBe('unclear');
+  expect(compareMeans({ size: 1, mean: 1, variance: 0 }, { size: 9, mean: 9, variance: 0 }, 1, single)).toBe('unclear');
 });
 
-// With equal variances Welch's test has 4 degrees of freedom here, for which t must exceed 2.776.
+// With equal variances Welch's test has 6 degrees of freedom here, for which t must exceed 2.447.
 test.each([
-  [2.77, 'unclear'],
-  [2.78, 'disagree'],
-])('two samples of three whose means are %d standard errors beyond the margin: %s', (t, agreement) => {
-  expect(compareMeans({ size: 3, mean: 0, variance: 1.5 }, { size: 3, mean: 1 + t, variance: 1.5 }, 1)).toBe(agreement);
+  [2.44, 'unclear'],
+  [2.45, 'disagree'],
+])('two samples of four whose means are %d standard errors beyond the margin: %s', (t, agreement) => {
+  expect(compareMeans({ size: 4, mean: 0, variance: 2 }, { size: 4, mean: 1 + t, variance: 2 }, 1, single)).toBe(
+    agreement,
+  );
 });
 
 describe('of a thousand pairs of samples', () => {
@@ -54,6 +60,8 @@ describe('of a thousand pairs of samples', () => {
   const shareOfVerdict = (wanted, compare) =>
     draws(1_000, compare).filter((verdict) => verdict === wanted).length / 1_000;
   const times = (size, fromS, toS) => sampleOf(draws(size, () => fromS + (toS - fromS) * random.next()));
+  const means = (one, other, margin) => compareMeans(one, other, margin, single);
+  const shares = (one, other) => compareShares(one, other, single);
   const facts = (size, p) => share(draws(size, () => random.next() < p).filter(Boolean).length, size);
 
   test.each([
@@ -63,15 +71,15 @@ describe('of a thousand pairs of samples', () => {
     [20, 3],
     [20, 20],
   ])('with %d and %d runs, at most one in twenty gets a wrong verdict', (a, b) => {
-    expect(shareOfVerdict('disagree', () => compareMeans(times(a, 1, 21), times(b, 1, 21), 1.1))).toBeLessThan(0.05);
-    expect(shareOfVerdict('disagree', () => compareShares(facts(a, 0.5), facts(b, 0.5)))).toBeLessThan(0.05);
-    expect(shareOfVerdict('agree', () => compareMeans(times(a, 1, 21), times(b, 5, 25), 1.5))).toBeLessThan(0.05);
-    expect(shareOfVerdict('agree', () => compareShares(facts(a, 0.15), facts(b, 0.85)))).toBeLessThan(0.05);
+    expect(shareOfVerdict('disagree', () => means(times(a, 1, 21), times(b, 1, 21), 1.1))).toBeLessThan(0.05);
+    expect(shareOfVerdict('disagree', () => shares(facts(a, 0.5), facts(b, 0.5)))).toBeLessThan(0.05);
+    expect(shareOfVerdict('agree', () => means(times(a, 1, 21), times(b, 5, 25), 1.5))).toBeLessThan(0.05);
+    expect(shareOfVerdict('agree', () => shares(facts(a, 0.15), facts(b, 0.85)))).toBeLessThan(0.05);
   });
 
   test('with enough runs, nine in ten get the right one', () => {
-    expect(shareOfVerdict('agree', () => compareMeans(times(5, 50, 55), times(5, 50, 55), 5))).toBeGreaterThan(0.9);
-    expect(shareOfVerdict('disagree', () => compareMeans(times(5, 50, 55), times(5, 65, 70), 7))).toBeGreaterThan(0.9);
-    expect(shareOfVerdict('disagree', () => compareShares(facts(20, 0.15), facts(20, 0.85)))).toBeGreaterThan(0.9);
+    expect(shareOfVerdict('agree', () => means(times(5, 50, 55), times(5, 50, 55), 5))).toBeGreaterThan(0.9);
+    expect(shareOfVerdict('disagree', () => means(times(5, 50, 55), times(5, 65, 70), 7), single)).toBeGreaterThan(0.9);
+    expect(shareOfVerdict('disagree', () => shares(facts(40, 0.15), facts(40, 0.85)))).toBeGreaterThan(0.9);
   });
 });

@@ -3,49 +3,68 @@ import type { Share } from './statistics.ts';
 
 export type Agreement = 'agree' | 'unclear' | 'disagree';
 
-/** The level of every test. */
-const ALPHA = 0.05;
-/** The normal distribution's quantile for one side at that level. */
-const Z = 1.645;
-/** Two shares are alike if they are less than this apart, so that not one is usual and the other rare. */
-const SHARE_MARGIN = 0.5;
+/** How often chance may make two equal studies disagree, and one row agree that does not. */
+export const LEVEL = 0.05;
+/** Two shares are alike if they are less than this apart, and differ if they are further apart. */
+const SHARE_MARGIN = 1 / 3;
 /** Two values on each side can lie close together by chance, and hide how much runs vary. */
 const VALUES_MIN = 5;
+/** With this many degrees of freedom, Student's distribution is the normal one to two digits. */
+const NORMAL_FREEDOM = 1_000;
+const BISECTIONS = 20;
 
-/** They disagree by Fisher's exact test, and agree if Newcombe's interval of their difference lies within the margin. */
-export function compareShares(one: Share, other: Share): Agreement {
+/** How sure one test must be before it says "disagree". */
+export interface Standard {
+  /** Its part of `LEVEL`. */
+  readonly level: number;
+  /** The normal distribution is further from zero than this with that probability. */
+  readonly z: number;
+}
+
+/**
+ * Any one of a comparison's tests can make two studies disagree, so they share the level, as Bonferroni's rule has it.
+ * The studies agree only if all tests say so, which needs no correction.
+ */
+export function standardFor(tests: number): Standard {
+  const level = LEVEL / tests;
+  return { level, z: normalQuantile(level) };
+}
+
+/** Agreement is tested on each side alone. */
+const AGREEING_Z = normalQuantile(2 * LEVEL);
+
+function normalQuantile(tails: number): number {
+  let low = 0;
+  let high = 10;
+  for (let round = 0; round < BISECTIONS; round++) {
+    const middle = (low + high) / 2;
+    if (studentTails(middle, NORMAL_FREEDOM) > tails) {
+      low = middle;
+    } else {
+      high = middle;
+    }
+  }
+  return high;
+}
+
+/** Whether Newcombe's interval of their difference lies beyond the margin, or within it. */
+export function compareShares(one: Share, other: Share, { z }: Standard): Agreement {
   if (one.of === 0 || other.of === 0) {
     return 'unclear';
   }
-  if (fisherExact(one, other) < ALPHA) {
+  const isBelow = (first: Share, second: Share): boolean => largestExcess(first, second, z) < -SHARE_MARGIN;
+  if (isBelow(one, other) || isBelow(other, one)) {
     return 'disagree';
   }
-  const isAlike = largestExcess(one, other) < SHARE_MARGIN && largestExcess(other, one) < SHARE_MARGIN;
-  return isAlike ? 'agree' : 'unclear';
-}
-
-/** The two-sided p-value: the probability of all tables with these sums that are at most as likely as this one. */
-export function fisherExact(one: Share, other: Share): number {
-  const count = one.count + other.count;
-  const least = Math.max(0, count - other.of);
-  const most = Math.min(count, one.of);
-  // Logarithms of the hypergeometric probabilities, each from the one before, and without their common factor.
-  const logs = [0];
-  for (let k = least; k < most; k++) {
-    const ratio = ((one.of - k) * (count - k)) / ((k + 1) * (other.of - count + k + 1));
-    logs.push((logs.at(-1) ?? 0) + Math.log(ratio));
-  }
-  const highest = Math.max(...logs);
-  const weights = logs.map((log) => Math.exp(log - highest));
-  const own = weights[one.count - least] ?? 0;
-  return sum(weights.filter((weight) => weight <= own * (1 + 1e-9))) / sum(weights);
+  const largest = Math.max(largestExcess(one, other, AGREEING_Z), largestExcess(other, one, AGREEING_Z));
+  return largest < SHARE_MARGIN ? 'agree' : 'unclear';
 }
 
 /** The upper end of Newcombe's interval for one share minus the other. */
-function largestExcess(one: Share, other: Share): number {
+function largestExcess(one: Share, other: Share, z: number): number {
   const first = one.count / one.of;
   const second = other.count / other.of;
-  return first - second + Math.hypot(wilsonEnd(one, Z) - first, second - wilsonEnd(other, -Z));
+  return first - second + Math.hypot(wilsonEnd(one, z) - first, second - wilsonEnd(other, -z));
 }
 
 function wilsonEnd({ count, of }: Share, z: number): number {
@@ -67,22 +86,38 @@ export function sampleOf(values: readonly number[]): Sample {
 }
 
 /** Welch's t-test, in both directions: whether the means are further apart than the margin, or closer. */
-export function compareMeans(one: Sample, other: Sample, margin: number): Agreement {
+export function compareMeans(one: Sample, other: Sample, margin: number, { level }: Standard): Agreement {
   if (one.size < 2 || other.size < 2 || one.size + other.size < VALUES_MIN) {
     return 'unclear';
   }
   const excess = Math.abs(one.mean - other.mean) - margin;
+  const bothTails = welchTails(one, other, excess);
+  if (excess > 0) {
+    return Math.max(bothTails, chanceOfSeparation(one.size, other.size)) < level ? 'disagree' : 'unclear';
+  }
+  return bothTails / 2 < LEVEL ? 'agree' : 'unclear';
+}
+
+function welchTails(one: Sample, other: Sample, difference: number): number {
   const first = varianceOf(one, other) / one.size;
   const second = varianceOf(other, one) / other.size;
   if (first + second === 0) {
-    return excess > 0 ? 'disagree' : 'agree';
+    return 0;
   }
   const freedom = (first + second) ** 2 / (first ** 2 / (one.size - 1) + second ** 2 / (other.size - 1));
-  const bothTails = studentTails(excess / Math.sqrt(first + second), Math.max(1, Math.floor(freedom + 1e-9)));
-  if (excess > 0) {
-    return bothTails < ALPHA ? 'disagree' : 'unclear';
+  return studentTails(difference / Math.sqrt(first + second), Math.max(1, Math.floor(freedom + 1e-9)));
+}
+
+/**
+ * How often chance alone puts all values of one sample above all of the other. No test can be surer than that: a time
+ * often has two values, with and without one more period of a timer, and a few runs can all have the same one.
+ */
+function chanceOfSeparation(one: number, other: number): number {
+  let chance = 2;
+  for (let drawn = 1; drawn <= one; drawn++) {
+    chance *= drawn / (other + drawn);
   }
-  return bothTails / 2 < ALPHA ? 'agree' : 'unclear';
+  return chance;
 }
 
 /** A few values can lie close together by chance, so the smaller sample is taken to vary at least as much as the larger. */

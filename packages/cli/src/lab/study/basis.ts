@@ -8,7 +8,7 @@ import type { RunFlags } from '../prepare-run.ts';
 import { checkOfficialExperiment } from '../sites/official-faults.ts';
 
 /** With fewer on each side, a comparison cannot show that two studies agree. */
-const CHECK_SEEDS = 3;
+const CHECK_SEEDS = 6;
 
 export interface BasisRequest {
   /** The experiment's name or file as given on the command line. */
