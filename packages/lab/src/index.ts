@@ -111,7 +111,7 @@ export { overloadCaveat, pointOf, sentenceOf } from './story/point.ts';
 export { counted, roughly } from './story/statement.ts';
 export { overlapping, tellStory } from './story/story.ts';
 export { answersOf } from './study/answer.ts';
-export { basisOf } from './study/basis.ts';
+export { basisOf, differenceLines } from './study/basis.ts';
 export { compareStudies, conclusionsOf, describeAgreement } from './study/compare-studies.ts';
 export { COMPARISON_RULE } from './study/judge.ts';
 export { nextRound, planStudy, rejectRanges, type StudyPlan, sortRuns } from './study/plan-study.ts';

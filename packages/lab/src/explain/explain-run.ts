@@ -7,6 +7,7 @@ import type { MeasuredPeriod, PlayedRun } from '../run/played-run.ts';
 import type { RunResult, TimePart, Timer } from '../run/result.ts';
 import type { Evidence } from './causes.ts';
 import { AT_ONCE_MS, type Point } from './chain.ts';
+import { differencesIn } from './differences.ts';
 import { Needs } from './needs.ts';
 import { observedWaits } from './observed-waits.ts';
 import { officialWaits } from './official-waits.ts';
@@ -42,7 +43,11 @@ export function explainRun(played: PlayedRun): RunResult {
   };
   const expectations = result.expectations.map((expectation, index) => {
     const period = periods[index];
-    return period === undefined ? expectation : { ...expectation, parts: partsOf(period) };
+    if (period === undefined) {
+      return expectation;
+    }
+    const differences = differencesIn(result.events, period);
+    return { ...expectation, parts: partsOf(period), ...(differences.length > 0 && { differences }) };
   });
 
   // The story also tells of conditions to which no time is measured. A generated experiment has no story to tell.

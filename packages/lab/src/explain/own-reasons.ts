@@ -11,8 +11,6 @@ export const ownReasons = {
   delay: 'the fault delayed it',
 } as const;
 
-export const OWN_REASONS: readonly string[] = Object.values(ownReasons);
-
 export function ownWait(
   reason: string,
   setting: string | undefined,

@@ -223,6 +223,8 @@ export interface ExpectationResult {
   readonly observedMs?: number;
   /** Where a time or a gap between writes went, in order. Absent in old records. */
   readonly parts?: readonly TimePart[];
+  /** The ids of upstream's waits whose condition it met, and that Wherry lacks. Absent if there is none. */
+  readonly differences?: readonly string[];
   /** An error rate in percent, a count, or what a metric showed. */
   readonly observed?: number;
   /** A count between two steps, or a metric that was read between them. */

@@ -1,24 +1,40 @@
 // How far a study's times hold for Kubernetes: which of their waits the oracle of times has checked.
 import { quoted } from '../experiments/parameters.ts';
-import { OWN_REASONS } from '../explain/own-reasons.ts';
-import { partsByReason } from '../explain/part-lines.ts';
-import type { TimePart } from '../run/result.ts';
+import { ownReasons } from '../explain/own-reasons.ts';
+import type { ExpectationResult, TimePart } from '../run/result.ts';
 import { enumerated } from '../story/statement.ts';
 import { type UpstreamWait, upstreamWaits } from '../upstream-waits/upstream-waits.ts';
 import type { Basis, Study } from './study.ts';
 
-/** A smaller share of all measured time is not named. */
-const SHARE_MIN = 0.01;
-const WAITS_NAMED_MAX = 3;
+/** A wait that was never checked is named from this share of a time. One that is known to differ always is. */
+const UNCHECKED_SHARE_MIN = 0.05;
+const DOUBTS_NAMED_MAX = 5;
 
-type Standing = 'checked' | 'differs' | 'unchecked' | 'unexplained';
+type Standing = 'checked' | 'own' | 'differs' | 'unchecked' | 'work' | 'unexplained';
 
 const phrases: Readonly<Record<Standing, string>> = {
   checked: 'is waits that were checked against the official programs',
+  own: 'is set by the experiment',
   differs: 'rests on a wait that differs from Kubernetes',
   unchecked: 'rests on a wait that was never checked',
+  work: "is the daemons' work, which depends on the machine",
   unexplained: 'is unexplained',
 };
+
+/** The parts that are no wait of a daemon's. */
+const ownStandings: ReadonlyMap<string | undefined, Standing> = new Map([
+  [ownReasons.wait, 'own'],
+  [ownReasons.poll, 'own'],
+  [ownReasons.nextWrite, 'own'],
+  [ownReasons.fault, 'own'],
+  [ownReasons.delay, 'own'],
+  [ownReasons.work, 'work'],
+  [ownReasons.waitInVain, 'unexplained'],
+  [undefined, 'unexplained'],
+]);
+
+/** What one measured time has met, in one run or in all of a study. */
+type Met = Pick<ExpectationResult, 'parts' | 'differences'>;
 
 /** One paragraph; none for an old study. */
 export function basisOf(study: Study, waits: readonly UpstreamWait[] = upstreamWaits): readonly string[] {
@@ -39,55 +55,79 @@ export function basisOf(study: Study, waits: readonly UpstreamWait[] = upstreamW
   }
 }
 
+/** The known differences from Kubernetes that the times of one run have met, each as a line. */
+export function differenceLines(times: readonly Met[], waits: readonly UpstreamWait[] = upstreamWaits): string[] {
+  const met = times.flatMap(({ parts = [], differences = [] }) => [
+    ...parts.toSorted((a, b) => b.ms - a.ms).flatMap(({ wait }) => wait ?? []),
+    ...differences,
+  ]);
+  return [...new Set(met)].flatMap((id) => {
+    const standing = waits.find((wait) => wait.id === id)?.standing;
+    return standing?.kind === 'differs' ? standing.why : [];
+  });
+}
+
 function standingLines({ runs, measurements, sought }: Study, waits: readonly UpstreamWait[]): readonly string[] {
-  const parts = partsByReason(runs.flatMap((run) => run.parts?.flatMap((own) => own ?? []) ?? []));
-  const totalMs = sumMs(parts);
-  if (totalMs === 0) {
+  const all = measurements.map(({ name }, index) => ({
+    name: quoted(name),
+    parts: runs.flatMap((run) => run.parts?.[index] ?? []),
+    differences: runs.flatMap((run) => run.differences?.[index] ?? []),
+  }));
+  const times = all.filter(({ parts }) => sumMs(parts) > 0);
+  if (times.length === 0) {
     return ['How far this holds for Kubernetes is not known, since no run has a time whose waits could be named.'];
   }
-  const judged = parts.map((part) => ({ ...part, ...standingOf(part, waits) }));
-  const doubtful = judged.filter(({ standing, ms }) => standing !== 'checked' && ms >= SHARE_MIN * totalMs);
+  const shares = times.map(({ name, parts }) => `Of ${name}, ${enumerated(sharesOf(parts, waits))}.`);
+  const unchecked = times.flatMap(({ parts }) => uncheckedLines(parts, waits));
+  const doubts = [...new Set([...differenceLines(all, waits), ...unchecked])];
+  const named = doubts.slice(0, DOUBTS_NAMED_MAX);
+  if (doubts.length > named.length) {
+    named.push(`And ${doubts.length - named.length} more.`);
+  }
+
+  const uncovered = all.filter((each) => !times.includes(each)).map(({ name }) => name);
+  const others = sought === undefined ? uncovered : [...uncovered, 'the answer of the search'];
+  const rest = others.length === 0 ? [] : [`That says nothing of ${enumerated(others)}.`];
+  return [...shares, ...named.map((line) => `  ${line}`), ...rest];
+}
+
+/** The checked share is always given, and never as the whole: a wait that Wherry lacks has no part. */
+function sharesOf(parts: readonly TimePart[], waits: readonly UpstreamWait[]): readonly string[] {
+  const totalMs = sumMs(parts);
   let earlier = 0;
-  const shares = (Object.keys(phrases) as Standing[]).flatMap((standing) => {
-    const share = sumMs(judged.filter((part) => part.standing === standing)) / totalMs;
+  return (Object.keys(phrases) as Standing[]).flatMap((standing) => {
+    const share = sumMs(parts.filter((part) => standingOf(part, waits) === standing)) / totalMs;
     // Rounding the running sum keeps the whole at 100 %.
     const percent = Math.round(100 * (earlier + share)) - Math.round(100 * earlier);
     earlier += share;
-    return share < SHARE_MIN ? [] : `${percent}% ${phrases[standing]}`;
+    if (standing === 'checked') {
+      return `${percent === 100 ? 'over 99' : percent}% ${phrases.checked}`;
+    }
+    return percent === 0 ? [] : `${percent}% ${phrases[standing]}`;
   });
-  const isAllChecked = judged.every(({ standing }) => standing === 'checked');
-  const headline = isAllChecked
-    ? 'All waits in these times were checked against the official programs.'
-    : `Of the measured time, ${enumerated(shares)}.`;
-  const named = doubtful
-    .sort((a, b) => b.ms - a.ms)
-    .flatMap(({ reason, why }) => (reason === undefined ? [] : `  ${quoted(reason)}: ${why}`))
-    .slice(0, WAITS_NAMED_MAX);
-
-  const hasNoParts = (index: number) => runs.every((run) => (run.parts?.[index] ?? null) === null);
-  const uncovered = measurements.filter((_, index) => hasNoParts(index)).map(({ name }) => quoted(name));
-  const others = sought === undefined ? uncovered : [...uncovered, 'the answer of the search'];
-  return [headline, ...named, ...(others.length === 0 ? [] : [`That says nothing of ${enumerated(others)}.`])];
 }
 
-/** A part that is not of one declared wait counts as the least certain of those that have its reason. */
-function standingOf(
-  { reason, wait }: TimePart,
-  waits: readonly UpstreamWait[],
-): { readonly standing: Standing; readonly why?: string } {
-  if (reason === undefined) {
-    return { standing: 'unexplained' };
+/** Only its id says which wait a part is: many waits have the same reason. */
+function standingOf({ reason, wait }: TimePart, waits: readonly UpstreamWait[]): Standing {
+  if (wait === undefined) {
+    return ownStandings.get(reason) ?? 'unchecked';
   }
-  const own = waits.filter((each) => (wait === undefined ? each.reason === reason : each.id === wait));
-  const checks = own.map(({ standing }) => standing);
-  const doubt = checks.find(({ kind }) => kind === 'differs') ?? checks.find(({ kind }) => kind === 'unchecked');
-  if (doubt?.kind === 'differs' || doubt?.kind === 'unchecked') {
-    return { standing: doubt.kind, why: doubt.why };
-  }
-  const isKnown = checks.length > 0 || OWN_REASONS.includes(reason);
-  return isKnown
-    ? { standing: 'checked' }
-    : { standing: 'unchecked', why: 'No experiment compares it with the official programs.' };
+  const kind = waits.find(({ id }) => id === wait)?.standing.kind;
+  return kind === 'checked' || kind === 'differs' ? kind : 'unchecked';
+}
+
+function uncheckedLines(parts: readonly TimePart[], waits: readonly UpstreamWait[]): readonly string[] {
+  const unchecked = parts.filter((part) => standingOf(part, waits) === 'unchecked');
+  const leastMs = UNCHECKED_SHARE_MIN * sumMs(parts);
+  return [...Map.groupBy(unchecked, ({ wait, reason }) => wait ?? reason).values()]
+    .filter((same) => sumMs(same) >= leastMs)
+    .sort((a, b) => sumMs(b) - sumMs(a))
+    .map(([first]) => {
+      const standing = waits.find(({ id }) => id === first?.wait)?.standing;
+      const why =
+        standing?.kind === 'unchecked' ? standing.why : 'No experiment compares it with the official programs.';
+      return `${quoted(first?.reason ?? '')} was never checked. ${why}`;
+    });
 }
 
 function checkLine({ command, obstacle }: Basis & { readonly kind: 'upstream' }): string {

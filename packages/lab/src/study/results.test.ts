@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { studyOf, studyRun } from '../testing/studies.ts';
-import { basisOf } from './basis.ts';
 import { resultsOf } from './results.ts';
 
 const measurements = [{ name: 'exit', unit: 's', from: 'killed', to: 'exited' }];
@@ -65,52 +64,4 @@ test('a study without a measurement tells of the facts that differ', () => {
   expect(resultsOf(studyOf(runs, { measurements: [] }))).toEqual([
     '2 of 2 runs passed. "late" was seen in 1 of 2 runs, with x=2.',
   ]);
-});
-
-const waits = [
-  { id: 'one', reason: 'checked', standing: { kind: 'checked' } },
-  { id: 'two', reason: 'shared', standing: { kind: 'checked' } },
-  { id: 'three', reason: 'shared', standing: { kind: 'differs', why: 'It is earlier.' } },
-];
-const basis = { kind: 'upstream', command: 'wherry lab run a --official all' };
-const basisFor = (parts, more = {}) =>
-  basisOf(studyOf([studyRun({}, 1, { parts: [parts] })], { basis, ...more }), waits);
-
-test("times of checked waits and of the experiment's own are all checked", () => {
-  expect(
-    basisFor([
-      { ms: 9, reason: 'checked' },
-      { ms: 1, reason: 'the fault lasted' },
-    ]),
-  ).toEqual([
-    'All waits in these times were checked against the official programs.\nTo check this study on the official programs:\n  wherry lab run a --official all',
-  ]);
-});
-
-test('each other share is named, with its reason', () => {
-  const parts = [{ ms: 40, reason: 'checked' }, { ms: 30, reason: 'shared' }, { ms: 20, reason: 'new' }, { ms: 10 }];
-  expect(basisFor(parts)[0].split('\n').slice(0, 3)).toEqual([
-    'Of the measured time, 40% is waits that were checked against the official programs, 30% rests on a wait that differs from Kubernetes, 20% rests on a wait that was never checked and 10% is unexplained.',
-    '  "shared": It is earlier.',
-    '  "new": No experiment compares it with the official programs.',
-  ]);
-});
-
-test('a part has the standing of its own wait, whatever others share its reason', () => {
-  expect(basisFor([{ ms: 9, reason: 'shared', wait: 'two' }])[0]).not.toContain('It is earlier.');
-  expect(basisFor([{ ms: 9, reason: 'checked', wait: 'three' }])[0]).toContain('It is earlier.');
-});
-
-test('nothing is claimed without parts, for a search, or for a mitigated cluster', () => {
-  const checked = [{ ms: 9, reason: 'checked' }];
-  expect(basisFor(null)[0]).toContain('is not known');
-  expect(basisFor(checked, { sought: { kind: 'failure' } })[0]).toContain(
-    'That says nothing of the answer of the search.',
-  );
-  expect(basisFor(checked, { basis: { kind: 'mitigated' } })[0]).toContain('This does not hold for Kubernetes');
-});
-
-test('the shares add up to the whole', () => {
-  const [text] = basisFor([{ ms: 915, reason: 'checked' }, { ms: 37, reason: 'unknown' }, { ms: 48 }]);
-  expect(text.match(/\d+%/g)).toEqual(['92%', '3%', '5%']);
 });

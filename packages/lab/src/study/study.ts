@@ -71,6 +71,8 @@ export interface StudyRun {
   readonly absences?: readonly (Absence | null)[];
   /** For each time among them, where it went, with each reason once. */
   readonly parts?: readonly (readonly TimePart[] | null)[];
+  /** For each of them, its `differences`. Absent if none has any. */
+  readonly differences?: readonly (readonly string[])[];
   /** For each of them, its values over time. Absent if none has any. */
   readonly curves?: readonly (ValueCurve | null)[];
   /** For each of them, what it found of each workload. Absent like `curves`. */
@@ -145,6 +147,9 @@ export function outcomeOf(result: RunSummary): Outcome {
     measured,
     absences: expectations.map(({ absence }) => absence ?? null),
     parts: expectations.map(({ parts }) => (parts === undefined ? null : partsByReason(parts))),
+    ...(expectations.some(({ differences }) => differences) && {
+      differences: expectations.map(({ differences = [] }) => differences),
+    }),
     ...(expectations.some(({ curve }) => curve) && { curves: expectations.map(({ curve }) => curve ?? null) }),
     ...(expectations.some(({ workloads }) => workloads) && {
       workloads: expectations.map(({ workloads }) => workloads ?? null),
