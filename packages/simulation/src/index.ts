@@ -7,6 +7,6 @@ export { ChunkQueue } from './network/chunk-queue.ts';
 export type { NetworkHost } from './network/network.ts';
 export type { SimulatedProcess } from './process/process.ts';
 export type { World } from './process/world.ts';
-export { EPOCH_MS, Life } from './time/life.ts';
+export { Life } from './time/life.ts';
 export { type NextTurn, Timeline } from './time/timeline.ts';
 export { Trace } from './time/trace.ts';

@@ -47,6 +47,7 @@ export class VirtualCluster {
       seed,
       profile,
       nextTurn,
+      timeOfDay: '00:00',
       skipsIdleTime: true,
     });
     const { timeline } = this.#cluster.world;

@@ -18,6 +18,8 @@ export interface ClusterSize {
   readonly dns?: number;
   /** Only in a simulation: the daemons with one number share a machine, and use each other. */
   readonly topology?: 'kubeadm';
+  /** Only in a simulation: when it starts, as `02:59:30` in UTC. By default the seed decides. */
+  readonly timeOfDay?: string;
 }
 
 /** How a cluster fails; see docs/learn/lab/mitigations.md. */
@@ -65,11 +67,14 @@ export function missingFlags(
   present: { readonly [Part in keyof ClusterSize]?: ClusterSize[Part] | undefined },
   needed: ClusterSize,
 ): readonly string[] {
-  const parts = Object.keys(defaultClusterSize) as Exclude<keyof ClusterSize, 'topology'>[];
+  const parts = Object.keys(defaultClusterSize) as Exclude<keyof ClusterSize, 'topology' | 'timeOfDay'>[];
   const missing = parts.filter((part) => (present[part] ?? 0) < (needed[part] ?? 0));
   if ((present.dns ?? 1) < (needed.dns ?? 1)) missing.push('dns');
   if (needed.topology !== undefined && present.topology !== needed.topology)
     return [`${needed.topology}'s simulated topology`];
+  if (needed.timeOfDay !== undefined && present.timeOfDay !== needed.timeOfDay) {
+    return [`a simulated start at ${needed.timeOfDay}`];
+  }
   const flagOf = (part: string) => part.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
   return missing.map((part) => `--${flagOf(part)} ${needed[part]}`);
 }

@@ -147,6 +147,7 @@ export const clusterSchema = shape('cluster', {
   nodeMemory: matching('^\\d+(\\.\\d+)?[MGT]i?$', 'a quantity such as 16Gi'),
   dns: integer(1, 3),
   topology: { enum: ['kubeadm'] },
+  timeOfDay: matching('^([01]?\\d|2[0-3]):[0-5]\\d(:[0-5]\\d)?$', "a time in quotes, such as '02:59' or '02:59:30'"),
   ...failureKeys,
   ...Object.fromEntries(daemonFlagKeys.map((key) => [key, daemonFlags])),
 });

@@ -1,6 +1,5 @@
 import { toYaml } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
-import { EPOCH_MS } from '@wherry/simulation';
 import { onlyReads } from '@wherry/simulation/lab';
 import type { Calls, FileProblem } from '../protocol/calls.ts';
 import type { Action, Recording } from '../protocol/recording.ts';
@@ -77,7 +76,7 @@ export class Player implements Calls {
       seed: recording.seed,
       phase: this.#isReplaying ? 'replaying' : 'ready',
       nowUs: run.nowUs,
-      epochMs: EPOCH_MS,
+      epochMs: run.cluster.world.timeline.epochMs,
       speed: this.#speed,
       reached: this.#measured.reached,
       playSpeed: this.#playSpeed,

@@ -49,7 +49,7 @@ export class SimulatedCluster {
 
   /** @throws Error for settings beyond the limits */
   constructor({ seed, nextTurn, print, skipsIdleTime, ...settings }: ClusterOptions) {
-    this.world = createWorld({ seed, nextTurn, print, skipsIdleTime });
+    this.world = createWorld({ seed, nextTurn, print, skipsIdleTime, timeOfDay: settings.timeOfDay });
     for (const [path, text] of Object.entries(apiserverFiles(seed))) this.world.files.set(path, text);
     const args = changeArgs(settings.args ?? {}, settings);
     this.settings = checkSettings({ ...defaultSettings, ...settings, args });

@@ -12,7 +12,7 @@ import {
   type Signer,
   sha256,
 } from '@wherry/formats';
-import { EPOCH_MS } from '../time/life.ts';
+import { FIRST_DAY_MS } from '../time/timeline.ts';
 
 const P256 = '1.2.840.10045.3.1.7';
 const EC_PUBLIC_KEY = '1.2.840.10045.2.1';
@@ -42,8 +42,8 @@ function selfSigned(commonName: string, key: string, seed: number): string {
     subject: { commonName, organizations: [] },
     names: {},
     publicKey: signer.publicKey,
-    notBeforeMs: EPOCH_MS,
-    notAfterMs: EPOCH_MS + AUTHORITY_MS,
+    notBeforeMs: FIRST_DAY_MS,
+    notAfterMs: FIRST_DAY_MS + AUTHORITY_MS,
     usages: ['digital signature', 'cert sign'],
     isAuthority: true,
   };

@@ -24,6 +24,8 @@ export interface ClusterSettings extends FailureSettings {
   readonly dns?: number;
   /** A store member, an API server, a scheduler and a controller-manager share each machine, and use each other. */
   readonly topology?: 'kubeadm';
+  /** When the cluster starts, as `02:59:30` in UTC. By default the seed decides. */
+  readonly timeOfDay?: string;
   readonly profile: Profile;
   /** Names from `wherry lab bugs`. */
   readonly bugs: readonly string[];

@@ -43,6 +43,7 @@ steps:
   - { fault: delay, target: [store, store], delay: 50ms }
   - { wait: 500ms, name: slowed }
   - { wait: 3s, name: later }
+  - { wait: 500ms, note: The fault's end releases the writes that are under way. }
 expect:
   - { name: write, measure: latency, percentile: 1, from: slowed, to: later }
 `;

@@ -10,6 +10,7 @@ import {
 } from '@wherry/lab';
 import { describeCosts } from '../capacity/costs.ts';
 import { type ClusterOptions, SimulatedCluster } from '../cluster/cluster.ts';
+import { startOf } from '../time/start.ts';
 import { experimentCluster } from './experiment-cluster.ts';
 import { whyNotSimulated } from './needs-real.ts';
 
@@ -32,6 +33,7 @@ export async function simulate(experiment: Experiment, options: SimulateOptions)
   if (reason !== undefined) throw new Error(`"${experiment.name}" needs real processes: ${reason}`);
   const cluster = new SimulatedCluster({ ...experiment.cluster, seed, nextTurn, print, bugs, profile });
   await cluster.run(cluster.up());
+  await cluster.advance(startOf(seed, experiment.cluster.timeOfDay).ageMs);
   return cluster.run(playOn(cluster, experiment, options));
 }
 

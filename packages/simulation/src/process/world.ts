@@ -3,6 +3,7 @@ import { type FaultRegistry, type Random, seededRandom } from '@wherry/daemon';
 import { Network, type NetworkHost } from '../network/network.ts';
 import { IdleTime } from '../time/idle-time.ts';
 import { Life } from '../time/life.ts';
+import { startOf } from '../time/start.ts';
 import { type NextTurn, Timeline } from '../time/timeline.ts';
 import { Trace } from '../time/trace.ts';
 
@@ -42,14 +43,16 @@ export interface World {
 export interface WorldOptions {
   readonly seed: number;
   readonly nextTurn: NextTurn;
+  /** See `startOf`. */
+  readonly timeOfDay?: string | undefined;
   /** Lets a long `advance` slow the routine of an idle cluster. The trace then depends on how time is advanced. */
   readonly skipsIdleTime?: boolean | undefined;
   /** Gets each event of the trace as a line. */
   readonly print?: ((line: string) => void) | undefined;
 }
 
-export function createWorld({ seed, nextTurn, print, skipsIdleTime }: WorldOptions): World {
-  const timeline = new Timeline(nextTurn);
+export function createWorld({ seed, nextTurn, timeOfDay, print, skipsIdleTime }: WorldOptions): World {
+  const timeline = new Timeline(nextTurn, startOf(seed, timeOfDay).timeOfDayMs);
   const random = seededRandom(seed);
   return {
     timeline,

@@ -1,9 +1,6 @@
 import { type Clock, sleepOn, type Timer } from '@wherry/daemon';
 import type { Timeline } from './timeline.ts';
 
-/** The wall time at which every simulation begins. */
-export const EPOCH_MS = Date.UTC(2025, 0, 1);
-
 /**
  * One lifetime of a process, and its clock. Every event for the process passes through here, so that none reaches it
  * after its death, and those held during a pause arrive when it resumes.
@@ -34,7 +31,7 @@ export class Life implements Clock {
   }
 
   now(): number {
-    return EPOCH_MS + Math.floor(this.#timeline.nowMs + this.skewMs);
+    return this.#timeline.epochMs + Math.floor(this.#timeline.nowMs + this.skewMs);
   }
 
   monotonicMs(): number {

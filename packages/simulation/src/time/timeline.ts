@@ -1,6 +1,9 @@
 import type { Timer } from '@wherry/daemon';
 import { Heap } from '@wherry/formats';
 
+/** Every simulation begins on this day. */
+export const FIRST_DAY_MS = Date.UTC(2025, 0, 1);
+
 class Pending implements Timer {
   readonly atMs: number;
   readonly order: number;
@@ -35,6 +38,8 @@ const EVENTS_PER_MS_MAX = 500_000;
  */
 export class Timeline {
   nowMs = 0;
+  /** The wall time at which `nowMs` was 0. */
+  readonly epochMs: number;
   readonly #nextTurn: NextTurn;
   #order = 0;
   readonly #pending = new Heap<Pending>(isBefore);
@@ -45,7 +50,8 @@ export class Timeline {
   #countedSinceMs = 0;
   #counted = 0;
 
-  constructor(nextTurn: NextTurn) {
+  constructor(nextTurn: NextTurn, timeOfDayMs = 0) {
+    this.epochMs = FIRST_DAY_MS + timeOfDayMs;
     this.#nextTurn = nextTurn;
   }
 

@@ -56,6 +56,9 @@ export function checkOfficialExperiment(
     throw new Failure(
       `Cannot run ${name} on processes: kubeadm's topology needs --simulate. On the machines of "wherry up --kubeadm", make its fault with "wherry fault add"`,
     );
+  if (cluster.timeOfDay !== undefined) {
+    throw new Failure(`Cannot run ${name} on processes: "timeOfDay" needs --simulate`);
+  }
   for (const step of allSteps(steps)) {
     if (step.kind === 'fault') checkOfficialFault(host, step.request, official);
     if (commandOf(step).startsWith('store recover') && official.includes('etcd'))
