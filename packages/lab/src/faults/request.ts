@@ -147,9 +147,9 @@ export function faultCalled(name: string): Pick<FaultRequest, 'kind' | 'alias'> 
 
 const podFaults: readonly FaultName[] = ['pause', 'unplug', 'slow-cpu'];
 
-/** The pod of a target such as `pods/default/web`; undefined for any other target. */
+/** The pod of a target such as `pods/default/web`, or in an experiment `pods/default/{{pod}}`; undefined for any other target. */
 export function targetedPod({ targets: [target = ''] }: FaultRequest): { namespace: string; name: string } | undefined {
-  const [, namespace, name] = /^pods\/([a-z\d-]+)\/([a-z\d][a-z\d.-]*)$/.exec(target) ?? [];
+  const [, namespace, name] = /^pods\/([a-z\d-]+)\/([a-z\d][a-z\d.-]*|\{\{[a-z]+\}\})$/.exec(target) ?? [];
   return namespace === undefined || name === undefined ? undefined : { namespace, name };
 }
 

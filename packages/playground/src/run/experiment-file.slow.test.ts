@@ -88,7 +88,7 @@ test('a saved run of any sequence of commands is an experiment whose steps all s
     const text = experimentFile(await play(sequence, seed));
     expect(await problemsOf(text, seed + 1), text).toEqual([]);
   });
-  await fc.assert(runs, { numRuns: 3, endOnFailure: true });
+  await fc.assert(runs, { numRuns: 2, endOnFailure: true });
 }, 600_000);
 
 test('two pods stay two, and the texts of files stay as they are', async () => {

@@ -5,7 +5,7 @@ import type { ObjectRecord } from '@wherry/console';
 export type Step = Readonly<Record<string, unknown>>;
 
 /** A step that only waits for what was true in the playground's run is patient: another run may be slower. */
-export const PATIENCE = '10m';
+export const PATIENCE = '5m';
 
 /** Gives each generated name a variable, and makes the steps that fill it with the name of a like object. */
 export class GeneratedNames {
@@ -32,13 +32,13 @@ export class GeneratedNames {
     const pattern = patternOf(record);
     // Two pods stay two, also when different commands name them.
     const others = generated
-      .filter(({ item }) => item.key !== key && this.#variables.has(item.key) && item.status !== 'Terminating')
+      .filter(({ item }) => item.key !== key && this.#variables.has(item.key) && item.status === status)
       .filter((other) => other.item.namespace === namespace && patternOf(other) === pattern)
       .map((other) => `(?!{{${this.#variableOf(other)}}} )`);
-    const isRunning = status === 'Running' && others.length === 0;
+    const isRunning = status === 'Running';
     const state = status === 'Terminating' ? '' : '(?!.*Terminating)';
     const run = `get ${record.resource.resource}${namespace === '' ? '' : ` -n ${namespace}`}`;
-    const matches = `^${others.join('')}(${pattern}) ${isRunning ? '.*Running' : state}`;
+    const matches = `\\n${others.join('')}(${pattern}) ${isRunning ? '.*Running' : state}`;
     return [
       { until: { run, matches }, within: PATIENCE },
       { run, matches, saveAs: this.#variableOf(record) },
