@@ -20,6 +20,7 @@ export async function* lagging<T>(
       if (leftMs <= 0) break;
       if (!(await pause(clock, Math.min(leftMs, RECHECK_MS), signal))) return;
     }
+    faults.logDelay({ ms: lagMs() });
     yield item;
   }
 }

@@ -57,7 +57,8 @@ export class ClientFaults {
     expiry: () => Uint8Array,
     closed: AbortSignal,
   ): StreamOutput {
-    const held = new HeldOutput(output, this.#clock);
+    const logDelay = (ms: number) => this.#registry.logDelay({ ms, client: client.user, watches: info.resource });
+    const held = new HeldOutput(output, this.#clock, logDelay);
     let expiring: readonly ClientFault[] = [];
     const counted = new WeakSet<ClientFault>();
     const close = (): void => {
@@ -93,6 +94,9 @@ export class ClientFaults {
       if (fault.effect !== 'delay') continue;
       this.#hit(fault, client, info);
       await this.#delay(fault, fault.delayMs, signal);
+      if (!signal.aborted && matching().includes(fault)) {
+        this.#registry.logDelay({ ms: fault.delayMs, client: client.user });
+      }
     }
     const cut = this.#faultsOf(client).find((fault) => this.#hasCutOff(fault));
     if (cut !== undefined) {

@@ -14,6 +14,7 @@ interface Held {
 export class HeldOutput implements StreamOutput {
   readonly #output: StreamOutput;
   readonly #clock: Clock;
+  readonly #onDelayed: (ms: number) => void;
   #held: Held[] = [];
   #heldBytes = 0;
   #delayMs = 0;
@@ -22,7 +23,9 @@ export class HeldOutput implements StreamOutput {
   #isWriterWaiting = false;
   #onDrain: () => void = () => undefined;
 
-  constructor(output: StreamOutput, clock: Clock) {
+  /** @param onDelayed is called when something passes whose delay has run out */
+  constructor(output: StreamOutput, clock: Clock, onDelayed: (ms: number) => void = () => undefined) {
+    this.#onDelayed = onDelayed;
     this.#output = output;
     this.#clock = clock;
   }
@@ -69,6 +72,9 @@ export class HeldOutput implements StreamOutput {
     const nowMs = this.#clock.monotonicMs();
     const firstKept = this.#held.findIndex(({ writtenMs }) => writtenMs + this.#delayMs > nowMs);
     const due = this.#held.splice(0, firstKept === -1 ? this.#held.length : firstKept);
+    if (due.length > 0 && this.#delayMs > 0) {
+      this.#onDelayed(this.#delayMs);
+    }
     for (const { chunk } of due) {
       this.#heldBytes -= chunk?.length ?? 0;
       if (chunk === undefined) this.#output.end();

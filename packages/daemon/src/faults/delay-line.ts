@@ -17,7 +17,7 @@ export interface DelayLineParts {
 export class DelayLine {
   readonly #parts: DelayLineParts;
   readonly #stop: () => void;
-  #queue: { readonly dueMs: number; readonly run: () => void }[] = [];
+  #queue: { readonly dueMs: number; readonly delayMs: number; readonly run: () => void }[] = [];
   #timer: Timer | undefined;
 
   constructor(parts: DelayLineParts) {
@@ -26,7 +26,8 @@ export class DelayLine {
   }
 
   pass(run: () => void): void {
-    this.#queue.push({ dueMs: this.#parts.clock.monotonicMs() + this.#delayMs(), run });
+    const delayMs = this.#delayMs();
+    this.#queue.push({ dueMs: this.#parts.clock.monotonicMs() + delayMs, delayMs, run });
     this.#pump();
   }
 
@@ -64,6 +65,10 @@ export class DelayLine {
       if (waitMs > 0 && effects.includes('delay')) {
         this.#timer = clock.setTimer(waitMs, () => this.#pump());
         return;
+      }
+      const { delayMs } = this.#queue[0];
+      if (delayMs > 0 && waitMs <= 0) {
+        registry.logDelay({ ms: delayMs, leftMs: waitMs });
       }
       this.#queue.shift()?.run();
     }

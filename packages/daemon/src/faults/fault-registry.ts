@@ -1,10 +1,13 @@
 import type { Clock, Timer } from '../clock/clock.ts';
 import type { Logger } from '../logging/logger.ts';
+import { logWait, type Wait } from '../logging/wait.ts';
 import type { Random } from '../random/random.ts';
 import { type ActiveFault, type Direction, FAULT_MS_MAX, type Fault, type FaultKind } from './fault.ts';
 import type { FaultRecords, RecordedFault } from './fault-records.ts';
 
 const FAULTS_MAX = 100;
+/** It is no wait of upstream's, and so has no declaration. */
+const DELAY = { id: 'fault-delay', kind: 'fault', reason: 'the fault delayed it', setting: 'delay' } as const;
 
 type OfKind<K extends FaultKind> = Extract<Fault, { readonly kind: K }>;
 
@@ -146,6 +149,13 @@ export class FaultRegistry {
 
   #save(id: string, { hits, counted }: Entry): void {
     if (this.#recorded.has(id)) this.#source?.records.writeTally(id, { hits, counted });
+  }
+
+  /** Logs that a fault has delayed something until now. Without that record, the lab cannot explain the time. */
+  logDelay(delay: Pick<Wait, 'ms' | 'leftMs' | 'watches' | 'client'>): void {
+    if (this.#source !== undefined) {
+      logWait(this.#source.logger, { ...DELAY, ...delay });
+    }
   }
 
   /** The oldest active fault of a kind. */

@@ -13,8 +13,9 @@ import type { Logger } from './logger.ts';
  * - `retry` follows a failure, and the next attempt succeeds if the obstacle has gone within it.
  * - `timeout` is that of one request. Unless it `awaits` something, it does not end earlier when the obstacle goes.
  * - `queue` holds up all work for as long as it lasts.
+ * - `fault` is the time for which an injected fault has delayed one message, request or write.
  */
-export type WaitKind = 'delay' | 'silence' | 'period' | 'retry' | 'timeout' | 'queue';
+export type WaitKind = 'delay' | 'silence' | 'period' | 'retry' | 'timeout' | 'queue' | 'fault';
 
 /**
  * What a wait is waiting for. The lab takes a fault or a write for its cause only if it names that.
@@ -53,6 +54,10 @@ export interface Wait extends WaitName {
   readonly key?: string | undefined;
   /** For the waits of a watch, its resource. */
   readonly watches?: string;
+  /** For a wait of one of a pod's containers, its name. */
+  readonly container?: string;
+  /** For what an API server has held back from one client, that user. */
+  readonly client?: string;
   /** The resourceVersions of the changes that started it. */
   readonly causes?: readonly string[] | undefined;
   /** For a map: beside what it counts down, and what happens at its end, as in `NotReady` or `evicted`. */

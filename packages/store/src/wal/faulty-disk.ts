@@ -28,7 +28,11 @@ export function faultyDisk(disk: Disk, registry: FaultRegistry, clock: Clock): D
   /** Runs before each durable write or sync. */
   const beforeSync = async () => {
     const delaysMs = registry.all('disk').map((fault) => (fault.effect === 'slow' ? fault.delayMs : 0));
-    if (isHit('slow')) await clock.sleep(Math.max(...delaysMs));
+    if (isHit('slow')) {
+      const ms = Math.max(...delaysMs);
+      await clock.sleep(ms);
+      registry.logDelay({ ms });
+    }
     if (isHit('fsync')) throw failure('EIO', 'i/o error, fdatasync');
   };
   const wrapFile = (file: DiskFile): DiskFile => ({
