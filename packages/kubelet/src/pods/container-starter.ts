@@ -107,14 +107,14 @@ export async function startContainer(
     events.container(pod, name, 'Warning', 'BackOff', `Back-off restarting failed container ${name} in pod ${podName}`);
     const message = `back-off ${formatDuration(entry.backoffMs)} restarting failed container=${name} pod=${podName}`;
     const setting = entry.backoffMs === restartBackoffMsMax ? CRASH_BACKOFF_LIMIT : undefined;
-    logPodWait(state, environment, { ...CRASH_BACKOFF, setting, ms: entry.backoffMs, leftMs });
+    logPodWait(state, environment, { ...CRASH_BACKOFF, container: name, setting, ms: entry.backoffMs, leftMs });
     // A limit below the back-off of a failed sync shortens that too.
     const nextSyncMs = pacing.afterError(Math.min(FAILED_SYNC.ms, entry.backoffMs));
     const retryMs = Math.min(nextSyncMs, leftMs + environment.lengthOf(SYNC_AFTER_CRASH, nextSyncMs));
     return fail(state, name, { reason: 'CrashLoopBackOff', message }, retryMs);
   }
   if (entry !== undefined && state.startFailures.get(name)?.reason === 'CrashLoopBackOff') {
-    logPodWait(state, environment, { ...SYNC_AFTER_CRASH, ms: nowMs - failedAtMs - entry.backoffMs });
+    logPodWait(state, environment, { ...SYNC_AFTER_CRASH, container: name, ms: nowMs - failedAtMs - entry.backoffMs });
   }
   const imageFailed = ({ failure }: Extract<ImageOutcome, { kind: 'failed' }>): StartOutcome => {
     if (state.startFailures.get(name)?.reason !== failure.reason) {
@@ -227,7 +227,7 @@ async function postStart(
     const target = { pod, container, containerId: id, podIp: podIps[0] ?? '' };
     const hookEnded = startPodWait(state, environment);
     await orAborted(runHook(hook, target, { timeoutMs: POST_START_MS_MAX, signal }, environment), signal);
-    hookEnded(POST_START);
+    hookEnded({ ...POST_START, container: container.name });
     return { kind: 'started' };
   } catch (error) {
     if (signal.aborted) throw error;

@@ -23,6 +23,13 @@ import { logExits, logPodWait, noteExit, startPodWait } from './pod-waits.ts';
 import { withTerminationMessages } from './termination-messages.ts';
 import { DRAINING, EXITING, GRACE_PERIOD, PRE_STOP } from './waits/containers.ts';
 
+/** A timer may fire this much before or after its deadline. */
+const TIMER_SLACK_MS = 10;
+/** The grace period, and not the hook, sets the length of this wait. */
+const HOOK_CUT_OFF = { ...GRACE_PERIOD, reason: 'the preStop hook ran until the grace period was over' };
+/** However little is left of the grace period, SIGKILL follows SIGTERM no sooner. */
+const LEAST_GRACE = { ...GRACE_PERIOD, reason: 'the container had the least time between SIGTERM and SIGKILL', setting: undefined };
+
 export interface ContainerKillRequest {
   readonly id: string;
   readonly name: string;
@@ -71,7 +78,8 @@ export async function killContainer(
         logger.warn({ err: error, pod: state.identity, container: kill.name }, 'PreStop hook failed');
       }
     }
-    hookEnded(PRE_STOP);
+    const isCutOff = interrupted.aborted || clock.monotonicMs() - startedAtMs > kill.graceMs - TIMER_SLACK_MS;
+    hookEnded({ ...(isCutOff ? HOOK_CUT_OFF : PRE_STOP), container: kill.name });
   }
   const drainEnded = startPodWait(state, environment);
   await drained;
@@ -97,7 +105,9 @@ export async function killContainer(
   const ms = clock.monotonicMs() - signalledAtMs;
   // The runtime takes whole seconds.
   const wasKilled = interrupted.aborted || Math.round(ms) >= Math.max(1, Math.floor(graceMs / 1000)) * 1000;
-  logPodWait(state, environment, { ...(wasKilled ? GRACE_PERIOD : EXITING), ms });
+  const isOvertime = signalledAtMs - startedAtMs + graceMs > kill.graceMs + TIMER_SLACK_MS;
+  const untilKill = isOvertime ? LEAST_GRACE : GRACE_PERIOD;
+  logPodWait(state, environment, { ...(wasKilled ? untilKill : EXITING), container: kill.name, ms });
 }
 
 function isSelected(pod: BoundPod, environment: PodEnvironment): boolean {

@@ -33,7 +33,7 @@ export function awaitedByPod(state: PodState, error: unknown): Awaited | undefin
 }
 
 /** @returns a function that logs the time since this call as a wait */
-export function startPodWait(state: PodState, host: Host): (name: WaitName) => void {
+export function startPodWait(state: PodState, host: Host): (name: WaitName & Pick<Wait, 'container'>) => void {
   const startedMs = host.clock.monotonicMs();
   return (name) => logPodWait(state, host, { ...name, ms: host.clock.monotonicMs() - startedMs });
 }
@@ -52,8 +52,8 @@ export function logExits(state: PodState, host: Host, { containers }: RuntimePod
     }
     noteExit(state, name, id);
     const leftMs = finishedAtMs - host.clock.now();
-    logPodWait(state, host, { ...RUNNING, ms: finishedAtMs - startedAtMs, leftMs });
-    logPodWait(state, host, { ...RELIST, ms: Math.min(-leftMs, RELIST_MS_MAX) });
+    logPodWait(state, host, { ...RUNNING, container: name, ms: finishedAtMs - startedAtMs, leftMs });
+    logPodWait(state, host, { ...RELIST, container: name, ms: Math.min(-leftMs, RELIST_MS_MAX) });
   }
 }
 

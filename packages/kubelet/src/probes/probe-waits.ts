@@ -10,8 +10,8 @@ export interface ProbeTimes {
   /** Present until the status has changed once. */
   readonly start?: {
     readonly containerMs: number;
-    /** When the kubelet learned that the container runs. */
-    readonly seenMs: number;
+    /** When the kubelet knew that the container runs, and that its startup probe has passed. */
+    readonly resumedMs?: number;
     /** The first tick of the probe's timer. */
     readonly tickerMs: number;
   };
@@ -47,7 +47,7 @@ export function probeWaits(
     const allowedMs = Math.min(sinceMs, start.containerMs + timing.initialDelayMs);
     const delay = { reason: `the first ${kind} probe was delayed`, setting: `${field}.initialDelaySeconds` };
     waits.push({ ...INITIAL_DELAY, ...delay, ...between(start.containerMs, allowedMs) });
-    const fromMs = Math.max(allowedMs, start.seenMs);
+    const fromMs = Math.max(allowedMs, start.resumedMs ?? allowedMs);
     const wait = start.tickerMs > fromMs ? START_JITTER : FIRST_TICK;
     const reason = "until the first tick of the probe's timer";
     waits.push({ ...wait, ...period, reason, ...between(fromMs, sinceMs) });

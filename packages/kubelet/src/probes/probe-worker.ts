@@ -122,7 +122,7 @@ export class ProbeWorker {
       allowedAtMs: containerMs - (startedAt % 1000) + this.#timing.initialDelayMs,
       podIp: '',
       state: initialProbeState(kind, reportedStatus(pod, kind, id)),
-      times: { start: { containerMs, seenMs: nowMs, tickerMs: this.#firstTickMs } },
+      times: { start: { containerMs, tickerMs: this.#firstTickMs } },
     };
   }
 
@@ -148,6 +148,10 @@ export class ProbeWorker {
 
   /** Lets the probe of a new container run. */
   resume(nowMs: number): void {
+    const target = this.#target;
+    if (target?.times.start !== undefined && target.times.start.resumedMs === undefined) {
+      target.times = { ...target.times, start: { ...target.times.start, resumedMs: nowMs } };
+    }
     if (this.#dueMs === NEVER && !this.#isSettled) {
       this.#schedule(nowMs);
     }
@@ -251,7 +255,7 @@ export class ProbeWorker {
     const { containerId, state, times } = target;
     const nowMs = clock.monotonicMs();
     for (const wait of probeWaits(kind, this.#timing, state.lastKind ?? 'success', times, nowMs)) {
-      logWait(logger, { ...wait, controller: 'kubelet', key: objectKey(pod) });
+      logWait(logger, { ...wait, controller: 'kubelet', key: objectKey(pod), container: container.name });
     }
     target.times = { sinceMs: nowMs, latestMs: nowMs };
     logger.info(
