@@ -196,7 +196,7 @@ function otherTimers(measured) {
     : [make('figure', { class: 'parts' }, make('figcaption', {}, title), make('ol', {}, ...rows))];
 }
 
-function partRow({ ms, reason = 'unexplained', setting = 'none', object, times }, attributes, swatch) {
+function partRow({ ms, reason = 'not known', setting = 'none', object, times }, attributes, swatch) {
   const text = `${reason}${object === undefined ? '' : ` (${object})`}${times > 1 ? `, ${times} times` : ''} `;
   const name = make('span', {}, text, setting === 'none' ? undefined : make('code', {}, setting));
   return make('li', attributes, swatch, make('span', { class: 'figure' }, time(ms)), name);

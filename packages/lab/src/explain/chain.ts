@@ -12,10 +12,14 @@ export interface Point {
   /** Whose work it was, as in a plan's record. */
   readonly controller?: string | undefined;
   readonly key?: string | undefined;
+  /** At a wait of one of a pod's containers, its name. */
+  readonly container?: string | undefined;
   /** The writes that it had read, or that woke it. */
   readonly inputs?: readonly TimelineEvent[];
   /** Set while the point is that event itself, and no wait before it. */
   readonly event?: TimelineEvent | undefined;
+  /** In a wait, the event that this has held up. */
+  readonly precedes?: TimelineEvent | undefined;
   /** At the start of a wait, what that awaits. Any other work awaits the API. */
   readonly awaits?: Awaited | undefined;
   /** It is the start or the end of this step of the experiment. */
@@ -32,7 +36,12 @@ export interface Cause {
 }
 
 export const causeAt = (point: Point): Cause => ({ atMs: point.atMs, point });
+export const endOf = (wait: RecordedWait): Cause => ({ atMs: wait.toMs, wait });
 
+/** Two logs date one moment this far apart at most. */
+export const SLACK_MS = 20;
+/** A wait that counts from a timestamp of the API begins up to a second before the write that has set it. */
+export const TIMESTAMP_MS = 1_000;
 /** Work that follows its cause within this time has not waited for anything else. */
 export const AT_ONCE_MS = 500;
 

@@ -5,17 +5,15 @@ import { type RecordedWait, waitsOf } from '../record/waits.ts';
 import { endsProcess } from '../run/outages.ts';
 import type { MeasuredPeriod, PlayedRun } from '../run/played-run.ts';
 import type { RunResult, TimePart, Timer } from '../run/result.ts';
-import type { Evidence } from './causes.ts';
 import { AT_ONCE_MS, type Point } from './chain.ts';
 import { differencesIn } from './differences.ts';
-import { Needs } from './needs.ts';
+import { Evidence } from './evidence.ts';
 import { observedWaits } from './observed-waits.ts';
 import { officialWaits } from './official-waits.ts';
 import { ownReasons } from './own-reasons.ts';
 import { followChain, NO_SETTING } from './parts.ts';
-import { isAction, requestPoint, Steps } from './steps.ts';
+import { isAction, requestPoint } from './steps.ts';
 import { withCauses } from './writers.ts';
-import { Writes } from './writes.ts';
 
 const TIMERS_MAX = 300;
 
@@ -24,7 +22,7 @@ export function explainRun(played: PlayedRun): RunResult {
   const { result, steps, periods } = run;
   const logged = waitsOf(result.events).map((wait) => endedWithProcess(wait, result));
   const waits = [...logged, ...(run.isOfficial ? officialWaits(run) : []), ...observedWaits(run, logged)];
-  const evidence = evidenceOf(run, waits);
+  const evidence = new Evidence(run, waits);
   const onChains = new Set<RecordedWait>();
   const follow = (last: Point, fromMs: number, toMs: number): readonly TimePart[] => {
     const chain = followChain(evidence, last, fromMs, toMs);
@@ -63,28 +61,6 @@ export function explainRun(played: PlayedRun): RunResult {
     }
   }
   return { ...result, expectations, timers: timersOf(waits, onChains) };
-}
-
-function evidenceOf(run: PlayedRun, waits: readonly RecordedWait[]): Evidence {
-  const { events, lanes, outages } = run.result;
-  // The run ends its remaining faults after its last step, so no step has waited for that.
-  const overMs = run.steps.at(-1)?.result.endedMs ?? 0;
-  const lasting = outages.map((outage) =>
-    outage.toMs < overMs ? outage : { ...outage, toMs: Number.MAX_SAFE_INTEGER },
-  );
-  const needs = new Needs(lanes, lasting);
-  const writes = new Writes(events, needs);
-  const ranOut = waits.filter(({ cancelledMs }) => cancelledMs === undefined);
-  const starts = events.filter(({ becomes = '' }) => ['serving', 'ready', 'leader'].includes(becomes));
-  const laneOf = ({ lane }: { readonly lane: string }) => lane;
-  return {
-    run,
-    needs,
-    writes,
-    steps: new Steps(run, writes, needs),
-    waits: Map.groupBy(ranOut, laneOf),
-    starts: Map.groupBy(starts, laneOf),
-  };
 }
 
 /** The waits that have decided something, and then those that counted down, whether they ran out or not. */

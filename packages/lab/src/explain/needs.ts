@@ -48,6 +48,11 @@ export class Needs {
     return isManager ? this.ofKinds('controller-manager') : this.#lanes.filter(named);
   }
 
+  /** Whether one of these daemons, or the lab itself, sends its requests as that user. */
+  isClient(user: string, lanes: readonly string[]): boolean {
+    return overlap(user.startsWith('system:') ? this.lanesOfClient(user) : ['lab', 'writes', 'clients'], lanes);
+  }
+
   /** The other daemons on which it depends. */
   providers({ lanes, awaits = 'api', key = '' }: Need): readonly string[] {
     const api = this.ofKinds('balancer', 'apiserver', 'store');

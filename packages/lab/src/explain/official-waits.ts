@@ -5,8 +5,6 @@ import type { TimelineEvent } from '../record/event.ts';
 import type { RecordedWait } from '../record/waits.ts';
 import type { PlayedRun } from '../run/played-run.ts';
 import type { ObjectChange } from '../steps/object-query.ts';
-import { AT_ONCE_MS, type Point } from './chain.ts';
-import type { Writes } from './writes.ts';
 
 /** A log line and the change of which it tells are at most this far apart. */
 const NEAR_MS = 1_500;
@@ -19,16 +17,6 @@ export function officialWaits(run: PlayedRun): readonly RecordedWait[] {
     .flatMap(
       (event) => gracePeriod(event) ?? toleration(event, run) ?? lease(event, run) ?? election(event, run) ?? [],
     );
-}
-
-/** The only sign of what a request of theirs has answered. */
-export function writeJustBefore(
-  { atMs, event }: Point,
-  writes: Writes,
-  passed: ReadonlySet<object>,
-): TimelineEvent | undefined {
-  const write = writes.all.findLast((other) => other.atMs <= atMs && !passed.has(other));
-  return event?.request !== undefined && write !== undefined && atMs - write.atMs <= AT_ONCE_MS ? write : undefined;
 }
 
 const field = ({ details = [] }: TimelineEvent, name: string): string | undefined =>

@@ -4,24 +4,36 @@ import { NO_SETTING, sumOf } from './parts.ts';
 
 /** With more parts than this, those with the same reason are added up. */
 const PARTS_MAX = 10;
-export const UNEXPLAINED = 'unexplained';
+export const UNEXPLAINED = 'not known';
 
 /** The parts as a reader gets them: in order, or if they are many, each reason once, where it first comes. */
 export function shownParts(parts: readonly TimePart[]): readonly (TimePart & { readonly times: number })[] {
-  if (parts.length <= PARTS_MAX) {
-    return parts.map((part) => ({ ...part, times: 1 }));
+  const lines: TimePart[] = [];
+  for (const part of parts) {
+    const before = lines.at(-1);
+    if (before !== undefined && wordsOf(before) === wordsOf(part)) {
+      lines[lines.length - 1] = sumOf([before, part]);
+    } else {
+      lines.push(part);
+    }
   }
-  return withSameReason(parts).map((same) => ({ ...sumOf(same), times: same.length }));
+  if (lines.length <= PARTS_MAX) {
+    return lines.map((part) => ({ ...part, times: 1 }));
+  }
+  return [...Map.groupBy(lines, wordsOf).values()].map((same) => ({ ...sumOf(same), times: same.length }));
 }
 
-/** Each reason once, where it first comes. */
+/** Each reason of each wait once, where it first comes. */
 export function partsByReason(parts: readonly TimePart[]): readonly TimePart[] {
-  return withSameReason(parts).map(sumOf);
+  return [...Map.groupBy(parts, (part) => `${part.wait} ${wordsOf(part)}`).values()].map(sumOf);
 }
 
-function withSameReason(parts: readonly TimePart[]): readonly (readonly TimePart[])[] {
-  return [...Map.groupBy(parts, ({ reason, setting }) => `${reason} ${setting}`).values()];
+/** Each reason once, also if several waits have it. */
+export function partsByWords(parts: readonly TimePart[]): readonly TimePart[] {
+  return [...Map.groupBy(parts, wordsOf).values()].map(sumOf);
 }
+
+const wordsOf = ({ reason, setting }: TimePart): string => `${reason} ${setting}`;
 
 /** What sets a part's length, and for one of a second or more its object. */
 function settingText({ ms, setting = NO_SETTING, object }: TimePart): string {

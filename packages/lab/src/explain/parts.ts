@@ -4,8 +4,10 @@
 // that scheduled it, but that chain leads from a periodic check only to the check before.
 import type { RecordedWait } from '../record/waits.ts';
 import type { TimePart } from '../run/result.ts';
-import { Causes, type Evidence } from './causes.ts';
+import { causeOf } from './causes.ts';
 import { AT_ONCE_MS, type Cause, type Point } from './chain.ts';
+import { entryOf } from './entries.ts';
+import type { Evidence } from './evidence.ts';
 import { ownReasons } from './own-reasons.ts';
 
 export const NO_SETTING = 'none';
@@ -24,7 +26,6 @@ export interface Chain {
 
 /** @param last the event that has ended the period */
 export function followChain(evidence: Evidence, last: Point, fromMs: number, toMs: number): Chain {
-  const causes = new Causes(evidence);
   const backwards: TimePart[] = [];
   const waits: RecordedWait[] = [];
   let leftUntilMs = toMs;
@@ -38,27 +39,30 @@ export function followChain(evidence: Evidence, last: Point, fromMs: number, toM
   // The official programs log no waits, so even a short gap may be one, such as that for a client's rate limit.
   const workMsMax = evidence.run.isOfficial ? 0 : AT_ONCE_MS;
   const addGap = (sinceMs: number, untilMs: number) => addPart(sinceMs, untilMs - sinceMs <= workMsMax ? WORK : {});
-  const nameOf = ({ id, reason, setting = NO_SETTING, controller, key, object: named }: RecordedWait) => {
-    const object = named ?? (key === undefined ? undefined : evidence.writes.objectOf(controller, key));
-    return { reason, ...(id !== undefined && { wait: id }), setting, ...(object !== undefined && { object }) };
-  };
 
   let point = last;
-  let cause: Cause | undefined = causes.of(point);
+  let cause: Cause | undefined = causeOf(evidence, point);
   addGap(point.atMs, toMs);
+  // Links that lead in a circle explain nothing.
+  const followed = new Set<object>();
   for (let links = 0; cause !== undefined && leftUntilMs > fromMs && links < LINKS_MAX; links++) {
     const { wait, point: next }: Cause = cause;
+    const record = next?.event ?? wait ?? cause;
+    if (followed.has(record)) {
+      break;
+    }
+    followed.add(record);
     addGap(cause.atMs, Math.min(point.atMs, leftUntilMs));
     if (next !== undefined) {
       if (wait !== undefined) {
-        addPart(wait.fromMs, nameOf(wait));
+        addPart(wait.fromMs, nameOf(evidence, wait));
       }
       addGap(next.atMs, leftUntilMs);
       point = next;
-      cause = causes.of(point);
+      cause = causeOf(evidence, point);
     } else if (wait !== undefined) {
-      ({ point, cause } = causes.before(wait, point));
-      if (addPart(point.atMs, nameOf(wait))) {
+      ({ point, cause } = entryOf(evidence, wait, point));
+      if (addPart(point.atMs, nameOf(evidence, wait))) {
         waits.push(wait);
       }
     }
@@ -67,16 +71,39 @@ export function followChain(evidence: Evidence, last: Point, fromMs: number, toM
   return { parts: tidied(backwards.reverse(), Math.round(toMs - fromMs)), waits: waits.reverse() };
 }
 
-/** The first part with the time of all. It has a wait or an object only if all have the same one. */
-export function sumOf(same: readonly TimePart[]): TimePart {
-  const { wait, object, ...first } = same[0] ?? {};
-  const hasObject = object !== undefined && same.every((part) => part.object === object);
-  const hasWait = wait !== undefined && same.every((part) => part.wait === wait);
-  const ms = same.reduce((sum, part) => sum + part.ms, 0);
-  return { ...first, ms, ...(hasWait && { wait }), ...(hasObject && { object }) };
+function nameOf({ writes, run }: Evidence, wait: RecordedWait): Omit<TimePart, 'ms'> {
+  const { id, reason, setting = NO_SETTING, lane, controller, watches, key, container } = wait;
+  const object = wait.object ?? (key === undefined ? undefined : writes.objectOf(controller, key));
+  return {
+    reason,
+    ...(id !== undefined && { wait: id }),
+    setting,
+    ...(object !== undefined && { object }),
+    ...(container !== undefined && { container }),
+    ...(run.result.lanes.includes(lane) && { daemon: lane }),
+    ...(controller !== undefined && { controller }),
+    ...(watches !== undefined && { watches }),
+  };
 }
 
-/** Joins neighbours that have one reason, and those that are too short to name. */
+/** What a sum keeps only if all its parts agree. */
+const PARTICULARS = ['wait', 'object', 'container', 'daemon', 'controller', 'watches'] as const;
+
+/** The first part with the time of all. */
+export function sumOf(same: readonly TimePart[]): TimePart {
+  const sum = { ...same[0], ms: same.reduce((ms, part) => ms + part.ms, 0) };
+  for (const field of PARTICULARS) {
+    if (same.some((part) => part[field] !== sum[field])) {
+      delete sum[field];
+    }
+  }
+  return sum;
+}
+
+/** Parts that agree in all this are repeats of one wait. */
+const IDENTITY = ['reason', 'setting', 'wait', 'daemon', 'controller', 'watches'] as const;
+
+/** Joins neighbours that are of one wait, and those that are too short to name. */
 function tidied(parts: readonly TimePart[], totalMs: number): readonly TimePart[] {
   const long = joined(parts, () => false);
   const result = joined(long, ({ ms }) => ms < PART_MS_MIN && totalMs >= 10 * PART_MS_MIN);
@@ -94,7 +121,7 @@ function joined(parts: readonly TimePart[], isShort: (part: TimePart) => boolean
     const before = result.at(-1);
     if (before === undefined) {
       result.push(part);
-    } else if (before.reason === part.reason && before.setting === part.setting) {
+    } else if (IDENTITY.every((field) => before[field] === part[field])) {
       result[result.length - 1] = sumOf([before, part]);
     } else if (isShort(part)) {
       result[result.length - 1] = { ...before, ms: before.ms + part.ms };

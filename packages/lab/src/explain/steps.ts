@@ -161,7 +161,7 @@ export class Steps {
   #lastWrite(condition: Condition, atMs: number): Point | undefined {
     const query = objectQuery(condition);
     for (const resource of query?.resources ?? []) {
-      for (const { atMs: changedMs, before, after } of this.#run.changesOf(resource)) {
+      for (const { atMs: changedMs, before, after, revision } of this.#run.changesOf(resource)) {
         const object = after ?? before;
         if (
           changedMs !== atMs ||
@@ -170,9 +170,9 @@ export class Steps {
         ) {
           continue;
         }
-        // Neither a deletion nor a write of the official API server is logged with its revision.
+        // The official API server logs no revisions, and the deletion of a collection has none.
         const key = objectKey(object);
-        const [ofRevision] = this.#writes.ofRevisions([after?.metadata?.resourceVersion ?? '']);
+        const [ofRevision] = this.#writes.ofRevisions([String(revision ?? after?.metadata?.resourceVersion)]);
         const writer = ofRevision ?? nearest(this.#writes.ofPath(`${resource.split('.')[0]}/${key}`), atMs);
         // The API server logs no write of its own, and none to a Lease, which has the name of its holders.
         const lanes = this.#needs.ofKinds(resource === 'leases' ? key.replace('kube-system/kube-', '') : 'apiserver');

@@ -18,6 +18,7 @@ export class Writes {
   /** In the order of time, like the lists below. */
   readonly all: TimelineEvent[] = [];
   readonly #events: readonly TimelineEvent[];
+  readonly #indexes = new Map<TimelineEvent, number>();
   readonly #writers = new Writers();
   readonly #byObject = new Map<string, TimelineEvent[]>();
   readonly #plansByKey = new Map<string, TimelineEvent[]>();
@@ -28,6 +29,7 @@ export class Writes {
     this.#events = events;
     for (const [index, event] of events.entries()) {
       const { controller = '', key, objects } = event;
+      this.#indexes.set(event, index);
       this.#writers.note(index, event);
       if (key !== undefined) {
         getOrInsert(this.#plansByKey, key, () => []).push(event);
@@ -40,6 +42,19 @@ export class Writes {
         getOrInsert(this.#byObject, object, () => []).push(event);
       }
     }
+  }
+
+  /** Whether an event came before a point. Within one millisecond revisions tell that, or else the order of the record. */
+  isBefore(other: TimelineEvent, { atMs, event, precedes = event }: Point): boolean {
+    if (precedes === undefined || other.atMs !== precedes.atMs || other.atMs > atMs) {
+      return other.atMs <= atMs;
+    }
+    const [own] = other.wrote ?? [];
+    const [next] = precedes.wrote ?? [];
+    if (own !== undefined && next !== undefined) {
+      return Number(own) < Number(next);
+    }
+    return (this.#indexes.get(other) ?? 0) < (this.#indexes.get(precedes) ?? 0);
   }
 
   ofRevisions(revisions: readonly string[]): readonly TimelineEvent[] {
@@ -71,7 +86,8 @@ export class Writes {
   pointOf(event: TimelineEvent): Point {
     const { atMs, lane, controller, key, request, read = [], wokenBy = [], objects = [] } = event;
     if (request === undefined) {
-      return { atMs, lanes: [lane], controller, key, inputs: this.ofRevisions([...wokenBy, ...read]), event };
+      const inputs = this.ofRevisions([...wokenBy, ...read]).filter((write) => write !== event);
+      return { atMs, lanes: [lane], controller, key, inputs, event };
     }
     if (isOfExperiment(event)) {
       return { atMs, lanes: ['lab'], key: request.path, event };
@@ -79,7 +95,7 @@ export class Writes {
     // Without a plan, it is known only to answer what others have written to its object.
     const inputs = objects
       .flatMap((object) => this.ofPath(object))
-      .filter((write) => write.atMs <= atMs && write.request?.user !== request.user);
+      .filter((write) => this.isBefore(write, { atMs, lanes: [], event }) && write.request?.user !== request.user);
     return {
       atMs,
       lanes: this.#needs.lanesOfClient(request.user),

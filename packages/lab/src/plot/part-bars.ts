@@ -1,6 +1,6 @@
 // The layout of bars that show how the parts of a time change along a study's values.
 import { describeValues } from '../experiments/parameters.ts';
-import { partsByReason } from '../explain/part-lines.ts';
+import { partsByWords } from '../explain/part-lines.ts';
 import type { TimePart } from '../run/result.ts';
 import { groupsOf } from '../study/statistics.ts';
 import type { Study } from '../study/study.ts';
@@ -20,10 +20,10 @@ export interface PartBars {
 export function partBarsOf({ runs, varied }: Study, index: number): PartBars | undefined {
   const groups = groupsOf(runs, varied).flatMap(({ values, runs: own }) => {
     const timed = own.map(({ parts }) => parts?.[index] ?? null).filter((parts) => parts !== null);
-    const means = partsByReason(timed.flat()).map((part) => ({ ...part, ms: part.ms / timed.length }));
+    const means = partsByWords(timed.flat()).map((part) => ({ ...part, ms: part.ms / timed.length }));
     return timed.length === 0 ? [] : { label: describeValues(values), means };
   });
-  const all = partsByReason(groups.flatMap(({ means }) => means));
+  const all = partsByWords(groups.flatMap(({ means }) => means));
   if (all.length === 0 || groups.length > BARS_MAX) {
     return undefined;
   }

@@ -36,8 +36,8 @@ export function waitOf({ wait, lane, atMs }: TimelineEvent): RecordedWait | unde
 }
 
 /** What a daemon's records of one wait have in common. */
-export function subjectOf({ lane, controller, key, watches, reason }: RecordedWait): string {
-  return JSON.stringify([lane, controller, key, watches, reason]);
+function subjectOf({ lane, controller, key, container, watches, id, setting }: RecordedWait): string {
+  return JSON.stringify([lane, controller, key, container, watches, id, setting]);
 }
 
 /**
@@ -67,7 +67,7 @@ export function waitsOf(events: readonly TimelineEvent[]): readonly RecordedWait
 
 function isSame(known: RecordedWait, next: RecordedWait): boolean {
   const isNear = (aMs: number, bMs: number) => Math.abs(aMs - bMs) <= SAME_MS;
-  // Each request has a timeout of its own.
-  const isOpen = known.cancelledMs === undefined && next.kind !== 'timeout';
+  // Each request has a timeout and a delay of its own.
+  const isOpen = known.cancelledMs === undefined && next.kind !== 'timeout' && next.kind !== 'fault';
   return isOpen && (isNear(known.fromMs, next.fromMs) || isNear(known.toMs, next.toMs));
 }

@@ -87,12 +87,12 @@ export class ObjectChanges {
   #watched(plural: string): readonly ObjectChange[] | undefined {
     const kind = ownValue<Resource>(resources, plural)?.kind ?? '';
     const latest = new Map<string, ApiObject | undefined>();
-    return this.#watches.get(plural)?.events.map(({ type, key, object, atMs }) => {
+    return this.#watches.get(plural)?.events.map(({ type, key, object, atMs, revision }) => {
       const before = latest.get(key);
       // The items of a list have no kind.
       const after = type === 'DELETED' ? undefined : { ...object, kind };
       latest.set(key, after);
-      return { atMs, before, after };
+      return { atMs, before, after, revision };
     });
   }
 }

@@ -204,6 +204,13 @@ export interface TimePart {
   readonly setting?: string;
   /** The one object that it is about, as `resource/namespace/name`, or the fault. */
   readonly object?: string;
+  /** For a wait of one of a pod's containers, its name. */
+  readonly container?: string;
+  /** Who waited. Absent for the waits of the experiment and its clients, and in old records. */
+  readonly daemon?: string;
+  /** Within that daemon, the controller, or the resource of the watch. */
+  readonly controller?: string;
+  readonly watches?: string;
 }
 
 /** Why a value never came. */

@@ -17,6 +17,8 @@ export interface ObjectChange {
   readonly atMs: number;
   readonly before: ApiObject | undefined;
   readonly after: ApiObject | undefined;
+  /** That of the write, also if it has removed the object. */
+  readonly revision?: bigint | number;
 }
 
 /** A condition as a function of the objects that it looks at. */
