@@ -1,23 +1,11 @@
 import { seededRandom } from '@wherry/daemon';
-import { readExperiment } from '@wherry/lab';
-import { simulate } from '@wherry/simulation/lab';
 import { expect, test } from 'vitest';
 import { testSeed } from '../../harness/seed.ts';
 import { draw } from './draw.ts';
 import { judge } from './judge.ts';
+import { playWith } from './play.ts';
 
 const EXPERIMENTS = 50;
-
-const playWith = (seed) => (file) =>
-  simulate(readExperiment('drawn', file, true), {
-    seed,
-    profile: 'upstream',
-    command: '',
-    node: '',
-    signal: new AbortController().signal,
-    onStep: () => undefined,
-    nextTurn: setImmediate,
-  });
 
 test('of the seconds of drawn experiments, at most 1 % are explained wrongly and 10 % not at all', {
   timeout: 2_000_000,

@@ -1,37 +1,13 @@
 // Draws an experiment: something that takes a while, and faults beside it, of which many are harmless.
 import type { Random } from '@wherry/daemon';
+import { combinations } from './combinations.ts';
+import { apply, DELAY, gone, idle, job, labels, object, pod, quota, ready, readyAfter, shell, status, template, wait, workload } from './steps.ts';
 
-const within = '30m';
-const labels = { app: 'a' };
-const shell = (script, more = {}) => ({ name: 'c', image: 'busybox', command: ['sh', '-c', script], ...more });
-const idle = (more = {}) => shell('trap exit TERM; sleep 9999 & wait', more);
-const object = (apiVersion, kind, fields) => ({ apiVersion, kind, metadata: { name: 'a', labels }, ...fields });
-const pod = (spec) => object('v1', 'Pod', { spec });
-const template = (spec) => ({ metadata: { labels }, spec });
-const workload = (kind, spec, podSpec = {}) =>
-  object('apps/v1', kind, {
-    spec: { selector: { matchLabels: labels }, template: template({ containers: [idle()], ...podSpec }), ...spec },
-  });
-const job = (script, spec) =>
-  object('batch/v1', 'Job', {
-    spec: { template: template({ restartPolicy: 'Never', containers: [shell(script)] }), ...spec },
-  });
-const quota = (pods) => object('v1', 'ResourceQuota', { spec: { hard: { pods } } });
-const readyAfter = (initialDelaySeconds) =>
-  idle({ readinessProbe: { exec: { command: ['true'] }, initialDelaySeconds, periodSeconds: 2 } });
-
-const apply = (...objects) => ({ apply: objects });
-const until = (condition) => ({ until: condition, within });
-const ready = (count, more = {}) => until({ pods: 'app=a', ready: count, ...more });
-const status = (name, fields) => until({ object: name, contains: { status: fields } });
-const gone = (name) => until({ object: name, exists: false });
-const wait = (seconds, note = 'wait') => ({ wait: `${seconds}s`, note });
-
-const DELAY = 'readinessProbe.initialDelaySeconds';
 const BUDGET = 'minAvailable or maxUnavailable';
 
 /** The keys of `settings` are those that parts name. Each has the range of its seconds. The last step is measured. */
 const activities = {
+  ...combinations,
   'late volume': {
     settings: { wait: [5, 30] },
     steps: (values) => [
@@ -220,6 +196,13 @@ export function draw(random: Random): Drawn {
   };
 }
 
+/** An activity on the smallest cluster, without a fault. Each setting has the middle of its range. */
+export function plain(activity: string): Drawn {
+  const { settings, cluster } = activities[activity];
+  const values = Object.entries(settings).map(([setting, [least, most]]) => [setting, Math.round((least + most) / 2)]);
+  return { activity, cluster: { nodes: 1, ...cluster }, values: Object.fromEntries(values), faults: [] };
+}
+
 export function fileOf({ activity, cluster, values, faults: drawnFaults }: Drawn): string {
   const { setup, steps } = activities[activity];
   const [first, ...own] = steps(values);
@@ -230,10 +213,11 @@ export function fileOf({ activity, cluster, values, faults: drawnFaults }: Drawn
     wait(values[`wait for ${note}`], `wait for ${note}`),
     { ...step, note, optional: true },
   ]);
+  const rest = beside.length === 0 ? measured : [{ parallel: [measured, ...beside] }];
   return JSON.stringify({
     title: activity,
     cluster: { ...cluster, kubeControllerManagerArg: flags.map(([flag, seconds]) => `${flag.slice(2)}=${seconds}s`) },
-    steps: [...(setup?.(values) ?? []), { ...first, name: 'from' }, { parallel: [measured, ...beside] }],
+    steps: [...(setup?.(values) ?? []), { ...first, name: 'from' }, ...rest],
     expect: [{ name: 'time', from: 'from', to: 'to' }],
   });
 }
