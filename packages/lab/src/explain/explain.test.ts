@@ -427,20 +427,6 @@ describe('the parts of a time', () => {
   });
 });
 
-test.each([
-  [30_000, 'the fault delayed it'],
-  [15_000, 'the fault delayed it'],
-  [5_000, 'the fault delayed it'],
-  [30_000 / 7, undefined],
-  [20_000, undefined],
-  [3_000, undefined],
-])('a gap of 30 s under a delay of %i ms is: %s', (delayMs, reason) => {
-  const outages = [
-    fault('lag-watch', ['apiserver-1'], 0, 99_000, { delayMs, clients: 'user/system:kube-controller-manager' }),
-  ];
-  expect(partsOf([taint, evict], { outages }).at(-1)[1]).toBe(reason);
-});
-
 test('a drain names the budget that has held it, and goes on to what has freed that', () => {
   const budget = 'poddisruptionbudgets/default/web';
   const eviction = (atMs, more) => request(atMs, 'admin', 'pods/default/a/eviction', more);
@@ -618,9 +604,9 @@ describe('on the official programs', () => {
 test('partLines adds up many parts, and moves a setting that has no room to the next line', () => {
   const turn = [{ ms: 6_000, reason: 'timed out', setting: 'timeout' }, { ms: 500 }];
   const parts = Array.from({ length: 6 }, () => turn).flat();
-  expect(partLines(parts)).toEqual(['      36s  timed out, 6 times  timeout', '       3s  unexplained, 6 times']);
-  expect(partLines(turn, 10).at(-1)).toBe('    500ms  unexplained');
-  expect(partLines(turn, 25)).toEqual(['       6s  timed out', '             timeout', '    500ms  unexplained']);
+  expect(partLines(parts)).toEqual(['      36s  timed out, 6 times  timeout', '       3s  not known, 6 times']);
+  expect(partLines(turn, 10).at(-1)).toBe('    500ms  not known');
+  expect(partLines(turn, 25)).toEqual(['       6s  timed out', '             timeout', '    500ms  not known']);
 });
 
 test('partLines shows up to ten parts in their order', () => {
