@@ -1,5 +1,5 @@
 // Turns the saved runs and studies of earlier releases into today's. Up to 0.7.0, a command without `--failures` meant `mitigated`.
-import type { RunResult, Study } from '@wherry/lab';
+import type { RunResult, Study, TimelineEvent } from '@wherry/lab';
 
 const hasOption = (command: string, name: string): boolean => new RegExp(` --${name}[ =]`).test(command);
 
@@ -12,8 +12,29 @@ function asMitigated(command: string): string {
   return command.replace(/ lab run /, ' lab run --failures mitigated ');
 }
 
-/** Up to 0.2 there was only the mitigated mode, and no record names it. The mode of another Kubernetes is unknown. */
 export function migrateRun(run: RunResult): RunResult {
+  return { ...withMode(run), events: run.events.map(withFields) };
+}
+
+/** Who has made a plan or a request, and how that was answered, stood only in the event's text. */
+function withFields(event: TimelineEvent): TimelineEvent {
+  const { kind, text, atMs, read } = event;
+  // The plans of upstream's programs have read nothing, and name no controller.
+  if (kind === 'plan' && read !== undefined && event.controller === undefined) {
+    const [, controller, key] = /^(\S+) (.*?): /.exec(text) ?? [];
+    return controller === undefined || key === undefined ? event : { ...event, controller, key };
+  }
+  const words = kind === 'request' ? /^(.*) \((.*)\): (\S+) (\S+?)(?:, answered with (\d+))?$/.exec(text) : null;
+  if (words === null) {
+    return event;
+  }
+  const [, user = '', program = '', verb = '', path = '', code] = words;
+  const refused = code !== undefined && ({ isRefused: true, code: Number(code) } as const);
+  return { ...event, request: { user, program, verb, path, receivedMs: atMs, ...refused, ...event.request } };
+}
+
+/** Up to 0.2 there was only the mitigated mode, and no record names it. The mode of another Kubernetes is unknown. */
+function withMode(run: RunResult): RunResult {
   if (run.failures !== undefined || hasOption(run.command, 'kubeconfig')) {
     return run;
   }

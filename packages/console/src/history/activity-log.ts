@@ -1,5 +1,4 @@
-import { WAIT_MESSAGE } from '@wherry/daemon';
-import { isNotable, type TimelineEvent } from '@wherry/lab';
+import { type Deed, deedOf, isNotable, type TimelineEvent } from '@wherry/lab';
 import type { Activity, ActivityRow } from '../view/view.ts';
 import { countUntil, insert } from './sorted.ts';
 
@@ -11,6 +10,11 @@ const REPEAT_MS = 120_000;
 const REPEATS_KEPT = 30;
 const FOLDS_MAX = 1_000;
 const DETAIL_CHARACTERS_MAX = 200;
+/**
+ * The API server logs each read of a compacted revision, which it answers with 410. That is no problem of the cluster,
+ * and the console itself reads so, to find the oldest revision.
+ */
+const UNSHOWN: readonly (Deed['kind'] | undefined)[] = ['waited', 'fault-injection-enabled', 'compacted-read'];
 
 interface Row extends Activity {
   readonly repeats: Activity[];
@@ -34,8 +38,7 @@ export class ActivityLog {
   /** @returns its row, unless it has none or the page folds it with the warning before */
   add(event: TimelineEvent): Activity | undefined {
     const { atMs, lane, kind, text, details } = event;
-    if (kind === 'watch' || text === WAIT_MESSAGE || text === 'fault injection is enabled') return undefined;
-    if (isReadOfCompacted(event)) return undefined;
+    if (kind === 'watch' || UNSHOWN.includes(deedOf(event)?.kind)) return undefined;
     const activity = activityOf(event);
     // Many daemons log the same warning, each for several resources.
     const key = kind === 'problem' ? text : `${lane} ${text}`;
@@ -89,14 +92,6 @@ export class ActivityLog {
   find(isWanted: (event: TimelineEvent) => boolean): readonly Activity[] {
     return this.#events.filter((event) => isWanted(event) && isNotable(event)).map(activityOf);
   }
-}
-
-/**
- * The API server logs each read of a compacted revision, which it answers with 410. That is no problem of the cluster,
- * and the console itself reads so, to find the oldest revision.
- */
-function isReadOfCompacted({ text, details = [] }: TimelineEvent): boolean {
-  return text.startsWith('retrying of unary invoker failed') && details.some((line) => line.includes('been compacted'));
 }
 
 function rowAsOf({ repeats, total, lastMs, ...row }: Row, untilMs: number): ActivityRow {

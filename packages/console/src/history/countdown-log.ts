@@ -1,5 +1,4 @@
-import { WAIT_MESSAGE } from '@wherry/daemon';
-import { type TimelineEvent, waitOf } from '@wherry/lab';
+import { deedOf, type TimelineEvent, waitOf } from '@wherry/lab';
 import type { CountdownView, DaemonView } from '../view/view.ts';
 
 /** Beyond this, the oldest are dropped. */
@@ -23,9 +22,10 @@ export class CountdownLog {
   #countdowns: Countdown[] = [];
 
   add(event: TimelineEvent): void {
-    const { lane, atMs, kind, text } = event;
+    const { lane, atMs, kind } = event;
+    const deed = deedOf(event)?.kind;
     // The timers of a process end with it.
-    if (kind === 'life' || text === 'leaderelection lost') {
+    if (kind === 'life' || deed === 'lease-lost') {
       this.#hide(atMs, (each) => each.lane === lane);
     }
     const wait = waitOf(event);
@@ -45,7 +45,7 @@ export class CountdownLog {
       lane,
       shownMs: atMs,
       hiddenMs: toMs,
-      outlivesProcess: text !== WAIT_MESSAGE,
+      outlivesProcess: deed === 'exited',
       endsLeadership: wait.id === RENEW_DEADLINE,
     });
     if (this.#countdowns.length > COUNTDOWNS_MAX) {

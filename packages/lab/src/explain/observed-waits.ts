@@ -1,11 +1,10 @@
 // The waits that no daemon can log, and that the lab has seen from outside.
 import { WRITE_HUNG } from '../facts/names.ts';
 import { HANG_MS } from '../facts/observed-transport.ts';
-import type { DaemonChange, TimelineEvent } from '../record/event.ts';
+import { type DaemonChange, isOfUser, type TimelineEvent } from '../record/event.ts';
 import type { RecordedName, RecordedWait } from '../record/waits.ts';
 import type { PlayedRun, PlayedStep } from '../run/played-run.ts';
 import { AT_ONCE_MS } from './chain.ts';
-import { isOfExperiment } from './writes.ts';
 
 /** From one change of a daemon to the next. */
 const transitions: readonly (readonly [from: DaemonChange, to: DaemonChange, RecordedName])[] = [
@@ -50,7 +49,7 @@ function repeatedRequests({ step, result }: PlayedStep, events: readonly Timelin
     return [];
   }
   const own = events.filter(
-    (event) => event.atMs >= result.startedMs && event.atMs <= result.endedMs && isOfExperiment(event),
+    (event) => event.atMs >= result.startedMs && event.atMs <= result.endedMs && isOfUser(event),
   );
   return [...Map.groupBy(own, ({ request }) => request?.path)].flatMap(([key, requests]) =>
     requests.flatMap(({ request, atMs }, index) => {

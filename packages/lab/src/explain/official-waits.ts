@@ -1,6 +1,6 @@
 // Upstream's programs log neither waits nor revisions. These are the waits that their Leases, taints and logs prove.
 import { type ApiObject, type Lease, type Node, objectKey, type Pod } from '@wherry/api';
-import { parseDuration } from '@wherry/formats';
+import { type DeedOf, deedOf } from '../record/deeds.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import type { RecordedWait } from '../record/waits.ts';
 import type { PlayedRun } from '../run/played-run.ts';
@@ -14,20 +14,27 @@ export function officialWaits(run: PlayedRun): readonly RecordedWait[] {
   const logsWaits = new Set(events.filter(({ wait }) => wait !== undefined).map(({ lane }) => lane));
   return events
     .filter(({ lane }) => !logsWaits.has(lane))
-    .flatMap(
-      (event) => gracePeriod(event) ?? toleration(event, run) ?? lease(event, run) ?? election(event, run) ?? [],
-    );
+    .flatMap((event) => waitBefore(event, run) ?? []);
 }
 
-const field = ({ details = [] }: TimelineEvent, name: string): string | undefined =>
-  details.find((line) => line.startsWith(`${name}: `))?.slice(name.length + 2);
-
-function gracePeriod(event: TimelineEvent): RecordedWait | undefined {
-  const key = /^Node hasn't been updated: (\S+)/.exec(event.text)?.[1];
-  const ms = key === undefined ? undefined : parseDuration(field(event, 'duration') ?? '');
-  if (ms === undefined) {
-    return undefined;
+function waitBefore(event: TimelineEvent, run: PlayedRun): RecordedWait | undefined {
+  const deed = deedOf(event);
+  switch (deed?.kind) {
+    case 'heartbeat-missed':
+      return deed.silentMs === 0 ? undefined : gracePeriod(event, deed);
+    case 'pod-deleted':
+      return deed.controller === 'taint-eviction-controller' ? toleration(event, deed.pod, run) : undefined;
+    case 'lease-taken':
+    case 'lease-lost':
+      return lease(event, deed.kind === 'lease-lost', run);
+    case 'raft-role':
+      return deed.role === 'preCandidate' || deed.role === 'candidate' ? election(event, run) : undefined;
+    default:
+      return undefined;
   }
+}
+
+function gracePeriod(event: TimelineEvent, { node: key, silentMs: ms }: DeedOf<'heartbeat-missed'>): RecordedWait {
   const name = { reason: "the node's Lease was not renewed", setting: '--node-monitor-grace-period' };
   return {
     kind: 'silence',
@@ -41,11 +48,7 @@ function gracePeriod(event: TimelineEvent): RecordedWait | undefined {
   };
 }
 
-function toleration(event: TimelineEvent, { changesOf }: PlayedRun): RecordedWait | undefined {
-  const key = /^Deleting pod: (\S+)/.exec(event.text)?.[1];
-  if (key === undefined || field(event, 'controller') !== 'taint-eviction-controller') {
-    return undefined;
-  }
+function toleration(event: TimelineEvent, key: string, { changesOf }: PlayedRun): RecordedWait | undefined {
   const before = (resource: 'nodes' | 'pods', name: string | undefined) =>
     changesOf(resource).filter(({ atMs, after }) => atMs <= event.atMs && after && objectKey(after) === name);
   const nodeName = (before('pods', key).at(-1)?.after as Pod | undefined)?.spec?.nodeName;
@@ -69,17 +72,14 @@ function toleration(event: TimelineEvent, { changesOf }: PlayedRun): RecordedWai
 const evicts = (node: ApiObject | undefined): boolean =>
   (node as Node | undefined)?.spec?.taints?.some(({ effect }) => effect === 'NoExecute') === true;
 
-function lease({ text, lane, atMs }: TimelineEvent, { changesOf, result }: PlayedRun): RecordedWait | undefined {
-  if (text !== 'became leader' && text !== 'leaderelection lost') {
-    return undefined;
-  }
+function lease({ lane, atMs }: TimelineEvent, isLost: boolean, { changesOf, result }: PlayedRun): RecordedWait | undefined {
   const key = `kube-system/kube-${lane.replace(/-\d+$/, '')}`;
   const changes = changesOf('leases').filter(({ after }) => after !== undefined && objectKey(after) === key);
   const specOf = (object: ApiObject | undefined) => (object as Lease | undefined)?.spec;
   const isTakeover = ({ before, after }: ObjectChange) =>
     specOf(before)?.holderIdentity !== specOf(after)?.holderIdentity;
 
-  if (text === 'leaderelection lost') {
+  if (isLost) {
     const renewed = changes.findLast((change) => change.atMs <= atMs);
     const name = { reason: 'the leader tried in vain to renew its Lease', setting: '--leader-elect-renew-deadline' };
     // A change just before the exit is another leader's renewal.
@@ -96,7 +96,7 @@ function lease({ text, lane, atMs }: TimelineEvent, { changesOf, result }: Playe
   const name = { reason: "the leader's Lease was not renewed", setting: '--leader-elect-lease-duration' };
   // A candidate that has started since counts from its first read.
   const began = result.events.findLast(
-    (other) => other.lane === lane && other.text === 'waiting for the Lease' && other.atMs < atMs,
+    (other) => other.lane === lane && other.atMs < atMs && deedOf(other)?.kind === 'lease-awaited',
   );
   const fromMs = Math.max(renewed.atMs, began?.atMs ?? renewed.atMs);
   const toMs = Math.min(atMs, fromMs + leaseDurationSeconds * 1000);
@@ -105,10 +105,7 @@ function lease({ text, lane, atMs }: TimelineEvent, { changesOf, result }: Playe
 
 /** etcd campaigns only when its election timeout runs out. Its log does not say when it last heard its leader. */
 function election(event: TimelineEvent, { result: { events, outages } }: PlayedRun): RecordedWait | undefined {
-  const { text, lane, atMs } = event;
-  if (!/^(preCandidate|candidate) in term/.test(text)) {
-    return undefined;
-  }
+  const { lane, atMs } = event;
   const changedMs = events.findLast(
     (other) => other.lane === lane && other.kind === 'leader' && other.atMs < atMs,
   )?.atMs;

@@ -2,7 +2,7 @@
 import { objectKey, resourceTable } from '@wherry/api';
 import type { Condition } from '../experiments/experiment.ts';
 import { WRITE_HUNG } from '../facts/names.ts';
-import type { TimelineEvent } from '../record/event.ts';
+import { isOfUser, type TimelineEvent } from '../record/event.ts';
 import type { PlayedRun, PlayedStep } from '../run/played-run.ts';
 import type { Outage } from '../run/result.ts';
 import { firstMatching } from '../steps/conditions.ts';
@@ -10,7 +10,7 @@ import { objectQuery } from '../steps/object-query.ts';
 import { AT_ONCE_MS, type Cause, causeAt, latest, type Point } from './chain.ts';
 import type { Needs } from './needs.ts';
 import { ownReasons, ownWait } from './own-reasons.ts';
-import { isOfExperiment, type Writes } from './writes.ts';
+import type { Writes } from './writes.ts';
 
 /** The commands whose time is their own, unlike those that wait for the cluster to do something. */
 const OWN_WORK = /^(up|down|daemon|node|store|pki|certs|image|exec)\b/;
@@ -198,7 +198,7 @@ export class Steps {
       return isTold || write.objects?.some((object) => resources.includes(object.split('/')[0] ?? ''));
     });
     // The next step may have written in the same millisecond.
-    const seen = ofResource.filter((write) => !isOfExperiment(write) || write.atMs < atMs);
+    const seen = ofResource.filter((write) => !isOfUser(write) || write.atMs < atMs);
     const ofObject = seen.filter(({ objects = [] }) => isNamed(...objects.map((object) => object.split('/').at(-1))));
     return this.#pointOf(ofObject.at(-1) ?? seen.at(-1), atMs);
   }

@@ -1,5 +1,5 @@
 // The link from an event to the write that it has answered. Chains of times, stories and `wherry why` all follow it.
-import { inOrderOfTime, type TimelineEvent } from '../record/event.ts';
+import { actorOf, inOrderOfTime, type TimelineEvent } from '../record/event.ts';
 
 /**
  * The chain of causes of an event, from the event itself back to the first known cause.
@@ -42,9 +42,6 @@ export class Writers {
     return writersOf(newestFirst).find((writer) => writer.index !== index)?.index;
   }
 }
-
-/** The controller and its key, or the user. */
-const actorOf = ({ text }: TimelineEvent): string => text.slice(0, text.indexOf(': '));
 
 /**
  * Sorts events by time and links each decision to the write that caused it. Links use revisions, never timestamps:

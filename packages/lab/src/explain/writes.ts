@@ -1,14 +1,11 @@
 import { getOrInsert } from '@wherry/formats';
-import type { TimelineEvent } from '../record/event.ts';
+import { isOfUser, type TimelineEvent } from '../record/event.ts';
 import type { Point } from './chain.ts';
 import type { Needs } from './needs.ts';
 import { Writers } from './writers.ts';
 
 /** These act on their node, and what they write to the API has no plan. */
 const NODE_CONTROLLERS = ['kubelet', 'proxy'];
-
-/** The experiment's own requests come from an administrator. */
-export const isOfExperiment = ({ request }: TimelineEvent): boolean => request?.user.startsWith('system:') === false;
 
 /** `default/web` for `pods/default/web`. */
 const keyOf = (object: string): string => object.slice(object.indexOf('/') + 1);
@@ -89,7 +86,7 @@ export class Writes {
       const inputs = this.ofRevisions([...wokenBy, ...read]).filter((write) => write !== event);
       return { atMs, lanes: [lane], controller, key, inputs, event };
     }
-    if (isOfExperiment(event)) {
+    if (isOfUser(event)) {
       return { atMs, lanes: ['lab'], key: request.path, event };
     }
     // Without a plan, it is known only to answer what others have written to its object.

@@ -1,3 +1,4 @@
+import { type Deed, deedOf } from '../record/deeds.ts';
 import {
   cacheSkews,
   controllerFaults,
@@ -19,14 +20,14 @@ import { disruptions, workloads } from './workloads.ts';
 /** How often something was exercised, by group and name. What was not has a 0. */
 export type Exercised = Record<'clusters' | 'changes' | 'faults' | 'events' | 'checks', Record<string, number>>;
 
-/** What must happen inside the daemons for some of their code to run, by the start of the log line that tells of it. */
-const events = {
-  'elections in the store': 'leader in term',
-  'snapshots that a member installed': 'snapshot installed',
-  'watches that resumed': 'watch resumed',
-  'lists after a 410': 'watch expired, listing again',
-  'new leading schedulers and controller-managers': 'became leader',
-  'daemons that exited by themselves': 'exited by itself',
+/** What must happen inside the daemons for some of their code to run. */
+const events: Readonly<Record<string, (deed: Deed) => boolean>> = {
+  'elections in the store': (deed) => deed.kind === 'raft-role' && deed.role === 'leader',
+  'snapshots that a member installed': ({ kind }) => kind === 'snapshot-installed',
+  'watches that resumed': ({ kind }) => kind === 'watch-resumed',
+  'lists after a 410': ({ kind }) => kind === 'watch-expired',
+  'new leading schedulers and controller-managers': ({ kind }) => kind === 'lease-taken',
+  'daemons that exited by themselves': ({ kind }) => kind === 'exited',
 };
 
 const zeros = (names: readonly string[]): Record<string, number> => Object.fromEntries(names.map((name) => [name, 0]));
@@ -69,9 +70,9 @@ export class Coverage {
       const group = [changes, faults].find((each) => Object.hasOwn(each, note));
       if (group !== undefined && (problem ?? ignoredProblem) === undefined) count(group, note, 1);
     }
-    for (const [name, start] of Object.entries(events)) {
-      const logged = result.events.filter(({ text, atMs }) => atMs > result.startedMs && text.startsWith(start));
-      count(this.exercised.events, name, logged.length);
+    const deeds = result.events.filter(({ atMs }) => atMs > result.startedMs).flatMap((event) => deedOf(event) ?? []);
+    for (const [name, isOfKind] of Object.entries(events)) {
+      count(this.exercised.events, name, deeds.filter(isOfKind).length);
     }
     for (const { id = '', verdict, judged } of result.invariants) {
       if (judged === undefined) count(checks, id, Number(verdict !== 'not-checked'));

@@ -89,15 +89,15 @@ export function allObservations({ observations = [], exits = [], events }: Happe
 
 /** All three list the pods when they start, and again only when their watch cannot be resumed. */
 const podLists = {
-  scheduler: /^system:kube-scheduler \S+ list pods$/,
-  'controller-manager': /^system:kube-controller-manager \S+ list pods$/,
-  kubelet: /^system:node:\S+ \S+ list pods$/,
+  scheduler: /^system:kube-scheduler$/,
+  'controller-manager': /^system:kube-controller-manager$/,
+  kubelet: /^system:node:/,
 };
 
-function listOfPods({ kind, text, atMs }: TimelineEvent): readonly Observation[] {
-  if (kind !== 'request' || !text.endsWith(' list pods')) return [];
+function listOfPods({ request, atMs }: TimelineEvent): readonly Observation[] {
+  if (request?.verb !== 'list' || request.path !== 'pods' || request.isRefused) return [];
   return Object.entries(podLists)
-    .filter(([, pattern]) => pattern.test(text))
+    .filter(([, user]) => user.test(request.user))
     .map(([daemon]) => ({ fact: listedAgain(daemon), atMs }));
 }
 

@@ -1,6 +1,6 @@
 // Groups what happened to an object, and to the objects that it owns, by first cause.
-import { actionsOf } from '../record/deeds.ts';
-import type { TimelineEvent } from '../record/event.ts';
+import { actionsOf, deedOf } from '../record/deeds.ts';
+import { actorOf, isOfUser, type TimelineEvent } from '../record/event.ts';
 
 /** A change, by a client or by a daemon on its own, and what followed from it. */
 export interface Episode {
@@ -14,14 +14,15 @@ type OpenEpisode = Episode & { readonly followed: TimelineEvent[] };
 /** A controller that meets its own write later than this has acted on a timer. */
 const REACTION_MS_MAX = 1_000;
 
-/** The controller and its key, or the user and the program. */
-export const actorOf = ({ text }: TimelineEvent): string => text.slice(0, text.indexOf(': '));
-
 /** Whether a daemon only reports a state: a write of a status, or a kubelet's removal of a pod that has ended. */
-export const isStatusChange = (event: TimelineEvent): boolean =>
-  event.kind === 'request'
-    ? /^system:(.*\/status$|node:.*: delete pods\/)/.test(event.text)
-    : actionsOf(event).every(({ verb }) => verb === 'update-status');
+export function isStatusChange(event: TimelineEvent): boolean {
+  if (event.request === undefined) {
+    return actionsOf(event).every(({ verb }) => verb === 'update-status');
+  }
+  const { user, verb, path } = event.request;
+  const removesPod = user.startsWith('system:node:') && verb === 'delete' && path.startsWith('pods/');
+  return !isOfUser(event) && (path.endsWith('/status') || removesPod);
+}
 
 const objectsOf = ({ objects = [] }: TimelineEvent): readonly string[] =>
   objects.map((key) => key.split('/', 3).join('/'));
@@ -128,6 +129,6 @@ function directCauses(events: readonly TimelineEvent[]): ReadonlyMap<TimelineEve
 /** A timer is a cause of its own, though the plan has read earlier writes. */
 function causeOf(events: readonly TimelineEvent[], event: TimelineEvent): TimelineEvent | undefined {
   const cause = events[event.cause ?? -1];
-  if (cause === undefined || event.text.includes(': no heartbeat')) return undefined;
+  if (cause === undefined || deedOf(event)?.kind === 'heartbeat-missed') return undefined;
   return actorOf(cause) === actorOf(event) && event.atMs - cause.atMs > REACTION_MS_MAX ? undefined : cause;
 }

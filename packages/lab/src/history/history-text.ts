@@ -1,8 +1,8 @@
 import { counted, formatDuration } from '@wherry/formats';
-import { actionsOf } from '../record/deeds.ts';
-import type { TimelineEvent } from '../record/event.ts';
+import { actionsOf, createsObject, reasonOf, stateOf } from '../record/deeds.ts';
+import { actorOf, isOfUser, type TimelineEvent } from '../record/event.ts';
+import { type Episode, isStatusChange } from './episodes.ts';
 import { gapLines } from '../record/gaps.ts';
-import { actorOf, type Episode, isStatusChange } from './episodes.ts';
 import type { ObjectHistory } from './object-history.ts';
 
 /** Shown besides the creation: the latest that a client began, and the latest that a daemon began. */
@@ -25,10 +25,10 @@ export function historyText(
 ): readonly string[] {
   if (episodes.length === 0) return gapLines(gaps);
   // An earlier episode may be about another object, as when one plan gives several new nodes their addresses.
-  const creation = episodes.find(({ first }) => first.text.endsWith(`: create ${key}`)) ?? episodes[0];
+  const creation = episodes.find(({ first }) => createsObject(first, key)) ?? episodes[0];
   const others = episodes.filter((episode) => episode !== creation);
   const { clients = [], daemons = [] } = Object.groupBy(others, ({ first }) =>
-    first.kind === 'request' && !first.text.startsWith('system:') ? 'clients' : 'daemons',
+    isOfUser(first) ? 'clients' : 'daemons',
   );
   const shown = new Set([creation, ...clients.slice(-CLIENTS_SHOWN), ...daemons.slice(-DAEMONS_SHOWN)]);
   const lines = ['Changes, and what followed from them:'];
@@ -94,14 +94,14 @@ function foldedRows({ first, followed }: Episode, key: string, isCompact: boolea
   const last = statuses.at(-1);
   if (last === undefined) return rows;
   const outcome = statuses.findLast(({ kind, objects }) => kind === 'plan' && objects?.includes(key));
-  const state = outcome?.text.replace(/^.*?: (status changed(: |$))?/, '');
+  const state = outcome && stateOf(outcome);
   const count = counted(statuses.length, 'status change');
   return [...rows, [since(first, last), state ? `${count}, ending with: ${state}` : count]];
 }
 
 /** Gives the routine steps of one kind the same text, so that they fold into a row. A single one keeps its details. */
 function compactTexts(steps: readonly TimelineEvent[], key: string): (event: TimelineEvent) => string {
-  const isRollout = steps.filter((step) => actorOf(step).startsWith('deployment-controller ')).length > 1;
+  const isRollout = steps.filter(({ controller }) => controller === 'deployment-controller').length > 1;
   const routines = Map.groupBy(steps, (step) => routineOf(step, isRollout));
   return (event) => {
     const routine = routineOf(event, isRollout);
@@ -112,7 +112,7 @@ function compactTexts(steps: readonly TimelineEvent[], key: string): (event: Tim
 
 /** @returns undefined unless every new pod has such an event, or it only carries out a step of a rollout */
 function routineOf(event: TimelineEvent, isRollout: boolean): string | undefined {
-  const [actor] = actorOf(event).split(' ');
+  const { controller: actor } = event;
   const verbs = actionsOf(event).map(({ verb }) => verb);
   if (actor === 'scheduler' && verbs.includes('bind')) {
     return 'scheduler: binds a pod to a node';
@@ -127,7 +127,7 @@ function routineOf(event: TimelineEvent, isRollout: boolean): string | undefined
 /** As `describe`, with seconds for milliseconds, and without a ReplicaSet's name at the start of its pods' names. */
 function shortly(event: TimelineEvent, about: string): string {
   const text = describe(event, about, false).replace(/\b(\d{4,}) ms\b/, (_, ms) => wholeSeconds(Number(ms)));
-  const [, owner] = /^replicaset-controller (\S+): /.exec(text) ?? [];
+  const owner = event.controller === 'replicaset-controller' ? event.key?.split('/').at(-1) : undefined;
   const [reason = '', done] = text.split(' ⇒ ');
   return owner === undefined || done === undefined ? text : `${reason} ⇒ ${done.replaceAll(` ${owner}-`, ' …-')}`;
 }
@@ -159,9 +159,9 @@ function inOrderOfTime(events: readonly TimelineEvent[]): readonly TimelineEvent
 function describe(event: TimelineEvent, about: string, all: boolean): string {
   if (event.kind === 'request') return event.text;
   const actor = actorOf(event);
-  const reason = event.text.slice(actor.length);
+  const reason = `: ${reasonOf(event)}`;
   const nameOf = (key: string): string => key.slice(Math.max(key.lastIndexOf('/'), key.lastIndexOf(' ')) + 1);
-  const actions = actor.startsWith('proxy ') ? [] : actionsOf(event);
+  const actions = event.controller === 'proxy' ? [] : actionsOf(event);
   const startsPod = actions.some(({ verb }) => verb === 'create-sandbox');
   const told = actions.filter(({ verb, key }) => {
     if (verb === 'update-status' || (startsPod && ['kill-pod', 'create-sandbox'].includes(verb))) return false;

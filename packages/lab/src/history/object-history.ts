@@ -1,6 +1,7 @@
 import type { ApiObject, Resource } from '@wherry/api';
 import { causalChain, withCauses } from '../explain/writers.ts';
 import { isAuditLine } from '../record/audit-event.ts';
+import { createsObject } from '../record/deeds.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { type Gap, gapInLog, NO_AUDIT_LOG, NO_LOGS } from '../record/gaps.ts';
 import { eventsOfLogs, type LogText, parseLogEvent } from '../record/log-event.ts';
@@ -30,7 +31,7 @@ export function objectHistory(
   // Exclude an earlier object of the same name, even if it was deleted within the same second.
   const createdMs = Math.floor(Date.parse(metadata?.creationTimestamp ?? '') / 1000) * 1000;
   const changes = events.filter(({ objects = [], atMs }) => objects.includes(key) && atMs >= createdMs);
-  const creation = changes.findLast((change) => isCreation(change, key));
+  const creation = changes.findLast((change) => createsObject(change, key));
   // Compare revisions, not times: a plan is logged when it completes, possibly after reactions to its writes.
   const own =
     creation === undefined
@@ -71,9 +72,6 @@ function firstMs({ member, lines }: LogText): number {
   }
   return Number.POSITIVE_INFINITY;
 }
-
-const isCreation = ({ kind, text, details = [] }: TimelineEvent, key: string): boolean =>
-  kind === 'request' ? text.endsWith(`: create ${key}`) : details.some((line) => line.startsWith(`create ${key} →`));
 
 /** An event without a revision counts as later than the creation. */
 const revisionOf = ({ wrote: [revision] = [] }: TimelineEvent): number =>

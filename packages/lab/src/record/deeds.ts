@@ -1,11 +1,13 @@
 // What an event says, as fields. This is the one place that knows the words of the daemons' logs, Wherry's and upstream's.
 import { ownValue, parseDuration } from '@wherry/formats';
 import type { TimelineEvent } from './event.ts';
+import { type LifeDeed, ofLife } from './life-deeds.ts';
 import { type Refusal, refusalIn } from './refusal.ts';
 
 type RaftRole = 'follower' | 'preCandidate' | 'candidate' | 'leader';
 
 export type Deed =
+  | LifeDeed
   /** Only etcd tells the member's `id` in the same line. */
   | {
       readonly kind: 'raft-role';
@@ -13,6 +15,8 @@ export type Deed =
       readonly term: number;
       readonly knowsLeader: boolean;
       readonly id?: string;
+      /** Only Wherry's store tells the ID of its cluster. */
+      readonly cluster?: string;
     }
   | { readonly kind: 'candidacy'; readonly id: string }
   | { readonly kind: 'vote'; readonly candidateId: string }
@@ -70,6 +74,7 @@ const ofPlans: Readonly<Record<string, readonly Reader[]>> = {
 const CANDIDACY = /^(\w+) became candidate at term/;
 
 const ofMessages: readonly Reader[] = [
+  ...ofLife,
   [/^(follower|preCandidate|candidate|leader) in term (\d+)/, readRaftRole],
   [CANDIDACY, ([id = '']) => ({ kind: 'candidacy', id })],
   [/cast MsgVote for (\w+)/, ([candidateId = '']) => ({ kind: 'vote', candidateId })],
@@ -129,10 +134,19 @@ export function deedOf(event: TimelineEvent): Deed | undefined {
   return undefined;
 }
 
+/** Whether a daemon says that it stops in order, or has done so. */
+export function isStop(event: TimelineEvent): boolean {
+  const kind = event.kind === 'life' ? deedOf(event)?.kind : undefined;
+  return kind === 'stopping' || kind === 'stopped';
+}
+
 /** Why a controller has made a plan. */
 export function reasonOf({ controller, key, text }: TimelineEvent): string {
   return text.slice(`${controller} ${key}: `.length);
 }
+
+/** What a plan that has only written a status says of it; '' if nothing. */
+export const stateOf = (plan: TimelineEvent): string => reasonOf(plan).replace(/^status changed(: |$)/, '');
 
 /** The node that the scheduler's plan has bound its pod to. */
 export const chosenNodeOf = (plan: TimelineEvent): string => reasonOf(plan).split(' ')[0] ?? '';
@@ -155,6 +169,15 @@ export function actionsOf({ kind, controller, details = [] }: TimelineEvent): re
   return actions.filter(({ verb }) => verb !== 'saw');
 }
 
+/** @param key `resource/namespace/name` */
+export function createsObject(event: TimelineEvent, key: string): boolean {
+  const { request } = event;
+  if (request !== undefined) {
+    return request.verb === 'create' && request.path === key && request.isRefused === undefined;
+  }
+  return actionsOf(event).some((action) => action.verb === 'create' && action.key === key);
+}
+
 /** @returns '' if the event lacks it */
 function field({ details = [] }: TimelineEvent, name: string): string {
   return details.find((line) => line.startsWith(`${name}: `))?.slice(name.length + 2) ?? '';
@@ -163,13 +186,9 @@ function field({ details = [] }: TimelineEvent, name: string): string {
 function readRaftRole([role, term]: readonly string[], event: TimelineEvent): Deed {
   const id = CANDIDACY.exec(event.details?.[0] ?? '')?.[1];
   const knowsLeader = !['', '0'].includes(field(event, 'leader'));
-  return {
-    kind: 'raft-role',
-    role: role as RaftRole,
-    term: Number(term),
-    knowsLeader,
-    ...(id !== undefined && { id }),
-  };
+  const cluster = field(event, 'cluster');
+  const ids = { ...(id !== undefined && { id }), ...(cluster !== '' && { cluster }) };
+  return { kind: 'raft-role', role: role as RaftRole, term: Number(term), knowsLeader, ...ids };
 }
 
 function readFailedRequest(_: readonly string[], { details = [] }: TimelineEvent): Deed | undefined {

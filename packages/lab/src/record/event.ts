@@ -78,8 +78,16 @@ export interface AuditedRequest {
 export const isOfUser = ({ request }: TimelineEvent): boolean => request?.user.startsWith('system:') === false;
 
 /** False for minor log records, and for daemons' own requests, which their plans describe better. */
-export const isNotable = ({ kind, text }: TimelineEvent): boolean =>
-  kind !== 'other' && !(kind === 'request' && text.startsWith('system:'));
+export const isNotable = (event: TimelineEvent): boolean =>
+  event.kind === 'request' ? isOfUser(event) : event.kind !== 'other';
+
+/** The controller and its key, or the user and the program. */
+export function actorOf({ controller, key, request, lane }: TimelineEvent): string {
+  if (request !== undefined) {
+    return `${request.user} (${request.program})`;
+  }
+  return controller === undefined ? lane : `${controller} ${key}`;
+}
 
 export const inOrderOfTime = (events: readonly TimelineEvent[]): readonly TimelineEvent[] =>
   events.toSorted((a, b) => a.atMs - b.atMs || (a.monotonicUs ?? 0) - (b.monotonicUs ?? 0));

@@ -1,4 +1,4 @@
-import type { TimelineEvent } from './event.ts';
+import { isOfUser, type TimelineEvent } from './event.ts';
 
 /** A plan is logged after all its actions, so its first request may have completed up to this much earlier. */
 const PLAN_MS_MAX = 60_000;
@@ -8,9 +8,7 @@ const PLAN_MS_MAX = 60_000;
  * revision, so a plan takes it from the first such request on that object after the revisions it read.
  */
 export function withoutOwnRequests(events: readonly TimelineEvent[]): readonly TimelineEvent[] {
-  const daemonRequests = events.filter(
-    ({ kind, text, acts }) => kind === 'request' && acts && text.startsWith('system:'),
-  );
+  const daemonRequests = events.filter((event) => event.kind === 'request' && event.acts && !isOfUser(event));
   const requests = Map.groupBy(daemonRequests, ({ acts }) => acts?.[0]);
   const completed = events.map((event) => {
     const { kind, acts, read = [], wrote = [], atMs } = event;

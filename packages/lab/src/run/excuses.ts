@@ -1,15 +1,14 @@
 // What the faults of a run explain, so that it is no violation.
 import type { Member } from '../cluster/lab-cluster.ts';
 import type { Exit } from '../facts/facts.ts';
+import { deedOf, isStop } from '../record/deeds.ts';
 import type { TimelineEvent } from '../record/event.ts';
-import { EXITED } from '../record/log-event.ts';
+import { tellsOfRemoval } from '../record/life-deeds.ts';
 import { LAST_LINES_MS } from './exits.ts';
 import type { Outage } from './result.ts';
 
 /** Longer than any request of a daemon can be in flight. */
 const DOUBT_MS = 120_000;
-/** A store member that an administrator has removed exits with these words at every start, as etcd does. */
-const REMOVED = 'has been permanently removed from the cluster';
 const writePath = ['store', 'apiserver', 'balancer'];
 
 /** Whether every write passes through one of these daemons, or one of them is of the kind `writer`. */
@@ -57,16 +56,17 @@ export function crashes(
     const fatal = broken.includes(daemon) ? undefined : fatalError(own);
     if (fatal === undefined) return [];
     const reason = [fatal.text, ...(fatal.details?.slice(0, 1) ?? [])].join(': ');
-    return reason.includes(REMOVED) ? [] : `${daemon} exited: ${reason}`;
+    return tellsOfRemoval(fatal) ? [] : `${daemon} exited: ${reason}`;
   });
   return [...new Set(problems)];
 }
 
 /** @param events those of one daemon, up to its exit */
 function fatalError(events: readonly TimelineEvent[]): TimelineEvent | undefined {
-  const lines = events.filter(({ kind, text }) => kind !== 'request' && text !== EXITED);
+  const lines = events.filter((event) => event.kind !== 'request' && deedOf(event)?.kind !== 'exited');
   const lastMs = lines.at(-1)?.atMs ?? 0;
-  const isOrderly = lines.findLast(({ kind }) => kind === 'life')?.text.startsWith('stop') === true;
+  const life = lines.findLast(({ kind }) => kind === 'life');
+  const isOrderly = life !== undefined && isStop(life);
   const error = lines.findLast(({ isError, atMs }) => isError && atMs >= lastMs - LAST_LINES_MS);
-  return isOrderly && !/^uncaught /.test(error?.text ?? '') ? undefined : error;
+  return isOrderly && error !== undefined && deedOf(error)?.kind !== 'uncaught-error' ? undefined : error;
 }

@@ -1,8 +1,7 @@
-import { WAIT_MESSAGE } from '@wherry/daemon';
 import type { Absence } from '../facts/absences.ts';
 import type { Exit } from '../facts/facts.ts';
+import { type Deed, deedOf } from '../record/deeds.ts';
 import type { TimelineEvent } from '../record/event.ts';
-import { EXITED, RESTARTING } from '../record/log-event.ts';
 import type { Outage, StepResult } from './result.ts';
 
 /** A process ends within this time of saying so, or of logging a fatal error. */
@@ -31,12 +30,12 @@ export function ownExits(absences: readonly Absence[], { outages, steps, events 
       ({ daemon, fromMs, goneMs }) => daemon === name && goneMs >= outage.fromMs && fromMs <= outage.toMs + STOP_MS_MAX,
     );
   const ended = new Set(endings.flatMap((outage) => outage.members.map((name) => firstIn(outage, name))));
-  const stops = events.filter(({ text, details }) => text === 'stopping' && details?.includes('reason: SIGTERM'));
+  const stops = events.filter(isAskedToStop);
   const restarts = steps.filter(({ what }) => restartingCommand.test(what));
   const wasStopped = ({ daemon, fromMs, goneMs }: Absence) =>
     stops.some(({ lane, atMs }) => lane === daemon && atMs >= fromMs - STOP_MS_MAX && atMs <= goneMs) ||
     restarts.some(({ startedMs, endedMs }) => goneMs >= startedMs && goneMs <= endedMs);
-  const logged = events.filter(({ text }) => text === EXITED);
+  const logged = events.filter((event) => says(event, 'exited'));
   const logLineOf = ({ daemon, fromMs, backMs = Number.POSITIVE_INFINITY }: Absence) =>
     logged.find(({ lane, atMs }) => lane === daemon && atMs >= fromMs && atMs <= backMs);
   return absences
@@ -55,8 +54,20 @@ export function ownExits(absences: readonly Absence[], { outages, steps, events 
     });
 }
 
-const isOutOfMemory = (exit: TimelineEvent | undefined): boolean =>
-  exit?.details?.includes('reason: OOMKilled') === true;
+function says(event: TimelineEvent | undefined, ...kinds: readonly Deed['kind'][]): boolean {
+  const deed = event && deedOf(event);
+  return deed !== undefined && kinds.includes(deed.kind);
+}
+
+function isAskedToStop(event: TimelineEvent): boolean {
+  const deed = deedOf(event);
+  return deed?.kind === 'stopping' && deed.isAsked;
+}
+
+function isOutOfMemory(exit: TimelineEvent | undefined): boolean {
+  const deed = exit && deedOf(exit);
+  return deed?.kind === 'exited' && deed.isOutOfMemory;
+}
 
 /**
  * When a process ended, by its log: at its last line if that tells of its end, or else at the line that its restarter adds.
@@ -70,22 +81,17 @@ export function loggedEndMs(
   aliveMs: number,
   goneMs: number,
 ): number | undefined {
-  const lines = events.filter(
-    ({ lane, kind, text, atMs }) =>
-      lane === daemon &&
-      kind !== 'request' &&
-      text !== WAIT_MESSAGE &&
-      atMs >= aliveMs - LAST_LINES_MS &&
-      atMs <= goneMs,
-  );
-  const exit = lines.at(-1)?.text === EXITED ? lines.pop() : undefined;
+  const lines = events
+    .filter(({ lane, atMs }) => lane === daemon && atMs >= aliveMs - LAST_LINES_MS && atMs <= goneMs)
+    .filter((event) => event.kind !== 'request' && !says(event, 'waited'));
+  const exit = says(lines.at(-1), 'exited') ? lines.pop() : undefined;
   const last = lines.at(-1);
   const isTold = last !== undefined && tellsOfEnd(last) && !isOutOfMemory(exit);
   return isTold ? last.atMs : exit?.atMs;
 }
 
-const tellsOfEnd = ({ text, isError }: TimelineEvent): boolean =>
-  isError === true || ['stopping', 'stopped', 'leaderelection lost'].includes(text);
+const tellsOfEnd = (event: TimelineEvent): boolean =>
+  event.isError === true || says(event, 'stopping', 'stopped', 'lease-lost');
 
 /** The last time in a period at which a daemon was started after its back-off. */
 export function loggedRestartMs(
@@ -94,7 +100,7 @@ export function loggedRestartMs(
   fromMs: number,
   toMs: number,
 ): number | undefined {
-  const isRestart = ({ lane, text, atMs }: TimelineEvent) =>
-    lane === daemon && text === RESTARTING && atMs >= fromMs && atMs <= toMs;
+  const isRestart = (event: TimelineEvent) =>
+    event.lane === daemon && event.atMs >= fromMs && event.atMs <= toMs && says(event, 'restarting');
   return events.findLast(isRestart)?.atMs;
 }

@@ -22,6 +22,7 @@ import { PodWriter } from '../load/pod-writer.ts';
 import { Reader } from '../load/reader.ts';
 import type { TrafficRequest } from '../load/traffic.ts';
 import { ModelChecker } from '../models/model-checker.ts';
+import { actionsOf } from '../record/deeds.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { type Gap, lacks } from '../record/gaps.ts';
 import { checkHistory } from './check-history.ts';
@@ -184,7 +185,7 @@ export class InvariantChecker {
     const members = await this.#cluster.members();
     const managerKnows = knowsOwnWrites('controller-manager', outages, events, startedMs);
     const schedulerKnows = knowsOwnWrites('scheduler', outages, events, startedMs);
-    const bindings = events.filter(({ kind, details }) => kind === 'plan' && details?.[0]?.startsWith('bind '));
+    const bindings = events.filter((event) => actionsOf(event)[0]?.verb === 'bind');
     const scheduled = new Set(bindings.flatMap(({ objects = [] }) => objects));
     const surplus = surplusPods(pods, replicaSets, ({ atMs }) => members.length > 0 && managerKnows(atMs));
     const misplaced = misplacedPods(

@@ -1,5 +1,7 @@
 import { getCondition, isPodReady, type Node, type Pod } from '@wherry/api';
+import { termLed } from '../checks/leaders.ts';
 import type { ObservedEvent } from '../checks/watch-history.ts';
+import { deedOf, isStop } from '../record/deeds.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { endsProcess } from './outages.ts';
 import type { Outage, Span } from './result.ts';
@@ -79,13 +81,15 @@ export function leaderSpans(
   outages: readonly Outage[],
   endedMs: number,
 ): readonly Span[] {
-  const changes = events.filter(({ kind, text }) => kind === 'leader' || (kind === 'life' && /^stop/.test(text)));
-  return changes.flatMap(({ lane, text, atMs }, index) => {
-    if (!/^(leader in term|became leader)/.test(text)) return [];
+  const changes = events.filter((event) => event.kind === 'leader' || isStop(event));
+  return changes.flatMap((event, index) => {
+    const { lane, atMs } = event;
+    const term = termLed(event)?.term;
+    if (term === undefined && deedOf(event)?.kind !== 'lease-taken') return [];
     const next = changes.find((other, at) => at > index && other.lane === lane);
     const deaths = outages.filter((each) => endsProcess(each) && each.members.includes(lane) && each.fromMs >= atMs);
     const toMs = Math.min(next?.atMs ?? endedMs, ...deaths.map(({ fromMs }) => fromMs));
-    const what = text.replace(/^leader in/, 'leads,').replace('became leader', 'leads');
+    const what = term === undefined ? 'leads' : `leads, term ${term}`;
     return [{ lane, what, good: true, fromMs: atMs, toMs }];
   });
 }
