@@ -14,7 +14,7 @@ const probe = (initialDelaySeconds, command = 'true', more = {}) => ({
   ...more,
 });
 const failing = (initialDelaySeconds) => probe(initialDelaySeconds, 'false', { failureThreshold: 1 });
-const hook = (name, seconds) => ({ lifecycle: { [name]: { sleep: { seconds } } } });
+const hook = (name, seconds) => ({ lifecycle: { [name]: { exec: { command: ['sleep', String(seconds)] } } } });
 const init = (seconds) => shell(`sleep ${seconds}`, { name: 'init' });
 const sidecar = (container) => ({ ...container, name: 'sidecar', restartPolicy: 'Always' });
 /** It ignores SIGTERM. */
@@ -53,9 +53,9 @@ export const combinations = {
     shares: (values) => values,
   },
   "readiness delay beside another container's startup probe": {
-    settings: { [DELAY]: [10, 12], [STARTUP]: [13, 15] },
+    settings: { [DELAY]: [14, 20], [STARTUP]: [6, 12] },
     steps: (values) => {
-      const late = idle({ readinessProbe: probe(values[DELAY], 'true', { periodSeconds: 20 }) });
+      const late = idle({ readinessProbe: probe(values[DELAY]) });
       return [apply(pod({ containers: [late, idle({ name: 'd', startupProbe: probe(values[STARTUP]) })] })), ready(1)];
     },
     shares: (values) => ({ ...values, [STARTUP]: 0 }),

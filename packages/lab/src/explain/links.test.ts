@@ -35,7 +35,7 @@ describe('a fault that delays', () => {
   });
 
   test.each([
-    ['timeout', [[36_000, 'own'], [4_000, DELAYED]]],
+    ['timeout', [[36_000], [4_000, DELAYED]]],
     ['retry', [[40_000, 'own']]],
   ])('within a %s', (kind, parts) => {
     const own = wait(kind, 'own', 0, 40_000, { ...ofEviction, awaits: 'api' });

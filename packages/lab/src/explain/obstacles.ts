@@ -34,8 +34,9 @@ export const isOfNetwork = ({ awaits }: RecordedWait): boolean => awaits === 'ne
 
 /** The fault with which a wait begins, or a daemon ends. A plan that was carried out has lost nothing. */
 export function lossOf(evidence: Evidence, point: Point): Cause | undefined {
-  const { atMs, event } = point;
-  const outages = event?.objects === undefined ? evidence.needs.hindering(point) : [];
+  const { atMs, lanes, event, step } = point;
+  const canHaveLost = lanes.length > 0 && step === undefined && event?.objects === undefined;
+  const outages = canHaveLost ? evidence.needs.hindering(point) : [];
   return firstFault(evidence, outages, atMs - AT_ONCE_MS, atMs);
 }
 

@@ -37,7 +37,7 @@ test('the cause of a decision is the newest write that it read, regardless of cl
 });
 
 test('the write of another that has woken a controller is its cause, before all that it has read', () => {
-  const event = (atMs, actor, more) => ({ atMs, text: `${actor}: why`, ...more });
+  const event = (atMs, actor, more) => ({ atMs, controller: actor, ...more });
   const told = withCauses([
     event(1, 'job', { wrote: ['1'] }),
     event(2, 'user', { wrote: ['2'] }),
