@@ -16,7 +16,10 @@ async function measure(drawn) {
   const [{ observedMs, parts }] = expectations;
   const sumOf = (counts) => parts.filter(counts).reduce((sum, { ms }) => sum + ms, 0);
   const told = parts.map(({ ms, reason, setting }) => `${ms} ms: ${reason} (${setting})`).join('\n');
-  expect(sumOf(({ reason }) => reason === undefined), told).toBe(0);
+  expect(
+    sumOf(({ reason }) => reason === undefined),
+    told,
+  ).toBe(0);
   return { observedMs, told, msOf: (name) => sumOf(({ setting }) => setting === name) };
 }
 

@@ -31,7 +31,10 @@ export const combinations = {
     steps: ({ command, minReadySeconds, ...values }) => {
       const probes = { startupProbe: probe(values[STARTUP]), readinessProbe: probe(values[DELAY]) };
       const spec = { initContainers: [init(command)], containers: [idle(probes)] };
-      return [apply(workload('Deployment', { minReadySeconds }, spec)), status('deployments/a', { availableReplicas: 1 })];
+      return [
+        apply(workload('Deployment', { minReadySeconds }, spec)),
+        status('deployments/a', { availableReplicas: 1 }),
+      ];
     },
     // Both delays count from the start of the container.
     shares: (values) => ({ ...values, [DELAY]: 0 }),
@@ -39,7 +42,9 @@ export const combinations = {
   'startup probe, longer readiness delay': {
     settings: { [STARTUP]: [4, 10], [DELAY]: [16, 24] },
     steps: (values) => [
-      apply(pod({ containers: [idle({ startupProbe: probe(values[STARTUP]), readinessProbe: probe(values[DELAY]) })] })),
+      apply(
+        pod({ containers: [idle({ startupProbe: probe(values[STARTUP]), readinessProbe: probe(values[DELAY]) })] }),
+      ),
       ready(1),
     ],
     shares: (values) => ({ ...values, [STARTUP]: 0 }),

@@ -1,7 +1,24 @@
 // Draws an experiment: something that takes a while, and faults beside it, of which many are harmless.
 import type { Random } from '@wherry/daemon';
 import { combinations } from './combinations.ts';
-import { apply, DELAY, gone, idle, job, labels, object, pod, quota, ready, readyAfter, shell, status, template, wait, workload } from './steps.ts';
+import {
+  apply,
+  DELAY,
+  gone,
+  idle,
+  job,
+  labels,
+  object,
+  pod,
+  quota,
+  ready,
+  readyAfter,
+  shell,
+  status,
+  template,
+  wait,
+  workload,
+} from './steps.ts';
 
 const BUDGET = 'minAvailable or maxUnavailable';
 

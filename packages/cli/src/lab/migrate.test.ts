@@ -28,7 +28,10 @@ test.each([
 });
 
 test.each([
-  [{ kind: 'plan', text: 'scheduler default/a: node-1: best', read: [] }, { controller: 'scheduler', key: 'default/a' }],
+  [
+    { kind: 'plan', text: 'scheduler default/a: node-1: best', read: [] },
+    { controller: 'scheduler', key: 'default/a' },
+  ],
   [{ kind: 'plan', text: 'Deleting pod: default/a' }, {}],
   [{ kind: 'problem', text: 'ann (kubectl): create pods/default/a' }, {}],
   [

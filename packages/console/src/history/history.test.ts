@@ -57,7 +57,12 @@ test("reports only the first of several warnings, and keeps a person's change be
   const log = new ActivityLog(1_000);
   const add = (kind, text, atMs, request?) => log.add({ atMs, lane: 'a', kind, text, request }) !== undefined;
   const plan = (atMs) => add('plan', 'scales', atMs);
-  expect([plan(1), plan(2), add('request', 'alice: patch', 3, { user: 'alice' }), plan(4)]).toEqual([true, false, true, true]);
+  expect([plan(1), plan(2), add('request', 'alice: patch', 3, { user: 'alice' }), plan(4)]).toEqual([
+    true,
+    false,
+    true,
+    true,
+  ]);
   expect([add('problem', 'x', 5), add('problem', 'y', 6), add('problem', 'x', 7)]).toEqual([true, false, false]);
   for (let atMs = 10; atMs < 300; atMs++) add('plan', `plan ${atMs}`, atMs);
   expect(log.rows(Infinity).at(-1).text).toBe('alice: patch');

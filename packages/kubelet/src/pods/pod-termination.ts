@@ -28,7 +28,11 @@ const TIMER_SLACK_MS = 10;
 /** The grace period, and not the hook, sets the length of this wait. */
 const HOOK_CUT_OFF = { ...GRACE_PERIOD, reason: 'the preStop hook ran until the grace period was over' };
 /** However little is left of the grace period, SIGKILL follows SIGTERM no sooner. */
-const LEAST_GRACE = { ...GRACE_PERIOD, reason: 'the container had the least time between SIGTERM and SIGKILL', setting: undefined };
+const LEAST_GRACE = {
+  ...GRACE_PERIOD,
+  reason: 'the container had the least time between SIGTERM and SIGKILL',
+  setting: undefined,
+};
 
 export interface ContainerKillRequest {
   readonly id: string;

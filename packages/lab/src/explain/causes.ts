@@ -16,10 +16,18 @@ import { officialGuesses } from './official-guesses.ts';
 
 /** @returns undefined if the record does not tell */
 export function causeOf(evidence: Evidence, point: Point): Cause | undefined {
+  const own = loggedCauseOf(evidence, point);
+  return latest([own, ...(isLate(point, own) ? obstaclesOf(evidence, point, own) : [])]);
+}
+
+const isLate = ({ atMs }: Point, cause: Cause | undefined): boolean =>
+  cause === undefined || atMs - cause.atMs > AT_ONCE_MS;
+
+/** What the log of the point's own daemon says. */
+function loggedCauseOf(evidence: Evidence, point: Point): Cause | undefined {
   const trigger = triggerOf(evidence, point);
-  const dueMs = trigger?.atMs ?? Number.NEGATIVE_INFINITY;
-  const holds = point.atMs - dueMs > AT_ONCE_MS ? holdsOf(evidence, point, dueMs) : [];
-  return latest([...queuesAt(evidence, point), ...holds, trigger]);
+  const waits = isLate(point, trigger) ? evidence.waitsOfDaemon(point, point.atMs - AT_ONCE_MS) : [];
+  return latest([...queuesAt(evidence, point), ...waits.map(endOf), trigger]);
 }
 
 /** The last of the things without which the work would not have been due. */
@@ -66,12 +74,11 @@ function inputOf(evidence: Evidence, point: Point): Cause | undefined {
   return causeAt({ ...evidence.writes.pointOf(input), atMs, event: undefined });
 }
 
-function holdsOf(evidence: Evidence, point: Point, dueMs: number): readonly (Cause | undefined)[] {
-  const sinceMs = point.atMs - AT_ONCE_MS;
+/** What the records of faults and of other daemons say of that which the point awaits. */
+function obstaclesOf(evidence: Evidence, point: Point, due: Cause | undefined): readonly (Cause | undefined)[] {
   return [
-    ...evidence.waitsOfDaemon(point, sinceMs).map(endOf),
-    ...delaysOf(evidence, point, dueMs),
-    ...releasesOf(evidence, point, sinceMs),
+    ...delaysOf(evidence, point, due?.atMs ?? Number.NEGATIVE_INFINITY),
+    ...releasesOf(evidence, point, point.atMs - AT_ONCE_MS),
     lossOf(evidence, point),
     ...officialGuesses(evidence, point),
   ];

@@ -1,5 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { explained, fault, MANAGER, partsOf, plan, request, wait } from '../testing/run-records.ts';
+import {
+  becomes,
+  explained,
+  explainedPeriods,
+  fault,
+  MANAGER,
+  partsIn,
+  partsOf,
+  plan,
+  request,
+  step,
+  wait,
+} from '../testing/run-records.ts';
 import { partLines, partsByReason } from './part-lines.ts';
 
 const taint = plan(10_000, 'nodes', 'n', [], ['5'], ['nodes/n']);
@@ -20,7 +32,11 @@ describe('a fault that delays', () => {
     ['the watch that it has read', [delay(10_000, 40_000, { watches: 'nodes' })], [[10_000], [30_000, DELAYED]]],
     ['its watch and then its request', [delay(10_000, 25_000), delay(25_000, 40_000)], [[10_000], [30_000, DELAYED]]],
     ['a part of the time', [delay(36_000, 40_000)], [[36_000], [4_000, DELAYED]]],
-    ['the disk of the store', [delay(36_000, 40_000, { lane: 'store-1', client: undefined })], [[36_000], [4_000, DELAYED]]],
+    [
+      'the disk of the store',
+      [delay(36_000, 40_000, { lane: 'store-1', client: undefined })],
+      [[36_000], [4_000, DELAYED]],
+    ],
     ['the link of another daemon', [delay(36_000, 40_000, { lane: 'scheduler-1', client: undefined })], [[40_000]]],
     ['another watch', [delay(10_000, 40_000, { watches: 'services' })], [[40_000]]],
     ['another client', [delay(10_000, 40_000, { client: 'system:kube-scheduler' })], [[40_000]]],
@@ -44,8 +60,7 @@ describe('a fault that delays', () => {
 });
 
 test('a plan does not follow from a fault that has just begun', () => {
-  const steps = [{ step: { kind: 'wait' }, result: { startedMs: 0, endedMs: 39_900 } }];
-  steps.push({ step: { kind: 'fault' }, result: { startedMs: 39_900, endedMs: 39_900, momentMs: 39_900 } });
+  const steps = [step({ kind: 'wait' }, 0, 39_900), step({ kind: 'fault' }, 39_900, 39_900, { momentMs: 39_900 })];
   const outages = [fault('pause', ['store-1'], 39_900, 99_000)];
   expect(partsOf([taint, evict], { outages, steps })).toEqual([[40_000]]);
 });
@@ -64,7 +79,7 @@ test('links that lead in a circle explain nothing more', () => {
   expect(partsOf([first, evict])).toEqual([[40_000]]);
 });
 
-describe("the containers of a pod", () => {
+describe('the containers of a pod', () => {
   const of = (container) => ({ lane: 'kubelet-n', controller: 'kubelet', key: 'default/a', container });
   const reported = request(20_000, 'system:node:n', 'pods/default/a/status');
   const own = [wait('delay', 'delay', 0, 10_000, of('c')), wait('period', 'tick', 10_000, 20_000, of('c'))];
@@ -97,4 +112,24 @@ test('parts keep the id and the owner of their waits, and a reader gets one line
   ]);
   expect(partsByReason(parts)).toHaveLength(2);
   expect(partLines(parts)).toEqual(['      40s  backed off']);
+});
+
+test('members that start together have each waited for their own start', () => {
+  const starts = ['store-1', 'store-2'].flatMap((lane, index) => [
+    wait('queue', 'start', 0, 5_000, { lane }),
+    becomes(5_002 + index, lane, 'serving'),
+  ]);
+  expect(partsOf(starts)).toEqual([[5_003, 'start']]);
+});
+
+test('a condition has not waited for the end of the fault that follows it', () => {
+  const steps = [
+    step({ kind: 'until', condition: { run: 'store status' } }, 0, 7_005),
+    step({ kind: 'stop', as: 'to' }, 7_005, 7_005, { momentMs: 7_005 }),
+    step({ kind: 'wait' }, 7_005, 9_000),
+  ];
+  const events = [wait('timeout', 'timeout', 0, 7_000, { lane: 'store-1' })];
+  const outages = [fault('pause', ['store-2'], 0, 7_005)];
+  const periods = [{ fromMs: 0, toMs: 7_005, step: 'to' }];
+  expect(partsIn(explainedPeriods(events, periods, { steps, outages }))).toEqual([[7_005, 'timeout']]);
 });

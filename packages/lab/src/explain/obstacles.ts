@@ -22,12 +22,14 @@ export function releasesOf(evidence: Evidence, point: Point, sinceMs: number): r
     .waitsUntil(providers, sinceMs, atMs)
     .filter(({ key, watches }) => key === undefined && watches === undefined);
   const ofNetwork = awaits === 'network' ? [] : evidence.waitsUntil(lanes, sinceMs, atMs).filter(isOfNetwork);
-  const ends = needs.blocking(point).filter(({ toMs }) => isWithin(toMs));
-  return [
-    ...starts.map((event) => evidence.causeAt(event)),
-    ...[...waits, ...ofNetwork].map(endOf),
-    ...ends.map((outage) => steps.endOfFault(outage)),
-  ];
+  // The step that ends a fault may follow the lab's own request within the same millisecond.
+  const isNextStep = (end: Cause) => lanes.includes('writes') && end.point !== undefined && end.point.atMs >= atMs;
+  const ends = needs
+    .blocking(point)
+    .filter(({ toMs }) => isWithin(toMs))
+    .map((outage) => steps.endOfFault(outage))
+    .filter((end) => !isNextStep(end));
+  return [...starts.map((event) => evidence.causeAt(event)), ...[...waits, ...ofNetwork].map(endOf), ...ends];
 }
 
 export const isOfNetwork = ({ awaits }: RecordedWait): boolean => awaits === 'network';

@@ -12,9 +12,7 @@ const NEAR_MS = 1_500;
 export function officialWaits(run: PlayedRun): readonly RecordedWait[] {
   const { events } = run.result;
   const logsWaits = new Set(events.filter(({ wait }) => wait !== undefined).map(({ lane }) => lane));
-  return events
-    .filter(({ lane }) => !logsWaits.has(lane))
-    .flatMap((event) => waitBefore(event, run) ?? []);
+  return events.filter(({ lane }) => !logsWaits.has(lane)).flatMap((event) => waitBefore(event, run) ?? []);
 }
 
 function waitBefore(event: TimelineEvent, run: PlayedRun): RecordedWait | undefined {
@@ -72,7 +70,11 @@ function toleration(event: TimelineEvent, key: string, { changesOf }: PlayedRun)
 const evicts = (node: ApiObject | undefined): boolean =>
   (node as Node | undefined)?.spec?.taints?.some(({ effect }) => effect === 'NoExecute') === true;
 
-function lease({ lane, atMs }: TimelineEvent, isLost: boolean, { changesOf, result }: PlayedRun): RecordedWait | undefined {
+function lease(
+  { lane, atMs }: TimelineEvent,
+  isLost: boolean,
+  { changesOf, result }: PlayedRun,
+): RecordedWait | undefined {
   const key = `kube-system/kube-${lane.replace(/-\d+$/, '')}`;
   const changes = changesOf('leases').filter(({ after }) => after !== undefined && objectKey(after) === key);
   const specOf = (object: ApiObject | undefined) => (object as Lease | undefined)?.spec;

@@ -1,8 +1,8 @@
 import { counted, formatDuration } from '@wherry/formats';
 import { actionsOf, createsObject, reasonOf, stateOf } from '../record/deeds.ts';
 import { actorOf, isOfUser, type TimelineEvent } from '../record/event.ts';
-import { type Episode, isStatusChange } from './episodes.ts';
 import { gapLines } from '../record/gaps.ts';
+import { type Episode, isStatusChange } from './episodes.ts';
 import type { ObjectHistory } from './object-history.ts';
 
 /** Shown besides the creation: the latest that a client began, and the latest that a daemon began. */

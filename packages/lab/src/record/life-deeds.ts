@@ -28,7 +28,10 @@ export const ofLife: readonly (readonly [RegExp, Read])[] = [
   [exactly(WAIT_MESSAGE), () => ({ kind: 'waited' })],
   [/^stopping$/, (_, { details = [] }) => ({ kind: 'stopping', isAsked: details.includes('reason: SIGTERM') })],
   [/^stopped$/, () => ({ kind: 'stopped' })],
-  [exactly(EXITED), (_, { details = [] }) => ({ kind: 'exited', isOutOfMemory: details.includes('reason: OOMKilled') })],
+  [
+    exactly(EXITED),
+    (_, { details = [] }) => ({ kind: 'exited', isOutOfMemory: details.includes('reason: OOMKilled') }),
+  ],
   [exactly(RESTARTING), () => ({ kind: 'restarting' })],
   [/^uncaught /, () => ({ kind: 'uncaught-error' })],
   [/^waiting for the Lease$/, () => ({ kind: 'lease-awaited' })],

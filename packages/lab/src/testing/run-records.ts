@@ -34,7 +34,15 @@ export function plan(
 /** The record of a wait, logged at its start. */
 export function wait(kind: string, reason: string, fromMs: number, toMs: number, fields: Fields = {}): Logged {
   const { lane = MANAGER, ...more } = fields;
-  const logged = { id: reason, kind, reason, setting: `--${reason}`, ms: toMs - fromMs, leftMs: toMs - fromMs, ...more };
+  const logged = {
+    id: reason,
+    kind,
+    reason,
+    setting: `--${reason}`,
+    ms: toMs - fromMs,
+    leftMs: toMs - fromMs,
+    ...more,
+  };
   return { atMs: fromMs, lane, kind: 'other', text: 'wait', wait: logged };
 }
 
