@@ -133,3 +133,12 @@ test('a condition has not waited for the end of the fault that follows it', () =
   const periods = [{ fromMs: 0, toMs: 7_005, step: 'to' }];
   expect(partsIn(explainedPeriods(events, periods, { steps, outages }))).toEqual([[7_005, 'timeout']]);
 });
+
+test('a restart is divided where the new process logs its first wait', () => {
+  const lane = 'apiserver-1';
+  const prepares = wait('queue', 'prepares', 12_000, 14_000, { lane });
+  expect(partsOf([becomes(0, lane, 'stopping'), prepares, becomes(14_000, lane, 'serving')])).toEqual([
+    [12_000, 'the daemon shut down'],
+    [2_000, 'prepares'],
+  ]);
+});

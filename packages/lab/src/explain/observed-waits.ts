@@ -4,11 +4,14 @@ import { HANG_MS } from '../facts/observed-transport.ts';
 import { type DaemonChange, isOfUser, type TimelineEvent } from '../record/event.ts';
 import type { RecordedName, RecordedWait } from '../record/waits.ts';
 import type { PlayedRun, PlayedStep } from '../run/played-run.ts';
-import { AT_ONCE_MS } from './chain.ts';
+import { AT_ONCE_MS, SLACK_MS } from './chain.ts';
+
+const STARTED = { kind: 'retry', awaits: 'store', reason: 'the daemon started' } as const;
+const SHUT_DOWN = { kind: 'timeout', reason: 'the daemon shut down' } as const;
 
 /** From one change of a daemon to the next. */
 const transitions: readonly (readonly [from: DaemonChange, to: DaemonChange, RecordedName])[] = [
-  ['restarting', 'serving', { kind: 'retry', awaits: 'store', reason: 'the daemon started' }],
+  ['restarting', 'serving', STARTED],
   ['stopping', 'serving', { kind: 'timeout', reason: 'the daemon shut down and started again' }],
   ['serving', 'ready', { kind: 'retry', awaits: 'store', reason: 'the API server started until it was ready' }],
   ...(['restarting', 'serving', 'ready'] as const).map(
@@ -25,22 +28,41 @@ const transitions: readonly (readonly [from: DaemonChange, to: DaemonChange, Rec
 export function observedWaits(run: PlayedRun, logged: readonly RecordedWait[]): readonly RecordedWait[] {
   const { events } = run.result;
   return [
-    ...restartWaits(events),
+    ...restartWaits(events, logged),
     ...run.steps.flatMap((played) => [...repeatedRequests(played, events), ...hungWrite(played)]),
     ...failedWrites(run, logged),
     ...run.clientWaits,
   ];
 }
 
-function restartWaits(events: readonly TimelineEvent[]): readonly RecordedWait[] {
+function restartWaits(events: readonly TimelineEvent[], logged: readonly RecordedWait[]): readonly RecordedWait[] {
   const changes = events.filter(({ becomes }) => becomes !== undefined && becomes !== 'leader');
   return [...Map.groupBy(changes, ({ lane }) => lane)].flatMap(([lane, own]) =>
     own.flatMap((event, index) => {
       const before = own[index - 1];
       const name = transitions.find(([from, to]) => from === before?.becomes && to === event.becomes)?.[2];
-      return name && before ? { ...name, lane, fromMs: before.atMs, toMs: event.atMs } : [];
+      if (name === undefined || before === undefined) {
+        return [];
+      }
+      const whole: RecordedWait = { ...name, lane, fromMs: before.atMs, toMs: event.atMs };
+      return before.becomes === 'stopping' ? dividedAtStart(whole, logged) : whole;
     }),
   );
+}
+
+/** A new process may log a wait that holds up all its work. The old one had ended by then. */
+function dividedAtStart(restart: RecordedWait, logged: readonly RecordedWait[]): readonly RecordedWait[] {
+  const { lane, fromMs, toMs } = restart;
+  const start = logged.find(
+    (wait) => wait.lane === lane && wait.kind === 'queue' && wait.fromMs > fromMs && wait.toMs <= toMs + SLACK_MS,
+  );
+  if (start === undefined) {
+    return [restart];
+  }
+  return [
+    { ...SHUT_DOWN, lane, fromMs, toMs: start.fromMs },
+    { ...STARTED, lane, fromMs: start.toMs, toMs },
+  ];
 }
 
 /** A command such as `drain` repeats a request that was refused. */
