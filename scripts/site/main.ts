@@ -6,18 +6,16 @@ import { parseArgs } from 'node:util';
 import { bundledLibraries, licenseNotices } from '../../packages/cli/src/bundles/license-notices.ts';
 import { writeFiles } from '../../packages/cli/src/bundles/release.ts';
 import { releaseVersion, versionWithCommit } from '../../packages/cli/src/bundles/release-version.ts';
+import { SITE_MARKER } from '../../packages/playground/src/course/site.ts';
 import { root } from './browser-bundle.ts';
 import { brokenLinks, type Files } from './manual/links.ts';
 import { playgroundFiles } from './playground.ts';
-
-/** Marks a folder whose `assets` and `docs` may be replaced. */
-const marker = 'wherry-version.txt';
 
 try {
   const options = { docs: { type: 'boolean', default: true }, progress: { type: 'boolean' } } as const;
   const { positionals, values } = parseArgs({ options, allowPositionals: true, allowNegative: true });
   const out = resolve(process.env['INIT_CWD'] ?? '.', positionals[0] ?? join(root, '.cache/site'));
-  if (existsSync(out) && readdirSync(out).length > 0 && !existsSync(join(out, marker)))
+  if (existsSync(out) && readdirSync(out).length > 0 && !existsSync(join(out, SITE_MARKER)))
     throw new Error(`Cannot write the site to ${out}: the folder is neither empty nor an earlier site`);
   const tell = (text: string) => {
     if (values.progress) process.stdout.write(`${text}\n`);
@@ -46,7 +44,7 @@ async function siteFiles(withDocs: boolean, tell: (text: string) => void): Promi
     withDocs ? import('./manual/manual.ts').then(({ manualFiles }) => manualFiles(root, version, tell)) : [],
   ]);
   const libraries = [...bundledLibraries(playground.inputs), ...(withDocs ? ['node_modules/pagefind'] : [])];
-  const files: Files = new Map([[marker, `${version}\n`], ...playground.files, ...manual]);
+  const files: Files = new Map([[SITE_MARKER, `${version}\n`], ...playground.files, ...manual]);
   files.set('LICENSE.txt', await readFile(join(root, 'LICENSE')));
   files.set('THIRD-PARTY-NOTICES.txt', licenseNotices(root, libraries));
   const broken = brokenLinks(files);

@@ -9,6 +9,7 @@ export interface Playground {
   readonly status: RunStatus;
   readonly start: Session['start'];
   readonly toast: Session['toast'];
+  readonly course: Session['course'];
   /** Replaces the cluster with a new one, and resolves to whether it has. */
   readonly open: (scene: Scene) => Promise<boolean>;
   /** For a button. It shows the error if it fails, and does nothing while the same action is under way. */

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { ChallengeEntry } from '../src/course/catalog.ts';
+import type { ChallengeEntry } from '../src/course/course.ts';
 import { usePlayground } from './context.ts';
 import { Command, PlainText } from './course-prose.tsx';
 

@@ -105,7 +105,7 @@ export function LessonPage(props: {
           </p>
         </>
       )}
-      {hasPassed && (
+      {hasPassed && lesson.exercises.length > 0 && (
         <>
           <h3>Try it</h3>
           <Text of={lesson.exercises} />
@@ -113,7 +113,7 @@ export function LessonPage(props: {
       )}
       {isAnswered && (
         <>
-          <h3>Questions</h3>
+          {lesson.questions.length > 0 && <h3>Questions</h3>}
           {lesson.questions.map(({ question, answer }, index) => (
             <details key={index}>
               <summary>
@@ -124,7 +124,7 @@ export function LessonPage(props: {
               </p>
             </details>
           ))}
-          <h3>The source that acted</h3>
+          {lesson.source.length > 0 && <h3>The source that acted</h3>}
           <Text of={lesson.source} />
           {props.next}
         </>

@@ -1,48 +1,35 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
-import { challengeCatalog } from '../src/course/catalog.ts';
-import { lessons } from '../src/course/lessons.ts';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { ForeignCourse } from '../src/course/course.ts';
 import { noProgress, type Progress, parseProgress } from '../src/course/progress.ts';
-import { namedScene } from '../src/link/link.ts';
-import type { Scene } from '../src/protocol/recording.ts';
 import { useLayout, usePlayground } from './context.ts';
 import { ChallengePage } from './course-challenge.tsx';
 import { ChapterPage } from './course-chapter.tsx';
 import { LessonPage } from './course-lesson.tsx';
 import { CourseList } from './course-list.tsx';
+import { type Part, partOf, partsOf } from './course-parts.ts';
 import './course.css';
 
 const STORAGE_KEY = 'wherry-course';
 
-interface Part {
-  readonly scene: Extract<Scene, { name: string }>;
-  readonly title: string;
-}
-
-/** The lessons and challenges that can be done here, in order. */
-const parts: readonly Part[] = [
-  ...lessons.map(({ experiment, title }): Part => ({ scene: namedScene('experiment', experiment), title })),
-  ...challengeCatalog
-    .filter(({ whyNot }) => whyNot === undefined)
-    .map(({ name, title }): Part => ({ scene: namedScene('challenge', name), title })),
-];
-
-/** An edited experiment is no lesson. */
-function partOf(scene: Scene): Part | undefined {
-  if (scene.kind === 'application') return undefined;
-  if ('text' in scene && scene.text !== undefined) return undefined;
-  return parts.find((part) => part.scene.kind === scene.kind && part.scene.name === scene.name);
-}
-
-/** The list of lessons and challenges, or the one whose scene is running. */
 export default function Course() {
+  const { course } = usePlayground();
+  return <CoursePanel key={course?.id} foreign={course} />;
+}
+
+/**
+ * The list of lessons and challenges, or the one whose scene is running.
+ * @param foreign undefined for the built-in course
+ */
+function CoursePanel({ foreign }: { foreign: ForeignCourse | undefined }) {
+  const parts = useMemo(() => partsOf(foreign), []);
   const { status, start: starting, open, showPane } = usePlayground();
   const { chapter } = useLayout().session;
-  const running = partOf(starting?.scene ?? status.scene);
+  const running = partOf(parts, starting?.scene ?? status.scene);
   // Ahead of `running` from a click until the run before has been kept.
   const [part, setPart] = useState(running);
   const [showsList, setShowsList] = useState(false);
   const [attempt, setAttempt] = useState(0);
-  const { progress, change, isKept } = useProgress();
+  const { progress, change, isKept } = useProgress(foreign ? `${STORAGE_KEY}:${foreign.id}` : STORAGE_KEY);
   useEffect(() => {
     setPart(running);
     setShowsList(false);
@@ -61,29 +48,27 @@ export default function Course() {
     setShowsList(list);
     setClicks(clicks + 1);
   };
-  const start = (scene: Scene) => {
-    void open(scene).then((isOpen) => {
+  const start = (chosen: Part) => {
+    void open(chosen.scene).then((isOpen) => {
       if (!isOpen) setPart(running);
     });
-    setPart(partOf(scene));
+    setPart(chosen);
     setAttempt(attempt + 1);
     show(false);
   };
 
   // A lesson whose answer is known begins anew.
   const isOver = status.experiment?.hasResult === true || status.experiment?.outcome !== undefined;
-  const isUnderWay = (scene: Scene) => partOf(scene) === running && part === running && !isOver;
+  const isUnderWay = (chosen: Part) => chosen === running && part === running && !isOver;
 
-  const { kind, name = '' } = part?.scene ?? {};
-  const lesson = lessons.find(({ experiment }) => kind === 'experiment' && experiment === name);
-  const challenge = challengeCatalog.find((each) => kind === 'challenge' && each.name === name);
+  const { key = '', lesson, challenge } = part ?? {};
   const next = part && parts[parts.indexOf(part) + 1];
   const showsChapter = chapter !== undefined && part === undefined && !showsList;
   const common = {
     isRunning: part === running && status.phase !== 'starting',
     next: next && (
-      <button type="button" class="action primary next" onClick={() => start(next.scene)}>
-        {next.scene.kind === 'challenge' ? 'Next challenge' : 'Next lesson'}: {next.title}
+      <button type="button" class="action primary next" onClick={() => start(next)}>
+        {next.challenge ? 'Next challenge' : 'Next lesson'}: {next.title}
       </button>
     ),
   };
@@ -93,21 +78,23 @@ export default function Course() {
       {showsChapter && <ChapterPage name={chapter} showList={() => show(true)} />}
       {(showsList || (part === undefined && !showsChapter)) && (
         <CourseList
+          foreign={foreign}
+          parts={parts}
           progress={progress}
           isKept={isKept}
-          current={part?.scene}
-          choose={(scene) => (isUnderWay(scene) ? show(false) : start(scene))}
+          current={part}
+          choose={(chosen) => (isUnderWay(chosen) ? show(false) : start(chosen))}
           reset={() => change(() => noProgress)}
         />
       )}
       {/* It stays mounted behind the list, so that its result is noted there too. */}
       {part && (
-        <article key={`${name} ${attempt}`} hidden={showsList}>
+        <article key={`${key} ${attempt}`} hidden={showsList}>
           <div class="buttons">
             <button type="button" class="action" onClick={() => show(true)}>
               All lessons and challenges
             </button>
-            <button type="button" class="action" onClick={() => start(part.scene)}>
+            <button type="button" class="action" onClick={() => start(part)}>
               Start again
             </button>
           </div>
@@ -116,14 +103,14 @@ export default function Course() {
             <LessonPage
               {...common}
               lesson={lesson}
-              onDone={(result) => change((old) => ({ ...old, lessons: { ...old.lessons, [name]: result } }))}
+              onDone={(result) => change((old) => ({ ...old, lessons: { ...old.lessons, [key]: result } }))}
             />
           )}
           {challenge && (
             <ChallengePage
               {...common}
               challenge={challenge}
-              onSolved={() => change((old) => ({ ...old, challenges: { ...old.challenges, [name]: 'solved' } }))}
+              onSolved={() => change((old) => ({ ...old, challenges: { ...old.challenges, [key]: 'solved' } }))}
             />
           )}
         </article>
@@ -133,10 +120,10 @@ export default function Course() {
 }
 
 /** Without storage the progress lasts as long as the page, and `isKept` is false. */
-function useProgress() {
+function useProgress(storageKey: string) {
   const load = (fallback: Progress) => {
     try {
-      return { progress: parseProgress(localStorage.getItem(STORAGE_KEY)), isKept: true };
+      return { progress: parseProgress(localStorage.getItem(storageKey)), isKept: true };
     } catch {
       return { progress: fallback, isKept: false };
     }
@@ -146,7 +133,7 @@ function useProgress() {
     // Read again, because another tab may have added to it.
     const progress = update(state.isKept ? load(state.progress).progress : state.progress);
     try {
-      localStorage.setItem(STORAGE_KEY, JSON.stringify(progress));
+      localStorage.setItem(storageKey, JSON.stringify(progress));
       setState({ progress, isKept: true });
     } catch {
       setState({ progress, isKept: false });

@@ -1,13 +1,14 @@
 import { useRef, useState } from 'preact/hooks';
-import { isExperiment } from '../src/files/file-names.ts';
+import { filesOfExperiment, isExperiment } from '../src/files/file-names.ts';
 import type { RunStatus } from '../src/protocol/status.ts';
 import { Code } from './code.tsx';
 import { useLayout, usePlayground } from './context.ts';
 import { download } from './files.ts';
 
 export default function Editor() {
-  const { editing } = usePlayground().status;
-  return editing === undefined ? <FileEditor /> : <CommandEditor key={editing.count} {...editing} />;
+  const { status, course } = usePlayground();
+  const { editing } = status;
+  return editing === undefined ? <FileEditor key={course?.id} /> : <CommandEditor key={editing.count} {...editing} />;
 }
 
 /** The text that `kubectl edit` or `vi` waits for. */
@@ -108,7 +109,8 @@ function useSubmit(file: string): () => void {
   const { session, enter, showTab } = useLayout();
   const { act } = usePlayground();
   const runExperiment = async (text: string) => {
-    if (!(await session.open({ kind: 'experiment', name: file.replace(/\.\w+$/, ''), text }))) return;
+    const files = filesOfExperiment(file, session.files.texts);
+    if (!(await session.open({ kind: 'experiment', name: file.replace(/\.\w+$/, ''), text, files }))) return;
     showTab('Experiments');
     await act({ kind: 'experiment' });
   };

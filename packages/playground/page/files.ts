@@ -1,5 +1,6 @@
 import { text as examples } from '#built/files/examples';
-import { namesFile } from '../src/files/file-names.ts';
+import type { ForeignCourse } from '../src/course/course.ts';
+import { namedFiles } from '../src/files/file-names.ts';
 import type { FileChange } from '../src/protocol/calls.ts';
 import type { Recording } from '../src/protocol/recording.ts';
 
@@ -41,14 +42,13 @@ export class Files {
   readonly #storageKey: string;
   readonly #initial: ReadonlyMap<string, string>;
 
-  constructor(
-    { warn, onChange }: FilesHost,
-    storageKey = STORAGE_KEY,
-    initial: Readonly<Record<string, string>> = JSON.parse(examples),
-  ) {
+  /** @param course a teacher's has files of its own, apart from the student's */
+  constructor({ warn, onChange }: FilesHost, course: ForeignCourse | undefined) {
+    const storageKey = course === undefined ? STORAGE_KEY : `${STORAGE_KEY}:${course.id}`;
+    const ofCourse = course?.editorFiles.map((path) => [path, course.files[path] ?? ''] as const);
     this.#warn = warn;
     this.#storageKey = storageKey;
-    this.#initial = new Map(Object.entries(initial));
+    this.#initial = new Map(ofCourse ?? Object.entries<string>(JSON.parse(examples)));
     this.texts = new Map(this.#initial);
     try {
       this.#takeStored(new Map(), parseStored(localStorage.getItem(storageKey)));
@@ -140,10 +140,14 @@ export class Files {
         if (text !== '') used.set(name, text);
       }
     }
-    if (scene.kind === 'experiment' && scene.text !== undefined) used.set(`${scene.name}.yaml`, scene.text);
+    if (scene.kind === 'experiment' && scene.text !== undefined) {
+      used.set(`${scene.name}.yaml`, scene.text);
+      for (const [name, text] of Object.entries(scene.files ?? {})) used.set(name, text);
+    }
     try {
       for (const [name, text] of used) {
-        if (!isOwn || !this.texts.has(name)) this.add(name, text);
+        const isThere = isOwn ? this.texts.has(name) : this.texts.get(name) === text;
+        if (!isThere) this.add(name, text);
       }
     } catch (error) {
       this.#warn((error as Error).message);
@@ -158,7 +162,7 @@ export class Files {
     const wantsFile = /(^|\s)(-f|--filename|--from-file|cat|ls)\b|>/.test(line);
     // A variable may hold any name.
     const wantsAll = /(-f|--filename|--from-file|cat|<)[ =]+"?\$/.test(line);
-    this.#given = new Set([...this.texts.keys()].filter((name) => wantsAll || namesFile(line, name)));
+    this.#given = new Set(wantsAll ? this.texts.keys() : namedFiles(line, this.texts));
     const files = new Map<string, string>();
     for (const [name, text] of this.texts) {
       if (this.#given.has(name)) files.set(name, text);

@@ -1,7 +1,7 @@
 // The sentences above the map that tell a visitor what to do next.
 import { usePage } from '@wherry/console/page';
-import { namedScene } from '../src/link/link.ts';
 import { useLayout, usePlayground } from './context.ts';
+import { firstScene } from './site-course.ts';
 
 export function Hint() {
   const { status, start, open } = usePlayground();
@@ -19,7 +19,7 @@ export function Hint() {
   const leader = view.daemons.find(({ raft }) => raft?.role === 'leader');
   const begin = () => {
     showTab('Course');
-    void open(namedScene('experiment', 'pod-deleted'));
+    void open(firstScene);
   };
   return (
     <span class="invitation">

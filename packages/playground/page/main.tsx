@@ -11,11 +11,14 @@ import { MessageDots, MessageList } from './messages.tsx';
 import { Splash, StartProgress, TimeNotice, ToastNotice } from './notices.tsx';
 import { Session } from './session.ts';
 import { HeaderButtons, Report } from './share.tsx';
+import { siteCourse } from './site-course.ts';
 import { TimeControls } from './time-controls.tsx';
 import '@xterm/xterm/css/xterm.css';
 import './playground.css';
 
 const VIEW_EVERY_MS = 250;
+
+if (siteCourse?.title !== undefined) document.title = siteCourse.title;
 
 const session = new Session();
 void session.followLink();
@@ -42,12 +45,15 @@ function App() {
   const [, redraw] = useState({});
   // Each request for a tab is a new object, also for the tab that is shown, so that `Deselect` notices it.
   const [tab, setTab] = useState({ name: 'Course' });
-  const [pane, setPane] = useState<Pane>('Map');
+  const [pane, setPane] = useState<Pane>(siteCourse === undefined ? 'Map' : 'Panel');
   const [isWide, setWide] = useState(false);
-  const [file, edit] = useState('echo.yaml');
+  const [chosenFile, edit] = useState('echo.yaml');
+  const { texts } = session.files;
+  // Another course has other files.
+  const file = texts.has(chosenFile) ? chosenFile : ([...texts.keys()][0] ?? '');
   const [message, openMessage] = useState<number>();
   const [report, setReport] = useState<string>();
-  const { status, start, toast, changes, moves, generation, complain } = session;
+  const { status, start, toast, course, changes, moves, generation, complain } = session;
   useEffect(() => {
     session.listeners.add(() => redraw({}));
     redraw({});
@@ -90,7 +96,7 @@ function App() {
   const openReport = () => {
     void session.call('report').then(setReport, complain);
   };
-  const controls = useMemo<Omit<Playground, 'status' | 'start' | 'toast'>>(
+  const controls = useMemo<Omit<Playground, 'status' | 'start' | 'toast' | 'course'>>(
     () => ({
       open: (scene) => session.open(scene),
       act: actOnce,
@@ -162,7 +168,7 @@ function App() {
   const isLessonRunning = status?.subject && status.experiment && status.experiment.outcome === undefined;
   return (
     <LayoutContext.Provider value={layout}>
-      <PlaygroundContext.Provider value={{ ...controls, status: status as RunStatus, start, toast }}>
+      <PlaygroundContext.Provider value={{ ...controls, status: status as RunStatus, start, toast, course }}>
         <div
           class={`playground shows-${pane.toLowerCase()} ${isWide ? 'wide' : ''} ${session.isTerminalUsed ? '' : 'idle-terminal'} ${status?.speed === 0 ? 'paused' : ''} ${isLessonRunning ? 'lesson-runs' : ''}`}
         >

@@ -1,5 +1,6 @@
 import { FRAGMENT_KEYS } from '@wherry/console/page';
-import { fromLink, newRecording, toFragment } from '../src/link/link.ts';
+import type { ForeignCourse } from '../src/course/course.ts';
+import { fromLink, handWritten, newRecording, toFragment } from '../src/link/link.ts';
 import type { Calls, Output } from '../src/protocol/calls.ts';
 import type { Action, Recording, Scene } from '../src/protocol/recording.ts';
 import type { RunStatus, StartProgress } from '../src/protocol/status.ts';
@@ -7,6 +8,7 @@ import { chapterCommands } from './chapter-link.ts';
 import { Connection, type Notice, Replaced } from './connection.ts';
 import { Files } from './files.ts';
 import { keepRecording, keepScreen, keptRun, type Screen } from './kept-run.ts';
+import { courseOf, siteCourse } from './site-course.ts';
 
 declare const WHERRY_VERSION: string;
 
@@ -56,10 +58,13 @@ export class Session {
   moves = 0;
   /** The student's answer to the lesson's question, as an index of its choices. */
   prediction: number | undefined;
-  readonly files = new Files({ warn: (text) => this.say(text, 'bad'), onChange: () => this.#notify() });
+  /** A teacher's course; undefined for the built-in one. */
+  course: ForeignCourse | undefined = siteCourse;
   readonly listeners = new Set<() => void>();
   /** Whether a step passes over heartbeats. */
   skipsRoutine = true;
+  /** By the course's ID. */
+  readonly #files = new Map<string | undefined, Files>();
   #terminal: Terminal | undefined;
   /** Output from before the terminal's code was loaded. */
   #unshown: Output[] = [];
@@ -80,6 +85,14 @@ export class Session {
   #hasFiles = false;
   /** The link of the run that `open` has left. */
   #left: string | undefined;
+
+  /** Those of the course. */
+  get files(): Files {
+    const host = { warn: (text: string) => this.say(text, 'bad'), onChange: () => this.#notify() };
+    const files = this.#files.get(this.course?.id) ?? new Files(host, this.course);
+    this.#files.set(this.course?.id, files);
+    return files;
+  }
 
   /** Opens the run in the URL. After a bad link the cluster goes on, or a new one starts. */
   async followLink(): Promise<void> {
@@ -122,9 +135,12 @@ export class Session {
     const earlierRun = location.href;
     this.#left = runInUrl();
     if (left === 'too long' && !confirm('This run is too long to be kept as a link. Discard it?')) return false;
-    if (!(await this.#start(newRecording(WHERRY_VERSION, scene)))) return false;
+    const recording = newRecording(WHERRY_VERSION, scene);
+    // A student's own experiment may hold a Secret, so only `link` puts it into the URL.
+    const fragment = handWritten(scene) ?? (scene.kind === 'course' ? await toFragment(recording) : '');
+    if (!(await this.#start(recording))) return false;
     history.pushState(this.#mark, '');
-    this.#writeUrl(scene.kind === 'application' || 'text' in scene ? '' : `${scene.kind}=${scene.name}`);
+    this.#writeUrl(fragment);
     if (left === 'kept') {
       this.toast = { text: 'This is a new cluster. Your earlier run is kept.', tone: 'idle', earlierRun };
       this.#notify();
@@ -267,8 +283,9 @@ export class Session {
     this.start = { scene: recording.scene, progress: LOADING };
     if (this.status !== undefined) this.status = { ...this.status, phase: 'starting' };
     this.#notify();
-    const started = next.call('start', recording, recording.untilUs > 0 ? 0 : 1).then(
-      () => {
+    const started = next.call('start', recording, recording.untilUs > 0 ? 0 : 1, siteCourse?.files).then(
+      (linked) => {
+        this.course = courseOf(recording.scene, linked, this.course);
         this.#current?.close();
         this.#current = next;
         this.#starting = undefined;

@@ -1,4 +1,5 @@
-import { relativeUrl, siteFileOf } from './links.ts';
+import { siteFileOf } from '../../../packages/playground/src/course/site.ts';
+import { relativeUrl } from './links.ts';
 import type { Heading } from './markup.ts';
 import type { Topic } from './navigation.ts';
 

@@ -1,4 +1,5 @@
 import { posix } from 'node:path';
+import { siteFileOf } from '../../../packages/playground/src/course/site.ts';
 
 /** The files of the site, by path. */
 export type Files = Map<string, string | Uint8Array>;
@@ -7,17 +8,6 @@ const LINK = /(?<=<(?:a|img|link|script|source|video)\b[^>]* )(href|src)="([^"]*
 /** The Markdown links to where `wherry playground` serves it. In the site it is the page above the manual. */
 const PLAYGROUND = 'http://127.0.0.1:8470/';
 const isExternal = (url: string): boolean => /^([a-z]+:|\/\/)/i.test(url);
-
-/** Where the site has a file or folder of the repository. */
-export function siteFileOf(path: string): string {
-  // docs/README.md is the index.
-  if (path === 'README.md') return 'docs/about.html';
-  const inDocs = `docs/${path.replace(/^docs\//, '')}`;
-  if (path.endsWith('.md')) return inDocs.replace(/\bREADME\.md$/, 'index.md').replace(/md$/, 'html');
-  return isPicture(path) ? inDocs : `docs/source/${path}.html`;
-}
-
-export const isPicture = (path: string): boolean => /\.(png|jpg|gif|webp|svg)$/.test(path);
 
 export const relativeUrl = (from: string, to: string): string =>
   encodeURI(posix.relative(`/${posix.dirname(from)}`, `/${to}`));

@@ -1,7 +1,8 @@
 // The repository has no public URL, so the site has a page for each file and folder that the manual links to.
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { extname, join } from 'node:path';
-import { relativeUrl, siteFileOf } from './links.ts';
+import { siteFileOf } from '../../../packages/playground/src/course/site.ts';
+import { relativeUrl } from './links.ts';
 import { escapeHtml, highlight } from './markup.ts';
 
 /** The linked paths that exist, and the files directly in those that are folders, except tests. */

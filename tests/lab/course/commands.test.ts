@@ -1,10 +1,12 @@
 // The commands of the lessons' exercises and of the challenges' hints, on simulated clusters in this process.
 import { playOn, runLine, SimulatedCluster } from '@wherry/simulation/lab';
 import { expect, test } from 'vitest';
-import { challengeCatalog } from '../../../packages/playground/src/course/catalog.ts';
+import { builtInFiles, challengeFileOf } from '../../../packages/playground/src/course/built-in.ts';
 import { challengeSettings, startChallenge } from '../../../packages/playground/src/course/challenges.ts';
 import { builtInExperiment } from '../../../packages/playground/src/course/experiments.ts';
-import { lessons } from '../../../packages/playground/src/course/lessons.ts';
+import { textFolder } from '../../../packages/playground/src/course/folder.ts';
+import { challengeCatalog, lessons } from '../../../packages/playground/src/course/lessons.ts';
+import { readAlone } from '../../../packages/playground/src/course/read-course.ts';
 import { withFlagsAtStart } from '../../../packages/playground/src/run/lesson-experiment.ts';
 import { testSeed } from '../../harness/seed.ts';
 
@@ -26,8 +28,9 @@ async function start(settings) {
 }
 
 async function startPlay(name) {
-  const { cluster, type } = await start(challengeSettings(name));
-  const { check } = await cluster.run(startChallenge(cluster, name, signal));
+  const { challenge } = readAlone(textFolder(builtInFiles), challengeFileOf(name)).part;
+  const { cluster, type } = await start(challengeSettings(challenge));
+  const { check } = await cluster.run(startChallenge(cluster, challenge, signal));
   return { type, check: () => cluster.run(check()) };
 }
 
@@ -148,10 +151,8 @@ test('only the challenge about a certificate needs real processes', () => {
   expect(challengeCatalog.filter((each) => !playable.includes(each)).map(({ name }) => name)).toEqual([
     'dead-after-restart',
   ]);
-  expect(() => challengeSettings('dead-after-restart')).toThrow(
-    /no TLS.*wherry lab challenge start dead-after-restart/,
-  );
-  expect(() => challengeSettings('constructor')).toThrow('There is no challenge "constructor": there are connection-');
+  expect(() => challengeFileOf('dead-after-restart')).toThrow(/no TLS.*wherry lab challenge start dead-after-restart/);
+  expect(() => challengeFileOf('constructor')).toThrow('There is no challenge "constructor": there are connection-');
 });
 
 test.each(playable)('the hints of $name name only commands that the terminal has', async ({ name, hints }) => {

@@ -2,8 +2,7 @@
 
 import { replayLink } from '@wherry/playground';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { challengeCatalog } from '../../../packages/playground/src/course/catalog.ts';
-import { lessons } from '../../../packages/playground/src/course/lessons.ts';
+import { challengeCatalog, lessons } from '../../../packages/playground/src/course/lessons.ts';
 import { someOf } from '../../harness/some-of.ts';
 import { serveSite, VERSION } from '../playground/site.ts';
 import { type Browser, startFirefox, startWebKit } from './other-browsers.ts';

@@ -1,7 +1,6 @@
 // The whole course in the playground's page, as a student does it.
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { challengeCatalog } from '../../../packages/playground/src/course/catalog.ts';
-import { lessons } from '../../../packages/playground/src/course/lessons.ts';
+import { challengeCatalog, lessons } from '../../../packages/playground/src/course/lessons.ts';
 import { cutTexts, startSite } from '../playground/site.ts';
 
 let site: Awaited<ReturnType<typeof startSite>>;

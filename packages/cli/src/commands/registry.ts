@@ -1,7 +1,7 @@
 import * as kubectl from '@wherry/kubectl';
 import type { CommandDefinition } from '../context/context.ts';
 import { addonsCommands } from './addons.ts';
-import { consoleCommand, playgroundCommand } from './console.ts';
+import { consoleCommand, courseCommand, playgroundCommand } from './console.ts';
 import { containerCommands } from './container.ts';
 import { daemonCommands } from './daemon.ts';
 import { doctorCommand } from './doctor.ts';
@@ -38,6 +38,7 @@ const ofClusters: readonly CommandDefinition[] = [
   labCommands,
   faultCommands,
   consoleCommand,
+  courseCommand,
   heading('Clusters on this computer:'),
   clustersCommand,
   downCommand,

@@ -2,21 +2,28 @@ import { messageOf } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { escapeControls } from '@wherry/kubectl/lazy';
 import { releaseVersion, versionWithCommit } from '../bundles/release-version.ts';
-import { loadSimulation } from '../bundles/simulation.ts';
 import type { Context } from '../context/context.ts';
+import { loadPlayground, readCourse } from '../course/read-course.ts';
 
-/** `wherry playground --replay`. */
-export async function replayLink({ root, clock, terminal, signal }: Context, link: string): Promise<void> {
-  const playground = await (await loadSimulation(root)).loadPlayground();
+/**
+ * `wherry playground --replay`.
+ * @param folder the course, for a link to a teacher's site
+ */
+export async function replayLink(context: Context, link: string, folder: string | undefined): Promise<void> {
+  const { root, clock, terminal, signal } = context;
+  const playground = await loadPlayground(context);
+  const courseFiles = folder === undefined ? undefined : (await readCourse(context, folder)).files;
   const version = versionWithCommit(releaseVersion(root));
   const nextTurn = (fn: () => void) => clock.setTimer(0, fn);
   // The link may be anybody's.
   const write = (text: string): void => {
     void terminal.write(escapeControls(text));
   };
-  const run = await playground.replayLink(link, { version, nextTurn, write, signal }).catch((error: unknown) => {
-    throw new Failure(escapeControls(messageOf(error)));
-  });
+  const run = await playground
+    .replayLink(link, { version, nextTurn, write, signal, courseFiles })
+    .catch((error: unknown) => {
+      throw new Failure(escapeControls(messageOf(error)));
+    });
   if (run.version !== version)
     terminal.err(`This link is from Wherry ${run.version}. In ${version} its run may differ.`);
   terminal.out(`Trace: ${run.trace}`);

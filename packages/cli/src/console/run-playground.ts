@@ -1,10 +1,8 @@
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { describeError, Failure, hasCode } from '@wherry/kubectl/failure';
-import { isCheckout, SITE_FOLDER } from '../bundles/programs.ts';
-import { ensureSite } from '../bundles/site.ts';
 import type { Context } from '../context/context.ts';
+import { readCourse } from '../course/read-course.ts';
+import { coursePage, siteFolder } from '../course/site-folder.ts';
 import { openBrowser } from '../lab/open-browser.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import { siteServer } from './site-server.ts';
@@ -17,13 +15,28 @@ export interface PlaygroundFlags {
 /** A browser stores the progress of the course for each port separately. */
 const DEFAULT_PORT = 8470;
 
-/** `wherry playground`: serves the site until interrupted. */
-export async function runPlayground(context: Context, { port, open }: PlaygroundFlags): Promise<void> {
-  const { root, terminal, signal } = context;
-  const folder = isCheckout(root) ? await ensureSite(context, (line) => terminal.err(line)) : join(root, SITE_FOLDER);
-  if (!existsSync(folder))
-    throw new Failure('Images have no playground. Run this command from the npm package, or from a checkout');
-  const listen = (port: number) => siteServer(folder).listen({ host: LOOPBACK, port, signal });
+/**
+ * `wherry playground`: serves the site until interrupted.
+ * @param folder a teacher's course, which is read again for each request of the page
+ */
+export async function runPlayground(
+  context: Context,
+  folder: string | undefined,
+  { port, open }: PlaygroundFlags,
+): Promise<void> {
+  const { terminal, signal } = context;
+  if (folder !== undefined) await readCourse(context, folder);
+  const site = await siteFolder(context);
+  const readPage = async (course: string): Promise<string> => {
+    try {
+      return await coursePage(context, site, await readCourse(context, course), course);
+    } catch (error) {
+      terminal.err(describeError(error));
+      throw error;
+    }
+  };
+  const page = folder === undefined ? undefined : () => readPage(folder);
+  const listen = (port: number) => siteServer(site, page).listen({ host: LOOPBACK, port, signal });
   const origin = await listen(port ?? DEFAULT_PORT).catch((cause: unknown) => {
     if (!hasCode(cause, 'EADDRINUSE', 'EACCES')) throw cause;
     if (port === undefined) return listen(0);

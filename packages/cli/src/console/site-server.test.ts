@@ -31,3 +31,19 @@ test.each([
   const response = await new Promise((resolve) => get(origin, { path, headers: { host } }, resolve));
   expect({ status: response.statusCode, ...response.headers, body: await text(response) }).toMatchObject(expected);
 });
+
+test('the page of a course is made for each request, and its mistake is shown as text', async () => {
+  const pages = [async () => '<p>1', () => Promise.reject(new Error('<b>.md: line 3')), async () => '<p>2'];
+  await using course = siteServer(join(folder, 'site'), () => pages.shift()());
+  const answers = [];
+  for (const url of ['/', '/?a', '/main.js', '/index.html']) {
+    const { statusCode, headers, body } = await course.inject({ url, headers: { host: '127.0.0.1' } });
+    answers.push([statusCode, /html|plain|javascript/.exec(headers['content-type'])[0], body]);
+  }
+  expect(answers).toEqual([
+    [200, 'html', '<p>1'],
+    [500, 'plain', '<b>.md: line 3'],
+    [200, 'javascript', 'site/main.js'],
+    [200, 'html', '<p>2'],
+  ]);
+});

@@ -1,9 +1,7 @@
-// Describes the lab's experiments and challenges, so that the page needs neither the YAML reader nor the simulation.
-import { manifestPaths, readChallenge } from '@wherry/lab';
+// Describes the lab's experiments, so that the page needs neither the YAML reader nor the simulation.
+import { manifestPaths } from '@wherry/lab';
 import { whyNotSimulated } from '@wherry/simulation/lab';
-import { whyNotPlayable } from './challenges.ts';
 import { builtInExperiment, experimentNames } from './experiments.ts';
-import { builtInNames, builtInText } from './files.ts';
 
 export { sources } from './files.build-time.ts';
 
@@ -13,10 +11,4 @@ const experiments = experimentNames.map(builtInExperiment).map((experiment) => {
   return { name, title, learn, cluster, whyNot: whyNotSimulated(experiment) ?? needsFiles };
 });
 
-const challenges = builtInNames('challenge').map((name) => {
-  const challenge = readChallenge(name, builtInText('challenge', name));
-  const { title, difficulty, complaint, hints, solution } = challenge;
-  return { name, title, difficulty, complaint, hints, cause: solution.cause, whyNot: whyNotPlayable(challenge) };
-});
-
-export const text = JSON.stringify({ experiments, challenges });
+export const text = JSON.stringify(experiments);

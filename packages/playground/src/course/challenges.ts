@@ -1,11 +1,12 @@
-import { type Challenge, playCheck, playSetUp, readChallenge, substituteVariables } from '@wherry/lab';
+import { type Challenge, playCheck, playSetUp, substituteVariables } from '@wherry/lab';
 import {
   type ClusterSettings,
   experimentCluster,
   type SimulatedCluster,
+  textFiles,
   whyNotSimulated,
 } from '@wherry/simulation/lab';
-import { builtInText } from './files.ts';
+import type { CourseFiles } from './course.ts';
 
 export interface StartedChallenge {
   /** Lines for the terminal, with the values of this run. */
@@ -18,31 +19,22 @@ export interface StartedChallenge {
 export const whyNotPlayable = ({ setup, check }: Challenge): string | undefined =>
   whyNotSimulated({ steps: [...setup, ...check.flatMap(({ steps }) => steps)] });
 
-function playableChallenge(name: string): Challenge {
-  const challenge = readChallenge(name, builtInText('challenge', name));
-  const reason = whyNotPlayable(challenge);
-  if (reason === undefined) return challenge;
-  throw new Error(`"${name}" needs real processes: ${reason}. Run "wherry lab challenge start ${name}"`);
-}
+/** The cluster of `wherry lab challenge start`. */
+export const challengeSettings = ({ cluster }: Challenge): Partial<ClusterSettings> => ({ hollowNodes: 3, ...cluster });
 
 /**
- * The cluster of `wherry lab challenge start`.
- * @throws Error if the challenge is unknown or needs real processes
+ * Breaks a cluster that is up. Like `check`, it completes only while time passes.
+ * @param files those that its steps name
  */
-export const challengeSettings = (name: string): Partial<ClusterSettings> => ({
-  hollowNodes: 3,
-  ...playableChallenge(name).cluster,
-});
-
-/** Breaks a cluster that is up. Like `check`, it completes only while time passes. */
 export async function startChallenge(
   cluster: SimulatedCluster,
-  name: string,
+  challenge: Challenge,
   signal: AbortSignal,
+  files: CourseFiles = {},
 ): Promise<StartedChallenge> {
-  const challenge = playableChallenge(name);
+  const { name } = challenge;
   const { clock, random } = cluster.world;
-  const options = { cluster: experimentCluster(cluster, signal), clock, random, signal };
+  const options = { cluster: experimentCluster(cluster, signal, textFiles(files)), clock, random, signal };
   const { failed, variables } = await playSetUp(challenge, options);
   if (failed !== undefined)
     throw new Error(`Cannot prepare "${name}". The step "${failed.what}" failed: ${failed.problem}`);

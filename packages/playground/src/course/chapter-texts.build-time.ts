@@ -3,7 +3,10 @@ import { basename } from 'node:path';
 import type { ChapterText } from './lesson.ts';
 import { numberedFiles } from './numbered-files.ts';
 import { tryItAsLesson } from './read-chapter.ts';
-import { readProse } from './read-prose.ts';
+import { blocksOf, manualLink, type Names, readProse } from './read-prose.ts';
+
+/** The build of the manual checks the chapters' links. */
+const names: Names = { command: (line) => line, link: (href) => manualLink('chapter.md', href, () => true) };
 
 const files = numberedFiles('docs/learn');
 const chapters = files.map(
@@ -11,7 +14,7 @@ const chapters = files.map(
     name,
     title: /^# (.+)/.exec(text)?.[1] ?? name,
     href: `docs/learn/${basename(path, '.md')}.html`,
-    tryIt: readProse(tryItAsLesson(basename(path), text)),
+    tryIt: readProse(path, blocksOf(tryItAsLesson(basename(path), text)), names),
   }),
 );
 

@@ -3,25 +3,50 @@ import type { Subject } from '@wherry/console/subject';
 /** Text as a tree that a page can draw without parsing markup. */
 export type Prose = readonly (string | ProseElement)[];
 
+/** The elements of Markdown that have no attribute, or none that names anything. */
+export const proseTags = [
+  'p',
+  'ul',
+  'ol',
+  'li',
+  'em',
+  'strong',
+  's',
+  'blockquote',
+  'table',
+  'thead',
+  'tbody',
+  'tr',
+  'th',
+  'td',
+] as const;
+
 export interface ProseElement {
-  /** HTML's tags, and `command` for a line that works in the playground's terminal. */
-  readonly tag: 'p' | 'ul' | 'ol' | 'li' | 'em' | 'strong' | 'code' | 'a' | 'command';
+  /**
+   * HTML's tags, and three more. `command` is a line for the playground's terminal. `part` is a link to a lesson or a
+   * challenge, and `file` one to a file in the editor; their `href` is a path of the course.
+   */
+  readonly tag: (typeof proseTags)[number] | 'h4' | 'code' | 'pre' | 'a' | 'command' | 'part' | 'file';
   readonly href?: string;
+  /** Of a numbered list. */
+  readonly start?: number;
   readonly children: Prose;
 }
 
-/** One of docs/learn/course's numbered pages. */
+/** One of a course's pages. A section that it lacks is empty. */
 export interface Lesson {
+  /** From the course's folder. */
+  readonly file: string;
   /** With its number. */
   readonly title: string;
   /** Whether it needs only what a user of kubectl knows. The files of those begin with `0-`. */
   readonly isWarmUp: boolean;
-  /** The built-in experiment that it runs. */
+  /** The name of the experiment that it runs. */
   readonly experiment: string;
+  /** The name of the step after which the answer is shown, or a phase for its last step. */
+  readonly result?: string;
   /** The parts of the map that it is about. */
   readonly subject: Subject;
-  /** The name or the phase of the step that answers its question. */
-  readonly result?: string;
   readonly introduction: Prose;
   readonly question: Prose;
   readonly choices: readonly Prose[];
@@ -42,4 +67,4 @@ export interface ChapterText {
   readonly tryIt: Prose;
 }
 
-export const CHOICE_LETTERS = 'ABC';
+export const CHOICE_LETTERS = 'ABCDEF';

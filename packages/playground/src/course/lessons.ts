@@ -1,4 +1,5 @@
-import { text } from '#built/course/lessons';
-import type { Lesson } from './lesson.ts';
+import { text } from '#built/course/course';
+import type { Course } from './course.ts';
 
-export const lessons: readonly Lesson[] = JSON.parse(text);
+export const builtInCourse: Course = JSON.parse(text);
+export const { lessons, challenges: challengeCatalog } = builtInCourse;

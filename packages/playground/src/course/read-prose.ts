@@ -1,61 +1,162 @@
-import { posix } from 'node:path';
+// Markdown as a tree of known elements. All else stays text or is refused, since a course may be anybody's.
+import { messageOf } from '@wherry/formats';
 import markdownIt, { type Token } from 'markdown-it';
-import type { Prose, ProseElement } from './lesson.ts';
+import { BadCourse } from './course.ts';
+import { resolveFrom } from './folder.ts';
+import { type Prose, type ProseElement, proseTags } from './lesson.ts';
+import { siteFileOf } from './site.ts';
 
-const containers = ['p', 'ul', 'ol', 'li', 'em', 'strong', 'a'] as const;
-/** The docs fold a lesson's answer with these. The page shows it when the run has ended. */
-const FOLD = /^<details>\n<summary>[^<]*<\/summary>\s*$|^<\/details>\s*$/;
+/** Comments, and what folds a lesson's answer in the manual. The page shows the answer when the run has ended. */
+const UNSHOWN_HTML = /<!--[\s\S]*?-->|<\/?details>|<summary>[^<]*<\/summary>/g;
+const SHELL_LANGUAGES = ['', 'sh', 'bash', 'shell', 'console'];
+export const BUILT_IN_FOLDER = 'docs/learn/course';
+
+/** Says what the paths in a text mean. Each function throws an Error for one that is not allowed. */
+export interface Names {
+  /** @returns the line for the terminal */
+  command(line: string): string;
+  /** For a link without a scheme. @returns undefined if only its text is shown */
+  link(href: string): Pick<ProseElement, 'tag' | 'href'> | undefined;
+}
+
+/** A heading, a paragraph, a whole list, or the like. */
+export interface Block {
+  /** From 1. */
+  readonly line: number;
+  /** Such as `h2`. */
+  readonly tag: string;
+  /** The source of its texts, with a line for each. */
+  readonly text: string;
+  readonly tokens: readonly Token[];
+}
+
+export const mistakeAt = (file: string, line: number, problem: string): BadCourse =>
+  new BadCourse(`${file}: line ${line}: ${problem}`);
+
+export function blocksOf(markdown: string): readonly Block[] {
+  const groups: Token[][] = [];
+  for (const token of markdownIt({ html: true }).parse(markdown, {})) {
+    if (token.level === 0 && token.nesting !== -1) groups.push([]);
+    groups.at(-1)?.push(token);
+  }
+  const blocks = groups.map((tokens) => ({
+    line: (tokens[0]?.map?.[0] ?? 0) + 1,
+    tag: tokens[0]?.tag ?? '',
+    text: tokens.flatMap(({ content }) => content || []).join('\n'),
+    tokens,
+  }));
+  return blocks.filter(({ tokens, text }) => tokens[0]?.type !== 'html_block' || shownOf(text).trim() !== '');
+}
+
+/** @throws BadCourse for what the page cannot draw */
+export function readProse(file: string, blocks: readonly Block[], names: Names): Prose {
+  const reader = new ProseReader(names);
+  try {
+    return reader.nest(blocks.flatMap(({ tokens }) => tokens).values());
+  } catch (error) {
+    throw mistakeAt(file, reader.line, messageOf(error));
+  }
+}
+
+export const textOf = (prose: Prose): string =>
+  prose.map((node) => (typeof node === 'string' ? node : textOf(node.children))).join('');
 
 /**
- * Parses Markdown of docs/learn/course. Each line of a code block is a command.
- * @throws Error for what the page cannot draw
+ * A link that leaves a course's folder leads where it would from the built-in course, so that a copy of that works.
+ * @throws Error unless that is a page of the manual
  */
-export const readProse = (markdown: string): Prose => nest(markdownIt({ html: true }).parse(markdown, {}).values());
-
-/** Takes tokens until the end of the element that is open. */
-function nest(tokens: Iterator<Token>): Prose {
-  const prose: Prose[number][] = [];
-  for (;;) {
-    const { done, value: token } = tokens.next();
-    if (done || token.nesting === -1) return prose;
-    const nodes = token.nesting === 1 ? container(token, nest(tokens)) : leaf(token);
-    prose.push(...nodes);
+export function manualLink(
+  file: string,
+  href: string,
+  isInManual: (path: string) => boolean,
+): Pick<ProseElement, 'tag' | 'href'> {
+  const [named = '', anchor] = href.split('#');
+  const path = resolveFrom(`${BUILT_IN_FOLDER}/${file}`, named);
+  if (path === undefined || !isInManual(path)) {
+    throw new Error(`the link "${href}" leads neither into the course's folder nor to a page of Wherry's manual`);
   }
+  return { tag: 'a', href: siteFileOf(path) + (anchor === undefined ? '' : `#${anchor}`) };
 }
 
-function container(token: Token, children: Prose): Prose {
-  // The paragraphs of a list without blank lines.
-  if (token.hidden) return children;
-  const tag = containers.find((each) => each === token.tag);
-  if (tag === undefined) throw new Error(`the playground cannot show <${token.tag}>`);
-  const href = token.attrGet('href');
-  return [{ tag, children, ...(href !== null && { href: siteLink(href) }) }];
-}
+const shownOf = (html: string): string => html.replace(UNSHOWN_HTML, '');
+const element = (tag: ProseElement['tag'], text: string): ProseElement => ({ tag, children: [text] });
 
-function leaf({ type, content, children }: Token): Prose {
-  const element = (tag: ProseElement['tag'], text: string): ProseElement => ({ tag, children: [text] });
-  switch (type) {
-    case 'inline':
-      return nest((children ?? []).values());
-    case 'text':
-      return content === '' ? [] : [content];
-    case 'softbreak':
-      return [' '];
-    case 'code_inline':
-      return [element('code', content)];
-    case 'fence':
-      return content.match(/.+/g)?.map((line) => element('command', line)) ?? [];
-    default:
-      if (FOLD.test(content)) return [];
-      throw new Error(`the playground cannot show ${type} ${JSON.stringify(content)}`);
+class ProseReader {
+  /** That of the latest token. */
+  line = 1;
+  readonly #names: Names;
+
+  constructor(names: Names) {
+    this.#names = names;
   }
-}
 
-/** Where a link of docs/learn/course leads on the site, as seen from the playground's page. */
-function siteLink(href: string): string {
-  if (href.startsWith('https://')) return href;
-  const [file = '', anchor] = href.split('#');
-  const path = posix.join('docs/learn/course', file);
-  const page = /^docs\/.*\.md$/.test(path) ? path.slice(0, -'.md'.length) : `docs/source/${path}`;
-  return `${page}.html${anchor === undefined ? '' : `#${anchor}`}`;
+  /** Takes tokens until the end of the element that is open. */
+  nest(tokens: Iterator<Token>): Prose {
+    const prose: Prose[number][] = [];
+    for (;;) {
+      const { done, value: token } = tokens.next();
+      if (done || token.nesting === -1) return prose;
+      if (token.map !== null) this.line = token.map[0] + 1;
+      prose.push(...(token.nesting === 1 ? this.#container(token, tokens) : this.#leaf(token)));
+    }
+  }
+
+  #container(token: Token, tokens: Iterator<Token>): Prose {
+    const head = this.#headOf(token);
+    const children = this.nest(tokens);
+    return head === undefined ? children : [{ ...head, children }];
+  }
+
+  /** @returns undefined if only the element's children are shown */
+  #headOf(token: Token): Omit<ProseElement, 'children'> | undefined {
+    // The paragraphs of a list without blank lines.
+    if (token.hidden) return undefined;
+    const href = token.attrGet('href');
+    if (href !== null) return /^(https?:\/\/|mailto:)/i.test(href) ? { tag: 'a', href } : this.#names.link(href);
+    // The page has headings of its own above these.
+    if (/^h\d$/.test(token.tag)) return { tag: 'h4' };
+    const tag = proseTags.find((each) => each === token.tag);
+    if (tag === undefined) throw new Error(`the playground cannot show <${token.tag}>`);
+    const start = token.attrGet('start');
+    return { tag, ...(start !== null && { start: Number(start) }) };
+  }
+
+  #leaf({ type, content, children, info }: Token): Prose {
+    switch (type) {
+      case 'inline':
+        return this.nest((children ?? []).values());
+      case 'text':
+        return content === '' ? [] : [content];
+      case 'softbreak':
+      case 'hardbreak':
+        this.line++;
+        return [' '];
+      case 'hr':
+        return [];
+      case 'code_inline':
+        return [element('code', /^(kubectl|wherry) /.test(content) ? this.#names.command(content) : content)];
+      case 'fence':
+      case 'code_block':
+        return this.#code(content, info.trim());
+      case 'html_inline':
+        return shownOf(content) === '' ? [] : [content];
+      case 'html_block':
+        return [element('p', shownOf(content).trim())];
+      case 'image':
+        throw new Error('a course cannot show an image, since it may make no request: link to it');
+      default:
+        throw new Error(`the playground cannot show ${type}`);
+    }
+  }
+
+  /** Each line for a shell is a command, unless they belong together. */
+  #code(content: string, language: string): Prose {
+    if (!SHELL_LANGUAGES.includes(language) || content.includes('<<')) return [element('pre', content.trimEnd())];
+    const lines = content.replace(/ *\\\n\s*/g, ' ').match(/\S.*/g) ?? [];
+    const hasPrompts = lines.some((line) => line.startsWith('$ '));
+    return lines.map((line) => {
+      const isCommand = hasPrompts ? line.startsWith('$ ') : !line.startsWith('#');
+      return isCommand ? element('command', this.#names.command(line.replace(/^\$ /, ''))) : element('pre', line);
+    });
+  }
 }

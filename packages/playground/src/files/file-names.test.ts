@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { namesFile } from './file-names.ts';
+import { namedFiles, namesFile } from './file-names.ts';
 
 test.each([
   ['apply -f secret.yaml', 'secret.yaml', true],
@@ -14,6 +14,15 @@ test.each([
   ['apply -f "my app/web.yaml"', 'my app/web.yaml', true],
   ['apply -f my\\ app/', 'my app/web.yaml', true],
   ['apply -f app/db.yaml', 'app/web.yaml', false],
+  ['apply -f .', 'web.yaml', true],
 ])('"%s" names %s: %s', (line, name, isNamed) => {
   expect(namesFile(line, name)).toBe(isNamed);
+});
+
+test('a line that runs an experiment also needs the files that this names, from its own folder', () => {
+  const experiment = 'steps: [{ load: a.yaml }, { run: apply -f ../app/ }]';
+  const others = ['a.yaml', 'runs/a.yaml', 'app/b.yaml', 'runs/c.yaml'].map((name) => [name, '']);
+  const texts = new Map([['runs/e.yaml', experiment], ...others]);
+  expect(namedFiles('lab run runs/e.yaml', texts)).toEqual(['runs/e.yaml', 'runs/a.yaml', 'app/b.yaml']);
+  expect(namedFiles('cat runs/e.yaml', texts)).toEqual(['runs/e.yaml']);
 });

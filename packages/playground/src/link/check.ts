@@ -9,14 +9,17 @@ type Fields = Readonly<Record<string, unknown>>;
 const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 const isText = (value: unknown): value is string => typeof value === 'string';
+const isTexts = (value: unknown): boolean => isFields(value) && Object.values(value).every(isText);
 const isName = (value: unknown): boolean => isText(value) && /^[\w.+-]{1,100}$/.test(value);
 const isWhole = (value: unknown, least: number, most: number): value is number =>
   Number.isInteger(value) && (value as number) >= least && (value as number) <= most;
 
 const scenes: Readonly<Record<Scene['kind'], (scene: Fields) => boolean>> = {
   application: () => true,
-  experiment: ({ name, text = '', asLesson = true }) => isName(name) && isText(text) && asLesson === true,
+  experiment: ({ name, text, files = {}, asLesson = true }) =>
+    (text === undefined ? isName(name) : isText(name) && isText(text)) && isTexts(files) && asLesson === true,
   challenge: ({ name }) => isName(name),
+  course: ({ file, files = {} }) => isText(file) && isTexts(files),
 };
 
 /** The cluster checks the names. */
@@ -30,7 +33,7 @@ function isMode(mode: unknown): boolean {
 /** The console checks its own bodies. */
 const actions: Readonly<Record<Action['kind'], (action: Fields) => boolean>> = {
   console: ({ path, body }) => isName(path) && isFields(body),
-  command: ({ line, files = {} }) => isText(line) && isFields(files) && Object.values(files).every(isText),
+  command: ({ line, files = {} }) => isText(line) && isTexts(files),
   answer: ({ text = '' }) => isText(text),
   interrupt: () => true,
   drop: ({ message }) => isWhole(message, 1, Number.MAX_SAFE_INTEGER),

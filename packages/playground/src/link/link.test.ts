@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { deflateSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { fromLink, newRecording, toFragment } from './link.ts';
+import { fromLink, handWritten, newRecording, toFragment } from './link.ts';
+import { partFragment } from './part-link.ts';
 
 const start = newRecording('0.1.0+abc', { kind: 'application' });
 const command = (line) => ({ kind: 'command', line });
@@ -27,6 +28,18 @@ test('a link can name a scene, or nothing', async () => {
   expect(await fromLink('#seed=7', '2')).toEqual(newRecording('2', { kind: 'application' }, 7));
   expect(await fromLink('#show=store-1', '2')).toBeUndefined();
   expect(await fromLink('', '2')).toBeUndefined();
+});
+
+test("a link names a part of the site's course, or holds one with its files", async () => {
+  const scene = { kind: 'course', file: 'my lessons/1 & 2.md' };
+  expect((await fromLink(`#${handWritten(scene)}`, '2')).scene).toEqual(scene);
+  const files = { [scene.file]: '# ä' };
+  expect(handWritten({ ...scene, files })).toBeUndefined();
+  expect((await fromLink(`#${await partFragment('2', scene.file, files)}`, '2')).scene).toEqual({ ...scene, files });
+  for (const bytes of [20_000, 40_000]) {
+    const large = { a: randomBytes(bytes).toString('base64') };
+    await expect(partFragment('2', 'a', large)).rejects.toThrow('24,000 characters. Publish its course');
+  }
 });
 
 test('a link can say how the cluster fails', async () => {
@@ -68,6 +81,7 @@ test.each([
   [changed({}).replace('version=1&', ''), 'no version'],
   [changed({ seed: 1.5 }), 'seed'],
   [changed({ scene: { kind: 'constructor' } }), 'scene'],
+  [changed({ scene: { kind: 'course', file: 'a', files: { a: 1 } } }), 'scene'],
   ['#seed=x', 'seed'],
   ['#failures=none', 'upstream or mitigated'],
   ['#experiment=<b>', 'scene'],

@@ -25,6 +25,16 @@ export const namedScene = (kind: 'experiment' | 'challenge', name: string): Extr
   kind === 'experiment' ? { kind, name, asLesson: true } : { kind, name };
 
 /**
+ * The fragment of a link to a new run of this scene, as short as people would write it.
+ * @returns undefined if the scene has files of its own, which only `toFragment` can hold
+ */
+export function handWritten(scene: Scene): string | undefined {
+  if (scene.kind === 'application') return '';
+  if ('text' in scene || 'files' in scene) return undefined;
+  return String(new URLSearchParams({ [scene.kind]: scene.kind === 'course' ? scene.file : scene.name }));
+}
+
+/**
  * @returns the fragment, without its `#`
  * @throws Error if the run is too long for a link
  */
@@ -42,8 +52,8 @@ export async function toFragment({ version, seed, scene, mode, actions, untilUs 
 }
 
 /**
- * Also takes `experiment=<name>`, `challenge=<name>`, `chapter=<name>`, `seed=<number>`, `failures=<mode>` and
- * `mitigation=<name>`, which people can write by hand.
+ * Also takes `experiment=<name>`, `challenge=<name>`, `course=<file>`, `chapter=<name>`, `seed=<number>`,
+ * `failures=<mode>` and `mitigation=<name>`, which people can write by hand.
  * @param link a URL, or its fragment
  * @param version the one that runs now
  * @returns undefined if the link names no run
@@ -68,9 +78,9 @@ export async function fromLink(link: string, version: string): Promise<Recording
 }
 
 function fromHandWritten(values: URLSearchParams, version: string): Recording | undefined {
-  const kind = (['experiment', 'challenge'] as const).find((each) => values.has(each));
+  const kind = (['experiment', 'challenge', 'course'] as const).find((each) => values.has(each));
   if (kind === undefined && !APPLICATION_KEYS.some((name) => values.has(name))) return undefined;
-  const scene: Scene = kind === undefined ? { kind: 'application' } : namedScene(kind, values.get(kind) ?? '');
+  const scene = kind === undefined ? { kind: 'application' as const } : writtenScene(kind, values.get(kind) ?? '');
   const mode = {
     ...(values.has('failures') && { failures: values.get('failures') }),
     ...(values.has('mitigation') && { mitigation: values.getAll('mitigation') }),
@@ -78,6 +88,9 @@ function fromHandWritten(values: URLSearchParams, version: string): Recording | 
   const recording = newRecording(version, scene, Number(values.get('seed') ?? DEFAULT_SEED));
   return checkRecording({ ...recording, mode }, REFUSAL);
 }
+
+const writtenScene = (kind: 'experiment' | 'challenge' | 'course', name: string): Scene =>
+  kind === 'course' ? { kind, file: name } : namedScene(kind, name);
 
 async function readAtMost(stream: ReadableStream<Uint8Array<ArrayBuffer>>, bytesMax: number): Promise<Uint8Array> {
   const reader = stream.getReader();

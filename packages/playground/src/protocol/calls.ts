@@ -1,11 +1,16 @@
 // The messages between the page and the Worker.
+import type { CourseFiles, ForeignCourse } from '../course/course.ts';
 import type { Action, Recording } from './recording.ts';
 import type { RunStatus, StartProgress } from './status.ts';
 
 /** What the page can ask of a run. Each rejects with a message for the user. */
 export interface Calls {
-  /** Resolves when the scene is set, and then replays the actions. A Worker takes it once. */
-  start(recording: Recording, speed: number): Promise<void>;
+  /**
+   * Resolves when the scene is set, and then replays the actions. A Worker takes it once.
+   * @param courseFiles those of the site's course
+   * @returns the lesson or challenge, if the scene holds one itself
+   */
+  start(recording: Recording, speed: number, courseFiles?: CourseFiles): Promise<ForeignCourse | undefined>;
   /** A GET of the console's page. */
   get(path: string): Promise<unknown>;
   act(action: Action): Promise<unknown>;

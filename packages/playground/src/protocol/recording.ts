@@ -1,22 +1,33 @@
 // What determines a run. A link holds exactly this.
 
+/** Files, by their paths. */
+type Texts = Readonly<Record<string, string>>;
+
 /** The cluster on which a run begins. */
 export type Scene =
   /** Three store members, three nodes, and an application that gets requests. */
   | { readonly kind: 'application' }
   /**
    * The cluster that an experiment needs. `text` is its file, unless it is built in. With `asLesson`, an experiment
-   * that has a lesson is set up before the run begins. Links of 0.3 lack it.
+   * that has a lesson is set up before the run begins. Links of 0.3 lack it. `files` are those that its steps name.
    */
-  | { readonly kind: 'experiment'; readonly name: string; readonly text?: string; readonly asLesson?: true }
-  | { readonly kind: 'challenge'; readonly name: string };
+  | {
+      readonly kind: 'experiment';
+      readonly name: string;
+      readonly text?: string;
+      readonly files?: Texts;
+      readonly asLesson?: true;
+    }
+  | { readonly kind: 'challenge'; readonly name: string }
+  /** A teacher's lesson or challenge, by its path in the course. Without `files`, it is of the site's course. */
+  | { readonly kind: 'course'; readonly file: string; readonly files?: Texts };
 
 /** Something that the user does to the cluster. Looking at it is no action, and never changes the run. */
 export type Action =
   /** A POST of the console's page. */
   | { readonly kind: 'console'; readonly path: string; readonly body: object }
   /** A line of the terminal, with the editor's files that it names. */
-  | { readonly kind: 'command'; readonly line: string; readonly files?: Readonly<Record<string, string>> }
+  | { readonly kind: 'command'; readonly line: string; readonly files?: Texts }
   /** What the running command has asked for: a line, or an edited text. Without one it is Ctrl-D. */
   | { readonly kind: 'answer'; readonly text?: string }
   /** Ctrl-C. */

@@ -1,6 +1,5 @@
 import { toYaml } from '@wherry/client';
-import { readExperiment } from '@wherry/lab';
-import { builtInText } from '../course/files.ts';
+import { manifestPaths, readExperiment } from '@wherry/lab';
 import type { Run } from './run.ts';
 import type { Step } from './saved-names.ts';
 import { savedSteps } from './saved-steps.ts';
@@ -19,8 +18,13 @@ export function experimentFile(run: Run): string {
   const { scene } = recording;
   if (scene.kind === 'challenge')
     throw new Error(`A challenge is no experiment. On a real cluster: wherry lab challenge start ${scene.name}`);
-  if (scene.kind === 'experiment' && experiments.status?.name === scene.name)
-    return scene.text ?? builtInText('experiment', scene.name);
+  if (run.scene.challenge !== undefined) throw new Error('A challenge is no experiment.');
+  const { text: written, experiment } = run.scene;
+  if (written !== undefined && experiment !== undefined && experiments.status?.name === experiment.name) {
+    const paths = manifestPaths(experiment.steps);
+    if (paths.length === 0) return written;
+    throw new Error(`This experiment needs ${paths.join(', ')} beside it, so it cannot be saved as one file.`);
+  }
   if (experiments.last !== undefined) {
     throw new Error(
       `The experiment ${experiments.last.status.name} has changed this cluster, and a saved run would lack its steps. Start a new cluster, or run a lesson before you save it.`,

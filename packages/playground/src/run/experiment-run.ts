@@ -2,6 +2,7 @@ import { type ClientsView, clientsViews, type StepClients } from '@wherry/consol
 import { messageOf } from '@wherry/formats';
 import type { Experiment, RunResult, StepResult } from '@wherry/lab';
 import type { SimulatedCluster } from '@wherry/simulation';
+import type { CourseFiles } from '../course/course.ts';
 import type { ExperimentStatus } from '../protocol/status.ts';
 import type * as Lab from './lab.ts';
 import { RESULT_MS, RESULT_STEP } from './lesson-result.ts';
@@ -38,6 +39,7 @@ export class ExperimentRun {
   #onLine: (line: string) => void = () => undefined;
 
   /**
+   * @param options.files what its steps can read
    * @param options.holdsAfter a number of steps
    * @param options.onNews called when the status has a new caption, or an outcome
    */
@@ -45,13 +47,18 @@ export class ExperimentRun {
     lab: typeof Lab,
     cluster: SimulatedCluster,
     experiment: Experiment,
-    options: { readonly seed: number; readonly holdsAfter: number; readonly onNews: () => void },
+    options: {
+      readonly seed: number;
+      readonly files: CourseFiles;
+      readonly holdsAfter: number;
+      readonly onNews: () => void;
+    },
   ) {
     this.#cluster = cluster;
     this.#onNews = options.onNews;
     this.#holdsAfter = options.holdsAfter;
     this.status = { name: experiment.name, told: [] };
-    this.ended = this.#play(lab, experiment, options.seed);
+    this.ended = this.#play(lab, experiment, options.seed, options.files);
     this.setUp = Promise.race([this.#held.promise, this.ended]);
   }
 
@@ -73,13 +80,14 @@ export class ExperimentRun {
     this.#released.resolve();
   }
 
-  async #play(lab: typeof Lab, experiment: Experiment, seed: number): Promise<Outcome> {
+  async #play(lab: typeof Lab, experiment: Experiment, seed: number, files: CourseFiles): Promise<Outcome> {
     const { signal } = this.#stop;
     let outcome: Outcome;
     try {
       this.result = await lab.playOn(this.#cluster, experiment, {
         seed,
         signal,
+        files: lab.textFiles(files),
         profile: 'upstream',
         command: `lab run ${experiment.name}`,
         node: '',

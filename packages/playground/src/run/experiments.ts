@@ -4,6 +4,7 @@ import { allSteps, type Experiment, missingFlags } from '@wherry/lab';
 import { failureOptions } from '@wherry/presets';
 import type { SimulatedCluster } from '@wherry/simulation';
 import { experimentCatalog } from '../course/catalog.ts';
+import type { CourseFiles } from '../course/course.ts';
 import type { ExperimentStatus } from '../protocol/status.ts';
 import { ExperimentRun } from './experiment-run.ts';
 import type * as Lab from './lab.ts';
@@ -19,11 +20,14 @@ export class Experiments implements Pick<ConsoleCluster, 'experiments' | 'runExp
   readonly #cluster: SimulatedCluster;
   readonly #seed: number;
   readonly #ofScene: Experiment | undefined;
+  readonly #sceneFiles: CourseFiles;
 
-  constructor(cluster: SimulatedCluster, seed: number, ofScene: Experiment | undefined) {
+  /** @param sceneFiles what the scene's experiment can read */
+  constructor(cluster: SimulatedCluster, seed: number, ofScene: Experiment | undefined, sceneFiles: CourseFiles = {}) {
     this.#cluster = cluster;
     this.#seed = seed;
     this.#ofScene = ofScene;
+    this.#sceneFiles = sceneFiles;
   }
 
   /** Of the last one. A lesson that waits after its set-up has not begun. */
@@ -54,11 +58,12 @@ export class Experiments implements Pick<ConsoleCluster, 'experiments' | 'runExp
     const count = experiment.steps.findLastIndex(({ phase }) => phase === 'setup') + 1;
     if (count === 0) return;
     const lab = await this.#cluster.world.timeline.held(import('./lab.ts'));
-    await this.#begin(lab, experiment, allSteps(experiment.steps.slice(0, count)).length).setUp;
+    await this.#begin(lab, experiment, this.#sceneFiles, allSteps(experiment.steps.slice(0, count)).length).setUp;
   }
 
   /**
    * @param text absent for a built-in experiment, or that of the scene
+   * @param files what the steps of `text` can read
    * @returns the verdict
    */
   async play(
@@ -66,6 +71,7 @@ export class Experiments implements Pick<ConsoleCluster, 'experiments' | 'runExp
     text: string | undefined,
     onLine: (line: string) => void,
     signal: AbortSignal,
+    files: CourseFiles = {},
   ): Promise<string> {
     const lab = await this.#cluster.world.timeline.held(import('./lab.ts'));
     if (this.status !== undefined && this.status.outcome === undefined)
@@ -79,7 +85,7 @@ export class Experiments implements Pick<ConsoleCluster, 'experiments' | 'runExp
     if (held !== undefined && !isScene)
       throw new Error('This cluster is set up for its lesson. Run the lesson first, or start a new cluster.');
 
-    const run = held ?? this.#begin(lab, experiment, Infinity);
+    const run = held ?? this.#begin(lab, experiment, isScene ? this.#sceneFiles : files, Infinity);
     run.release(onLine, signal);
     const outcome = await run.ended;
     for (const line of outcomeLines(outcome)) onLine(line);
@@ -93,11 +99,12 @@ export class Experiments implements Pick<ConsoleCluster, 'experiments' | 'runExp
     return (await import('./lab.ts')).reportOf(result);
   }
 
-  #begin(lab: typeof Lab, experiment: Experiment, holdsAfter: number): ExperimentRun {
+  #begin(lab: typeof Lab, experiment: Experiment, files: CourseFiles, holdsAfter: number): ExperimentRun {
     // With other mitigations a run can pass and yet not go as its summary says.
     const isAsWritten = failureOptions(this.#cluster.settings) === failureOptions(experiment.cluster);
     this.last = new ExperimentRun(lab, this.#cluster, isAsWritten ? experiment : omit(experiment, 'summary'), {
       seed: this.#seed,
+      files,
       holdsAfter,
       onNews: () => this.onNews(),
     });

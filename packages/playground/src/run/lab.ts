@@ -10,19 +10,24 @@ import {
   sentenceOf,
   tellStory,
 } from '@wherry/lab';
-import { playOn, whyNotSimulated } from '@wherry/simulation/lab';
-import { builtInExperiment } from '../course/experiments.ts';
+import { playOn, textFiles, whyNotSimulated } from '@wherry/simulation/lab';
+import { builtInExperiment, builtInText } from '../course/experiments.ts';
+import { resolveFrom } from '../course/folder.ts';
 import { text as reportPage } from '../files/report-page.build-time.ts';
 import type { ExperimentStatus } from '../protocol/status.ts';
 
-export { playOn };
+export { builtInText, playOn, textFiles };
 
 /**
+ * @param name with its folder in the editor, if it is in one
  * @param text absent for a built-in experiment
  * @throws Error if it is invalid, or needs real processes
  */
 export function loadExperiment(name: string, text?: string): Experiment {
-  const experiment = text === undefined ? builtInExperiment(name) : readExperiment(name, text, true);
+  // The step refuses a path that leads out of the editor, as it refuses any that is not there.
+  const locate = (path: string): string => (resolveFrom(name, path) ?? path) || '.';
+  const experiment =
+    text === undefined ? builtInExperiment(name) : readExperiment(name, text, true, {}, 'upstream', locate);
   const reason = whyNotSimulated(experiment);
   if (reason === undefined) return experiment;
   throw new Error(`"${name}" needs real processes: ${reason}. Install Wherry, and use "wherry lab run".`);

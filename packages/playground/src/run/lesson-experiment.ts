@@ -1,11 +1,7 @@
 import type { Experiment } from '@wherry/lab';
 import { replaceFlags } from '@wherry/presets';
-import type { Lesson } from '../course/lesson.ts';
-import { lessons } from '../course/lessons.ts';
 
 type Step = Experiment['steps'][number];
-
-export const lessonOf = ({ name }: Experiment): Lesson | undefined => lessons.find((each) => each.experiment === name);
 
 /**
  * An experiment that can run on any cluster sets the API server's flags in its first step, and resets them in its last.

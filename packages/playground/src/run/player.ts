@@ -1,6 +1,7 @@
 import { toYaml } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { onlyReads } from '@wherry/simulation/lab';
+import type { CourseFiles, ForeignCourse } from '../course/course.ts';
 import type { Calls, FileProblem } from '../protocol/calls.ts';
 import type { Action, Recording } from '../protocol/recording.ts';
 import { MESSAGES_SPEED_MAX, type MessageView, type RunStatus, type StartProgress } from '../protocol/status.ts';
@@ -96,8 +97,8 @@ export class Player implements Calls {
     return this.#starting?.progress;
   }
 
-  async start(recording: Recording, speed: number): Promise<void> {
-    const run = await Run.start(recording, this.#host, (starting) => {
+  async start(recording: Recording, speed: number, courseFiles?: CourseFiles): Promise<ForeignCourse | undefined> {
+    const run = await Run.start(recording, { ...this.#host, courseFiles }, (starting) => {
       this.#starting = starting;
     });
     this.#started = { run, recording };
@@ -105,6 +106,7 @@ export class Player implements Calls {
     this.#pace = run.scene.subject && new LessonPace(run);
     this.#isReplaying = recording.untilUs > run.nowUs;
     this.#play(run, recording.untilUs).catch(this.#onFailure);
+    return run.scene.linked;
   }
 
   get(path: string): Promise<unknown> {

@@ -1,4 +1,5 @@
 import type { NextTurn } from '@wherry/simulation';
+import type { CourseFiles } from '../course/course.ts';
 import { fromLink } from '../link/link.ts';
 import type { Output } from '../protocol/calls.ts';
 import { Run } from './run.ts';
@@ -12,6 +13,8 @@ export interface ReplayOptions {
   /** Gets what the page's terminal would show. */
   readonly write: (text: string) => void;
   readonly signal: AbortSignal;
+  /** Those of the course on the site to which the link leads. */
+  readonly courseFiles?: CourseFiles | undefined;
 }
 
 /**
@@ -21,7 +24,7 @@ export interface ReplayOptions {
  */
 export async function replayLink(
   link: string,
-  { version, nextTurn, write, signal }: ReplayOptions,
+  { version, nextTurn, write, signal, courseFiles }: ReplayOptions,
 ): Promise<{ readonly version: string; readonly trace: string }> {
   const recording = await fromLink(link, version);
   if (recording === undefined)
@@ -30,7 +33,7 @@ export async function replayLink(
     if (kind === 'line') write(`$ ${text}\n`);
     else write(kind === 'answer' ? `${text}\n` : text);
   };
-  const run = await Run.start(recording, { nextTurn, write: show });
+  const run = await Run.start(recording, { nextTurn, write: show, courseFiles });
   do {
     signal.throwIfAborted();
     await run.advanceTo(Math.min(recording.untilUs, run.nowUs + PORTION_US));

@@ -5,13 +5,15 @@ import { changeFailures, type FailureSettings } from '@wherry/presets';
 import { InFlight, type NextTurn, SimulatedCluster } from '@wherry/simulation';
 import { simulatedConsole } from '../console/console-cluster.ts';
 import { consoleTransport } from '../console/console-transport.ts';
+import type { CourseFiles } from '../course/course.ts';
 import { ACTIONS_MAX } from '../link/check.ts';
 import type { FileChange, Output } from '../protocol/calls.ts';
 import type { Action, Recording } from '../protocol/recording.ts';
 import type { StartProgress } from '../protocol/status.ts';
 import { Draft } from './draft.ts';
 import { Experiments } from './experiments.ts';
-import { type PreparedScene, prepareScene } from './scenes.ts';
+import type { PreparedScene } from './prepared-scene.ts';
+import { prepareScene } from './scenes.ts';
 import { Shell } from './shell.ts';
 
 /** Of all actions of a run, as JSON. */
@@ -21,6 +23,8 @@ export interface RunHost {
   readonly nextTurn: NextTurn;
   readonly write: (output: Output) => void;
   readonly onFile?: (change: FileChange) => void;
+  /** Those of the site's course. */
+  readonly courseFiles?: CourseFiles | undefined;
 }
 
 /**
@@ -56,7 +60,7 @@ export class Run {
    * @throws Error if it cannot be
    */
   static async start(recording: Recording, host: RunHost, onBegin?: (run: Run) => void): Promise<Run> {
-    const run = new Run(recording, await prepareScene(recording.scene), host);
+    const run = new Run(recording, await prepareScene(recording.scene, host.courseFiles), host);
     onBegin?.(run);
     await run.#runUntil(run.#setScene());
     return run;
@@ -81,7 +85,7 @@ export class Run {
     this.firstSettings = { ...this.cluster.settings };
     this.inFlight = new InFlight(this.cluster);
     this.draft = new Draft(this.cluster, () => this.monitor.objects.journal.latest.values());
-    this.experiments = new Experiments(this.cluster, recording.seed, scene.experiment);
+    this.experiments = new Experiments(this.cluster, recording.seed, scene.experiment, scene.files);
     const client = new ApiClient(consoleTransport(this.cluster));
     this.monitor = new Monitor(simulatedConsole(this.cluster, this.experiments), client, this.cluster.world.clock);
     this.api = consoleApi(this.monitor);

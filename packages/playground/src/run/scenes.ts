@@ -1,38 +1,22 @@
 import { type ApiObject, resources } from '@wherry/api';
 import { readDocuments } from '@wherry/client';
-import type { ConsoleApi } from '@wherry/console';
-import type { Subject } from '@wherry/console/subject';
-import type { Experiment } from '@wherry/lab';
 import { ensureObjects } from '@wherry/presets/addons';
-import { type ClusterOptions, type SimulatedCluster, untilNoProblem } from '@wherry/simulation';
+import { untilNoProblem } from '@wherry/simulation';
+import type { CourseFiles } from '../course/course.ts';
 import { text as examples } from '../files/examples.build-time.ts';
 import type { Scene } from '../protocol/recording.ts';
-import type { ChallengeStatus } from '../protocol/status.ts';
-import type { Experiments } from './experiments.ts';
-import { withResult } from './lesson-result.ts';
+import { letConsoleFollow, type PreparedScene, type Stage } from './prepared-scene.ts';
 
 /** This cluster may run for days of virtual time. Only a snapshot frees a member's entries and its full WAL segments. */
 const SHORT_RAFT_LOG = ['--snapshot-count=1000', '--snapshot-catchup-entries=1000'];
 
-/** What a scene needs of its run. */
-interface Stage {
-  readonly cluster: SimulatedCluster;
-  readonly api: ConsoleApi;
-  readonly experiments: Experiments;
-}
+const courseScenes = () => import('./course-scenes.ts');
 
-/** A scene whose files have been read. */
-export interface PreparedScene {
-  readonly settings: Omit<ClusterOptions, 'seed' | 'nextTurn'>;
-  readonly experiment?: Experiment;
-  readonly subject?: Subject;
-  readonly challenge?: { readonly status: ChallengeStatus; check(): Promise<void> };
-  /** Runs on the timeline, when the cluster is up. */
-  set(stage: Stage): Promise<void>;
-}
-
-/** @throws Error for an unknown name, an invalid file, or what needs real processes */
-export async function prepareScene(scene: Scene): Promise<PreparedScene> {
+/**
+ * @param courseFiles those of the site's course
+ * @throws Error for an unknown name, an invalid file, or what needs real processes
+ */
+export async function prepareScene(scene: Scene, courseFiles?: CourseFiles): Promise<PreparedScene> {
   switch (scene.kind) {
     case 'application':
       return {
@@ -42,38 +26,20 @@ export async function prepareScene(scene: Scene): Promise<PreparedScene> {
     case 'experiment':
       return experimentScene(scene);
     case 'challenge':
-      return challengeScene(scene.name);
+      return (await courseScenes()).builtInChallengeScene(scene.name);
+    case 'course':
+      return (await courseScenes()).teachersScene(scene, courseFiles);
   }
 }
 
-async function experimentScene({
-  name,
-  text,
-  asLesson,
-}: Extract<Scene, { kind: 'experiment' }>): Promise<PreparedScene> {
-  const [{ loadExperiment }, { lessonOf, withFlagsAtStart }] = await Promise.all([
-    import('./lab.ts'),
-    import('./lesson-experiment.ts'),
-  ]);
-  const written = loadExperiment(name, text);
-  const lesson = lessonOf(written);
-  if (!asLesson || text !== undefined || lesson === undefined)
-    return { settings: written.cluster, experiment: written, set: letConsoleFollow };
-
-  const experiment = withResult(withFlagsAtStart(written), lesson.result);
-  return {
-    settings: experiment.cluster,
-    experiment,
-    subject: lesson.subject,
-    async set(stage) {
-      await stage.experiments.setUp(experiment);
-      await letConsoleFollow(stage);
-    },
-  };
+async function experimentScene(scene: Extract<Scene, { kind: 'experiment' }>): Promise<PreparedScene> {
+  const { name, text, files = {}, asLesson } = scene;
+  const lesson = asLesson && text === undefined ? (await courseScenes()).builtInLessonScene(name) : undefined;
+  if (lesson !== undefined) return lesson;
+  const { loadExperiment, builtInText } = await import('./lab.ts');
+  const experiment = loadExperiment(name, text);
+  return { settings: experiment.cluster, experiment, text: text ?? builtInText(name), files, set: letConsoleFollow };
 }
-
-/** So the first view is not one of watches that are catching up. */
-const letConsoleFollow = ({ cluster }: Stage): Promise<void> => cluster.world.clock.sleep(2_000);
 
 /** The Deployment and the Service `echo`. */
 export const applicationObjects = (): readonly ApiObject[] =>
@@ -91,33 +57,4 @@ async function startApplication({ cluster, api }: Stage): Promise<void> {
   // The proxies and the console follow within this time, so the first requests succeed.
   await world.clock.sleep(1_500);
   await api.post('traffic', { key: 'services/default/echo' });
-}
-
-async function challengeScene(name: string): Promise<PreparedScene> {
-  const { challengeSettings, startChallenge } = await import('../course/challenges.ts');
-  let started: Awaited<ReturnType<typeof startChallenge>>;
-  const challenge = {
-    status: { check: 'none', solution: [] } as ChallengeStatus,
-    async check(): Promise<void> {
-      if (this.status.check === 'running') throw new Error('The check is still running.');
-      const { solution } = started;
-      this.status = { check: 'running', solution };
-      try {
-        const symptom = await started.check();
-        this.status = symptom === undefined ? { check: 'solved', solution } : { check: 'unsolved', symptom, solution };
-      } catch (error) {
-        this.status = { check: 'none', solution };
-        throw error;
-      }
-    },
-  };
-  return {
-    settings: challengeSettings(name),
-    challenge,
-    async set(stage) {
-      started = await startChallenge(stage.cluster, name, new AbortController().signal);
-      await letConsoleFollow(stage);
-      challenge.status = { check: 'none', solution: started.solution };
-    },
-  };
 }

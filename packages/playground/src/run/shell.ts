@@ -157,6 +157,7 @@ export class Shell {
       text,
       (each) => write(`${each}\n`),
       signal,
+      files,
     );
     write(`${verdict}\n`);
     return verdict === 'passed' ? 0 : 2;

@@ -23,8 +23,13 @@ export function withoutSecrets(recording: Recording): Recording {
     return { ...action, line, ...(action.files && { files: Object.fromEntries(files) }) };
   };
   const { scene } = recording;
-  const text = scene.kind === 'experiment' && scene.text !== undefined && { text: hideFile(scene.text) };
+  const hideFiles = (files = {}) =>
+    Object.fromEntries(Object.entries<string>(files).map(([name, each]) => [name, hideFile(each)]));
+  const text = scene.kind === 'experiment' &&
+    scene.text !== undefined && { text: hideFile(scene.text), files: hideFiles(scene.files) };
   const actions = recording.actions.map(([atUs, action]) => [atUs, hideAction(action)] as const);
   // A value may have been typed before the command that put it into a Secret.
-  return secrets.hide({ ...recording, scene: { ...scene, ...text }, actions });
+  const hidden = secrets.hide({ ...recording, scene: { ...scene, ...text }, actions });
+  // The teacher has published a course's files, and the student's progress is kept under their digest.
+  return scene.kind === 'course' ? { ...hidden, scene } : hidden;
 }

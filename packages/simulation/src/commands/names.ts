@@ -53,6 +53,7 @@ export const realCommands: Readonly<Record<string, string>> = {
   container: NO_MACHINE,
   console: NO_MACHINE,
   playground: NO_MACHINE,
+  course: NO_MACHINE,
   lab: NO_MACHINE,
   token: NO_MACHINE,
   join: NO_MACHINE,

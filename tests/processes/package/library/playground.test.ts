@@ -1,8 +1,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { expect, inject, test } from 'vitest';
+import { expect, inject, onTestFinished, test } from 'vitest';
 import { writeRelease } from '../../../../packages/cli/src/bundles/release.ts';
 import { toFragment } from '../../../../packages/playground/src/link/link.ts';
 import { run } from '../../../harness/run.ts';
@@ -10,9 +11,9 @@ import { newUser } from '../user.ts';
 
 const { root, command } = inject('installed');
 
-async function serve({ cwd, environment }) {
+async function serve({ cwd, environment }, ...args) {
   const env = { ...process.env, ...environment };
-  const child = spawn(command, ['playground'], { cwd, env, stdio: ['ignore', 'pipe', 'ignore'] });
+  const child = spawn(command, ['playground', ...args], { cwd, env, stdio: ['ignore', 'pipe', 'ignore'] });
   const [link] = await once(createInterface(child.stdout), 'line');
   return { child, link };
 }
@@ -33,6 +34,33 @@ test('the installed package serves the playground and the manual until it is int
     expect(await once(each, 'exit')).toEqual([0, null]);
   }
   expect(user.leftovers()).toEqual([]);
+});
+
+test("the installed package plays, checks, publishes and links a teacher's course", async () => {
+  const user = newUser();
+  const wherry = (...args) => run(command, args, user);
+  cpSync(join(root, 'examples/course'), join(user.cwd, 'my course'), { recursive: true });
+  const checked = await wherry('course', 'check', 'my course');
+  expect(checked).toMatchObject({ code: 0, stdout: expect.stringMatching(/^✓ 1-no-scheduler.md.*\n✓ 2-after.*\n$/) });
+
+  expect(await wherry('course', 'publish', 'my course', 'my course')).toMatchObject({ code: 1 });
+  expect(await wherry('course', 'publish', 'my course', 'site')).toMatchObject({ code: 0 });
+  for (const path of ['site/CNAME', 'site/assets/old.js']) writeFileSync(join(user.cwd, path), '');
+  expect(await wherry('course', 'publish', 'my course', 'site')).toMatchObject({ code: 0 });
+  const kept = ['CNAME', 'assets/old.js', 'docs/index.html'].map((path) => existsSync(join(user.cwd, 'site', path)));
+  expect(kept).toEqual([true, false, true]);
+  expect(readFileSync(join(user.cwd, 'site/index.html'), 'utf8')).toContain('Where pods come from');
+
+  const lesson = 'my course/1-no-scheduler.md';
+  const linked = await wherry('course', 'link', lesson, '--playground', 'https://example.org/a/');
+  expect(linked.stdout).toMatch(/^https:\/\/example.org\/a\/#version=.*\n$/);
+  expect(await wherry('playground', '--replay', linked.stdout.trim())).toMatchObject({ code: 0 });
+
+  const { child, link } = await serve(user, 'my course');
+  onTestFinished(() => void child.kill());
+  expect(await (await fetch(link)).text()).toContain('The scheduler is down');
+  writeFileSync(join(user.cwd, lesson), '# A\n\n## Predict\n\n## Anser\n');
+  expect(await (await fetch(link)).text()).toContain('1-no-scheduler.md: line 5: a lesson has no section "Anser"');
 });
 
 test('the release of an image says where the playground is', async () => {

@@ -1,0 +1,86 @@
+// `wherry course`.
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { dirname, join, relative } from 'node:path';
+import { counted, messageOf } from '@wherry/formats';
+import { Exit, Failure } from '@wherry/kubectl/failure';
+import { escapeControls } from '@wherry/kubectl/lazy';
+import { readTree, writeFiles } from '../bundles/release.ts';
+import { releaseVersion, versionWithCommit } from '../bundles/release-version.ts';
+import type { Context } from '../context/context.ts';
+import { loadPlayground, readCourse, withFolder } from './read-course.ts';
+import { coursePage, siteFolder } from './site-folder.ts';
+
+const CHECK_FAILED = 2;
+const marks = { passed: '✓', failed: '✗', skipped: '-' };
+
+/** @throws Exit if a lesson or a challenge fails */
+export async function check(context: Context, folder: string): Promise<void> {
+  const { clock, terminal, signal } = context;
+  const course = await readCourse(context, folder);
+  const { checkCourse } = await loadPlayground(context);
+  const nextTurn = (fn: () => void) => clock.setTimer(0, fn);
+  let failures = 0;
+  for await (const { file, verdict, text } of checkCourse(course, { nextTurn, signal })) {
+    terminal.out(escapeControls(`${marks[verdict]} ${file}: ${text.replaceAll('\n', '\n    ')}`));
+    if (verdict === 'failed') failures++;
+  }
+  if (failures === 0) return;
+  terminal.out(`\n${failures} of ${course.lessons.length + course.challenges.length} failed.`);
+  throw new Exit(CHECK_FAILED);
+}
+
+export async function publish(context: Context, folder: string, out: string): Promise<void> {
+  const course = await readCourse(context, folder);
+  const { SITE_MARKER } = await loadPlayground(context);
+  const isEarlierSite = existsSync(join(out, SITE_MARKER));
+  if (!isEarlierSite && hasFiles(out)) {
+    throw new Failure(`Cannot write the site to ${out}: that is neither an empty folder nor an earlier site`);
+  }
+  const replaced = ['assets', 'docs'].map((name) => join(out, name));
+  if (replaced.some((each) => !relative(each, folder).startsWith('..'))) {
+    throw new Failure(`Cannot write the site to ${out}: that would replace the course's folder`);
+  }
+
+  const site = await siteFolder(context);
+  const page = Buffer.from(await coursePage(context, site, course));
+  const files = readTree(site, '.').map((file) => (file.path === 'index.html' ? { ...file, content: page } : file));
+  // With the marker first, the command can be repeated after an interruption.
+  const marker = files.filter(({ path }) => path === SITE_MARKER);
+  await writeFiles(out, marker);
+  for (const each of replaced) await rm(each, { recursive: true, force: true });
+  await writeFiles(out, files);
+  const parts = `${counted(course.lessons.length, 'lesson')} and ${counted(course.challenges.length, 'challenge')}`;
+  context.terminal.out(`Wrote a site with ${parts} to ${out}. Any static host can serve it, below any path.`);
+}
+
+/** Hidden ones do not count, so that the work tree of a branch for a static host is empty. */
+function hasFiles(path: string): boolean {
+  const found = statSync(path, { throwIfNoEntry: false });
+  if (found === undefined) return false;
+  return !found.isDirectory() || readdirSync(path).some((name) => !name.startsWith('.'));
+}
+
+export interface LinkFlags {
+  readonly playground: string;
+  readonly course?: string;
+}
+
+export async function link(context: Context, path: string, flags: LinkFlags): Promise<void> {
+  const url = URL.parse(flags.playground);
+  if (url === null || !['http:', 'https:'].includes(url.protocol)) {
+    throw new Failure(`--playground takes an address such as https://example.org/wherry/, not "${flags.playground}"`);
+  }
+  if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) {
+    throw new Failure(`There is no file ${path}: name one lesson or challenge`);
+  }
+  const { course: folder = dirname(path) } = flags;
+  const file = relative(folder, path);
+  const { course } = await withFolder(context, folder, ({ readAlone }, files) => readAlone(files, file));
+  const { partFragment } = await loadPlayground(context);
+  const version = versionWithCommit(releaseVersion(context.root));
+  url.hash = await partFragment(version, file, course.files).catch((error: unknown) => {
+    throw new Failure(messageOf(error));
+  });
+  context.terminal.out(url.href);
+}

@@ -1,0 +1,144 @@
+// The files that the lessons and challenges of a course name: in their steps, in a student's commands, and in links.
+import { readDocuments, yamlProblem } from '@wherry/client';
+import { didYouMean } from '@wherry/formats';
+import { type Locate, mapArguments, splitArguments } from '@wherry/lab';
+import type { CourseFiles } from './course.ts';
+import { type Folder, resolveFrom } from './folder.ts';
+import { manualLink, type Names } from './read-prose.ts';
+
+const FILES_MAX = 200;
+const CHARACTERS_MAX = 4 << 20;
+/** The editor holds 30, and a student needs some of them. */
+const EDITOR_FILES_MAX = 20;
+const MANIFEST = /\.(ya?ml|json)$/;
+
+/** Reads each file when it is first named, and keeps it. The paths that it returns lead from the course's folder. */
+export class NamedFiles {
+  readonly #folder: Folder;
+  readonly #parts: readonly string[] | undefined;
+  readonly #texts = new Map<string, string>();
+  readonly #forEditor = new Set<string>();
+  #characters = 0;
+
+  /** @param parts the files of all lessons and challenges; absent if one is read without the others */
+  constructor(folder: Folder, parts?: readonly string[]) {
+    this.#folder = folder;
+    this.#parts = parts;
+  }
+
+  get files(): CourseFiles {
+    return Object.fromEntries(this.#texts);
+  }
+
+  get editorFiles(): readonly string[] {
+    return [...this.#forEditor];
+  }
+
+  /** @throws Error beyond a limit */
+  read(path: string): string {
+    const known = this.#texts.get(path);
+    if (known !== undefined) return known;
+    const text = this.#folder.read(path);
+    this.#characters += text.length;
+    if (this.#texts.size >= FILES_MAX || this.#characters > CHARACTERS_MAX) {
+      throw new Error(`with ${path}, the course would pass its limit of ${FILES_MAX} files and 4 MiB`);
+    }
+    this.#texts.set(path, text);
+    return text;
+  }
+
+  /** @throws Error unless it is in the course */
+  find(file: string, named: string): string {
+    const path = resolveFrom(file, named);
+    if (path === undefined) throw new Error(`"${named}" is outside the course's folder`);
+    if (this.#folder.kindOf(path) !== undefined) return path;
+    const advice = didYouMean(path, this.#folder.filesBelow('')) ?? '';
+    throw new Error(`the course has no file "${path}"${advice}`);
+  }
+
+  /** For the steps of this file. */
+  locateFor(file: string): Locate {
+    return (named) => {
+      const path = this.find(file, named);
+      for (const each of this.#filesAt(path)) {
+        const text = this.read(each);
+        // A folder may also hold what is no manifest.
+        if (each === path && MANIFEST.test(each)) checkYaml(each, text);
+      }
+      return path || '.';
+    };
+  }
+
+  /** For what a student reads in this file. */
+  namesFor(file: string): Names {
+    return { command: (line) => this.#command(file, line), link: (href) => this.#link(file, href) };
+  }
+
+  #filesAt(path: string): readonly string[] {
+    if (this.#folder.kindOf(path) === 'file') return [path];
+    const manifests = this.#folder.filesBelow(path).filter((each) => MANIFEST.test(each));
+    if (manifests.length === 0) throw new Error(`the folder "${path}" has no .yaml, .yml or .json file`);
+    return manifests;
+  }
+
+  #giveToEditor(path: string): void {
+    this.read(path);
+    this.#forEditor.add(path);
+    if (this.#forEditor.size > EDITOR_FILES_MAX) {
+      throw new Error(`with ${path}, commands and links name more than ${EDITOR_FILES_MAX} files for the editor`);
+    }
+  }
+
+  /** A word that names no file of the course stays as it is, since the student may write that file. */
+  #command(file: string, line: string): string {
+    const words = splitArguments(line);
+    const locate = (named: string, isManifest: boolean): string => {
+      const path = isManifest || /[./]/.test(named) ? resolveFrom(file, named) : undefined;
+      const kind = path === undefined || named === '' ? undefined : this.#folder.kindOf(path);
+      if (path === undefined || kind === undefined || (kind === 'folder' && !isManifest)) return named;
+      for (const each of this.#filesAt(path)) this.#giveToEditor(each);
+      return path || '.';
+    };
+    return mapArguments(line, (word, index) => {
+      const isManifest = ['-f', '--filename'].includes(words[index - 1] ?? '') || /^(-f|--filename)=/.test(word);
+      return word.replace(/[^=,]+/g, (named) => locate(named, isManifest && !named.startsWith('-')));
+    });
+  }
+
+  #link(file: string, href: string): ReturnType<Names['link']> {
+    const named = decodeURIComponent(href.replace(/#.*/, ''));
+    if (named === '') return undefined;
+    const path = resolveFrom(file, named);
+    if (path === undefined) return manualLink(file, href, this.#folder.isInManual);
+    if (this.#parts?.includes(path)) return { tag: 'part', href: path };
+    // It is another lesson or challenge, as the reader of the whole course has seen.
+    if (this.#parts === undefined && !this.#isEditable(path)) return undefined;
+    if (this.#folder.kindOf(this.find(file, named)) !== 'file')
+      throw new Error(`a link cannot lead to the folder "${named}"`);
+    this.#giveToEditor(path);
+    return { tag: 'file', href: path };
+  }
+
+  #isEditable(path: string): boolean {
+    return this.#folder.kindOf(path) === 'file' && partKindOf(path, this.#folder) === undefined;
+  }
+}
+
+const CHALLENGE_KEY = /^["']?(difficulty|complaint|setup|check|hints|solution)["']? *:/gm;
+
+/** By its contents, so that one with a mistake is refused, and not overlooked. */
+export function partKindOf(path: string, folder: Folder): 'lesson' | 'challenge' | undefined {
+  if (/\.(md|markdown)$/i.test(path)) {
+    return /^ *#+ *(Predict|Answer)\b/im.test(folder.peek(path)) ? 'lesson' : undefined;
+  }
+  const keys = /\.ya?ml$/i.test(path) ? folder.peek(path).match(CHALLENGE_KEY) : null;
+  return keys !== null && keys.length > 1 ? 'challenge' : undefined;
+}
+
+function checkYaml(path: string, text: string): void {
+  try {
+    readDocuments(text);
+  } catch (cause) {
+    throw new Error(`${path}: ${yamlProblem(cause)}`, { cause });
+  }
+}
