@@ -15,8 +15,7 @@ export function isServerError(error: unknown): error is ServerError {
  * @param action what was attempted, for example `when creating "web.yaml"`
  */
 export function serverErrorText(error: ServerError, action?: string): string {
-  const { reason = '', details, message = error.message } = error.status ?? {};
-  const text = action === undefined ? message : `error ${action}: ${message}`;
+  const { reason, details } = error.status ?? {};
   if (reason === 'Invalid' && details !== undefined) {
     const subject = details.name === undefined ? 'The request' : `The ${details.kind ?? 'object'} "${details.name}"`;
     const causes = (details.causes ?? []).map((cause) =>
@@ -29,6 +28,13 @@ export function serverErrorText(error: ServerError, action?: string): string {
       ? `${subject} is invalid: ${causes[0]}`
       : `${subject} is invalid: \n${causes.map((cause) => `* ${cause}`).join('\n')}`;
   }
+  return standardText(error, action);
+}
+
+/** Upstream: StandardErrorMessage. */
+function standardText(error: ServerError, action: string | undefined): string {
+  const { reason = '', message = error.message } = error.status ?? {};
+  const text = action === undefined ? message : `error ${action}: ${message}`;
   if (reason === 'Unauthorized') return `error: You must be logged in to the server (${text})`;
   return `Error from server${reason === '' || reason === 'Unknown' ? '' : ` (${reason})`}: ${text}`;
 }
@@ -38,4 +44,9 @@ export function errorText(error: unknown, action?: string): string {
   if (isServerError(error)) return serverErrorText(error, action);
   if (error instanceof CommandError) return error.text;
   return `error: ${describeError(error)}`;
+}
+
+/** Formats one of several errors, which must tell what it is about. Upstream: MultipleErrors. */
+export function errorAmongOthersText(error: ServerError | CommandError, action: string): string {
+  return isServerError(error) ? standardText(error, action) : `error ${action}: ${error.message}`;
 }

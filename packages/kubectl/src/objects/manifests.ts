@@ -26,11 +26,21 @@ export async function loadManifests(
       paths.length > 1 ? 'only one of -f or -k can be specified' : "the -k flag can't be used with -f or -R",
     );
   const manifests: Manifest[] = [];
+  const errors: CommandError[] = [];
   for (const path of paths) {
     for (const [source, content] of await files.readSource(path, recursive, environment)) {
-      for (const object of parseManifest(content, source)) manifests.push({ object, source });
+      try {
+        for (const object of parseManifest(content, source)) manifests.push({ object, source });
+      } catch (error) {
+        if (!(error instanceof CommandError)) throw error;
+        errors.push(error);
+      }
     }
   }
+  if (errors.length > 1) {
+    throw new CommandError(errors.map(({ message }) => message).join('\n'), { plain: true });
+  }
+  if (errors[0] !== undefined) throw errors[0];
   return manifests;
 }
 

@@ -52,7 +52,7 @@ export async function apply(context: Context, flags: ApplyFlags): Promise<void> 
   if (selected.length === 0) throw new CommandError('no objects passed to apply');
 
   await withSession(context, flags, async (session) => {
-    const errors = new ErrorReporter(context);
+    using errors = new ErrorReporter(context);
     const results: PrintedObject[] = [];
     const kept: MappedObject[] = [];
     const pruned = flags.prune === true ? await prunedResources(session, flags.pruneAllowlist) : [];

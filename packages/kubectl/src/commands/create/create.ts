@@ -21,7 +21,7 @@ export async function createFromFiles(context: Context, flags: CreateFlags): Pro
   const manifests = await selectManifests(context, flags);
   if (manifests.length === 0) throw new CommandError('no objects passed to create');
   await withSession(context, flags, async (session) => {
-    const errors = new ErrorReporter(context);
+    using errors = new ErrorReporter(context);
     for (const { resource, namespace, object: manifest, source } of await mapManifests(session, manifests)) {
       const object = withoutVersion(recorded(flags.saveConfig === true ? withLastApplied(manifest) : manifest, flags));
       const options = writeOptions(flags, namespace, FIELD_MANAGER);

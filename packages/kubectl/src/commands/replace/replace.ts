@@ -36,7 +36,7 @@ export async function replace(context: Context, flags: ReplaceFlags): Promise<vo
   const manifests = await loadManifests(context.machine, flags.filename, flags.recursive, context.environment);
   if (manifests.length === 0) throw new CommandError('no objects passed to replace');
   await withSession(context, flags, async (session) => {
-    const errors = new ErrorReporter(context);
+    using errors = new ErrorReporter(context);
     const mapped = await mapManifests(session, manifests);
     // Delete all objects before creating any, so that related objects are replaced together.
     if (flags.force === true) for (const item of mapped) await errors.attempt(() => removeOne(session, item, flags));
