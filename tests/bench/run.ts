@@ -9,6 +9,7 @@ const benches: Readonly<Record<string, () => Promise<Bench>>> = {
   balancer: () => import('./balancer.ts'),
   fill: () => import('./fill.ts'),
   machines: () => import('./machines.ts'),
+  'own-service': () => import('./own-service.ts'),
   playground: () => import('./playground.ts'),
   recording: () => import('./recording.ts'),
   scale: () => import('./scale.ts'),

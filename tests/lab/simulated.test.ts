@@ -25,7 +25,8 @@ const unmeasured = all.filter((name) => !real.includes(name) && officialRuns(rep
 test.concurrent.each(unmeasured)('%s passes', async (name) => {
   const { code, stdout, stderr } = await simulate(name);
   expect(code, stderr).toBe(0);
-  expect(JSON.parse(stdout)).toMatchObject({ simulated: true, verdict: 'passed', profile: 'upstream', seed: 1 });
+  const verdict = name === 'own-service' ? 'measured' : 'passed';
+  expect(JSON.parse(stdout)).toMatchObject({ simulated: true, verdict, profile: 'upstream', seed: 1 });
 });
 
 test.each(real)('%s says why it needs real processes', async (name) => {

@@ -45,5 +45,7 @@ export {
 export { authorize, urlOf } from './server/authorize.ts';
 export { answer, PLAIN_TEXT, type Serving, servedNode, statusOf } from './server/routes.ts';
 export { setUpFailure, volumePayload } from './volumes/payloads.ts';
+export { uniqueName } from './volumes/plan/csi-state.ts';
 export { subPathOf } from './volumes/plan/sub-path.ts';
+export { VolumeInProgress } from './volumes/plan/volume-payload.ts';
 export { volumeUse } from './volumes/plan/volume-use.ts';

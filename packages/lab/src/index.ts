@@ -18,7 +18,7 @@ export { readDrill } from './drills/read-drill.ts';
 export { drillOfSeed } from './drills/seed.ts';
 export { mapArguments } from './experiments/arguments.ts';
 export { checkResourceInCluster } from './experiments/check-fault-resource.ts';
-export { allSteps, type Experiment, hasLimits, missingFlags } from './experiments/experiment.ts';
+export { allSteps, type Experiment, hasLimits, isQuiet, missingFlags } from './experiments/experiment.ts';
 export type { Locate } from './experiments/file-paths.ts';
 export {
   describeValue,
@@ -71,6 +71,10 @@ export type { Limits, Model, Operation } from './linearizability/model.ts';
 export { nodePortUrl } from './load/node-port-url.ts';
 export { NumberedWriter } from './load/numbered-writer.ts';
 export { Traffic, type Visit } from './load/traffic.ts';
+export { asOwnService, isOwnService, type OwnService } from './own-service/experiments.ts';
+export { hazardsOf } from './own-service/hazards.ts';
+export { NoAnswer } from './own-service/no-answer.ts';
+export { type OwnServiceOptions, playOwnService } from './own-service/play-own-service.ts';
 export { type PlayedOptions, playExperiment } from './play/play-experiment.ts';
 export { checkChallenge, type PlayOptions, setUpChallenge } from './real/challenges.ts';
 export { httpVisit } from './real/node-port.ts';
@@ -89,6 +93,7 @@ export { ManifestRecord, manifestPaths } from './report/manifests.ts';
 export { describeMode } from './report/mode.ts';
 export { renderComparison, renderLive, renderReport } from './report/render-report.ts';
 export { renderStudy, renderStudyComparison } from './report/render-study.ts';
+export { renderSurveyChanges } from './report/render-survey.ts';
 export { describeFault, describeStep } from './run/describe.ts';
 export {
   describeObserved,
@@ -125,6 +130,7 @@ export { stepTimes } from './study/step-times.ts';
 export {
   type Basis,
   crashOutcome,
+  hasHeld,
   loadWarnings,
   measurementsOf,
   outcomeOf,
@@ -133,4 +139,12 @@ export {
   type StudyRun,
 } from './study/study.ts';
 export { fitColumns, rowsOf, studyCsv, studyRows, summaryTable } from './study/tables.ts';
-export { runWorkloadTables, studyWorkloadTables, type WorkloadTable } from './study/workload-tables.ts';
+export {
+  isSurveyStudy,
+  runWorkloadTables,
+  studyWorkloadChanges,
+  studyWorkloadTables,
+  type WorkloadTable,
+  workloadChanges,
+} from './study/workload-tables.ts';
+export { ZONAL_DRIVER } from './workloads/zonal-disks.ts';

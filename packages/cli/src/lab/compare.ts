@@ -2,8 +2,9 @@ import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
-import { compareRuns, isVerdict, renderComparison } from '@wherry/lab';
+import { compareRuns, isVerdict, renderComparison, renderSurveyChanges, workloadChanges } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
+import { listText } from './print-workloads.ts';
 import { pageAssets, readRun, type Saved } from './runs.ts';
 
 const sides = ['A', 'B'];
@@ -25,9 +26,16 @@ export async function compareSavedRuns(
     { name: first.name, result: readRun(first) },
     { name: second.name, result: readRun(second) },
   ] as const;
-  const comparison = compareRuns(both);
   const page = join(second.folder, `compared-with-${first.name}.html`);
   const results = both.map(({ result }) => result);
+  const [changes] = workloadChanges(...both.map(({ name, result }) => ({ name, survey: result.survey })));
+  if (changes !== undefined) {
+    await writeAtomically(page, renderSurveyChanges(changes, results, pageAssets(context, 'compare.js')), 0o600);
+    const text = `${listText(changes.title, changes.lines, context.terminal.columns)}\n\nPage: ${page}`;
+    const json = { page, changes: changes.lines, ...compareRuns(both) };
+    return out(output === 'json' ? JSON.stringify(json, undefined, 2) : text);
+  }
+  const comparison = compareRuns(both);
   await writeAtomically(page, renderComparison(comparison, results, pageAssets(context, 'compare.js')), 0o600);
   if (output === 'json') return out(JSON.stringify({ page, ...comparison }, undefined, 2));
   const { runs, expectations, invariants, facts, timeline } = comparison;

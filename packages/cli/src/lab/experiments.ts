@@ -3,6 +3,7 @@ import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { didYouMean } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import {
+  asOwnService,
   BadExperiment,
   describeValues,
   type Experiment,
@@ -46,6 +47,8 @@ export interface ExperimentFile {
   readonly text: string;
   /** What its paths are relative to. Absent for a built-in one. */
   readonly folder?: string;
+  /** Set for the built-in `own-service`, whose runs are chosen by code. */
+  readonly isOwnService?: true;
 }
 
 /** For a file in this folder. */
@@ -73,7 +76,8 @@ function builtInFile({ root }: Checkout, path: string): ExperimentFile {
   const text = readLabFile(path).replace(/(?<=: )examples\/\S+\.yaml/g, (example) =>
     JSON.stringify(join(root, example)),
   );
-  return { name: nameOf(path), text };
+  const name = nameOf(path);
+  return { name, text, ...(name === 'own-service' && { isOwnService: true }) };
 }
 
 /**
@@ -93,13 +97,14 @@ export function clusterNameFor(experiment: string): string {
 
 /** @throws Failure for a mistake in the file, or a value that does not fit its place */
 export function experimentOf(
-  { name, text, folder = '.' }: ExperimentFile,
+  { name, text, folder = '.', isOwnService }: ExperimentFile,
   isSized = false,
   given: GivenValues = {},
   profile: Profile = 'upstream',
 ): Experiment {
   try {
-    return readExperiment(name, text, isSized, given, profile, relativeTo(folder));
+    const experiment = readExperiment(name, text, isSized, given, profile, relativeTo(folder));
+    return isOwnService ? asOwnService(experiment, given) : experiment;
   } catch (error) {
     if (!(error instanceof BadExperiment)) throw error;
     const values = Object.keys(given).length === 0 ? '' : ` (with ${describeValues(given)})`;

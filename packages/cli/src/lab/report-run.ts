@@ -6,6 +6,8 @@ import {
   describeValues,
   type Experiment,
   type GivenValues,
+  hazardsOf,
+  isOwnService,
   listed,
   overloadCaveat,
   type PlayedOptions,
@@ -52,18 +54,19 @@ export interface RunSetting {
 /** Prints the progress and the result of `play`, and saves the run. */
 export async function report(
   context: Context,
-  { name, seed, flags, values, isChanged, inputs, secrets }: RunRequest,
-  { where, mode, bugs = [], official }: RunSetting,
+  request: RunRequest,
+  setting: RunSetting,
   play: (
     common: Pick<PlayedOptions, 'seed' | 'command' | 'node' | 'signal' | 'onStep' | 'secrets'>,
   ) => Promise<RunResult>,
 ): Promise<void> {
+  const { name, seed, flags, values, isChanged, inputs, secrets } = request;
+  const { mode, bugs = [], official } = setting;
   const { terminal } = forPeople(context, flags);
   const columns = storyColumns(context, flags);
-  const set = setFlags(values).map(shellWord);
   const observed = await play({
     seed,
-    command: secrets.hideSettings(['wherry lab run', shellWord(name), where, ...set, `--seed ${seed}`].join(' ')),
+    command: repeatingCommand(request, setting),
     secrets,
     node: process.version,
     signal: context.signal,
@@ -99,11 +102,21 @@ export async function report(
   if (caveat !== undefined) terminal.err(`\n${caveat}`);
 
   if (flags.output === 'json') {
-    // The timeline can have 200,000 events; it is in the run's record.
-    const summary = omit(result, 'events', 'writes', 'traffic', 'spans', 'timers', 'lanes', 'curves');
-    context.terminal.out(JSON.stringify({ run, report: page, bugs, ...summary }, undefined, 2));
+    printJson(context, { run, page }, { ...result, bugs });
   }
   if (!result.held) process.exitCode = CHECK_FAILED;
+}
+
+export function repeatingCommand({ name, seed, values, secrets }: RunRequest, { where }: RunSetting): string {
+  const set = setFlags(values).map(shellWord);
+  return secrets.hideSettings(['wherry lab run', shellWord(name), where, ...set, `--seed ${seed}`].join(' '));
+}
+
+export function printJson({ terminal }: Context, saved: { run: string; page: string }, result: RunResult): void {
+  // The timeline can have 200,000 events; it is in the run's record.
+  const summary = omit(result, 'events', 'writes', 'traffic', 'spans', 'timers', 'lanes', 'curves');
+  const hazards = result.survey && { hazards: hazardsOf(result.survey) };
+  terminal.out(JSON.stringify({ run: saved.run, report: saved.page, ...hazards, ...summary }, undefined, 2));
 }
 
 /** The next one that can run as this one did: simulated, or on processes. */
@@ -134,7 +147,9 @@ export function announce(
   if (parameters !== undefined) {
     lines.push(`Values: ${describeValues(secrets.hideParameters(parameters))}`);
   }
-  forPeople(context, flags).terminal.out(`${lines.join('\n')}\n`);
+  // The answer of own-service begins with its hazards.
+  const { out, err } = forPeople(context, flags).terminal;
+  (isOwnService(experiment) ? err : out)(`${lines.join('\n')}\n`);
 }
 
 /** For a run that makes its cluster, before it does. */

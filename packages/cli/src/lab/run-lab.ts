@@ -8,6 +8,7 @@ import {
   type Experiment,
   type Faults,
   hasLimits,
+  isOwnService,
   type Journal,
   killsEngine,
   type LabCluster,
@@ -19,6 +20,7 @@ import {
   rejectRanges,
   runExperiment,
   SecretValues,
+  type StepResult,
 } from '@wherry/lab';
 import { mitigatedNote } from '@wherry/presets';
 import { loadSimulation } from '../bundles/simulation.ts';
@@ -40,6 +42,7 @@ import { withOwnCluster } from './guest/own-cluster.ts';
 import { withVisit } from './guest/visit.ts';
 import { hostCpus } from './host-cpus.ts';
 import { defaultFlags } from './measured.ts';
+import { runOwnService, simulateOwnService } from './own-service/run.ts';
 import {
   experimentFor,
   flagChecker,
@@ -53,6 +56,7 @@ import {
   recordManifests,
   setFlags,
 } from './prepare-run.ts';
+import { stepLine } from './print-result.ts';
 import { announce, announceOwn, type RunRequest, type RunSetting, report, showProgress } from './report-run.ts';
 import { chooseSeed, removeOldest } from './runs.ts';
 import { labCluster } from './sites/lab-cluster.ts';
@@ -210,6 +214,9 @@ async function runSimulated(context: Context, experiment: Experiment, run: RunRe
     ...bugs.map((bug) => `--bug ${bug}`),
   ].join(' ');
   announceOwn(context, experiment, run);
+  if (isOwnService(experiment)) {
+    return simulateOwnService(context, experiment, run, { where, bugs });
+  }
   const nextTurn = (fn: () => void) => context.clock.setTimer(0, fn);
   await report(context, run, { where, bugs }, (common) =>
     simulate(experiment, { ...common, profile, bugs, nextTurn, files, onWait: virtualWaits(context, run.flags) }),
@@ -299,8 +306,13 @@ function execute(context: Context, experiment: Experiment, run: RunRequest, targ
   const parts = { cluster, faults, profile, clock: context.clock, cpus: hostCpus(), random: seededRandom(run.seed) };
   const onWait = (what: string, waitedMs: number) =>
     showProgress(context, run.flags, `  … ${what} (${formatDuration(waitedMs)} so far)`);
-  return report(context, run, target, (common) => {
-    const options = { ...common, ...parts, onWait, journal, isOfficial: official !== undefined, ...target.mode };
-    return runExperiment(experiment, options);
-  });
+  const options = { ...parts, onWait, journal, isOfficial: official !== undefined, ...target.mode };
+  if (isOwnService(experiment)) {
+    const { seed, secrets, flags } = run;
+    const onStep = (step: StepResult) => showProgress(context, flags, stepLine(step));
+    const common = { seed, secrets, command: '', node: process.version, signal: context.signal, onStep };
+    const play = (part: Experiment) => runExperiment(part, { ...common, ...options });
+    return runOwnService(context, experiment, run, target, { parallel: 1, isSimulated: false, play });
+  }
+  return report(context, run, target, (common) => runExperiment(experiment, { ...common, ...options }));
 }

@@ -1,5 +1,6 @@
 // Plays the trials of a search, and the simulated runs of a study, in processes of their own, one for each core. They exchange lines of JSON.
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
+import { availableParallelism, totalmem } from 'node:os';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { messageOf, omit } from '@wherry/formats';
@@ -18,6 +19,15 @@ const PROCESS_BYTES_MAX = 450 << 20;
 
 export const PARALLEL_MAX = 256;
 const SIGNAL_DELAY_MS = 100;
+
+/** Leaves room for a run that is larger than most. */
+const BYTES_PER_PROCESS = 1 << 30;
+
+/** One process for each core, as far as the memory allows. */
+export function defaultParallel(): number {
+  const memoryBytes = Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
+  return Math.min(availableParallelism(), Math.max(1, Math.floor(memoryBytes / BYTES_PER_PROCESS)));
+}
 
 interface TrialRequest {
   readonly experiment: Experiment;

@@ -1,4 +1,4 @@
-import type { ApiObject } from '@wherry/api';
+import type { ApiObject, Service } from '@wherry/api';
 import type { FailureMode } from '@wherry/daemon';
 import type { InvariantId } from '../checks/invariants.ts';
 import type { ApiLoadRequest } from '../clients/request.ts';
@@ -143,6 +143,20 @@ export interface NodeChoice {
   readonly worst?: string;
 }
 
+/** Manifests that `own-service` has read and chosen for one of its experiments. No file can give them. */
+export interface PreparedLoad {
+  /** In the order of their creation. */
+  readonly objects: readonly ApiObject[];
+  /** The Service for requests, or why there is none. */
+  readonly entry: Service | string;
+  /** Selects the nodes that get pods. */
+  readonly workers: string;
+  /** The workloads that decide which nodes are the `worst`. */
+  readonly judged: readonly string[];
+  /** If set, pods stand as close together as their rules allow, and only the named workload requests CPU and memory. */
+  readonly crowding?: { readonly keepsRequests?: string };
+}
+
 interface AnyStep {
   /** The step's `name` in the file. It names the step's moment, for use in expectations. */
   readonly as?: string;
@@ -157,7 +171,13 @@ export type Step = AnyStep &
     | { readonly kind: 'wait'; readonly fromMs: number; readonly toMs: number }
     | { readonly kind: 'fault'; readonly request: FaultRequest; readonly nodes?: NodeChoice }
     /** Creates a user's manifests, leniently. `expose` is the Service (`namespace/name`) of a later `traffic` step. */
-    | { readonly kind: 'load'; readonly path: string; readonly namespace: string; readonly expose?: string }
+    | {
+        readonly kind: 'load';
+        readonly path: string;
+        readonly namespace?: string;
+        readonly expose?: string;
+        readonly prepared?: PreparedLoad;
+      }
     /** Drains the nodes one by one. Each stays cordoned for `forMs` after its drain. */
     | {
         readonly kind: 'drain';
@@ -295,6 +315,13 @@ export const allSteps = (steps: readonly Step[]): readonly Step[] =>
 /** Whether a step limits a daemon's CPU or memory. */
 export const hasLimits = (steps: readonly Step[]): boolean =>
   allSteps(steps).some((step) => step.kind === 'fault' && isLimit(step.request.kind));
+
+/**
+ * Whether it is one of the experiments of `own-service`. They break only nodes, so they need no background load, and
+ * a simulation can pass quickly through the minutes in which nothing happens.
+ */
+export const isQuiet = (steps: readonly Step[]): boolean =>
+  steps.some((step) => step.kind === 'load' && step.prepared !== undefined);
 
 /** Whether a step waits for the condition `converged`. Only then are the daemons held to upstream's times. */
 export const awaitsConvergence = (steps: readonly Step[]): boolean =>

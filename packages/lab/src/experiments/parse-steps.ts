@@ -103,8 +103,8 @@ function parseStep(step: RawStep): Step {
   if (step.fault !== undefined) return { kind: 'fault', request: parseFault(step, step.fault), ...nodeChoiceOf(step) };
   const withinMs = step.within === undefined ? WITHIN_MS : parseProfileTime(step.within);
   const forMs = parseProfileTime(step.for ?? '0s');
-  const { namespace = 'default', expose, selector } = step;
-  if (step.load !== undefined) return { kind: 'load', path: step.load, namespace, ...withoutUndefined({ expose }) };
+  const { namespace, expose, selector } = step;
+  if (step.load !== undefined) return { kind: 'load', path: step.load, ...withoutUndefined({ namespace, expose }) };
   // To the command, a timeout of 0 means none.
   if (step.drain !== undefined && withinMs === 0) throw new Error('a drain needs a "within" of more than 0');
   if (step.drain !== undefined) return { kind: 'drain', forMs, withinMs, ...withoutUndefined({ selector }) };

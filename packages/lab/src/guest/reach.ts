@@ -122,7 +122,7 @@ class Survey {
         }
         return;
       case 'load':
-        this.#addFiles(describeStep(step), step.path.split(','), step.namespace, false);
+        this.#addFiles(describeStep(step), step.path.split(','), step.namespace ?? 'default', false);
         return;
       case 'apply':
         for (const object of step.objects) {

@@ -4,7 +4,7 @@ import type { Absence } from '../run/result.ts';
 import { indexOfMeasurement } from '../study/compare-studies.ts';
 import { describeSought, hasFact } from '../study/sought.ts';
 import { absenceIn, factsIn, groupsOf, keyOf } from '../study/statistics.ts';
-import type { Measurement, Study, StudyRun } from '../study/study.ts';
+import { hasHeld, type Measurement, type Study, type StudyRun } from '../study/study.ts';
 import { valueLabel } from './curve-plot.ts';
 import { type DotPlot, layOutDotPlot } from './dot-plot.ts';
 import { type HeatMap, heatMapOfMeasurement, heatMapOfShare } from './heat-map.ts';
@@ -115,8 +115,8 @@ export function figuresOf(
       figures.push(shareFigure(fact, ['seen', 'not seen'], ({ facts, endedAt }) => hasFact(fact, facts, endedAt)));
     }
   }
-  if (figures.length === 0 || runs.some(({ verdict }) => verdict !== 'passed')) {
-    figures.push(shareFigure('runs that did not pass', ['failed', 'passed'], ({ verdict }) => verdict !== 'passed'));
+  if (figures.length === 0 || !runs.every(hasHeld)) {
+    figures.push(shareFigure('runs that did not pass', ['failed', 'passed'], (run) => !hasHeld(run)));
   }
   return { series, figures };
 }

@@ -11,6 +11,7 @@ import { runWorkloadTables } from '../study/workload-tables.ts';
 import type { Comparison } from './compare.ts';
 import { type PageAssets, page } from './html-page.ts';
 import { workloadsHtml } from './render-study.ts';
+import { renderSurvey } from './render-survey.ts';
 import { curvesHtml } from './study-figures.ts';
 
 /** The timeline shows this much of the set-up's end, so that the fault has something to stand out from. */
@@ -18,6 +19,9 @@ const CALM_MS_MAX = 5_000;
 
 /** Renders a self-contained HTML file with the run's data and the scripts that draw it. */
 export function renderReport(result: RunResult, assets: PageAssets): string {
+  if (result.survey !== undefined) {
+    return renderSurvey(result, assets);
+  }
   return page(`${result.title} · Wherry failure lab`, dataBody('report', shown(result)), assets);
 }
 

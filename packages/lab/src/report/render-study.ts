@@ -11,9 +11,15 @@ import { conclusionsOf, describeAgreement, type StudyComparison } from '../study
 import { COMPARISON_RULE } from '../study/judge.ts';
 import { resultsOf } from '../study/results.ts';
 import { absenceIn, formatFigure } from '../study/statistics.ts';
-import { loadWarnings, type Study, type StudyRun } from '../study/study.ts';
+import { hasHeld, loadWarnings, type Study, type StudyRun } from '../study/study.ts';
 import { rowsOf, summaryTable } from '../study/tables.ts';
-import { studyWorkloadTables, type WorkloadTable } from '../study/workload-tables.ts';
+import {
+  isSurveyStudy,
+  studyWorkloadChanges,
+  studyWorkloadTables,
+  type WorkloadChanges,
+  type WorkloadTable,
+} from '../study/workload-tables.ts';
 import { escapeHtml, type PageAssets, page } from './html-page.ts';
 import { curvesHtml, figureHtml, legendHtml, partFiguresHtml } from './study-figures.ts';
 
@@ -35,13 +41,14 @@ export function renderStudy(study: Study, assets: PageAssets): string {
     paragraph('soft', circumstances(study)),
     study.isComplete ? '' : paragraph('warn', 'The study did not finish. These are its finished runs.'),
     ...loadWarnings(study).map((warning) => paragraph('warn', warning)),
-    paragraph('answer', resultsOf(study).join('\n')),
+    isSurveyStudy(study) ? '' : paragraph('answer', resultsOf(study).join('\n')),
+    ...studyWorkloadChanges(study).map(changesHtml),
     ...basisOf(study).map((text) => paragraph('basis', text)),
     ...studyWorkloadTables(study).map(workloadsHtml),
     plotsHtml([study], study.varied),
     overTimeHtml([study], study.varied),
     partsHtml(study),
-    `<h2>Summary</h2>${summary}`,
+    isSurveyStudy(study) ? '' : `<h2>Summary</h2>${summary}`,
     `<h2>Runs</h2>${runsHtml(study, 0)}`,
     '<h2>Run it again</h2>',
     `<p>${commandHtml(study.command)}</p>`,
@@ -108,22 +115,35 @@ function plotsHtml(studies: readonly Study[], varied: readonly string[]): string
   };
   const { series, figures } = figuresOf(studies, varied);
   const drawing = { series, describe, linkOf: (run: StudyRun) => links.get(run) ?? '' };
-  const hasFailures = [...links.keys()].some(({ verdict }) => verdict !== 'passed');
+  const hasFailures = ![...links.keys()].every(hasHeld);
   return `${legendHtml(series, hasFailures)}
 <div class="figures">\n${figures.map((figure) => figureHtml(figure, drawing)).join('\n')}\n</div>
 ${paragraph('soft small', 'Each dot leads to the report of its run, or to the command that repeats it. Lines connect medians.')}`;
 }
 
-export function workloadsHtml({ title, headings, rows, causes, assumptions }: WorkloadTable): string {
-  const list = (heading: string, items: readonly string[]) =>
-    items.length === 0
-      ? ''
-      : `<h3>${heading}</h3><ul>${items.map((item) => `<li>${escapeHtml(item)}</li>`).join('')}</ul>`;
+export function workloadsHtml(workloads: WorkloadTable): string {
+  const { hazards = [], title, headings, rows, causes, assumptions, verdict = [] } = workloads;
   const cells = tableHtml(
     headings,
     rows.map((row) => rowHtml(row.map(escapeHtml))),
   );
-  return `<section class="workloads"><h2>${escapeHtml(title)}</h2>${cells}${list('Why', causes)}${list('What was assumed or left out', assumptions)}</section>`;
+  const parts = [
+    listHtml('Hazards, the worst first', hazards),
+    `<h2>${escapeHtml(title)}</h2>${cells}`,
+    listHtml('Why', causes),
+    listHtml('What was assumed or left out', assumptions),
+    listHtml('The bound', verdict),
+  ];
+  return `<section class="workloads">${parts.join('')}</section>`;
+}
+
+export function changesHtml({ title, lines }: WorkloadChanges): string {
+  return `<section class="workloads">${listHtml(title, lines)}</section>`;
+}
+
+function listHtml(heading: string, items: readonly string[]): string {
+  const list = items.map((item) => `<li>${escapeHtml(item)}</li>`).join('');
+  return items.length === 0 ? '' : `<h3>${escapeHtml(heading)}</h3><ul>${list}</ul>`;
 }
 
 function overTimeHtml(studies: readonly Study[], varied: readonly string[]): string {

@@ -8,7 +8,7 @@ import type { Figure, PlottedRun, Series } from '../plot/figures.ts';
 import type { HeatCell, HeatMap } from '../plot/heat-map.ts';
 import type { PartBars } from '../plot/part-bars.ts';
 import { formatFigure } from '../study/statistics.ts';
-import type { StudyRun } from '../study/study.ts';
+import { hasHeld, type StudyRun } from '../study/study.ts';
 import { escapeHtml } from './html-page.ts';
 
 /** As many as the stylesheet has. */
@@ -52,7 +52,7 @@ function plotSvg(title: string, plot: DotPlot<PlottedRun>, { series, linkOf, des
   const lines = plot.lines.map((each) => line(`median ${seriesClass(series[each.series])}`, each.points));
   const dots = plot.dots.map(({ x, y, subject, series: index }) => {
     const { run, side } = subject;
-    const hasPassed = run.verdict === 'passed';
+    const hasPassed = hasHeld(run);
     const kind = `dot ${seriesClass(series[index])}${hasPassed || series.length > 1 ? '' : ' alone-failed'}`;
     const content = `<title>${escapeHtml(describe(subject))}</title>${symbol(hasPassed, side)}`;
     return `<a href="${escapeHtml(linkOf(run))}"><g class="${kind}" transform="translate(${pixels(x)} ${pixels(y)})">${content}</g></a>`;

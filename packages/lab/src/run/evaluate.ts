@@ -107,6 +107,10 @@ function checkExpectation(
     if (Math.max(toMs, observed.afterMs?.get(to) ?? toMs) < fromMs) throw new Error(`"${to}" came before "${from}"`);
     if (measure === 'workloads') {
       const workloads = observed.workloads?.(fromMs, toMs) ?? [];
+      if (workloads.every(({ before }) => before === 0)) {
+        const problem = 'no workload had a ready pod';
+        return { ...description, absence: { kind: 'not-measurable' }, problem, workloads, held: holdsWithoutValue };
+      }
       const { isOver, ms } = longestWithoutPods(workloads);
       const held = isOver ? isWithinBounds(expectation, profile, ms) : holdsWithoutValue;
       return {
@@ -141,7 +145,6 @@ function rejectWithoutTraffic({ of = '', to }: Expectation, { noTraffic, steps =
 /** A workload that had no ready pod before the period says nothing about it. */
 function longestWithoutPods(workloads: readonly WorkloadResult[]): { readonly isOver: boolean; readonly ms: number } {
   const running = workloads.filter(({ before }) => before > 0);
-  if (running.length === 0) throw new Error('no workload had a ready pod');
   return { isOver: running.every(({ after }) => after > 0), ms: Math.max(...running.map((each) => each.withoutAnyMs)) };
 }
 

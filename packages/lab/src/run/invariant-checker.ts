@@ -152,8 +152,13 @@ export class InvariantChecker {
 
   /** Stops all but the watchers, which `invariants` lets catch up. */
   async stopLoad(): Promise<void> {
+    await Promise.all([this.stopRequests(), this.containers?.stop()]);
+  }
+
+  /** Stops the writers and the readers. */
+  async stopRequests(): Promise<void> {
     this.#pace.quicken();
-    await Promise.all([this.writer, this.#podWriter, ...this.#readers, this.containers].map((each) => each?.stop()));
+    await Promise.all([this.writer, this.#podWriter, ...this.#readers].map((each) => each.stop()));
     await Promise.all(this.#directClients.splice(0).map((client) => client.close()));
   }
 

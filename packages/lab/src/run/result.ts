@@ -8,6 +8,7 @@ import type { Gap } from '../record/gaps.ts';
 import type { HostLoad } from '../record/host-load.ts';
 import type { Obstacle } from '../steps/obstacles.ts';
 import type { WorkloadResult } from '../workloads/harm.ts';
+import type { Survey } from '../workloads/survey.ts';
 
 /** The result of a run. It is stored as JSON, and the report is rendered from it alone. */
 export interface RunResult extends ClusterFailures {
@@ -35,6 +36,10 @@ export interface RunResult extends ClusterFailures {
   readonly endedMs: number;
   /** What a `load` step has assumed about its manifests, or left out of them. */
   readonly assumptions?: readonly string[];
+  /** What `own-service` has found. Such a result combines several runs, and their timelines are in `reports`. */
+  readonly survey?: Survey;
+  /** The files lie beside this run's own report. */
+  readonly reports?: readonly { readonly title: string; readonly file: string }[];
   readonly steps: readonly StepResult[];
   readonly expectations: readonly ExpectationResult[];
   readonly invariants: readonly InvariantResult[];
@@ -69,8 +74,11 @@ export interface RunResult extends ClusterFailures {
   readonly endsBroken?: true;
   /** Whether all steps, expectations and invariants passed. */
   readonly held: boolean;
-  /** `inconclusive`: only times missed their bounds, and the host was overloaded. Absent in old records, like `host`. */
-  readonly verdict?: 'passed' | 'failed' | 'inconclusive';
+  /**
+   * `inconclusive`: only times missed their bounds, and the host was overloaded. `measured`: `own-service` had no bound.
+   * Absent in old records, like `host`.
+   */
+  readonly verdict?: 'passed' | 'failed' | 'inconclusive' | 'measured';
   readonly host?: HostLoad;
   /** The run was on virtual time, so its times are not measurements. */
   readonly simulated?: true;

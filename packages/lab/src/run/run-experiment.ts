@@ -6,7 +6,7 @@ import type { DaemonState, Member } from '../cluster/lab-cluster.ts';
 import { Gauges } from '../counts/gauges.ts';
 import { DEFAULT_DAEMON } from '../counts/metrics.ts';
 import type { ClusterFailures } from '../experiments/experiment.ts';
-import { allSteps, awaitsConvergence, type Experiment, hasLimits, type Step } from '../experiments/experiment.ts';
+import { allSteps, awaitsConvergence, type Experiment, hasLimits, isQuiet, type Step } from '../experiments/experiment.ts';
 import { AbsenceObserver } from '../facts/absences.ts';
 import { allObservations, type Exit, factsOf } from '../facts/facts.ts';
 import { type Observation, Observations } from '../facts/observations.ts';
@@ -20,7 +20,8 @@ import { NeverHolds } from '../steps/conditions.ts';
 import { giveZones } from '../steps/nodes.ts';
 import { pollMs, pollUntil } from '../steps/polling.ts';
 import { reportWaits } from '../steps/report-waits.ts';
-import { harmIn, type WorkloadResult } from '../workloads/harm.ts';
+import { drainedNode } from '../steps/rolling-drain.ts';
+import type { WorkloadResult } from '../workloads/harm.ts';
 import { CurveSampler } from './curves.ts';
 import { evaluateRun, periodOf, runVerdict } from './evaluate.ts';
 import { ownExits } from './exits.ts';
@@ -172,6 +173,8 @@ class Run {
     if (isOwn) await giveZones(this.#client, zones);
     try {
       await during('start the background load', this.#warmUp());
+      const hasLoad = !isQuiet(this.#experiment.steps);
+      if (!hasLoad) await this.#checker.stopRequests();
       const startedMs = clock.now();
       await this.#recorder.start(startedMs);
       const load = cpus && measureLoad(cpus, clock, ended.signal);
@@ -182,7 +185,7 @@ class Run {
       await this.#gauges.stop();
       await this.#options.outside?.run((step) => this.#recordStep(step));
       await during('end the faults', this.#runner.stopAll());
-      this.#endsBroken = !(await during('wait for a write after the last step', this.#takesWritesAgain()));
+      this.#endsBroken = hasLoad && !(await during('wait for a write after the last step', this.#takesWritesAgain()));
       const { faults, failed } = await this.#runner.faultLog.judge(clock.now());
       for (const step of failed) this.#recordStep(step);
       await clock.sleep(AFTERWARDS_MS, this.#options.signal);
@@ -405,7 +408,6 @@ class Run {
 
   #harmIn(fromMs: number, toMs: number): readonly WorkloadResult[] {
     const record = { changes: this.#changes.of(['pods']) ?? [], outages: this.#outages() };
-    const { wanted = new Map(), hazards = [] } = this.#runner.loader.application ?? {};
     // A workload that did not become ready at first lacks those pods in every period.
     const isStart = (step: Step) =>
       'condition' in step && 'workloads' in step.condition && step.condition.workloads === 'ready';
@@ -413,7 +415,11 @@ class Run {
       ({ step, result }) => result.endedMs <= toMs && (result.endedMs > fromMs || isStart(step)),
     );
     const obstacles = waits.flatMap(({ result }) => result.obstacles ?? []);
-    return harmIn({ fromMs, toMs }, wanted, record, [...hazards, ...obstacles]);
+    const [stalled] = waits.flatMap(({ step, result }) => {
+      const node = (result.problem ?? result.ignoredProblem) && drainedNode(step);
+      return node ? { node, atMs: result.endedMs } : [];
+    });
+    return this.#runner.loader.application?.harmIn({ fromMs, toMs }, record, obstacles, stalled) ?? [];
   }
 
   #requestsOf(step: string | undefined): readonly RequestOutcome[] {

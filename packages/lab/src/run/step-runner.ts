@@ -131,6 +131,7 @@ export class StepRunner {
   async stopAll(): Promise<void> {
     for (const name of [...this.traffic.keys(), ...this.clients.keys(), ...this.#active.keys()])
       if (this.#active.has(name)) await this.#stop(name);
+    await this.loader.close();
   }
 
   async #runInOrder(steps: readonly Step[], signal: AbortSignal): Promise<StepResult | undefined> {
@@ -363,10 +364,8 @@ export class StepRunner {
     this.#restarted.noteConditionMet(condition);
     if ('workloads' in condition) {
       const changes = record?.changes.of(['pods']) ?? [];
-      return recoveredMs(this.loader.application?.wanted.keys() ?? [], {
-        changes,
-        outages: [...this.outages.values()],
-      });
+      const outages = [...this.outages.values()];
+      return recoveredMs(this.loader.application?.workloads ?? [], { changes, outages }, clock.now());
     }
     const sighting = { sinceMs: attempt.sinceMs, missedMs, seenMs: clock.now() };
     return record && dateCondition(condition, sighting, this.#context(attempt), record);
@@ -403,8 +402,9 @@ export class StepRunner {
     const list = (timeout: AbortSignal) => nodesMatching(client, selector, AbortSignal.any([signal, timeout]));
     const nodes = await withTimeout(clock, LIST_MS_MAX, list);
     const { worst } = choice;
-    const names =
-      worst === undefined ? nodes.map(nameOfNode) : await this.loader.application?.worstOf(nodes, worst, signal);
+    const { application } = this.loader;
+    const inOrder = application?.inDrainOrder(nodes) ?? nodes.map(nameOfNode);
+    const names = worst === undefined ? inOrder : await application?.worstOf(nodes, worst, signal);
     if (names === undefined) throw new Error('nothing is loaded');
     return chooseNodes(names, choice, random);
   }

@@ -21,3 +21,8 @@ export function drainSteps(
     uncordon: { kind: 'run', command: `uncordon ${node}`, fails: false },
   };
 }
+
+/** @returns undefined unless the step is a command that drains a node */
+export function drainedNode(step: Step): string | undefined {
+  return step.kind === 'run' ? /^drain ([^-\s]\S*)/.exec(step.command)?.[1] : undefined;
+}

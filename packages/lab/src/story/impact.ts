@@ -17,6 +17,8 @@ export function writeStatements(
 ): readonly Statement[] {
   if (writes === undefined) return [];
   const { acknowledgedMs } = writes;
+  // The run had no background load.
+  if (writes.failedMs.length === 0 && acknowledgedMs.every((atMs) => atMs <= (steps[0]?.startedMs ?? 0))) return [];
   const failed = writes.failedMs.filter((atMs) => isWithin(period, atMs));
   // A gap during a fault that no write passes has another cause, such as a busy host.
   const faults = outages.filter(({ fromMs }) => isWithin(period, fromMs));

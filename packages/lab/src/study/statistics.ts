@@ -124,5 +124,8 @@ export function formatSpread(spread: Spread, unit: Measurement['unit']): string 
 export function formatPassed(runs: readonly StudyRun[]): string {
   const count = (wanted: StudyRun['verdict']) => runs.filter(({ verdict }) => verdict === wanted).length;
   const others = (['crashed', 'inconclusive'] as const).filter((verdict) => count(verdict) > 0);
+  if (count('measured') === runs.length) {
+    return 'no bound';
+  }
   return [`${count('passed')}/${runs.length}`, ...others.map((verdict) => `${count(verdict)} ${verdict}`)].join(', ');
 }

@@ -7,6 +7,7 @@ import { partsByReason } from '../explain/part-lines.ts';
 import { describeObserved, isAsExpected, isTime, NOT_MEASURED } from '../run/evaluate.ts';
 import type { Absence, Manifest, RunResult, TimePart } from '../run/result.ts';
 import type { WorkloadResult } from '../workloads/harm.ts';
+import type { Survey } from '../workloads/survey.ts';
 import type { Sought } from './sought.ts';
 
 /** It is stored as JSON, and every output is made from it alone. */
@@ -78,6 +79,7 @@ export interface StudyRun {
   /** For each of them, what it found of each workload. Absent like `curves`. */
   readonly workloads?: readonly (readonly WorkloadResult[] | null)[];
   readonly assumptions?: readonly string[];
+  readonly survey?: Survey;
   readonly facts: readonly string[];
   /** See `RunResult`. Such a run does not show that a fact is absent. */
   readonly endedAt?: string;
@@ -106,7 +108,12 @@ export type RunSummary = Pick<
   | 'host'
   | 'endedAt'
   | 'assumptions'
+  | 'survey'
 >;
+
+/** Whether nothing was amiss, with a bound or without. */
+export const hasHeld = ({ verdict }: Pick<StudyRun, 'verdict'>): boolean =>
+  verdict === 'passed' || verdict === 'measured';
 
 const PROBLEM_CHARACTERS_MAX = 2_000;
 
@@ -155,6 +162,7 @@ export function outcomeOf(result: RunSummary): Outcome {
       workloads: expectations.map(({ workloads }) => workloads ?? null),
     }),
     ...(notes.length > 0 && { assumptions: notes }),
+    ...(result.survey && { survey: result.survey }),
     facts: facts?.observed ?? [],
     ...(endedAt !== undefined && { endedAt }),
     ...(trace !== undefined && { trace }),

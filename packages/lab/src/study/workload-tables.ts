@@ -1,21 +1,31 @@
 import { describeValues } from '../experiments/parameters.ts';
+import { answerOfSurvey, changesBetween, worstSurvey } from '../own-service/answer.ts';
 import type { RunResult } from '../run/result.ts';
 import { type HarmTable, harmTable } from '../workloads/harm-table.ts';
+import type { Survey } from '../workloads/survey.ts';
 import { groupsOf } from './statistics.ts';
-import type { Study } from './study.ts';
+import type { Study, StudyRun } from './study.ts';
 
 /** A study with more combinations has the others in its JSON. */
 const TABLES_MAX = 10;
 
 export interface WorkloadTable extends HarmTable {
+  /** Only `own-service` has these two. */
+  readonly hazards?: readonly string[];
+  readonly verdict?: readonly string[];
   readonly assumptions: readonly string[];
 }
 
+/** The rows that differ between two answers of `own-service`. */
+export interface WorkloadChanges {
+  readonly title: string;
+  readonly lines: readonly string[];
+}
+
 /** One if the run has measured workloads, and otherwise none. */
-export function runWorkloadTables({ expectations, assumptions = [] }: RunResult): readonly WorkloadTable[] {
-  const table = harmTable(
-    expectations.map(({ what, workloads }) => ({ name: what, runs: workloads ? [workloads] : [] })),
-  );
+export function runWorkloadTables({ expectations, assumptions = [], survey }: RunResult): readonly WorkloadTable[] {
+  const columns = expectations.map(({ what, workloads }) => ({ name: what, runs: workloads ? [workloads] : [] }));
+  const table = survey === undefined ? harmTable(columns) : surveyTable(survey);
   return table === undefined ? [] : [{ ...table, assumptions }];
 }
 
@@ -29,7 +39,8 @@ export function studyWorkloadTables({ runs, varied, measurements }: Study): read
         name,
         runs: group.runs.map(({ workloads }) => workloads?.[index] ?? []).filter(({ length }) => length > 0),
       }));
-      const table = harmTable(columns);
+      const survey = surveyOf(group.runs);
+      const table = survey === undefined ? harmTable(columns) : surveyTable(survey);
       const assumptions = (group.runs[0]?.assumptions ?? []).filter((line) => !told.has(line));
       for (const line of assumptions) {
         told.add(line);
@@ -38,3 +49,36 @@ export function studyWorkloadTables({ runs, varied, measurements }: Study): read
       return table === undefined ? [] : { ...table, title, assumptions };
     });
 }
+
+/** From the first combination of values to each other one. */
+export function studyWorkloadChanges({ runs, varied }: Study): readonly WorkloadChanges[] {
+  const [first, ...others] = groupsOf(runs, varied).slice(0, TABLES_MAX);
+  return others.flatMap((other) =>
+    workloadChanges(
+      { name: describeValues(first?.values ?? {}), survey: surveyOf(first?.runs ?? []) },
+      { name: describeValues(other.values), survey: surveyOf(other.runs) },
+    ),
+  );
+}
+
+/** None unless both have a survey. */
+export function workloadChanges(
+  ...[before, after]: readonly { readonly name: string; readonly survey: Survey | undefined }[]
+): readonly WorkloadChanges[] {
+  if (before?.survey === undefined || after?.survey === undefined) {
+    return [];
+  }
+  return [
+    { title: `What changes from ${before.name} to ${after.name}`, lines: changesBetween(before.survey, after.survey) },
+  ];
+}
+
+/** Whether the study's answer is that of `own-service`. A search has an answer of its own. */
+export const isSurveyStudy = ({ runs, sought }: Study): boolean => sought === undefined && surveyOf(runs) !== undefined;
+
+function surveyOf(runs: readonly StudyRun[]): Survey | undefined {
+  const [first, ...others] = runs.flatMap(({ survey }) => survey ?? []);
+  return first && worstSurvey(first, ...others);
+}
+
+const surveyTable = (survey: Survey): Omit<WorkloadTable, 'assumptions'> => ({ ...answerOfSurvey(survey), causes: [] });

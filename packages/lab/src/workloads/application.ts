@@ -1,77 +1,94 @@
 import {
   type ApiObject,
-  type Deployment,
   ignoreErrors,
   isAlreadyExists,
   isNotFound,
   type Node,
   objectKey,
-  type Pod,
   type Resource,
-  resources,
   statusErrorOf,
 } from '@wherry/api';
-import { type ApiClient, unlessNotFound } from '@wherry/client';
-import type { Clock } from '@wherry/daemon';
+import { unlessNotFound } from '@wherry/client';
 import { messageOf } from '@wherry/formats';
 import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
-import type { Step } from '../experiments/experiment.ts';
-import { nameOfNode } from '../steps/nodes.ts';
+import type { PreparedLoad, Step } from '../experiments/experiment.ts';
+import { nameOfNode, nodesMatching } from '../steps/nodes.ts';
 import { knownResourceOf, placeOf, resourceOf } from '../steps/objects.ts';
-import type { Obstacle } from '../steps/obstacles.ts';
+import { findObstacles, type Obstacle } from '../steps/obstacles.ts';
 import { pollUntil } from '../steps/polling.ts';
 import { labelOf, workloadOf } from '../steps/workload-of.ts';
-import { Assumptions, someOf } from './assumptions.ts';
-import { isWebhook, type LoadPlan, planLoad, selects } from './plan-load.ts';
+import { Assumptions } from './assumptions.ts';
+import { crowd, inCrowdingOrder } from './crowd.ts';
+import { fitToNodes } from './fit-nodes.ts';
+import { harmIn, type Period, type PodRecord, type StalledDrain, type WorkloadResult } from './harm.ts';
+import { isWebhook, type LoadPlan, planLoad } from './plan-load.ts';
 import { countsAsReady, templateOf } from './pod-templates.ts';
-import { readManifests } from './read-manifests.ts';
-import { webhookCycles } from './webhook-cycles.ts';
+import { readManifests, sourceOf, withoutSource } from './read-manifests.ts';
+import { Readiness, type ReadinessOptions } from './readiness.ts';
+import { isBudget, selects } from './selection.ts';
+import { podWebhooks, webhookCycles } from './webhook-cycles.ts';
+import { worstGroup } from './worst-group.ts';
 
 /** How long webhooks wait for the pods that may serve them, and how long a removal waits. */
 const WAIT_MS_MAX = 300_000;
 const POLL_MS = 1_000;
+/** Longer than the back-off of the scheduler, and than a pod's first steps. */
+const STANDSTILL_MS = 20_000;
+/** A controller whose pods a webhook has refused backs off for as long as that has lasted. */
+const STANDSTILL_WITH_WEBHOOK_MS = 300_000;
 
-export interface ApplicationOptions {
+export interface ApplicationOptions extends ReadinessOptions {
   readonly cluster: Pick<ExperimentCluster, 'readSource' | 'whatIsNotSimulated'>;
-  readonly client: ApiClient;
-  readonly clock: Clock;
 }
 
 /** A user's manifests, which a run may create and remove several times. */
 export class Application {
-  /** How many pods each workload wants, by its label. */
-  readonly wanted = new Map<string, number>();
   readonly #options: ApplicationOptions;
   readonly #plan: LoadPlan;
+  readonly #prepared: PreparedLoad | undefined;
   readonly #workloads: readonly ApiObject[];
   readonly #notes: Assumptions;
-  /** The most ready pods that each workload has had. */
-  readonly #best = new Map<string, number>();
-  readonly #desired = new Map<string, number>();
+  readonly #readiness: Readiness;
+  readonly #standstillMs: number;
   #created: { readonly resource: Resource; readonly object: ApiObject }[] = [];
+  #standsStillSinceMs: number | undefined;
+  /** Who lacked pods when nothing more was under way. */
+  #obstacles: readonly Obstacle[] = [];
+  /** By the latest choice of nodes. */
+  #spared: readonly string[] = [];
 
-  private constructor(plan: LoadPlan, notes: Assumptions, options: ApplicationOptions) {
+  private constructor(plan: LoadPlan, notes: Assumptions, options: ApplicationOptions, prepared?: PreparedLoad) {
     this.#plan = plan;
     this.#notes = notes;
     this.#options = options;
+    this.#prepared = prepared;
     this.#workloads = plan.objects.filter((object) => templateOf(object) !== undefined);
+    this.#readiness = new Readiness(this.#workloads, options);
+    this.#standstillMs = podWebhooks(plan.objects).length > 0 ? STANDSTILL_WITH_WEBHOOK_MS : STANDSTILL_MS;
   }
 
   /** @throws Error if the manifests cannot be read, or have no workload */
-  static async read(
-    { path, namespace, expose }: Step & { kind: 'load' },
-    options: ApplicationOptions,
-  ): Promise<Application> {
+  static async read(step: Step & { kind: 'load' }, options: ApplicationOptions): Promise<Application> {
+    const { path, namespace, expose, prepared } = step;
     const { readSource, whatIsNotSimulated } = options.cluster;
-    if (readSource === undefined) throw new Error('there are no files here');
     const notes = new Assumptions();
+    if (prepared !== undefined) {
+      const objects = structuredClone(prepared.objects);
+      const workers = await nodesMatching(options.client, prepared.workers);
+      fitToNodes(objects, workers, notes);
+      if (prepared.crowding !== undefined) {
+        crowd(objects, workers, prepared.crowding.keepsRequests);
+      }
+      return new Application({ objects, entry: prepared.entry }, notes, options, prepared);
+    }
+    if (readSource === undefined) throw new Error('there are no files here');
     const manifests = await readManifests(path, readSource, notes);
     return new Application(planLoad(manifests, { namespace, expose, whatIsNotSimulated }, notes), notes, options);
   }
 
-  /** What its manifests alone show. */
-  get hazards(): readonly Obstacle[] {
-    return webhookCycles(this.#plan.objects);
+  /** The labels of its workloads. */
+  get workloads(): readonly string[] {
+    return this.#workloads.map((workload) => labelOf(workload.kind, workload));
   }
 
   get assumptions(): readonly string[] {
@@ -88,41 +105,52 @@ export class Application {
     return objectKey(entry);
   }
 
-  /** @throws Error if the API server refuses a workload or a budget, without which any answer would be wrong */
+  /** @throws Error with a line for each workload or budget that the API server refuses, without which any answer would be wrong */
   async create(signal: AbortSignal): Promise<void> {
     const { clock } = this.#options;
     const { objects, entry } = this.#plan;
-    for (const object of [
-      ...objects.filter((each) => !isWebhook(each)),
-      ...(typeof entry === 'string' ? [] : [entry]),
-    ]) {
-      await this.#createOne(object, signal);
-    }
+    await this.#createAll(
+      [...objects.filter((each) => !isWebhook(each)), ...(typeof entry === 'string' ? [] : [entry])],
+      signal,
+    );
     const webhooks = objects.filter(isWebhook);
-    const goal = this.#best.size === 0 ? 'ready' : 'recovered';
+    const goal = this.#readiness.hasLooked ? 'recovered' : 'ready';
     // The step that follows tells who is still not ready.
     const endMs = clock.now() + WAIT_MS_MAX;
     while (webhooks.length > 0 && clock.now() < endMs && (await this.check(goal, new Set(), signal)) !== true) {
       await clock.sleep(POLL_MS, signal);
     }
-    for (const object of webhooks) {
-      await this.#createOne(object, signal);
+    await this.#createAll(webhooks, signal);
+  }
+
+  async #createAll(objects: readonly ApiObject[], signal: AbortSignal): Promise<void> {
+    const problems: string[] = [];
+    for (const object of objects) {
+      const problem = await this.#createOne(object, signal);
+      if (problem !== undefined) {
+        problems.push([sourceOf(object), problem].filter(Boolean).join(': '));
+      }
+    }
+    if (problems.length > 0) {
+      throw new Error(problems.join('\n'));
     }
   }
 
-  async #createOne(object: ApiObject, signal: AbortSignal): Promise<void> {
+  /** @returns why a workload or a budget was refused */
+  async #createOne(object: ApiObject, signal: AbortSignal): Promise<string | undefined> {
     const { client, clock } = this.#options;
     const label = labelOf(object.kind, object);
-    const isEssential = this.#workloads.includes(object) || object.kind === 'PodDisruptionBudget';
+    const isEssential = this.#workloads.includes(object) || isBudget(object);
     if ((await knownResourceOf(client, object, signal)) === undefined) {
-      if (isEssential)
-        throw new Error(`${label} has the apiVersion ${object.apiVersion}, which Kubernetes no longer serves`);
+      if (isEssential) {
+        return `${label} has the apiVersion ${object.apiVersion}, which Kubernetes no longer serves`;
+      }
       this.#notes.add('Left out, as the cluster does not serve their kind', `${object.kind} of ${object.apiVersion}`);
-      return;
+      return undefined;
     }
     const resource = await resourceOf(client, object, clock, signal);
     const send = (fieldValidation: 'Strict' | 'Ignore') =>
-      client.create(resource, object, { ...placeOf(resource, object), fieldValidation, signal });
+      client.create(resource, withoutSource(object), { ...placeOf(resource, object), fieldValidation, signal });
     try {
       await send('Strict').catch(async (error: unknown) => {
         const fields = messageOf(error).match(/(?<=unknown field )".*?"/g);
@@ -137,12 +165,16 @@ export class Application {
     } catch (error) {
       if (isAlreadyExists(error)) {
         this.#notes.add('Not loaded, because the cluster has them already', ...(isEssential ? [label] : []));
-      } else if (isEssential || statusErrorOf(error) === undefined) {
+      } else if (statusErrorOf(error) === undefined) {
         throw new Error(`cannot create ${label}: ${messageOf(error)}`, { cause: error });
+      } else if (isEssential) {
+        return `cannot create ${label}: ${messageOf(error)}`;
       } else {
-        this.#notes.add('Left out, as the API server refuses them', `${label} (${messageOf(error)})`);
+        const named = [label, sourceOf(object)].filter(Boolean).join(' of ');
+        this.#notes.add('Left out, as the API server refuses them', `${named} (${messageOf(error)})`);
       }
     }
+    return undefined;
   }
 
   /** Deletes what `create` has created, and nothing that the cluster had before. */
@@ -157,7 +189,7 @@ export class Application {
     const { client, clock } = this.#options;
     const labels = new Set(this.#created.map(({ object }) => labelOf(object.kind, object)));
     const check = async (): Promise<true | string> => {
-      const pod = (await this.#pods(signal)).find((each) => labels.has(workloadOf('Pod', each)));
+      const pod = (await this.#readiness.pods(signal)).find((each) => labels.has(workloadOf('Pod', each)));
       if (pod !== undefined) return `pod ${objectKey(pod)} still exists`;
       for (const { resource, object } of this.#created) {
         const found = await unlessNotFound(
@@ -172,74 +204,58 @@ export class Application {
   }
 
   /**
-   * `ready`: each workload has the ready pods that it wants. `recovered`: it need not have more than it ever had.
-   * @param lost the nodes whose pods do not count, whatever the API still says of them
+   * See `Readiness.lack`. In the experiments of a prepared load nothing else acts on the cluster, so there the wait is
+   * also over when nothing more is under way.
    */
   async check(goal: 'ready' | 'recovered', lost: ReadonlySet<string>, signal: AbortSignal): Promise<true | string> {
-    const pods = Map.groupBy(await this.#pods(signal), (pod) => workloadOf('Pod', pod));
-    await this.#readWanted(signal);
-    const lacking = [...this.wanted].flatMap(([label, wanted]) => {
-      const own = pods.get(label) ?? [];
-      const isLost = ({ spec }: Pod) => lost.has(spec?.nodeName ?? '');
-      const ready = own.filter((pod) => countsAsReady(pod) && !isLost(pod)).length;
-      const best = Math.max(ready, this.#best.get(label) ?? 0);
-      this.#best.set(label, best);
-      const reachable = goal === 'ready' ? wanted : Math.min(wanted, best);
-      // A DaemonSet has one pod for each node that is left.
-      const needed = label.startsWith('DaemonSet ')
-        ? Math.min(reachable, wanted - own.filter(isLost).length)
-        : reachable;
-      return ready < needed ? `${label} has ${ready} of ${wanted} pods ready` : [];
-    });
-    return lacking.length === 0 || someOf(lacking);
-  }
-
-  /** A DaemonSet wants fewer pods while nodes are away, so its most counts. */
-  async #readWanted(signal: AbortSignal): Promise<void> {
-    const hasSets = this.#workloads.some(({ kind }) => kind === 'DaemonSet');
-    const sets = hasSets ? (await this.#options.client.list(resources.daemonsets, { signal })).items : [];
-    for (const workload of this.#workloads) {
-      const label = labelOf(workload.kind, workload);
-      const { status } = sets.find((set) => labelOf('DaemonSet', set) === label) ?? {};
-      if (status?.observedGeneration !== undefined) {
-        this.#desired.set(label, Math.max(status.desiredNumberScheduled, this.#desired.get(label) ?? 0));
-      }
-      this.wanted.set(label, this.#desired.get(label) ?? (workload as Deployment).spec?.replicas ?? 1);
+    const { client, clock } = this.#options;
+    const lack = await this.#readiness.lack(goal, lost, signal);
+    if (this.#prepared === undefined || !lack?.isLasting) {
+      this.#standsStillSinceMs = undefined;
+      return lack?.text ?? true;
     }
+    this.#standsStillSinceMs ??= clock.now();
+    if (clock.now() - this.#standsStillSinceMs < this.#standstillMs) {
+      return lack.text;
+    }
+    this.#standsStillSinceMs = undefined;
+    this.#obstacles = await findObstacles(client, () => true, signal);
+    return true;
   }
 
-  /**
-   * Of the groups of nodes that share a label's value, the one whose loss does most harm. It has a pod of the exposed
-   * Service. Then it counts how many replicated workloads would lose all their pods, and how many would lose any.
-   * @throws Error if no group has a ready pod
-   */
+  /** The names of the nodes that share a label's value, and whose loss does most harm. */
   async worstOf(nodes: readonly Node[], key: string, signal: AbortSignal): Promise<readonly string[]> {
     const { entry } = this.#plan;
-    const ready = Map.groupBy((await this.#pods(signal)).filter(countsAsReady), (pod) => workloadOf('Pod', pod));
-    const labelled = nodes.filter(({ metadata }) => metadata?.labels?.[key] !== undefined);
-    const groups = [...Map.groupBy(labelled, ({ metadata }) => metadata?.labels?.[key]).values()].map((group) => {
-      const names = group.map(nameOfNode);
-      const hit = this.#workloads.flatMap((workload) => {
-        const own = ready.get(labelOf(workload.kind, workload)) ?? [];
-        const lost = own.filter(({ spec }) => names.includes(spec?.nodeName ?? '')).length;
-        return lost === 0 ? [] : { workload, lost, isWhole: lost > 1 && lost === own.length };
-      });
-      const isExposed = typeof entry !== 'string' && hit.some(({ workload }) => selects(entry, workload));
-      const harm = [
-        Number(isExposed),
-        hit.filter(({ isWhole }) => isWhole).length,
-        hit.length,
-        hit.reduce((sum, { lost }) => sum + lost, 0),
-      ];
-      return { names, harm };
-    });
-    const [worst] = groups.sort((a, b) => b.harm.map((value, at) => value - (a.harm[at] ?? 0)).find(Boolean) ?? 0);
-    if (worst === undefined || !worst.harm.some(Boolean))
-      throw new Error(`no node with the label ${key} has a ready pod`);
-    return worst.names;
+    const judged = this.#prepared?.judged ?? this.workloads;
+    const pods = (await this.#readiness.pods(signal)).filter(countsAsReady);
+    const ready = new Map(judged.map((label) => [label, pods.filter((pod) => workloadOf('Pod', pod) === label)]));
+    const exposed = this.#workloads.filter((workload) => typeof entry !== 'string' && selects(entry, workload));
+    const worst = worstGroup(
+      nodes,
+      key,
+      ready,
+      exposed.map((workload) => labelOf(workload.kind, workload)),
+    );
+    this.#spared = worst.spared;
+    return worst.nodes;
   }
 
-  async #pods(signal: AbortSignal): Promise<readonly Pod[]> {
-    return (await this.#options.client.list(resources.pods, { signal })).items;
+  /** A drain is worst for crowded pods if it takes their nodes one after the other. */
+  inDrainOrder(nodes: readonly Node[]): readonly string[] {
+    return (this.#prepared?.crowding === undefined ? nodes : inCrowdingOrder(nodes)).map(nameOfNode);
+  }
+
+  /** @param obstacles those of the steps that gave up */
+  harmIn(
+    period: Period,
+    record: PodRecord,
+    obstacles: readonly Obstacle[],
+    stalled: StalledDrain | undefined,
+  ): readonly WorkloadResult[] {
+    const all = [...webhookCycles(this.#plan.objects), ...this.#obstacles, ...obstacles];
+    const spared = this.#prepared === undefined ? [] : this.#spared;
+    return harmIn(period, this.#readiness.wanted, record, all, stalled).map((result) =>
+      spared.includes(result.workload) ? { ...result, isSpared: true } : result,
+    );
   }
 }

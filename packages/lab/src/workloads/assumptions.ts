@@ -19,6 +19,6 @@ export class Assumptions {
   }
 
   get lines(): readonly string[] {
-    return [...this.#subjects].map(([what, subjects]) => `${what}: ${someOf([...subjects])}.`);
+    return [...this.#subjects].map(([what, subjects]) => `${what}: ${[...subjects].join(', ')}.`);
   }
 }

@@ -3,6 +3,7 @@ import { formatDuration } from '@wherry/formats';
 import { isBlockedEviction } from '../steps/obstacles.ts';
 import { someOf } from './assumptions.ts';
 import type { WorkloadResult } from './harm.ts';
+import { isLasting } from './setback.ts';
 
 /** The results of one measurement, from each run that has them. */
 interface HarmColumn {
@@ -51,36 +52,45 @@ export function harmTable(all: readonly HarmColumn[]): HarmTable | undefined {
   };
 }
 
-function worstOf(results: readonly WorkloadResult[]): ReadonlyMap<string, WorkloadResult> {
-  const isWorse = (a: WorkloadResult, b: WorkloadResult) =>
-    (b.fewest - a.fewest || b.after - a.after || a.withoutAnyMs - b.withoutAnyMs || a.causes.length - b.causes.length) >
-    0;
-  const worst = new Map<string, WorkloadResult>();
-  for (const result of results) {
-    const known = worst.get(result.workload);
-    worst.set(result.workload, known === undefined || isWorse(result, known) ? result : known);
-  }
-  return worst;
+/** The first, unless the second is worse. */
+export function worseOf(known: WorkloadResult, other: WorkloadResult): WorkloadResult {
+  const differences = [
+    known.fewest - other.fewest,
+    known.after - other.after,
+    other.withoutAnyMs - known.withoutAnyMs,
+    Number(other.setback !== undefined) - Number(known.setback !== undefined),
+    other.causes.length - known.causes.length,
+  ];
+  return (differences.find(Boolean) ?? 0) > 0 ? other : known;
 }
 
-function cellOf(result: WorkloadResult | undefined): string {
+function worstOf(results: readonly WorkloadResult[]): ReadonlyMap<string, WorkloadResult> {
+  const byWorkload = Map.groupBy(results, ({ workload }) => workload);
+  return new Map([...byWorkload].map(([workload, same]) => [workload, same.reduce(worseOf)]));
+}
+
+export function cellOf(result: WorkloadResult | undefined): string {
   if (result === undefined) {
     return '-';
   }
-  const { workload, wanted, before, fewest, after, withoutAnyMs, causes } = result;
+  const { workload, wanted, before, fewest, after, withoutAnyMs, causes, setback } = result;
   if (before === 0) {
     return wanted === 0 ? '-' : 'never ready';
   }
-  if (fewest > 0 && causes.some(isBlockedEviction)) {
-    return `${fewest}, blocks it`;
-  }
-  if (fewest === before) {
-    return 'not hit';
-  }
   const time = formatDuration(withoutAnyMs < 1_000 ? withoutAnyMs : 1_000 * Math.round(withoutAnyMs / 1_000));
-  if (after === 0) {
-    return `0, not back in ${time}`;
+  const least = fewest === 0 && after > 0 ? `0 for ${time}` : String(fewest);
+  if (setback?.kind === 'slows-drain') {
+    return `${least}, holds it up`;
   }
-  const isShort = after < before && !workload.startsWith('DaemonSet ');
-  return `${fewest}${fewest === 0 ? ` for ${time}` : ''}${isShort ? `, ends with ${after}` : ''}`;
+  if (setback?.kind === 'blocks-drain' || (fewest > 0 && causes.some(isBlockedEviction))) {
+    return `${least}, blocks it`;
+  }
+  const isOver = setback !== undefined && isLasting(setback);
+  if (after === 0) {
+    return isOver ? '0, not back' : `0, not back in ${time}`;
+  }
+  if (after >= before || workload.startsWith('DaemonSet ')) {
+    return least;
+  }
+  return `${least}, ${isOver ? 'stays at' : 'ends with'} ${after}`;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { harmIn } from './harm.ts';
+import { harmIn, recoveredMs } from './harm.ts';
 import { harmTable } from './harm-table.ts';
 
 const pod = (uid, nodeName, ready) => ({
@@ -30,4 +30,24 @@ test('the pods of a dead node are lost when it dies, and not when the API learns
     rows: [['Deployment shop/web', '2', '0 for 5m50s, ends with 1']],
     causes: ['Deployment shop/web (death): all its 2 pods were on node-2'],
   });
+});
+
+test('the planned end of a fault is no recovery', () => {
+  const changes = [{ atMs: 1, after: pod('a', 'node-2', true) }];
+  const outages = [{ nodes: ['node-2'], fromMs: 10_000, toMs: 3_610_000 }];
+  expect(recoveredMs(['Deployment shop/web'], { changes, outages }, 12_000)).toBe(1);
+});
+
+test('of two stretches without a pod, the longer counts', () => {
+  const changes = [1, 2_000, 5_000, 6_000, 8_000].map((atMs, index) => ({
+    atMs,
+    after: pod('a', 'n', index % 2 === 0),
+  }));
+  const [result] = harmIn(
+    { fromMs: 1_000, toMs: 9_000 },
+    new Map([['Deployment shop/web', 1]]),
+    { changes, outages: [] },
+    [],
+  );
+  expect(result.withoutAnyMs).toBe(3_000);
 });

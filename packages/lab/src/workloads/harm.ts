@@ -1,11 +1,13 @@
 // What a period did to each workload, by the changes of its pods.
-import type { Pod } from '@wherry/api';
-import { between, extremeOf, type Point, type Series, timeAtOrBelowMs, valueAt } from '../counts/series.ts';
+import { controllerOf, type Pod } from '@wherry/api';
+import { withoutUndefined } from '@wherry/formats';
+import { between, extremeOf, type Point, type Series, valueAt } from '../counts/series.ts';
 import type { ObjectChange } from '../steps/object-query.ts';
 import { type Obstacle, unschedulableReason } from '../steps/obstacles.ts';
 import { workloadOf } from '../steps/workload-of.ts';
 import { someOf } from './assumptions.ts';
 import { countsAsReady } from './pod-templates.ts';
+import { type Scene, type Setback, setbacksOf, toleratedSeconds } from './setback.ts';
 
 export interface WorkloadResult {
   /** Such as `Deployment default/web`. */
@@ -15,12 +17,19 @@ export interface WorkloadResult {
   readonly before: number;
   readonly fewest: number;
   readonly after: number;
+  /** The longest stretch without a ready pod. */
   readonly withoutAnyMs: number;
   /** Why it lost all its pods, or a pod could not come back. */
   readonly causes: readonly string[];
+  /** Why it lacks pods at the end, or what it did to a drain. Absent in old records, like the next two. */
+  readonly setback?: Setback;
+  /** For how long its dead node was not missed: until the taint from which the first of its pods was evicted. */
+  readonly unnoticedMs?: number;
+  /** Set if the loss of other nodes would have taken more of its pods. */
+  readonly isSpared?: true;
 }
 
-interface Period {
+export interface Period {
   readonly fromMs: number;
   readonly toMs: number;
 }
@@ -31,6 +40,12 @@ export interface PodRecord {
   readonly outages: readonly (Period & { readonly nodes?: readonly string[] })[];
 }
 
+/** A drain that gave up. */
+export interface StalledDrain {
+  readonly node: string;
+  readonly atMs: number;
+}
+
 /** One version of a pod, for as long as it was the latest. */
 interface PodState extends Period {
   readonly pod: Pod;
@@ -38,6 +53,8 @@ interface PodState extends Period {
 
 /** A scheduler often needs a second attempt. */
 const PENDING_MS_MIN = 10_000;
+/** A drain tries again within this time after a pod has become ready. */
+const RETRY_MS_MAX = 10_000;
 
 /** @param obstacles those of the steps that gave up, and what the manifests show */
 export function harmIn(
@@ -45,10 +62,15 @@ export function harmIn(
   wanted: ReadonlyMap<string, number>,
   record: PodRecord,
   obstacles: readonly Obstacle[],
+  stalled?: StalledDrain,
 ): readonly WorkloadResult[] {
   const states = statesByWorkload(record.changes);
   const outages = record.outages.filter(({ fromMs, toMs }) => toMs > period.fromMs && fromMs < period.toMs);
   const lost = outages.flatMap(({ nodes = [] }) => nodes);
+  const scene = {
+    pods: podsAt([...states.values()].flat(), period.toMs),
+    lost: new Set(outages.flatMap(({ nodes = [], toMs }) => (toMs >= period.toMs ? nodes : []))),
+  };
   return [...wanted].map(([workload, count]) => {
     const own = states.get(workload) ?? [];
     const whole = readySeries(own, record.outages);
@@ -61,22 +83,75 @@ export function harmIn(
       before,
       fewest: Math.min(before, extremeOf(series, 'least') ?? 0),
       after: valueAt(whole, period.toMs) ?? 0,
-      withoutAnyMs: Math.round(timeAtOrBelowMs(series, 0)),
+      withoutAnyMs: Math.round(longestWithoutMs(whole, period)),
     };
     const told = obstacles.filter((each) => each.workload === workload).map(({ why }) => why);
     const waits = told.length > 0 ? told : longWaits(own, period);
-    return { ...figures, causes: [...new Set([...causesOfLoss(figures, own, period, lost), ...waits])] };
+    const causes = [...new Set([...causesOfLoss(figures, own, period, lost), ...waits])];
+    const lacking = figures.after < count ? setbackAtEnd(workload, podsAt(own, period.toMs), scene) : undefined;
+    const setback = (stalled && setbackOfDrain(own, stalled)) ?? lacking;
+    return { ...figures, causes, ...withoutUndefined({ setback, unnoticedMs: unnoticedMs(own, period, lost) }) };
   });
 }
 
-/** When the last of these workloads gained its last ready pod. */
-export function recoveredMs(workloads: Iterable<string>, { changes, outages }: PodRecord): number | undefined {
-  const states = statesByWorkload(changes);
+/** When the last of these workloads gained its last ready pod. The end of a fault that still lasts is only planned. */
+export function recoveredMs(workloads: Iterable<string>, record: PodRecord, nowMs: number): number | undefined {
+  const states = statesByWorkload(record.changes);
   const rises = [...workloads].flatMap((workload) => {
-    const series = readySeries(states.get(workload) ?? [], outages);
+    const series = readySeries(states.get(workload) ?? [], record.outages).filter(([atMs]) => atMs <= nowMs);
     return series.findLast(([, value], index) => (value ?? 0) > (series[index - 1]?.[1] ?? 0))?.[0] ?? [];
   });
   return rises.sort((a, b) => a - b).at(-1);
+}
+
+function podsAt(states: readonly PodState[], atMs: number): readonly Pod[] {
+  return states.filter(({ fromMs, toMs }) => fromMs <= atMs && toMs > atMs).map(({ pod }) => pod);
+}
+
+function longestWithoutMs(series: Series, { fromMs, toMs }: Period): number {
+  let longestMs = 0;
+  let sinceMs: number | undefined;
+  for (const [index, [atMs, value]] of series.entries()) {
+    sinceMs = value === 0 ? (sinceMs ?? Math.max(atMs, fromMs)) : undefined;
+    if (sinceMs !== undefined) {
+      longestMs = Math.max(longestMs, Math.min(series[index + 1]?.[0] ?? toMs, toMs) - sinceMs);
+    }
+  }
+  return longestMs;
+}
+
+function setbackAtEnd(workload: string, own: readonly Pod[], scene: Scene): Setback | undefined {
+  const [first] = setbacksOf(own, scene);
+  // A DaemonSet needs no pod on a dead node.
+  if (first !== undefined || (workload.startsWith('DaemonSet ') && own.length > 0)) {
+    return first;
+  }
+  return { kind: workload.startsWith('Pod ') ? 'no-controller' : 'not-created' };
+}
+
+function setbackOfDrain(states: readonly PodState[], { node, atMs }: StalledDrain): Setback | undefined {
+  const left = podsAt(states, atMs).filter(({ spec }) => spec?.nodeName === node);
+  if (left.every(({ metadata }) => controllerOf(metadata)?.kind === 'DaemonSet')) {
+    return undefined;
+  }
+  const isMoving = states.some(
+    ({ pod, fromMs, toMs }) =>
+      fromMs <= atMs && toMs > atMs - RETRY_MS_MAX && pod.spec?.nodeName && !countsAsReady(pod),
+  );
+  return { kind: isMoving ? 'slows-drain' : 'blocks-drain' };
+}
+
+function unnoticedMs(states: readonly PodState[], period: Period, lost: readonly string[]): number | undefined {
+  const latest = new Map(states.map((state) => [state.pod.metadata?.uid, state]));
+  const evictions = states.flatMap((state) => {
+    const { pod, fromMs, toMs } = state;
+    // A pod without a grace period is removed at once.
+    const removedMs = latest.get(pod.metadata?.uid) === state ? toMs : Infinity;
+    const atMs = pod.metadata?.deletionTimestamp === undefined ? removedMs : fromMs;
+    const isEvicted = lost.includes(pod.spec?.nodeName ?? '') && atMs > period.fromMs && atMs <= period.toMs;
+    return isEvicted ? atMs - 1_000 * (toleratedSeconds(pod) ?? 0) - period.fromMs : [];
+  });
+  return evictions.length === 0 ? undefined : Math.round(Math.min(...evictions));
 }
 
 function statesByWorkload(changes: readonly ObjectChange[]): ReadonlyMap<string, readonly PodState[]> {

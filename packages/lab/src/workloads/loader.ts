@@ -1,5 +1,7 @@
+import { messageOf } from '@wherry/formats';
 import type { Step } from '../experiments/experiment.ts';
 import { Application, type ApplicationOptions } from './application.ts';
+import { serveZonalDisks, ZONAL_DRIVER } from './zonal-disks.ts';
 
 type LoadStep = Step & { kind: 'load' };
 
@@ -10,6 +12,9 @@ export class Loader {
   readonly #options: ApplicationOptions;
   #latest: LoadStep | undefined;
   #isLoaded = false;
+  readonly #closed = new AbortController();
+  /** Resolves with the error that has ended their service, if any. */
+  #disks: Promise<unknown> | undefined;
 
   constructor(options: ApplicationOptions) {
     this.#options = options;
@@ -30,7 +35,22 @@ export class Loader {
     }
     this.#latest = step;
     this.#isLoaded = true;
+    if (step.prepared?.objects.some(({ metadata }) => metadata?.name === ZONAL_DRIVER)) {
+      const { signal: closed } = this.#closed;
+      this.#disks ??= serveZonalDisks(this.#options.client, closed).catch((error) =>
+        closed.aborted ? undefined : error,
+      );
+    }
     await this.application.create(signal);
+  }
+
+  /** @throws Error if the application's volumes were not served, so that its results are wrong */
+  async close(): Promise<void> {
+    this.#closed.abort();
+    const cause = await this.#disks;
+    if (cause !== undefined) {
+      throw new Error(`Cannot serve the zonal volumes: ${messageOf(cause)}`, { cause });
+    }
   }
 
   /** Deletes what is loaded, if anything is. */

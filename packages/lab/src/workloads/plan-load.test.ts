@@ -72,10 +72,61 @@ test.each([
   expect(plan(objects, { expose: 'shop/web' })).toMatchObject({ entry });
 });
 
+const budget = (selector, apiVersion = 'policy/v1') => ({
+  ...object('PodDisruptionBudget', 'keep', { spec: { minAvailable: 1, selector } }),
+  apiVersion,
+});
+const inNamespace = (each, namespace) => ({ ...each, metadata: { ...each.metadata, namespace } });
+
+test.each([
+  [['shop'], undefined, 'shop'],
+  [['shop'], 'default', 'default'],
+  [['shop', 'other'], undefined, 'default'],
+  [[undefined], undefined, 'default'],
+])('with workloads in %j and the namespace %s, a budget without one goes to %s', (named, namespace, expected) => {
+  const reader = inNamespace(object('RoleBinding', 'reader'), 'kube-system');
+  const objects = [...named.map((each) => inNamespace(web(), each)), reader, budget({ matchLabels: { app: 'web' } })];
+  const { labels, notes } = plan(objects, { namespace });
+  expect(labels).toContain(`PodDisruptionBudget ${expected}/keep`);
+  expect(notes.includes('select no pod')).toBe(!named.map((each) => each ?? 'default').includes(expected));
+});
+
+test.each([
+  [{ matchLabels: { app: 'web' } }, false],
+  [{}, true],
+])('a budget of policy/v1beta1 with the selector %j keeps its meaning', (selector, selectsNone) => {
+  const { byLabel, notes } = plan([web(), budget(selector, 'policy/v1beta1')]);
+  expect(byLabel['PodDisruptionBudget shop/keep'].apiVersion).toBe('policy/v1');
+  expect(notes.includes('select no pod of any workload: PodDisruptionBudget shop/keep')).toBe(selectsNone);
+});
+
+test("a Service is named if it selects no pod, but not if it selects one of a StatefulSet's by name", () => {
+  const ofPod = (name) =>
+    object('Service', name, { spec: { selector: { 'statefulset.kubernetes.io/pod-name': name } } });
+  const { notes } = plan([{ ...web(), kind: 'StatefulSet' }, ofPod('web-8'), ofPod('web-9')]);
+  expect(notes).toContain('select no pod of any workload: Service shop/web-9.');
+});
+
+test('a hook that is deleted when it has run is no workload, and every assumption is told', () => {
+  const hook = (name, policy) => ({
+    ...web(),
+    metadata: { name, annotations: { 'helm.sh/hook': 'pre-install', 'helm.sh/hook-delete-policy': policy } },
+  });
+  const gone = ['a', 'b', 'c', 'd', 'e', 'f'].map((name) => hook(name, 'before-hook-creation,hook-succeeded'));
+  const { labels, notes } = plan([hook('stays', 'before-hook-creation'), ...gone]);
+  expect(labels.filter((label) => label.startsWith('Deployment'))).toEqual(['Deployment shop/stays']);
+  expect(notes).toContain('Deployment e, Deployment f.');
+});
+
 const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: plain }';
 function read(files) {
-  const readSource = async (source) =>
-    typeof source === 'string' ? Object.entries(files) : [['built', manifest.replace('plain', source.kustomization)]];
+  const readSource = async (source) => {
+    if (typeof source !== 'string') return [['built', manifest.replace('plain', source.kustomization)]];
+    const isBare = (name) => name.endsWith('/Kustomization');
+    const found = Object.entries(files).filter(([name]) => isBare(name) === isBare(source));
+    if (found.length === 0) throw new Error('there is no such file');
+    return found;
+  };
   return readManifests('app', readSource, new Assumptions()).then((objects) =>
     objects.map(({ metadata }) => metadata.name),
   );
@@ -85,6 +136,12 @@ test.each([
   [{ 'app/a/b.yaml': manifest, 'app/values.yaml': 'image: {{ a' }, ['plain']],
   [{ 'app/kustomization.yaml': '', 'app/a.yaml': manifest, 'app/base/kustomization.yaml': '' }, ['app/']],
   [{ 'app/a.yaml': manifest, 'app/dev/kustomization.yml': '', 'app/dev/patch.yaml': manifest }, ['plain']],
+  [{ 'app/Kustomization': '', 'app/a.yaml': manifest }, ['app/']],
+  [{ 'app/Kustomization': '' }, ['app/']],
+  [
+    { 'app/a.json': JSON.stringify(object('Pod', 'a')), 'app/b.json': JSON.stringify(object('Pod', 'b'), null, '\t') },
+    ['a', 'b'],
+  ],
 ])('the folder %j has %j', async (files, names) => {
   expect(await read(files)).toEqual(names);
 });
@@ -93,6 +150,7 @@ test.each([
   [{ 'app/a/kustomization.yaml': '', 'app/b/kustomization.yaml': '' }, 'name one of app/a/, app/b/'],
   [{ 'app/Chart.yaml': '', 'app/templates/a.yaml': manifest }, 'give the output of "helm template"'],
   [{ 'app/a.yaml': manifest, 'app/b.yaml': 'kind: [' }, 'cannot read app/b.yaml'],
+  [{ 'app/a.json': '{"kind": [', 'app/b.yaml': 'kind: [' }, /cannot read app\/a.json.*\ncannot read app\/b.yaml/s],
 ])('the folder %j is refused', async (files, problem) => {
   await expect(read(files)).rejects.toThrow(problem);
 });

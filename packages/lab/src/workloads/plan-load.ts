@@ -5,7 +5,6 @@ import {
   type Container,
   controllerOf,
   type Deployment,
-  type HorizontalPodAutoscaler,
   objectKey,
   type PodTemplateSpec,
   type Resource,
@@ -16,12 +15,15 @@ import { omit, pick } from '@wherry/formats';
 import { isCustomApiVersion } from '../experiments/check-names.ts';
 import { labelOf } from '../steps/workload-of.ts';
 import { type Assumptions, someOf } from './assumptions.ts';
-import { templateOf } from './pod-templates.ts';
+import { EXIT_CODE_ANNOTATION, templateOf } from './pod-templates.ts';
+import { isBudget, isService, selectingNoPod, selects } from './selection.ts';
 import { standInsFor } from './stand-ins.ts';
 
 interface LoadRequest {
-  /** For objects that name none. */
-  readonly namespace: string;
+  /** For objects that name none. By default the one that the other objects name. */
+  readonly namespace?: string | undefined;
+  /** By default `local`. */
+  readonly volumes?: 'zonal' | 'local';
   /** The Service that is to get requests, as `namespace/name`. */
   readonly expose?: string | undefined;
   /** Only a simulation has it. */
@@ -40,14 +42,18 @@ const recordKinds = ['Event', 'Node', 'Lease', 'Endpoints', 'EndpointSlice', 'Co
 const controlledKinds = ['Pod', 'ReplicaSet', 'Job'];
 /** These are of use only to an application whose own code runs. */
 const kindsForCode = ['Job', 'CronJob', 'Pod', 'APIService', 'CustomResourceDefinition'];
+const NO_OPERATOR =
+  'No operator runs, so these custom resources are left out, and with them any pods that they stand for';
 /** They could refuse the pods that serve them, so they come last. */
 export const isWebhook = ({ kind = '' }: ApiObject): boolean => kind.endsWith('WebhookConfiguration');
 
 /** @throws Error if there is no workload */
 export function planLoad(manifests: readonly ApiObject[], request: LoadRequest, notes: Assumptions): LoadPlan {
-  const { namespace, whatIsNotSimulated } = request;
+  const { whatIsNotSimulated, volumes = 'local' } = request;
+  const installed = manifests.filter((object) => isWanted(object, notes));
+  const namespace = request.namespace ?? releaseNamespace(installed, notes);
   const wanted = distinct(
-    manifests.filter((object) => isWanted(object, notes)).map((object) => asNew(object, namespace)),
+    installed.map((object) => asServed(asNew(object, namespace), notes)),
     notes,
   );
   const scaled = withoutAutoscalers(wanted, notes);
@@ -82,7 +88,8 @@ export function planLoad(manifests: readonly ApiObject[], request: LoadRequest, 
   }
 
   const kept = scaled.filter((object) => whatIsNotSimulated === undefined || isOfUseWithoutCode(object, notes));
-  const objects = [...standInsFor(kept, pretends, notes), ...kept].sort((a, b) => rankOf(a) - rankOf(b));
+  const objects = [...standInsFor(kept, pretends, volumes, notes), ...kept].sort((a, b) => rankOf(a) - rankOf(b));
+  notes.add('These select no pod of any workload', ...selectingNoPod(kept).map((each) => labelOf(each.kind, each)));
   return { objects, entry: lack === undefined ? entry : `${lack} is not simulated, so no pod answers requests` };
 }
 
@@ -104,6 +111,11 @@ function isWanted(object: ApiObject, notes: Assumptions): boolean {
     notes.add('Left out, as Helm hooks that are no part of an installation', `${kind} ${metadata?.name}`);
     return false;
   }
+  const isRemoved = /hook-succeeded/.test(metadata?.annotations?.['helm.sh/hook-delete-policy'] ?? '');
+  if (hooks !== undefined && isRemoved && (templateOf(object) !== undefined || isBudget(object))) {
+    notes.add('Left out, as Helm hooks that are deleted when they have run', `${kind} ${metadata?.name}`);
+    return false;
+  }
   // The claims get new volumes here.
   const isExportedVolume = kind === 'PersistentVolume' && metadata?.uid !== undefined;
   if (
@@ -120,10 +132,7 @@ function isWanted(object: ApiObject, notes: Assumptions): boolean {
 function isOfUseWithoutCode(object: ApiObject, notes: Assumptions): boolean {
   const { kind = '', apiVersion = '' } = object;
   if (isCustomApiVersion(apiVersion)) {
-    notes.add(
-      'No operator runs, so these custom resources are left out, and with them any pods that they stand for',
-      kind,
-    );
+    notes.add(NO_OPERATOR, kind);
     return false;
   }
   if (kindsForCode.includes(kind) && templateOf(object) === undefined) {
@@ -133,20 +142,57 @@ function isOfUseWithoutCode(object: ApiObject, notes: Assumptions): boolean {
   return true;
 }
 
+function isGlobal(object: ApiObject): boolean {
+  const all: readonly Resource[] = Object.values(resources);
+  return all.some(({ kind, namespaced }) => kind === object.kind && !namespaced);
+}
+
+/**
+ * `helm template --namespace` writes the namespace only where a template does, while `helm install` puts everything there.
+ * Charts also have a few objects for `kube-system`.
+ */
+function releaseNamespace(objects: readonly ApiObject[], notes: Assumptions): string {
+  const namespaced = objects.filter((object) => !isGlobal(object));
+  const namespacesOf = (some: readonly ApiObject[]) => [
+    ...new Set(some.flatMap(({ metadata }) => metadata?.namespace || [])),
+  ];
+  const ofWorkloads = namespacesOf(namespaced.filter(templateOf));
+  const named =
+    ofWorkloads.length > 0 ? ofWorkloads : namespacesOf(namespaced).filter((name) => name !== 'kube-system');
+  const [namespace = 'default'] = named.length === 1 ? named : [];
+  if (named.some((name) => name !== 'default')) {
+    const without = namespaced.filter(({ metadata }) => !metadata?.namespace);
+    const what = `Put into the namespace ${namespace}, as they name none and "namespace" is not set`;
+    notes.add(what, ...without.map(({ kind, metadata }) => `${kind} ${metadata?.name}`));
+  }
+  return namespace;
+}
+
+/** Without a cluster Helm knows no kinds, so many charts fall back on a version that `helm install` would not choose. */
+function asServed(object: ApiObject, notes: Assumptions): ApiObject {
+  if (!isBudget(object) || object.apiVersion !== 'policy/v1beta1') {
+    return object;
+  }
+  notes.add('Loaded as policy/v1, since Kubernetes does not serve policy/v1beta1', labelOf(object.kind, object));
+  const { matchLabels, matchExpressions } = object.spec?.selector ?? {};
+  // In the older version an empty selector selects no pod, and in the newer one all.
+  const isEmpty = Object.keys({ ...matchLabels, ...matchExpressions }).length === 0;
+  const spec = isEmpty ? omit(object.spec ?? {}, 'selector') : object.spec;
+  return { ...object, apiVersion: 'policy/v1', spec } as ApiObject;
+}
+
 /** A copy without what another cluster has added. */
 function asNew(original: ApiObject, defaultNamespace: string): ApiObject {
   const object: ApiObject & { spec?: object } = structuredClone(
     omit(original as ApiObject & { status?: unknown }, 'status'),
   );
   const { name, generateName = '', namespace, labels, annotations, uid } = object.metadata ?? {};
-  const all: readonly Resource[] = Object.values(resources);
-  const isGlobal = all.some(({ kind, namespaced }) => kind === object.kind && !namespaced);
   const own = Object.entries(annotations ?? {}).filter(
     ([key]) => !/^(pv|volume(\.beta)?|kubectl|deployment)\.kubernetes\.io\//.test(key),
   );
   const metadata = {
     name: name ?? `${generateName}1`,
-    ...(!isGlobal && { namespace: namespace || defaultNamespace }),
+    ...(!isGlobal(object) && { namespace: namespace || defaultNamespace }),
     ...(labels && { labels }),
     annotations: Object.fromEntries(own),
   };
@@ -171,44 +217,40 @@ function distinct(objects: readonly ApiObject[], notes: Assumptions): readonly A
   return [...byLabel.values()].flatMap((same) => same.at(-1) ?? []);
 }
 
+/** Of a HorizontalPodAutoscaler, and of KEDA's ScaledObject, which makes one. */
+interface Scaling {
+  readonly scaleTargetRef?: { readonly kind?: string; readonly name?: string };
+  readonly minReplicas?: number;
+  readonly minReplicaCount?: number;
+}
+
 /** Changes the replicas in place. */
 function withoutAutoscalers(objects: readonly ApiObject[], notes: Assumptions): readonly ApiObject[] {
-  const autoscalers = objects.filter(
-    ({ kind }) => kind === 'HorizontalPodAutoscaler',
-  ) as readonly HorizontalPodAutoscaler[];
-  for (const { metadata, spec } of autoscalers) {
-    const label = `${spec?.scaleTargetRef?.kind} ${metadata?.namespace}/${spec?.scaleTargetRef?.name}`;
+  const isAutoscaler = ({ kind }: ApiObject) => kind === 'HorizontalPodAutoscaler' || kind === 'ScaledObject';
+  for (const { metadata, spec } of objects.filter(isAutoscaler) as readonly (ApiObject & { spec?: Scaling })[]) {
+    const { kind = 'Deployment', name } = spec?.scaleTargetRef ?? {};
+    const label = `${kind} ${metadata?.namespace}/${name}`;
     const target = objects.find((object) => labelOf(object.kind, object) === label) as Deployment | undefined;
-    if (target?.spec !== undefined) {
-      Object.assign(target.spec, { replicas: spec?.minReplicas ?? 1 });
+    if (target?.spec) {
+      Object.assign(target.spec, { replicas: spec?.minReplicas || spec?.minReplicaCount || 1 });
       notes.add("Fixed at their autoscaler's minReplicas, as without load", label);
     }
   }
-  return objects.filter(({ kind }) => kind !== 'HorizontalPodAutoscaler');
+  return objects.filter((object) => !isAutoscaler(object));
 }
 
 /** The annotations of hollow nodes take the place of a container's program. */
 function pretend(template: PodTemplateSpec, isOnlyInit: boolean): void {
-  const init = template.spec?.initContainers?.map(({ name }) => `exit-code.${name}`) ?? [];
-  const entries = [...init, ...(isOnlyInit ? [] : ['exit-code'])].map((setting) => [
-    `hollow.wherry.io/${setting}`,
-    '0',
-  ]);
+  const init = template.spec?.initContainers?.map(({ name }) => `${EXIT_CODE_ANNOTATION}.${name}`) ?? [];
+  const entries = [...init, ...(isOnlyInit ? [] : [EXIT_CODE_ANNOTATION])].map((key) => [key, '0']);
   const annotations = { ...Object.fromEntries(entries), ...template.metadata?.annotations };
   Object.assign(template, { metadata: { ...template.metadata, annotations } });
-}
-
-export function selects({ metadata, spec }: Service, workload: ApiObject): boolean {
-  const labels = templateOf(workload)?.metadata?.labels;
-  const selector = Object.entries(spec?.selector ?? {});
-  const isNear = metadata?.namespace === workload.metadata?.namespace;
-  return isNear && selector.length > 0 && selector.every(([key, value]) => labels?.[key] === value);
 }
 
 /** A Service of its own leaves the user's as it is, which may be headless or have a local traffic policy. */
 function entryFor(objects: readonly ApiObject[], request: LoadRequest, notes: Assumptions): LoadPlan['entry'] {
   const { expose = '' } = request;
-  const all = objects.filter(({ kind, apiVersion }) => kind === 'Service' && apiVersion === 'v1') as readonly Service[];
+  const all = objects.filter(isService);
   const services = all.filter((each) => each.spec?.ports?.length && objects.some((object) => selects(each, object)));
   const [, name] = expose.split('/');
   const named =

@@ -4,8 +4,11 @@ import { isObject, omit } from '@wherry/formats';
 import { labelOf } from '../steps/workload-of.ts';
 import type { Assumptions } from './assumptions.ts';
 import { templateOf } from './pod-templates.ts';
+import { ZONAL_DRIVER, zonalClass } from './zonal-disks.ts';
 
 const LOCAL_PATH = { provisioner: 'wherry.io/local-path', volumeBindingMode: 'WaitForFirstConsumer' };
+const ZONAL =
+  "These have a cloud's disks, which move within their zone, and take no time to attach. With volumes=local they would stay on their node";
 const MISSING = 'Made up, because the manifests need them and lack them';
 
 const objectOf = (
@@ -28,6 +31,7 @@ const objectOf = (
 export function standInsFor(
   objects: readonly ApiObject[],
   makesUpData: boolean,
+  volumeKind: 'zonal' | 'local',
   notes: Assumptions,
 ): readonly ApiObject[] {
   const given = new Set(objects.map((object) => labelOf(object.kind, object)));
@@ -66,7 +70,7 @@ export function standInsFor(
       if (name !== 'kube-root-ca.crt') need(objectOf('v1', kind, name, namespace, { data }), MISSING);
     }
   }
-  for (const object of storageFor([...objects, ...made.values()], notes)) {
+  for (const object of storageFor([...objects, ...made.values()], volumeKind, notes)) {
     need(object);
   }
   return [...made.values()];
@@ -89,23 +93,26 @@ function dataReferences(part: PodSpec | unknown): readonly { kind: string; name:
   });
 }
 
-/** A claim for one node gets a folder of that node. One for many nodes gets a volume that all of them reach. */
-function storageFor(objects: readonly ApiObject[], notes: Assumptions): readonly ApiObject[] {
+/** A claim for one node gets a disk of its zone, or a folder of that node. One for many nodes gets a volume that all of them reach. */
+function storageFor(
+  objects: readonly ApiObject[],
+  volumeKind: 'zonal' | 'local',
+  notes: Assumptions,
+): readonly ApiObject[] {
   const volumes = objects.filter(({ kind }) => kind === 'PersistentVolume') as readonly PersistentVolumeClaim[];
   for (const each of objects.filter(({ kind }) => kind === 'StorageClass')) {
     Object.assign(each, LOCAL_PATH, { parameters: {}, allowedTopologies: [] });
   }
   return objects.flatMap((object) => {
     const isClaim = object.kind === 'PersistentVolumeClaim';
-    const claims = isClaim
-      ? [object as PersistentVolumeClaim]
-      : ((object as StatefulSet).spec?.volumeClaimTemplates ?? []);
+    const claims = isClaim ? [object as PersistentVolumeClaim] : claimTemplatesOf(object);
     return claims.flatMap((claim) => {
       const { volumeName, storageClassName, accessModes, resources } = claim.spec ?? {};
       const isGiven = ({ metadata, spec }: PersistentVolumeClaim) =>
         metadata?.name === volumeName ||
         (storageClassName !== undefined && spec?.storageClassName === storageClassName);
       if (volumes.some(isGiven)) {
+        notes.add("These have the manifests' own volumes, which need no detach", labelOf(object.kind, object));
         return [];
       }
       const spec = omit(claim.spec ?? {}, 'volumeName', 'selector', 'dataSource', 'dataSourceRef', 'storageClassName');
@@ -115,6 +122,16 @@ function storageFor(objects: readonly ApiObject[], notes: Assumptions): readonly
         Object.assign(claim, { spec: { ...spec, storageClassName: '', volumeName: name } });
         notes.add('Every node reaches the volumes of', labelOf(object.kind, object));
         return objectOf('v1', 'PersistentVolume', name, undefined, { spec: volume });
+      }
+      if (!isClaim) {
+        // An old annotation may name a class too.
+        Object.assign(claim.metadata ?? {}, { annotations: undefined });
+      }
+      if (volumeKind === 'zonal') {
+        const mode = accessModes?.includes('ReadWriteOncePod') ? 'ReadWriteOncePod' : 'ReadWriteOnce';
+        Object.assign(claim, { spec: { ...spec, accessModes: [mode], storageClassName: ZONAL_DRIVER } });
+        notes.add(ZONAL, labelOf(object.kind, object));
+        return zonalClass;
       }
       Object.assign(claim, {
         spec: { ...spec, accessModes: ['ReadWriteOnce'], ...(storageClassName && { storageClassName }) },
@@ -128,4 +145,10 @@ function storageFor(objects: readonly ApiObject[], notes: Assumptions): readonly
         : [];
     });
   });
+}
+
+function claimTemplatesOf(object: ApiObject): readonly PersistentVolumeClaim[] {
+  const volumes = templateOf(object)?.spec?.volumes ?? [];
+  const ephemeral = volumes.flatMap((volume) => volume.ephemeral?.volumeClaimTemplate ?? []);
+  return [...((object as StatefulSet).spec?.volumeClaimTemplates ?? []), ...ephemeral];
 }

@@ -1,4 +1,4 @@
-import { resources } from '@wherry/api';
+import { type Node, resources } from '@wherry/api';
 import { ApiClient, readBody, type Transport } from '@wherry/client';
 import { didYouMean } from '@wherry/formats';
 import type { Member } from '@wherry/lab';
@@ -29,6 +29,8 @@ export type ClusterOptions = WorldOptions & Partial<ClusterSettings> & ExtraFlag
 
 /** What an idle cluster writes: Leases, the status of nodes, and the record of its last compaction. */
 const ROUTINE_KEYS = /^\/registry\/(leases|masterleases|minions)\/|compact_rev_key$/;
+
+const UNREACHABLE = 'node.kubernetes.io/unreachable';
 
 const ADMIN: Identity = { name: 'kubernetes-admin', groups: ['system:masters'] };
 
@@ -194,14 +196,23 @@ export class SimulatedCluster {
     for (const process of processes) await untilReady(this.world.clock, process);
   }
 
-  /** Members of the store and API servers expect to hear from each other on the true clock, so there must be one of each. */
+  /**
+   * Members of the store and API servers expect to hear from each other on the true clock, so there must be one of each.
+   * Once a dead node has the taint that evicts its pods, the routine finds nothing more about it.
+   */
   #watchActivity(idle: IdleTime): void {
+    const tainted = new Set<string>();
     idle.isHealthy = () =>
       this.settings.stores === 1 &&
       this.settings.apiservers === 1 &&
-      this.faults.active.size === 0 &&
-      [...this.processes.values()].every(({ state }) => state === 'running');
+      [...this.faults.active.values()].every(({ steps }) =>
+        steps.every(({ step }) => step.act === 'killNode' && tainted.has(step.node)),
+      ) &&
+      [...this.processes.values()].every(({ state, spec }) => state === 'running' || tainted.has(spec.node ?? ''));
     this.store.followWrites(({ key, value }) => {
+      const node = /^\/registry\/minions\/(.*)/.exec(key)?.[1];
+      if (node !== undefined && isEvicting(value)) tainted.add(node);
+      else if (node !== undefined) tainted.delete(node);
       const isExpiry = value === undefined && key.startsWith('/registry/events/');
       if (!isExpiry && !ROUTINE_KEYS.test(key)) idle.wake();
     });
@@ -238,6 +249,11 @@ export class SimulatedCluster {
       };
     });
   }
+}
+
+function isEvicting(storedNode: Buffer | undefined): boolean {
+  const node: Node = JSON.parse(String(storedNode ?? '{}'));
+  return node.spec?.taints?.some(({ key, effect }) => key === UNREACHABLE && effect === 'NoExecute') === true;
 }
 
 const isServer = ({ spec }: SimulatedProcess): boolean => ['store', 'apiserver', 'balancer'].includes(spec.kind);

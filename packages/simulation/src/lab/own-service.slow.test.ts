@@ -1,11 +1,14 @@
 // Mistakes in a user's manifests, which `own-service` must show and name, and their repairs.
 import { readFileSync } from 'node:fs';
+import { asOwnService, playOwnService, readExperiment, runWorkloadTables } from '@wherry/lab';
 import { expect, test } from 'vitest';
-import { play } from '../testing/play.ts';
+import { textFiles } from '../commands/text-files.ts';
+import { whatIsNotSimulated } from '../containers/foresee.ts';
+import { play, playRead } from '../testing/play.ts';
 
-const experiment = readFileSync(new URL('../../../lab/experiments/98-own-service.yaml', import.meta.url), 'utf8');
-/** Three nodes for pods, each in a zone of its own. */
-const small = { manifests: 'app.json', nodes: '4', toleration: '5', reboot: '15s', patience: '90s' };
+const file = readFileSync(new URL('../../../lab/experiments/98-own-service.yaml', import.meta.url), 'utf8');
+/** Four nodes for pods, in two zones. */
+const small = { manifests: 'app.json', nodes: '5', zones: '2', toleration: '10', reboot: '15s', patience: '90s' };
 
 function deployment(name, replicas, spec = {}, container = {}) {
   const labels = { app: name };
@@ -54,112 +57,145 @@ const webhook = (name, guarded) => ({
   ],
 });
 
-async function ownService(items, values = {}) {
-  const files = { 'app.json': JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) };
-  const run = await play(experiment, { ...small, ...values }, files);
-  const measured = (name) => run.expectations.find(({ what }) => what === name);
-  const harm = (fault, name) => {
-    const found = measured(`${fault}: longest without a pod`).workloads.find((each) =>
-      each.workload.endsWith(`/${name}`),
-    );
-    return { ...found, causes: found.causes.join('\n') };
-  };
+const preferApart = (app) => ({
+  affinity: {
+    podAntiAffinity: {
+      preferredDuringSchedulingIgnoredDuringExecution: [
+        {
+          weight: 1,
+          podAffinityTerm: { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app } } },
+        },
+      ],
+    },
+  },
+});
+const withDisk = (name, replicas, spec = {}) => [
+  deployment(
+    name,
+    replicas,
+    { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: name } }], ...spec },
+    { volumeMounts: [{ name: 'data', mountPath: '/data' }] },
+  ),
+];
+
+async function ownService(items, values = {}, seed = 1) {
+  const { readSource } = textFiles({ 'app.json': JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) });
+  const given = { ...small, ...values };
+  const own = asOwnService(readExperiment('own-service', file, true, given), given);
+  const options = { readSource, whatIsNotSimulated, parallel: 1, play: (part) => playRead(part, {}, seed) };
+  const run = await playOwnService(own, options);
   expect(run.invariants.flatMap(({ problems }) => problems)).toEqual([]);
-  return { run, measured, harm };
+  const [{ hazards, rows, assumptions }] = runWorkloadTables(run);
+  return {
+    run,
+    hazards: hazards.join('\n'),
+    assumptions: assumptions.join('\n'),
+    cells: Object.fromEntries(rows.map(([workload, , , ...cells]) => [workload.split('/')[1], cells.join(' | ')])),
+    measured: (name) => run.expectations.find(({ what }) => what === name),
+  };
 }
 
+test('each workload meets its own worst case, whatever the seed and the other workloads', async () => {
+  const slow = { readinessProbe: { httpGet: { port: 80 }, initialDelaySeconds: 10 } };
+  const shared = [
+    deployment('single', 1, {}, slow),
+    deployment('pair', 2),
+    ...[deployment('apart', 2, apart('apart')), budget('apart', { maxUnavailable: 1 })],
+    deployment('zoned', 2, overZones('zoned', 'DoNotSchedule')),
+    deployment('wishful', 2, preferApart('wishful')),
+    { ...deployment('db', 1), kind: 'StatefulSet' },
+    { ...deployment('agent'), kind: 'DaemonSet' },
+  ];
+  const { run, cells, hazards, measured } = await ownService(shared);
+  expect(cells).toEqual({
+    single: '0 for 20s | 0 for 1m20s | 0 for 1m20s',
+    pair: '0 for 10s | 0 for 1m10s | 0 for 1m10s',
+    apart: '1 | 1 | 0 for 1m10s',
+    zoned: '1 | 1 | 1, stays at 1',
+    wishful: '1 | 1 | 0 for 1m10s',
+    db: '0 for 10s | 0, not back | 0, not back',
+    agent: '4 | 3 | 2',
+  });
+  expect(hazards).toMatch(/^db has one replica, and does not return.*pair has 2 replicas that nothing keeps apart/s);
+  expect(hazards).toContain('wishful has only a preference');
+  expect(hazards).not.toContain('agent');
+  expect([run.verdict, measured('death: pods are back').absence.kind]).toEqual(['measured', 'not-within']);
+
+  const others = [
+    ...[deployment('blocker', 1), budget('blocker', { minAvailable: 1 })],
+    deployment('pinned', 1, onOneNode),
+    deployment('large', 3, {}, { resources: { requests: { cpu: '3' } } }),
+    deployment('medium', 1, {}, { resources: { requests: { cpu: '3' } } }),
+  ];
+  const later = await ownService([...others, ...shared], { bound: '2m' }, 2);
+  expect(later.run.survey.rows.slice(-run.survey.rows.length)).toEqual(run.survey.rows);
+  expect(later.cells).toMatchObject({
+    blocker: '1, blocks it | 0 for 1m10s | 0 for 1m10s',
+    pinned: '0 for 20s | 0, not back | 0, not back',
+    large: '2 | 2 | 1, stays at 2',
+  });
+  expect(later.hazards).toContain('Without one zone the nodes have too little cpu for all workloads together');
+  expect([later.run.verdict, later.run.held]).toEqual(['failed', false]);
+});
+
+test('a disk moves within its zone, and leaves a dead node only six minutes after its pod is gone', async () => {
+  const items = [
+    ...withDisk('files', 1),
+    ...withDisk('abrupt', 1, { terminationGracePeriodSeconds: 0 }),
+    ...withDisk('two', 2),
+  ];
+  const { cells, hazards } = await ownService(items, { patience: '8m' });
+  expect(cells).toMatchObject({
+    files: '0 for 10s | 0, not back | 0, not back',
+    abrupt: '0 for 10s | 0 for 7m10s | 0, not back',
+  });
+  expect(hazards).toMatch(/files has one replica, and does not return from a dead node: its volume stays attached/);
+  expect(hazards).toContain('The 2 pods of Deployment default/two share the ReadWriteOnce claim two');
+  const local = await ownService(withDisk('abrupt', 1, { terminationGracePeriodSeconds: 0 }), { volumes: 'local' });
+  expect(local.cells.abrupt).toBe('0 for 20s | 0, not back | 0, not back');
+});
+
+test('what keeps pods from running or from returning is named', async () => {
+  const cloud = { nodeSelector: { pool: 'gpu', 'topology.kubernetes.io/zone': 'eu-west-1a' }, schedulerName: 'own' };
+  const { cells, hazards, assumptions } = await ownService([
+    deployment('crowded', 5, apart('crowded')),
+    deployment('huge', 1, {}, { resources: { requests: { memory: '9Gi' } } }),
+    deployment('stubborn', 1, { tolerations: [{ operator: 'Exists' }] }),
+    deployment('cloud', 1, cloud, { resources: { limits: { 'nvidia.com/gpu': 1 } } }),
+    { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'bare' }, spec: deployment('bare', 1).spec.template.spec },
+    ...[deployment('guard', 2), service('guard'), webhook('guard', 'guard')],
+    budget('nobody', { minAvailable: 1 }),
+  ]);
+  expect(cells).toMatchObject({
+    huge: expect.stringMatching(/^never ready/),
+    cloud: '0 for 10s | 0 for 1m10s | 0, not back',
+  });
+  expect(hazards).toMatch(/^huge gets no ready pod even without a fault: no node has enough memory/);
+  expect(hazards).toMatch(/crowded gets only 4 of its 5 pods ready.*anti-affinity/);
+  expect(hazards).toMatch(/stubborn .* does not return from a dead node.*tolerates an unreachable node for ever/);
+  expect(hazards).toMatch(/bare is a single pod, and does not return from a drain/);
+  expect(hazards).toMatch(/guard .* does not return from a dead node.*failed calling webhook "guard.shop.example"/);
+  expect(hazards).toContain('PodDisruptionBudget default/keep-nobody selects no pod');
+  expect(assumptions).toMatch(/pool=gpu.*scheduler own.*nvidia.com\/gpu/);
+});
+
 test('a budget that wants all replicas blocks the drain, and requests to nginx are measured', async () => {
-  const items = [deployment('web', 2, {}, { image: 'nginx' }), service('web'), budget('web', { minAvailable: 2 })];
-  const { run, measured, harm } = await ownService(items, { service: 'web' });
-  const words = 'the disruption budget keep-web needs 2 healthy pods and has 2 currently';
-  expect(measured('drain takes').absence.kind).toBe('not-within');
-  expect(run.steps.findLast(({ name }) => name === 'drained').ignoredProblem).toContain(words);
-  expect(harm('drain', 'web')).toMatchObject({ fewest: 2, causes: expect.stringContaining(words) });
+  const web = deployment('web', 2, apart('web'), { image: 'nginx' });
+  const { cells, measured } = await ownService([web, service('web'), budget('web', { minAvailable: 2 })]);
+  expect([cells.web, measured('drain takes').absence.kind]).toEqual([
+    expect.stringMatching(/^2, blocks it/),
+    'not-within',
+  ]);
   // The dead pod gets its half of the requests until its node is missed.
   expect(measured('death: errors end').observedMs).toBeGreaterThan(40_000);
   expect(measured('death: errors end').observedMs).toBeLessThan(60_000);
 });
 
-test('affinities and webhooks that keep pods from running are shown and named', async () => {
-  const { run, measured, harm } = await ownService(
-    [
-      deployment('crowded', 4, apart('crowded')),
-      deployment('pinned', 2, onOneNode),
-      deployment('zoned', 3, overZones('zoned', 'DoNotSchedule')),
-      ...[deployment('guard', 1, onOneNode), service('guard'), webhook('guard', 'guard')],
-      ...[deployment('guards', 3), service('guards'), webhook('guards', 'guards')],
-    ],
-    { service: 'guard' },
+test('each workload or budget that the API server refuses is named with its file', async () => {
+  const items = [deployment('Web', 1), budget('web', { minAvailable: 1, maxUnavailable: 1 })];
+  await expect(ownService(items)).rejects.toThrow(
+    /app.json: cannot create PodDisruptionBudget default\/keep-web.*\napp.json: cannot create Deployment default\/Web/s,
   );
-  expect([run.verdict, measured('all pods are ready at first').held]).toEqual(['failed', false]);
-  expect(harm('drain', 'crowded')).toMatchObject({
-    wanted: 4,
-    before: 3,
-    causes: expect.stringContaining('anti-affinity'),
-  });
-
-  expect(harm('death', 'pinned')).toMatchObject({ before: 2, fewest: 0, after: 0 });
-  expect(harm('death', 'pinned').causes).toMatch(/all its 2 pods were on node-3.*node affinity\/selector/s);
-  expect(harm('zone', 'zoned')).toMatchObject({
-    before: 3,
-    after: 2,
-    causes: expect.stringContaining('topology spread'),
-  });
-
-  expect(harm('death', 'guard')).toMatchObject({ fewest: 0, after: 0 });
-  expect(harm('death', 'guard').causes).toContain('failed calling webhook "guard.shop.example"');
-  expect(harm('drain', 'guards')).toMatchObject({
-    after: 3,
-    causes: expect.stringContaining('must admit its own pods'),
-  });
-  expect(measured('death: errors end').problem).toMatch(/"shop.example\/app:1" is not simulated/);
-});
-
-test('the repaired manifests show nothing', async () => {
-  const workloads = [
-    deployment('web', 2),
-    deployment('crowded', 2, apart('crowded')),
-    deployment('pinned', 2),
-    deployment('zoned', 3, overZones('zoned', 'ScheduleAnyway')),
-    deployment('guard', 2),
-  ];
-  const names = workloads.map(({ metadata }) => metadata.name);
-  const budgets = names.map((name) => budget(name, { maxUnavailable: 1 }));
-  const { run, harm } = await ownService([...workloads, ...budgets, service('guard'), webhook('guard', 'web')]);
-  expect([run.verdict, run.steps.flatMap(({ obstacles = [] }) => obstacles)]).toEqual(['passed', []]);
-  for (const fault of ['drain', 'death', 'zone']) {
-    for (const name of names) {
-      const { wanted, fewest, after, causes } = harm(fault, name);
-      expect({ fault, name, lost: wanted - fewest <= 1, after, causes }).toEqual({
-        fault,
-        name,
-        lost: true,
-        after: wanted,
-        causes: '',
-      });
-    }
-  }
-});
-
-test('a slow start is measured, and so are a StatefulSet on a dead node and a missing Secret', async () => {
-  const nginx = { image: 'nginx' };
-  const readinessProbe = { httpGet: { port: 80 }, initialDelaySeconds: 40, periodSeconds: 1 };
-  const { harm } = await ownService([
-    deployment('slow', 1, onOneNode, { ...nginx, readinessProbe }),
-    { ...deployment('db', 1, onOneNode, nginx), kind: 'StatefulSet' },
-    deployment('locked', 1, {}, { ...nginx, envFrom: [{ secretRef: { name: 'keys' } }] }),
-  ]);
-  // Its node is away for 15 s, and the probe waits for 40 s.
-  expect(harm('drain', 'slow').withoutAnyMs).toBeGreaterThan(55_000);
-  expect(harm('drain', 'slow').withoutAnyMs).toBeLessThan(65_000);
-  expect(harm('death', 'db')).toMatchObject({
-    after: 0,
-    causes: expect.stringContaining('a StatefulSet does not replace'),
-  });
-  expect(harm('drain', 'locked')).toMatchObject({
-    before: 0,
-    causes: expect.stringContaining('secret "keys" not found'),
-  });
 });
 
 test('a pod with two budgets is named, although its drain fails at once', async () => {

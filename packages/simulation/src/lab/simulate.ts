@@ -3,6 +3,7 @@ import type { Files } from '@wherry/kubectl/portable';
 import {
   type Experiment,
   hasLimits,
+  isQuiet,
   type PlayedOptions,
   playExperiment,
   type RunOptions,
@@ -31,9 +32,11 @@ export async function simulate(experiment: Experiment, options: SimulateOptions)
   const { seed, nextTurn, print, bugs = [], profile } = options;
   const reason = whyNotSimulated(experiment);
   if (reason !== undefined) throw new Error(`"${experiment.name}" needs real processes: ${reason}`);
-  const cluster = new SimulatedCluster({ ...experiment.cluster, seed, nextTurn, print, bugs, profile });
+  const skipsIdleTime = isQuiet(experiment.steps);
+  const cluster = new SimulatedCluster({ ...experiment.cluster, seed, nextTurn, print, bugs, profile, skipsIdleTime });
   await cluster.run(cluster.up());
   await cluster.advance(startOf(seed, experiment.cluster.timeOfDay).ageMs);
+  cluster.world.idle?.allowAlways();
   return cluster.run(playOn(cluster, experiment, options));
 }
 

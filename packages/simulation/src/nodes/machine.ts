@@ -110,7 +110,7 @@ export function machineAdapters(
         // A hook of a container without a program succeeds, as on a hollow node.
         httpGet: (request, signal) =>
           (node.runtime.notSimulatedAt(request.host) === undefined ? sockets : hollowServices).httpGet(request, signal),
-        volumes: simulatedVolumes({ ...base, disk, payloads: sources }, (podUid) => {
+        volumes: simulatedVolumes({ ...base, disk, payloads: sources, reportStatus: parts.reportStatus }, (podUid) => {
           for (const file of ['etcHosts', 'resolvConf']) files.delete(`${podUid}/${file}`);
         }),
         files: {

@@ -188,6 +188,7 @@ export class SimulatedNodes {
         this.runs.push(run);
         if (this.runs.length >= RUNS_MAX) this.runs.splice(0, RUNS_MAX / 2);
         world.trace.line(`${node.name}  runs ${identity}`);
+        world.idle?.wake();
         return () => {
           run.endedMs = world.clock.now();
           // The kubelet may learn of it only from a poll.

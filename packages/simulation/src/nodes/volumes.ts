@@ -16,6 +16,7 @@ import {
 import type { VolumeMount } from '../containers/container-files.ts';
 import { directory, file, Volume } from '../containers/volume.ts';
 import { resolvePath } from '../sh/files.ts';
+import { AttachedVolumes } from './attached-volumes.ts';
 
 /** A node's volumes, which outlive its kubelet. */
 export class NodeDisk {
@@ -96,25 +97,35 @@ interface VolumeSources {
   readonly disk: NodeDisk;
   readonly payloads: Parameters<typeof volumePayload>[2];
   readonly client: ApiClient;
+  readonly reportStatus: () => Promise<void>;
 }
 
 export function simulatedVolumes(sources: VolumeSources, onTearDown: (podUid: string) => void): typeof hollowVolumes {
   const { disk } = sources;
+  const attached = new AttachedVolumes(sources.client, sources.reportStatus);
   const setUp = async (pod: BoundPod, notOlderThanMs: number) => {
-    const { asFiles } = volumeUse(pod);
-    const volumes = (pod.spec?.volumes ?? []).filter(({ name }) => asFiles.has(name));
+    const { asFiles, asDevice } = volumeUse(pod);
+    const volumes = (pod.spec?.volumes ?? []).filter(({ name }) => asFiles.has(name) || asDevice.has(name));
     const failures: ReturnType<typeof setUpFailure>[] = [];
     for (const volume of volumes) {
-      await setUpVolume(pod, volume, sources, notOlderThanMs).catch((cause) =>
-        failures.push(setUpFailure(volume, cause)),
-      );
+      try {
+        await attached.verify(pod, volume);
+        await setUpVolume(pod, volume, sources, notOlderThanMs);
+      } catch (cause) {
+        failures.push(setUpFailure(volume, cause));
+      }
     }
     return { ready: new Map(), failures };
   };
   return {
     ...hollowVolumes,
     setUp,
+    get inUse() {
+      return attached.inUse;
+    },
+    release: (podUid) => attached.release(podUid),
     async tearDown(podUid) {
+      await attached.release(podUid);
       disk.removePod(podUid);
       onTearDown(podUid);
     },

@@ -1,5 +1,5 @@
 import { systemClock } from '@wherry/daemon';
-import { type RunResult, readExperiment } from '@wherry/lab';
+import { type Experiment, type RunResult, readExperiment } from '@wherry/lab';
 import { textFiles } from '../commands/text-files.ts';
 import { simulate } from '../lab/simulate.ts';
 
@@ -9,9 +9,16 @@ export function play(
   values: Readonly<Record<string, string>> = {},
   files: Readonly<Record<string, string>> = {},
 ): Promise<RunResult> {
+  return playRead(readExperiment('test', file, true, values), files);
+}
+
+export function playRead(
+  experiment: Experiment,
+  files: Readonly<Record<string, string>>,
+  seed = 1,
+): Promise<RunResult> {
   const { signal } = new AbortController();
-  const options = { seed: 1, profile: 'upstream', command: '', node: '', signal, onStep() {} } as const;
-  const experiment = readExperiment('test', file, true, values);
+  const options = { seed, profile: 'upstream', command: '', node: '', signal, onStep() {} } as const;
   const nextTurn = (fn: () => void) => systemClock.setTimer(0, fn);
   return simulate(experiment, { ...options, nextTurn, files: textFiles(files) });
 }

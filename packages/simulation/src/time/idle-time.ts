@@ -13,6 +13,9 @@ const SLOWDOWN = 200;
  */
 const AWAKE_MS = 20_000;
 
+/** Where nobody looks at Leases and metrics, a kubelet's next look at its containers is all that an activity needs. */
+const BRIEFLY_AWAKE_MS = 3_000;
+
 interface RoutineTimer {
   readonly life: Life;
   readonly dueMs: number;
@@ -31,6 +34,7 @@ export class IdleTime {
   #activeMs = 0;
   /** The end of the wait that is going on. */
   #untilMs = 0;
+  #awakeMs = AWAKE_MS;
   #review: Timer | undefined;
 
   constructor(timeline: Timeline) {
@@ -43,13 +47,19 @@ export class IdleTime {
     this.wake();
   }
 
+  /** From now on nobody looks at anything that the routine keeps current. */
+  allowAlways(): void {
+    this.#awakeMs = BRIEFLY_AWAKE_MS;
+    this.allowUntil(Number.POSITIVE_INFINITY);
+  }
+
   /** Something has happened that is no routine. */
   wake(): void {
     this.#activeMs = this.#timeline.nowMs;
     this.#setSlowdown(1);
     this.#review?.cancel();
     if (this.#untilMs - this.#activeMs > 2 * AWAKE_MS)
-      this.#review = this.#timeline.after(AWAKE_MS, () => this.#slowDown());
+      this.#review = this.#timeline.after(this.#awakeMs, () => this.#slowDown());
   }
 
   /** The routine clock of a process. */
@@ -74,7 +84,9 @@ export class IdleTime {
       return;
     }
     this.#setSlowdown(SLOWDOWN);
-    this.#review = this.#timeline.after(this.#untilMs - AWAKE_MS - this.#timeline.nowMs, () => this.wake());
+    if (this.#untilMs !== Number.POSITIVE_INFINITY) {
+      this.#review = this.#timeline.after(this.#untilMs - AWAKE_MS - this.#timeline.nowMs, () => this.wake());
+    }
   }
 
   #setTimer(life: Life, ms: number, fn: () => void): Timer {

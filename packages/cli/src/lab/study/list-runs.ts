@@ -34,6 +34,7 @@ function describe(saved: Saved): Listed {
     return { name, kind, experiment, result: verdict, mode: controlPlaneOf(run), command, report };
   }
   const { experiment, runs, isComplete, mode, command } = readStudy(saved);
-  const result = `passed ${formatPassed(runs)}${isComplete ? '' : ', unfinished'}`;
+  const hasBound = !runs.some(({ verdict }) => verdict === 'measured');
+  const result = `${hasBound ? `passed ${formatPassed(runs)}` : 'measured'}${isComplete ? '' : ', unfinished'}`;
   return { name, kind, experiment, result, mode, command, report };
 }

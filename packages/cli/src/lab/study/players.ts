@@ -1,19 +1,16 @@
 // The two ways in which a study gets a run played: simulated in the pool, or on real processes by `wherry lab run`.
-import { availableParallelism, totalmem } from 'node:os';
 import { Failure } from '@wherry/kubectl/failure';
-import type { GivenValues, RunSummary } from '@wherry/lab';
+import { type GivenValues, isOwnService, type RunSummary } from '@wherry/lab';
 import { changeBugs } from '@wherry/presets';
 import type { Context } from '../../context/context.ts';
 import { shellWord } from '../../host/shell-quote.ts';
 import { runLabInChild } from '../child-run.ts';
 import { countOf } from '../count-flag.ts';
 import { tidyUp } from '../guest/tidy-up.ts';
+import { answerOf } from '../own-service/run.ts';
 import { experimentFor, type RunFlags, setFlags } from '../prepare-run.ts';
-import { PARALLEL_MAX, TrialPool } from '../trial-pool.ts';
+import { defaultParallel, PARALLEL_MAX, TrialPool } from '../trial-pool.ts';
 import type { CheckedStudy } from './check-study.ts';
-
-/** Leaves room for a run that is larger than most. */
-const BYTES_PER_PROCESS = 1 << 30;
 
 export interface Player extends Disposable {
   /** How many runs may go on at once. */
@@ -25,14 +22,18 @@ export interface Player extends Disposable {
   play(values: GivenValues, seed: number): Promise<RunSummary & { readonly run?: string }>;
 }
 
-export function simulatedPlayer(context: Context, { file, flags }: CheckedStudy): Player {
-  const memoryBytes = Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
-  const fitting = Math.max(1, Math.floor(memoryBytes / BYTES_PER_PROCESS));
-  const parallel = countOf('--parallel', flags.parallel, PARALLEL_MAX) ?? Math.min(availableParallelism(), fitting);
+export function simulatedPlayer(context: Context, { file, flags, secrets }: CheckedStudy): Player {
+  const parallel = countOf('--parallel', flags.parallel, PARALLEL_MAX) ?? defaultParallel();
   const pool = new TrialPool(context, changeBugs([], flags.bug), flags.profile);
   return {
     parallel,
-    play: async (values, seed) => pool.summarize(experimentFor(file, flags, values), seed),
+    async play(values, seed) {
+      const experiment = experimentFor(file, flags, values);
+      if (!isOwnService(experiment)) {
+        return pool.summarize(experiment, seed);
+      }
+      return answerOf(context, experiment, secrets, true, { parallel: 1, play: (part) => pool.play(part, seed) });
+    },
     [Symbol.dispose]: () => pool[Symbol.dispose](),
   };
 }

@@ -4,16 +4,18 @@ import {
   basisOf,
   counted,
   fitColumns,
+  isSurveyStudy,
   loadWarnings,
   resultsOf,
   rowsOf,
   type Study,
   type StudyRun,
+  studyWorkloadChanges,
   studyWorkloadTables,
   summaryTable,
 } from '@wherry/lab';
 import { shellWord } from '../../host/shell-quote.ts';
-import { workloadsText } from '../print-workloads.ts';
+import { listText, workloadsText } from '../print-workloads.ts';
 
 /** As `table` lays out its columns. */
 const COLUMN_GAP = 3;
@@ -33,7 +35,10 @@ export function studyText(study: Study, name: string, width: number | undefined)
   const warnings = [...loadWarnings(study), ...caveats(study)];
   const prose = [...resultsOf(study), ...warnings, ...basisOf(study)].map((text) => wrapped(text, width));
   const workloads = studyWorkloadTables(study).map((each) => workloadsText(each, width));
-  const parts = [...prose, ...tables, ...workloads, ...problems(study)];
+  const changes = studyWorkloadChanges(study).map(({ title, lines }) => listText(title, lines, width));
+  const parts = isSurveyStudy(study)
+    ? [...changes, ...workloads, ...(study.isComplete ? loadWarnings(study) : warnings), ...problems(study)]
+    : [...prose, ...tables, ...workloads, ...problems(study)];
   return [...parts, `Plot: wherry lab report ${shellWord(name)} --open`].join('\n\n');
 }
 

@@ -7,6 +7,7 @@ import {
   crashOutcome,
   describeValues,
   type GivenValues,
+  hasHeld,
   isFound,
   nextRound,
   outcomeOf,
@@ -85,7 +86,7 @@ export function exitCodeOf({ runs, sought }: Pick<Study, 'runs' | 'sought'>): nu
   if (runs.every(({ verdict }) => verdict === 'crashed')) {
     return 1;
   }
-  const isAmiss = ({ verdict, found }: StudyRun) => (sought === undefined ? verdict !== 'passed' : found === undefined);
+  const isAmiss = (run: StudyRun) => (sought === undefined ? !hasHeld(run) : run.found === undefined);
   return runs.some(isAmiss) ? CHECK_FAILED : 0;
 }
 
@@ -204,7 +205,7 @@ class StudySession {
       const which = [describeValues(secrets.hideParameters(pick(values, ...plan.varied))), `seed ${seed}`]
         .filter(Boolean)
         .join(', ');
-      terminal.err(`  ${verdict === 'passed' ? '✓' : '✗'} ${this.#runs.length}/${this.#planned} ${which}: ${verdict}`);
+      terminal.err(`  ${hasHeld({ verdict }) ? '✓' : '✗'} ${this.#runs.length}/${this.#planned} ${which}: ${verdict}`);
     }
     this.showStatus();
   }

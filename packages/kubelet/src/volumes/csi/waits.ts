@@ -27,6 +27,6 @@ export const VOLUME_PENDING = declareWait({
   },
   standing: {
     kind: 'differs',
-    why: 'Wherry looks for an attachment at least every 2 s, and simulated nodes attach nothing.',
+    why: 'Wherry looks for an attachment at least every 2 s. Simulated nodes attach only the volumes of own-service.',
   },
 });

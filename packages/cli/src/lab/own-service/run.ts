@@ -1,0 +1,122 @@
+// `wherry lab run own-service`: plays its experiments, saves their reports beside the answer, and prints that.
+import { join } from 'node:path';
+import { writeAtomically } from '@wherry/daemon';
+import { omit, withoutUndefined } from '@wherry/formats';
+import { columnsOf, nodeMachine } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
+import {
+  type Experiment,
+  isAsExpected,
+  NoAnswer,
+  type OwnService,
+  type OwnServiceOptions,
+  overloadCaveat,
+  playOwnService,
+  type RunResult,
+  renderReport,
+  runWorkloadTables,
+  type SecretValues,
+} from '@wherry/lab';
+import { loadSimulation } from '../../bundles/simulation.ts';
+import type { Context } from '../../context/context.ts';
+import { forPeople } from '../prepare-run.ts';
+import { invariantLines } from '../print-result.ts';
+import { workloadsText } from '../print-workloads.ts';
+import { printJson, type RunRequest, type RunSetting, repeatingCommand, showProgress } from '../report-run.ts';
+import { CHECK_FAILED, createRunFolder, pageAssets, saveRun } from '../runs.ts';
+import { defaultParallel, TrialPool } from '../trial-pool.ts';
+
+interface Players {
+  readonly parallel: number;
+  readonly isSimulated: boolean;
+  play(experiment: Experiment): Promise<RunResult>;
+}
+
+/** Each experiment gets a cluster of its own, on all cores. */
+export async function simulateOwnService(
+  context: Context,
+  own: OwnService,
+  run: RunRequest,
+  setting: RunSetting,
+): Promise<void> {
+  using pool = new TrialPool(context, setting.bugs ?? [], run.flags.profile);
+  const play = (experiment: Experiment) => pool.play(experiment, run.seed);
+  await runOwnService(context, own, run, setting, { parallel: defaultParallel(), isSimulated: true, play });
+}
+
+export async function runOwnService(
+  context: Context,
+  own: OwnService,
+  run: RunRequest,
+  setting: RunSetting,
+  { parallel, isSimulated, play }: Players,
+): Promise<void> {
+  const { flags, secrets, inputs, values } = run;
+  const { mode, bugs = [], official } = setting;
+  const common = { command: repeatingCommand(run, setting), ...mode, bugs, ...(official && { official }) };
+  const pages: { readonly title: string; readonly file: string; readonly html: string }[] = [];
+  const combined = await answerOf(context, own, secrets, isSimulated, {
+    parallel,
+    async play(experiment, part) {
+      const result = await play(experiment);
+      const html = renderReport(secrets.hide({ ...result, ...common }), pageAssets(context, 'report.js'));
+      pages.push({ title: experiment.title, file: `${pages.length + 1}-${part}.html`, html });
+      return omit(result, 'events', 'writes', 'traffic', 'spans', 'lanes', 'curves');
+    },
+    onProgress: (done, planned) => showProgress(context, flags, `  … ${done} of ${planned} runs are done`),
+  });
+
+  const shown = withoutUndefined({
+    file: secrets.hideInFile(inputs.file),
+    manifests: secrets.hideInManifests(inputs.manifests),
+  });
+  const result = { ...combined, ...common, ...shown, reports: pages.map((page) => omit(page, 'html')) };
+  const folder = await createRunFolder(context, result, secrets.hideParameters(values));
+  for (const { file, html } of pages) {
+    await writeAtomically(join(folder, file), html, 0o600);
+  }
+  const saved = await saveRun(context, result, folder);
+
+  const { terminal } = forPeople(context, flags);
+  const broken = result.invariants.filter((each) => !isAsExpected(each)).flatMap(invariantLines);
+  const parts = [
+    ...(broken.length === 0
+      ? []
+      : [['The cluster broke a promise, so this answer may be wrong:', ...broken].join('\n')]),
+    ...runWorkloadTables(result).map((table) => workloadsText(table, columnsOf(context))),
+    ...[overloadCaveat(result) ?? []].flat(),
+    `Report: ${saved.page}\nRun:    ${saved.run}`,
+  ];
+  terminal.status('');
+  terminal.out(parts.join('\n\n'));
+  if (flags.output === 'json') {
+    printJson(context, saved, result);
+  }
+  if (!result.held) {
+    process.exitCode = CHECK_FAILED;
+  }
+}
+
+/** @throws Failure for a mistake in the manifests */
+export async function answerOf(
+  context: Context,
+  own: OwnService,
+  secrets: SecretValues,
+  isSimulated: boolean,
+  options: Pick<OwnServiceOptions, 'parallel' | 'play' | 'onProgress'>,
+): Promise<RunResult> {
+  const simulation = isSimulated ? await loadSimulation(context.root) : undefined;
+  const readSource: OwnServiceOptions['readSource'] = async (source, recursive) => {
+    const files = await nodeMachine.readSource(source, recursive, context.environment);
+    for (const [, content] of files) {
+      secrets.learnFile(Buffer.from(content).toString());
+    }
+    return files;
+  };
+  try {
+    const { whatIsNotSimulated } = simulation ?? {};
+    return secrets.hide(await playOwnService(own, { ...options, readSource, whatIsNotSimulated }));
+  } catch (error) {
+    throw error instanceof NoAnswer ? new Failure(secrets.hide(error.message)) : error;
+  }
+}

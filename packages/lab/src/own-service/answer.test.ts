@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import { answerOfSurvey, changesBetween } from './answer.ts';
+import { readSettings } from './settings.ts';
+
+function row(name, wanted, { budgets = [], ...faults } = {}) {
+  const workload = `Deployment shop/${name}`;
+  const calm = { workload, wanted, before: wanted, fewest: wanted, after: wanted, withoutAnyMs: 0, causes: [] };
+  const [drain, death, zone] = ['drain', 'death', 'zone'].map((fault) => ({ ...calm, ...faults[fault] }));
+  return { workload, budgets, apart: { death: 'none', zone: 'none' }, drain, death, zone };
+}
+const away = (withoutAnyMs) => ({ fewest: 0, withoutAnyMs });
+const gone = { fewest: 0, after: 0, setback: { kind: 'not-replaced' } };
+const survey = (rows, boundMs) => ({ rows, findings: [], boundMs });
+const rows = [
+  row('web', 2, { death: away(360_000), zone: away(360_000) }),
+  row('api', 2, { death: away(360_000), zone: away(360_000) }),
+  row('cache', 1, { budgets: ['minAvailable 1'], drain: { setback: { kind: 'blocks-drain' } } }),
+  row('db', 1, { death: gone, zone: gone }),
+];
+
+test('the worst hazard comes first, and workloads with one hazard share its sentence', () => {
+  expect(answerOfSurvey(survey(rows)).hazards).toEqual([
+    expect.stringMatching(/^db has one replica, and does not return from a dead node or a lost zone: a StatefulSet/),
+    'cache blocks the drain of its node: with 1 ready pod, its budget minAvailable 1 allows no eviction.',
+    'Each of web and api has 2 replicas that nothing keeps apart, and is without a pod for 6m0s after a dead node or a lost zone.',
+  ]);
+});
+
+test.each([
+  [rows, undefined, []],
+  [rows.slice(0, 3), 360_000, [expect.stringContaining('passed')]],
+  [rows, 360_000, [expect.stringContaining('failed'), expect.stringContaining('shop/db')]],
+  [
+    rows.slice(1, 3),
+    30_000,
+    [expect.stringContaining('failed'), expect.stringContaining('shop/api has no pod for 6m0s')],
+  ],
+])('only a bound gives a verdict, and it names who exceeds it (%#)', (some, boundMs, verdict) => {
+  expect(answerOfSurvey(survey(some, boundMs)).verdict).toEqual(verdict);
+});
+
+test('a comparison lists the rows that changed, and not a time that was rounded the other way', () => {
+  const later = [
+    row('web', 2, { death: { fewest: 1 }, zone: away(360_000) }),
+    row('api', 2, { death: away(370_000), zone: away(360_000) }),
+    rows[2],
+  ];
+  expect(changesBetween(survey(rows), survey(later))).toEqual([
+    'Deployment shop/web: dead node from "0 for 6m0s" to "1"',
+    'Deployment shop/db: removed',
+    'The other 2 rows are the same.',
+  ]);
+});
+
+test.each([
+  ['bound', '30'],
+  ['volumes', 'cloud'],
+  ['patience', '2h'],
+  ['nodes', 1],
+])('%s=%s is refused', (name, value) => {
+  const values = { nodes: 7, cpu: 4, memory: '8Gi', volumes: 'zonal', reboot: '1m', patience: '15m', bound: 'none' };
+  expect(() => readSettings({ ...values, [name]: value }, {})).toThrow(`${name} is "${value}", must be`);
+});

@@ -1,0 +1,200 @@
+// Makes one result of the runs of `own-service`.
+import { formatDuration, omit, pick, sha256 } from '@wherry/formats';
+import { isAsExpected } from '../run/evaluate.ts';
+import type { ExpectationResult, RunResult } from '../run/result.ts';
+import type { Assumptions } from '../workloads/assumptions.ts';
+import type { WorkloadResult } from '../workloads/harm.ts';
+import { isWebhook, type LoadPlan } from '../workloads/plan-load.ts';
+import { templateOf } from '../workloads/pod-templates.ts';
+import { type Survey, type SurveyFault, type SurveyRow, surveyFaults, TIME_STEP_MS } from '../workloads/survey.ts';
+import { labelOfObject, mayRefusePods } from './batches.ts';
+import { longestOf, type OwnService, WITH_ALL_NODES, WITHOUT_A_ZONE } from './experiments.ts';
+import { findingsOfManifests, findingsOfRequests, findingsOfRoom } from './findings.ts';
+import { exceedsBound, isShort } from './hazards.ts';
+import { NoAnswer } from './no-answer.ts';
+import { budgetsOf, describeBudget, separationsOf } from './traits.ts';
+
+/** What is needed of a run. Its timeline is in its own report. */
+export type PartResult = Omit<RunResult, 'events' | 'writes' | 'traffic' | 'spans' | 'lanes' | 'curves'>;
+
+export interface JudgedRun {
+  readonly fault: SurveyFault;
+  readonly result: PartResult;
+  /** Of the workloads that have met their worst case in it. */
+  readonly results: readonly WorkloadResult[];
+}
+
+interface Parts {
+  readonly own: OwnService;
+  readonly plan: LoadPlan;
+  readonly notes: Assumptions;
+  readonly room: PartResult;
+  readonly runs: readonly JudgedRun[];
+}
+
+/** Upstream's --node-monitor-grace-period. */
+const GRACE_MS = 50_000;
+
+/** @throws NoAnswer if the run has not measured them */
+export function workloadsOf({ expectations }: PartResult, name: string): readonly WorkloadResult[] {
+  const { workloads, problem = 'the run did not get that far' } = expectations.find(({ what }) => what === name) ?? {};
+  if (workloads === undefined) {
+    throw new NoAnswer(`"${name}" is not known: ${problem}`);
+  }
+  return workloads;
+}
+
+export function combine(parts: Parts): RunResult {
+  const { own, plan, room, runs } = parts;
+  const { boundMs, zones } = own.settings;
+  const all = [room, ...runs.map(({ result }) => result)];
+  const rows = rowsOf(parts);
+  const expectations = own.expect.map(({ what }) => expectationOf(what, rows, all, own));
+  const findings = [
+    ...findingsOfRoom(rows, zones > 1 ? workloadsOf(room, WITHOUT_A_ZONE) : [], workloadsOf(room, WITH_ALL_NODES)),
+    ...findingsOfManifests(plan.objects),
+    ...findingsOfRequests(expectations),
+  ];
+  const survey: Survey = { rows, findings, ...(boundMs !== undefined && { boundMs }) };
+  const invariants = [
+    ...Map.groupBy(
+      all.flatMap((each) => each.invariants),
+      ({ id }) => id,
+    ).values(),
+  ].flatMap(
+    (same) => same.find((each) => !isAsExpected(each)) ?? same.find(({ unchecked }) => !unchecked) ?? same[0] ?? [],
+  );
+  const held = expectations.every((each) => each.held) && invariants.every(isAsExpected);
+  const observed = [...new Set(all.flatMap(({ facts }) => facts?.observed ?? []))];
+  const host = all.find((each) => each.host?.overloaded)?.host ?? room.host;
+  return {
+    ...pick(room, 'experiment', 'parameters', 'profile', 'seed', 'command', 'node', 'server', 'startedMs'),
+    ...pick(room, 'simulated', 'failures', 'mitigations'),
+    ...pick(own, 'title', 'learn'),
+    endedMs: room.startedMs + all.reduce((sum, { startedMs, endedMs }) => sum + endedMs - startedMs, 0),
+    survey,
+    assumptions: assumptionsOf(parts),
+    steps: all.flatMap(({ steps }) => steps),
+    expectations,
+    invariants,
+    ...(room.facts && { facts: { steps: {}, expectations: {}, observed } }),
+    held,
+    verdict: verdictOf(held, boundMs),
+    ...(host && { host }),
+    ...(room.trace && {
+      trace: sha256(all.map(({ trace }) => trace).join())
+        .toString('hex')
+        .slice(0, room.trace.length),
+    }),
+    writes: { acknowledgedMs: [], failedMs: [] },
+    outages: [],
+    spans: [],
+    lanes: [],
+    events: [],
+  };
+}
+
+function verdictOf(held: boolean, boundMs: number | undefined): NonNullable<RunResult['verdict']> {
+  if (!held) {
+    return 'failed';
+  }
+  return boundMs === undefined ? 'measured' : 'passed';
+}
+
+/** On other clusters the grace period is not known. */
+const countsGrace = ({ simulated, profile }: PartResult): boolean => simulated === true && profile === 'upstream';
+
+function rowsOf({ own, plan: { objects }, room, runs }: Parts): readonly SurveyRow[] {
+  return objects.filter(templateOf).map((object) => {
+    const workload = labelOfObject(object);
+    const resultOf = (fault: SurveyFault): WorkloadResult => {
+      const results = runs.filter((run) => run.fault === fault).flatMap((run) => run.results);
+      const result = results.find((each) => each.workload === workload);
+      if (result === undefined) {
+        throw new NoAnswer(`No run has measured ${workload}`);
+      }
+      return withoutChance(result, countsGrace(room), own.settings.patienceMs);
+    };
+    return {
+      workload,
+      budgets: budgetsOf(object, objects).map((budget) => describeBudget(budget, objects)),
+      apart: separationsOf(object),
+      drain: resultOf('drain'),
+      death: resultOf('death'),
+      zone: resultOf('zone'),
+    };
+  });
+}
+
+/** The moment of a node's last heartbeat, the names of pods and the length of a run say nothing about a workload. */
+function withoutChance(result: WorkloadResult, hasGrace: boolean, patienceMs: number): WorkloadResult {
+  const { withoutAnyMs, unnoticedMs, after, setback, causes } = result;
+  const ms =
+    hasGrace && unnoticedMs !== undefined && withoutAnyMs > 0 ? withoutAnyMs - unnoticedMs + GRACE_MS : withoutAnyMs;
+  const needsCauses = setback?.kind === 'starting' || setback?.kind === 'not-created';
+  return {
+    ...omit(result, 'unnoticedMs', 'isSpared'),
+    withoutAnyMs: after === 0 && result.wanted > 0 ? patienceMs : TIME_STEP_MS * Math.ceil(ms / TIME_STEP_MS),
+    ...(result.wanted === 0 && { withoutAnyMs: 0 }),
+    causes: needsCauses ? causes.filter((cause) => /^(pod|its pods) /.test(cause)).slice(0, 1) : [],
+  };
+}
+
+/** The worst that a run has measured under this name. */
+function expectationOf(
+  what: string,
+  rows: readonly SurveyRow[],
+  all: readonly PartResult[],
+  { settings: { boundMs, patienceMs } }: OwnService,
+): ExpectationResult {
+  const bare = { what, wanted: '', upstream: '', source: '', held: true };
+  const notWithin = { absence: { kind: 'not-within', ms: patienceMs } } as const;
+  const fault = surveyFaults.find((each) => longestOf(each) === what);
+  if (fault !== undefined) {
+    const workloads = rows.map((row) => row[fault]);
+    const isOver = workloads.every(({ wanted, after }) => wanted === 0 || after > 0);
+    const value = isOver ? { observedMs: Math.max(...workloads.map((each) => each.withoutAnyMs)) } : notWithin;
+    const bound = boundMs !== undefined && {
+      wanted: `at most ${formatDuration(boundMs)}`,
+      held: !workloads.some((each) => exceedsBound(each, boundMs)),
+    };
+    return { ...bare, measure: 'workloads', ...value, workloads, ...bound };
+  }
+  // The wait for the pods also ends when no more of them can come.
+  const isUnmet =
+    surveyFaults.some((each) => what === `${each}: pods are back` && rows.some((row) => isShort(row[each]))) ||
+    (what === 'all pods are ready at first' && rows.some(({ drain }) => drain.before < drain.wanted));
+  if (isUnmet) {
+    return { ...bare, measure: 'time', ...notWithin };
+  }
+  const measured = all.flatMap(({ expectations }) => expectations.filter((each) => each.what === what));
+  const sizeOf = ({ observedMs, observed, absence }: ExpectationResult) =>
+    observedMs ?? observed ?? (absence?.kind === 'not-within' ? Number.MAX_VALUE : -1);
+  return measured.toSorted((a, b) => sizeOf(b) - sizeOf(a))[0] ?? { ...bare, absence: { kind: 'not-measurable' } };
+}
+
+function assumptionsOf({ own, plan: { objects, entry }, notes, room, runs }: Parts): readonly string[] {
+  const { workers, zones, rebootMs, volumes } = own.settings;
+  const { cpu, memory, toleration } = own.parameters ?? {};
+  const workloads = new Set(objects.filter(templateOf));
+  const harmless = objects.filter((each) => isWebhook(each) && !mayRefusePods(each, objects, workloads));
+  notes.add(
+    'Left out of the faults, as no webhook of theirs is served here and fails closed for pods without a match condition',
+    ...harmless.map(labelOfObject),
+  );
+  const traffic = runs.flatMap(({ result }) => result.steps).find(({ name }) => name === 'users');
+  const noRequests = typeof entry === 'string' ? entry : traffic?.ignoredProblem;
+  const hasClaims = objects.some((each) => JSON.stringify(each).match(/"(volumeClaimTemplates?|claimName)"/));
+  return [
+    `Pods have ${workers} nodes in ${Math.min(zones, workers)} zones, each with ${cpu} CPUs and ${memory}. A drained node stays away for ${formatDuration(rebootMs)}. A dead one never returns, and nobody deletes its Node or its pods.`,
+    "A workload's pods stand as close together as its own rules and preferences allow. The scheduler's default spreading often does better, but promises nothing. In the table no workload takes room or quota from another.",
+    `A pod stays on a dead node for ${toleration}s after that is missed, unless it says otherwise. ${countsGrace(room) ? `The times count ${formatDuration(GRACE_MS)} until it is missed, which chance moves by some seconds, and` : 'The times'} are rounded up to ${formatDuration(TIME_STEP_MS)}.`,
+    'Only ready pods are counted. What an application needs of another, its quorum and its data are not known.',
+    ...notes.lines,
+    ...(room.assumptions ?? []),
+    ...(!room.simulated && volumes === 'zonal' && hasClaims
+      ? ['Only simulated nodes have volumes that move within a zone.']
+      : []),
+    ...(noRequests === undefined ? [] : [`No requests were sent: ${noRequests}.`]),
+  ];
+}

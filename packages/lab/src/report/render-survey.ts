@@ -1,0 +1,30 @@
+// The pages of `own-service`. The stories are in the reports of its runs.
+import type { RunResult } from '../run/result.ts';
+import { runWorkloadTables, type WorkloadChanges } from '../study/workload-tables.ts';
+import { escapeHtml, type PageAssets, page } from './html-page.ts';
+import { changesHtml, workloadsHtml } from './render-study.ts';
+
+export function renderSurvey(result: RunResult, { css }: PageAssets): string {
+  const { title, learn, command, reports = [] } = result;
+  const links = reports.map((each) => `<li><a href="${escapeHtml(each.file)}">${escapeHtml(each.title)}</a></li>`);
+  const body = [
+    `<h1>${escapeHtml(title)}</h1>`,
+    ...runWorkloadTables(result).map(workloadsHtml),
+    `<h2>Its runs, each with its story and timeline</h2><ol>${links.join('')}</ol>`,
+    `<h2>How it works</h2>${learn
+      .split('\n\n')
+      .map((text) => `<p>${escapeHtml(text)}</p>`)
+      .join('')}`,
+    `<h2>Run it again</h2><p><code>${escapeHtml(command)}</code></p>`,
+  ];
+  return page(`${title} · Wherry failure lab`, `<main>${body.join('\n')}</main>`, { css, scripts: [] });
+}
+
+export function renderSurveyChanges(
+  changes: WorkloadChanges,
+  results: readonly RunResult[],
+  { css }: PageAssets,
+): string {
+  const body = [changesHtml(changes), ...results.flatMap(runWorkloadTables).map(workloadsHtml)];
+  return page('Two runs · Wherry failure lab', `<main>${body.join('\n')}</main>`, { css, scripts: [] });
+}

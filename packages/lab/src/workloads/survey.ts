@@ -1,0 +1,26 @@
+// What `own-service` has found. It is stored with its run, and its answer is made from it alone.
+import type { WorkloadResult } from './harm.ts';
+
+export const surveyFaults = ['drain', 'death', 'zone'] as const;
+export type SurveyFault = (typeof surveyFaults)[number];
+
+/** What keeps a workload's pods on different nodes, or in different zones. */
+export type Separation = 'required' | 'preferred' | 'none';
+
+/** Its times are rounded up to `TIME_STEP_MS`. */
+export interface SurveyRow extends Readonly<Record<SurveyFault, WorkloadResult>> {
+  readonly workload: string;
+  /** Such as `minAvailable 2`, for each budget that covers its pods. */
+  readonly budgets: readonly string[];
+  readonly apart: { readonly death: Separation; readonly zone: Separation };
+}
+
+export interface Survey {
+  readonly rows: readonly SurveyRow[];
+  /** The hazards that belong to no row's figures, as sentences. */
+  readonly findings: readonly string[];
+  /** The longest that a workload may be without a pod. */
+  readonly boundMs?: number;
+}
+
+export const TIME_STEP_MS = 10_000;
