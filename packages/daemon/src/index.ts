@@ -118,6 +118,7 @@ export { textLine } from './logging/text-line.ts';
 export {
   type Awaited,
   Countdowns,
+  logDifference,
   logWait,
   logWaitFromNow,
   WAIT_MESSAGE,

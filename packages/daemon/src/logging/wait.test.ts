@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { silentLogger } from './logger.ts';
 import { RepeatLimit } from './repeat-limit.ts';
-import { Countdowns, logWait, WAIT_MESSAGE } from './wait.ts';
+import { Countdowns, logDifference, logWait, WAIT_MESSAGE } from './wait.ts';
 
 function recorder() {
   const waits = [];
@@ -13,6 +13,12 @@ test('logWait leaves out a short wait and an endless one', () => {
   const { waits, logger } = recorder();
   for (const ms of [5, 1_000.4, Number.POSITIVE_INFINITY]) logWait(logger, { ...name, ms });
   expect(waits).toEqual([{ ...name, ms: 1_000, leftMs: 0 }]);
+});
+
+test('a known difference is a record of length 0, without the rest of its declaration', () => {
+  const { waits, logger } = recorder();
+  logDifference(logger, { id: 'i', reason: 'r', ms: 500, standing: { kind: 'differs' } }, { key: 'k' });
+  expect(waits).toEqual([{ id: 'i', kind: 'delay', reason: 'r', ms: 0, leftMs: 0, key: 'k' }]);
 });
 
 test('a countdown is logged once, and again only if it is stopped before its end', () => {

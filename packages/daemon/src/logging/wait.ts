@@ -87,6 +87,19 @@ export function logWaitFromNow(logger: Logger, wait: Omit<Wait, 'leftMs'>): void
   logWait(logger, { ...wait, leftMs: wait.ms });
 }
 
+/**
+ * Logs that a known difference applies: upstream would wait here, or wait otherwise. Its record is the only one whose
+ * length is 0. It holds nothing up, so it explains no time, but a study names it.
+ */
+export function logDifference(
+  logger: Logger,
+  { id, reason }: Pick<WaitName, 'id' | 'reason'>,
+  subject: Pick<Wait, 'controller' | 'key'> = {},
+): void {
+  const wait: Wait = { id, kind: 'delay', reason, ms: 0, leftMs: 0, ...subject };
+  logger.info({ wait }, WAIT_MESSAGE);
+}
+
 /** Timers that are running out, by key. Each is logged once, and again if it is cancelled. */
 export class Countdowns {
   readonly #logger: Logger;

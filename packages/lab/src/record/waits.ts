@@ -25,9 +25,9 @@ export type RecordedName = Omit<RecordedWait, 'lane' | 'fromMs' | 'toMs'>;
 /** Two records of one wait agree on its start or its end within this time. */
 const SAME_MS = 100;
 
-/** @returns undefined if the event is no record of a wait */
+/** @returns undefined if the event is no record of a wait, or only that of a known difference */
 export function waitOf({ wait, lane, atMs }: TimelineEvent): RecordedWait | undefined {
-  if (wait === undefined) {
+  if (wait === undefined || wait.ms === 0) {
     return undefined;
   }
   const { ms, leftMs = 0, isCancelled, ...name } = wait;
