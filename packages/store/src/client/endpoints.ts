@@ -10,8 +10,10 @@ export interface Endpoints {
   readonly closed: boolean;
   /** Waits for a connection to send one request or watch on. Rejects with the signal's reason, or when closed. */
   connection(signal: AbortSignal): Promise<StoreConnection>;
+  /** Like `connection`, for one request. `resource` is that of `CallOptions`. */
+  caller(signal: AbortSignal, resource: string | undefined): Promise<Caller>;
   /** The member at this connection has said that it is not the leader, or has none. */
-  notLeader(connection: StoreConnection): void;
+  notLeader(connection: Caller): void;
   /**
    * How long to wait before a failed request is sent again; undefined if it must not be.
    * @param attempt the one that failed, from 0
@@ -19,6 +21,8 @@ export interface Endpoints {
   retryDelayMs(method: RequestKind, error: StoreError, attempt: number): number | undefined;
   close(): void;
 }
+
+export type Caller = Pick<StoreConnection, 'call'>;
 
 export type RequestKind = Pick<Method<unknown, unknown>, 'kind' | 'repeatable'>;
 

@@ -3,7 +3,7 @@ import { exponentialBackoffMs } from '@wherry/formats';
 import { isStoreError, StoreError } from '../schema/errors.ts';
 import type { MemberId } from '../schema/messages.ts';
 import type { StoreConnection } from '../transport/connection.ts';
-import { dial, type Endpoints, type EndpointsParts, type RequestKind } from './endpoints.ts';
+import { type Caller, dial, type Endpoints, type EndpointsParts, type RequestKind } from './endpoints.ts';
 import { CONNECT_FAILED, connectFailure } from './failure-log.ts';
 import { Standby } from './standby.ts';
 
@@ -57,9 +57,14 @@ export class LeaderOnly implements Endpoints {
     return orAborted(this.#connecting, signal);
   }
 
+  caller(signal: AbortSignal): Promise<Caller> {
+    return this.connection(signal);
+  }
+
   /** The connected member is not the leader: reconnect, unless it is the only endpoint. */
-  notLeader(connection: StoreConnection): void {
-    if (this.#parts.endpoints.length === 1 || connection !== this.#connection) return;
+  notLeader(caller: Caller): void {
+    const connection = this.#connection;
+    if (this.#parts.endpoints.length === 1 || connection === undefined || caller !== connection) return;
     this.#connection = undefined;
     this.#lost = this.#ids.get(connection.endpoint) ?? 0;
     connection.retire();

@@ -1,13 +1,16 @@
 // Upstream: the keepalive of gRPC's HTTP/2 client, with the values of
 // k8s.io/apiserver/pkg/storage/storagebackend/factory/etcd3.go.
-import { declareWait, logWait, routineClock, type Timer } from '@wherry/daemon';
+import { declareWait, logDifference, logWait, routineClock, type Timer } from '@wherry/daemon';
 import type { StoreConnection } from '../transport/connection.ts';
 import type { EndpointsParts } from './endpoints.ts';
 
 /** Silence is counted in ticks, not elapsed time, so that a pause of this process is not blamed on the member. */
 const TICK_MS = 1_000;
-const PING_AFTER_TICKS = 30;
-const TIMEOUT_TICKS = 10;
+export const KEEPALIVE_TIME_MS = 30_000;
+export const KEEPALIVE_TIMEOUT_MS = 10_000;
+const PING_AFTER_TICKS = KEEPALIVE_TIME_MS / TICK_MS;
+const TIMEOUT_TICKS = KEEPALIVE_TIMEOUT_MS / TICK_MS;
+export const PING_FAILED = 'keepalive ping failed to receive ACK within timeout';
 
 const KEEPALIVE = declareWait({
   id: 'store-client-keepalive',
@@ -20,6 +23,19 @@ const KEEPALIVE = declareWait({
     length: '30 s, then 10 s; 10 s for data that is not acknowledged',
   },
   standing: { kind: 'checked', experiment: 'store-keepalive' },
+});
+
+const SHARED_WATCH = declareWait({
+  id: 'store-watch-of-each-resource',
+  reason: 'one of several members of the store was silent',
+  upstream: {
+    source: 'staging/src/k8s.io/apiserver/pkg/storage/storagebackend/factory/etcd3.go, newETCD3Storage',
+    length: 'up to 40 s for each resource whose watch is on the silent member',
+  },
+  standing: {
+    kind: 'differs',
+    why: "Upstream watches each resource on a member of its own choice, so a silent member hides the changes of some resources for up to 40 s. Wherry's API server has one watch, so it hides those of all or of none.",
+  },
 });
 
 /** The cause of a `connectionLost` when the client gave the member up. The message is gRPC's. */
@@ -52,6 +68,11 @@ export class Liveness {
     this.#timer = routineClock(parts.clock).setTimer(TICK_MS, () => this.#tick());
   }
 
+  /** Whether the connection has been silent for so long that a timeout, also the kernel's, may have closed it. */
+  get mayHaveTimedOut(): boolean {
+    return this.#silentTicks >= TIMEOUT_TICKS / 2;
+  }
+
   /** A request is about to be sent. */
   sending(): void {
     this.#receivedAtRequest = this.#connection.received;
@@ -74,7 +95,8 @@ export class Liveness {
     this.#silentTicks++;
     if (this.#silentTicks === PING_AFTER_TICKS) this.#connection.ping();
     if (this.#silentTicks >= PING_AFTER_TICKS + TIMEOUT_TICKS) {
-      this.#giveUp('keepalive ping failed to receive ACK within timeout');
+      this.#logSharedWatch();
+      this.#giveUp(PING_FAILED);
     } else if (this.#receivedAtRequest === received) this.#checkKernel();
   }
 
@@ -82,6 +104,8 @@ export class Liveness {
     const { probeHost } = this.#parts.connector;
     if (probeHost === undefined) return;
     this.#unacknowledgedTicks++;
+    // The kernel may close the connection before the last tick.
+    if (this.#unacknowledgedTicks === TIMEOUT_TICKS / 2) this.#logSharedWatch();
     if (this.#unacknowledgedTicks >= TIMEOUT_TICKS) {
       this.#giveUp('error reading from server: read: connection timed out');
       return;
@@ -92,6 +116,10 @@ export class Liveness {
     void probeHost(this.#connection.endpoint, this.#probes.signal).then((answered) => {
       if (answered) this.#acknowledged();
     });
+  }
+
+  #logSharedWatch(): void {
+    if (this.#parts.endpoints.length > 1) logDifference(this.#parts.logger, SHARED_WATCH);
   }
 
   #acknowledged(): void {

@@ -1,9 +1,11 @@
 // Upstream: etcd, client/v3 (retry_interceptor.go, retry.go), and gRPC's round_robin balancer.
 import { declareWait } from '@wherry/daemon';
+import { setNewest } from '@wherry/formats';
 import { isStoreError, isUnavailable, StoreError } from '../schema/errors.ts';
 import { requests } from '../schema/frames.ts';
 import type { StoreConnection } from '../transport/connection.ts';
-import type { Endpoints, EndpointsParts, RequestKind } from './endpoints.ts';
+import type { Caller, Endpoints, EndpointsParts, RequestKind } from './endpoints.ts';
+import { ResourceConnection } from './resource-connection.ts';
 import { BACKOFF_MS_MIN, type Balancer, Subchannel } from './subchannel.ts';
 
 const ATTEMPTS_MAX = 100;
@@ -18,6 +20,14 @@ const RETRY = declareWait({
   standing: { kind: 'short' },
 });
 const RETRY_JITTER = 0.1;
+/** Beyond it, the resource that was first used longest ago begins anew. */
+const RESOURCES_MAX = 2_000;
+
+/** What is left of upstream's client for one resource. */
+interface ResourceClient {
+  readonly connections: readonly ResourceConnection[];
+  turn: number;
+}
 
 /**
  * Sends requests to all connected members in turn, as etcd's client does. It does not know which one leads, and it
@@ -29,6 +39,7 @@ export class RoundRobin implements Endpoints {
   readonly #subchannels: readonly Subchannel[];
   /** Requests that wait for any connection. Each has a deadline. */
   readonly #waiting = new Set<() => void>();
+  readonly #resources = new Map<string, ResourceClient>();
   #turn: number;
 
   constructor(parts: EndpointsParts) {
@@ -65,6 +76,33 @@ export class RoundRobin implements Endpoints {
     }
   }
 
+  async caller(signal: AbortSignal, resource: string | undefined): Promise<Caller> {
+    // A sole member has the watch of every resource, so all find its silence as the shared connection does.
+    if (resource === undefined || this.#subchannels.length === 1) return this.connection(signal);
+    const client = this.#resources.get(resource) ?? this.#addResource(resource);
+    for (;;) {
+      this.#stop.signal.throwIfAborted();
+      signal.throwIfAborted();
+      const ready = client.connections.filter(({ isReady }) => isReady);
+      const next = ready[client.turn % ready.length];
+      client.turn++;
+      if (next !== undefined) return next;
+      await this.#change(signal);
+    }
+  }
+
+  #addResource(resource: string): ResourceClient {
+    const parts = this.#parts;
+    const watched = parts.random.integer(parts.endpoints.length);
+    const common = { parts, onReady: () => this.#wake(), stop: this.#stop.signal };
+    const connections = this.#subchannels.map(
+      (subchannel, index) => new ResourceConnection({ ...common, subchannel, hasWatch: index === watched }),
+    );
+    const client = { connections, turn: parts.random.integer(parts.endpoints.length) };
+    setNewest(this.#resources, resource, client, RESOURCES_MAX);
+    return client;
+  }
+
   notLeader(): void {}
 
   retryDelayMs(method: RequestKind, error: StoreError, attempt: number): number | undefined {
@@ -79,6 +117,9 @@ export class RoundRobin implements Endpoints {
 
   close(): void {
     this.#stop.abort(new StoreError('unavailable', { detail: 'the client is closed' }));
+    for (const connection of [...this.#resources.values()].flatMap(({ connections }) => connections)) {
+      connection.close();
+    }
     this.#wake();
   }
 

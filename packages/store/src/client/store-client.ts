@@ -9,10 +9,9 @@ import type {
   TxnRequest,
   WatchRequest,
 } from '../schema/messages.ts';
-import type { StoreConnection } from '../transport/connection.ts';
 import { type Method, methods } from '../transport/methods.ts';
 import type { StoreConnector } from './connector.ts';
-import type { Endpoints, EndpointsParts, RequestKind } from './endpoints.ts';
+import type { Caller, Endpoints, EndpointsParts, RequestKind } from './endpoints.ts';
 import { CALL_FAILED, callFailure } from './failure-log.ts';
 import { LeaderOnly } from './leader-only.ts';
 import { RemoteWatch } from './remote-watch.ts';
@@ -133,7 +132,7 @@ class RemoteStore implements StoreClient {
     let attempt = 0;
     try {
       for (; ; attempt++) {
-        const connection = await this.#endpoints.connection(deadline.signal);
+        const connection = await this.#endpoints.caller(deadline.signal, options?.resource);
         sent = true;
         try {
           return await connection.call(method, request, deadline.signal);
@@ -165,7 +164,7 @@ class RemoteStore implements StoreClient {
     );
   }
 
-  #retryDelayMs(method: RequestKind, connection: StoreConnection, error: unknown, attempt: number): number | undefined {
+  #retryDelayMs(method: RequestKind, connection: Caller, error: unknown, attempt: number): number | undefined {
     if (!(error instanceof StoreError) || this.#endpoints.closed) return undefined;
     if (isStoreError(error, 'notLeader', 'noLeader', 'leaderChanged', 'proposalDropped')) {
       this.#endpoints.notLeader(connection);

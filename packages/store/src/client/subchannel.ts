@@ -1,6 +1,7 @@
 // Upstream: gRPC, clientconn.go (addrConn) and its default backoff.
 
 import { declareWait, logWait, pause } from '@wherry/daemon';
+import { hasCode } from '@wherry/formats';
 import { StoreError } from '../schema/errors.ts';
 import type { StoreConnection } from '../transport/connection.ts';
 import { methods } from '../transport/methods.ts';
@@ -45,21 +46,35 @@ export interface Balancer {
 
 /** Keeps a connection to one member open. */
 export class Subchannel {
+  readonly endpoint: string;
+  /** When the latest connection was made, on the monotonic clock. */
+  connectedMs = 0;
+  /** The latest connection has timed out, and no later one was made or refused. An idle one would still be open. */
+  isSilent = false;
   readonly #parts: EndpointsParts;
-  readonly #endpoint: string;
   readonly #balancer: Balancer;
   #ready: StoreConnection | undefined;
   #liveness: Liveness | undefined;
 
   constructor(parts: EndpointsParts, endpoint: string, balancer: Balancer) {
     this.#parts = parts;
-    this.#endpoint = endpoint;
+    this.endpoint = endpoint;
     this.#balancer = balancer;
   }
 
   /** Whether the member has answered on a connection that is still open. */
   get isReady(): boolean {
     return this.#ready?.closed === false;
+  }
+
+  /** The latest connection, open or closed. */
+  get latest(): StoreConnection | undefined {
+    return this.#ready;
+  }
+
+  /** A further connection, which the caller closes. */
+  connectOnce(timeoutMs: number, signal: AbortSignal): Promise<StoreConnection> {
+    return this.#connect(timeoutMs, signal, () => undefined);
   }
 
   /** The connection of a subchannel that is ready, for one request. */
@@ -71,7 +86,7 @@ export class Subchannel {
   /** Reconnects at once when the connection closes, and backs off while that fails. Ends when the signal aborts. */
   async run(signal: AbortSignal): Promise<void> {
     const { clock, logger } = this.#parts;
-    const endpoint = this.#endpoint;
+    const endpoint = this.endpoint;
     signal.addEventListener('abort', () => this.#ready?.close(signal.reason), { once: true });
     let failures = 0;
     let paused = { ms: 0, untilMs: 0 };
@@ -83,6 +98,7 @@ export class Subchannel {
         this.#ready = await this.#connect(Math.max(CONNECT_TIMEOUT.ms, backoffMs), signal, () => closed.resolve());
       } catch (error) {
         if (signal.aborted) return;
+        if (error instanceof Error && hasCode(error.cause, 'ECONNREFUSED')) this.isSilent = false;
         logger.warn({ ...connectFailure(endpoint, error), backoffMs: Math.round(backoffMs) }, CONNECT_FAILED);
         if (fixedMs === undefined) failures++;
         await pause(clock, backoffMs, signal);
@@ -96,10 +112,13 @@ export class Subchannel {
         logWait(logger, { ...BACKOFF, ms: paused.ms, leftMs });
       }
       failures = 0;
+      this.isSilent = false;
+      this.connectedMs = clock.monotonicMs();
       if (signal.aborted) this.#ready.close(signal.reason);
       this.#liveness = new Liveness(this.#parts, this.#ready);
       this.#balancer.onReady();
       await closed.promise;
+      this.isSilent = this.#liveness.mayHaveTimedOut;
       this.#liveness.stop();
     }
   }
@@ -113,11 +132,11 @@ export class Subchannel {
   async #connect(timeoutMs: number, stop: AbortSignal, onClose: () => void): Promise<StoreConnection> {
     const timeout = new AbortController();
     const signal = AbortSignal.any([timeout.signal, stop]);
-    const expire = () => timeout.abort(new StoreError('timeout', { detail: this.#endpoint }));
+    const expire = () => timeout.abort(new StoreError('timeout', { detail: this.endpoint }));
     const timer = this.#parts.clock.setTimer(timeoutMs, expire);
     let connection: StoreConnection | undefined;
     try {
-      connection = await dial(this.#parts, this.#endpoint, signal, onClose);
+      connection = await dial(this.#parts, this.endpoint, signal, onClose);
       // The answer stands for gRPC's connection preface: it shows that the member serves, leader or not.
       await connection.call(methods.status, {}, signal);
       return connection;

@@ -23,6 +23,8 @@ export interface CallOptions {
   readonly signal?: AbortSignal;
   /** @default the client's `requestTimeoutMs` */
   readonly timeoutMs?: number;
+  /** With `roundRobin`, the requests of each resource take their own turns, and find a silent member for themselves. */
+  readonly resource?: string | undefined;
 }
 
 export interface WatchOptions {
