@@ -11,6 +11,7 @@ import { keepServing, RetryThenReinitialize } from '../cache/recovery.ts';
 import { RingRetention, retentionByAge } from '../cache/retention.ts';
 import { CloseSlowWatchers, keepSlowWatchers } from '../cache/slow-watchers.ts';
 import type { CacheRules } from '../cache/watch-cache.ts';
+import { PROGRESS_PERIOD } from '../cache/watch-progress.ts';
 import { type EstimateWrite, freeWatchers, seatsForWatchers } from '../flowcontrol/fairness/write-seats.ts';
 import type { OwnWriteAdmission } from '../registry/context.ts';
 import { admitOwnWrites, skipAdmission } from '../registry/own-writes.ts';
@@ -47,9 +48,11 @@ export function failurePartsOf(
   const isPatient = isMitigated(host, 'patient-watchers');
   const hasHistory = isMitigated(host, 'history-at-start');
   const hasGate = isMitigated(host, 'startup-gate');
+  const lengthOf = isMitigated(host, 'prompt-controllers') ? promptLengths : upstreamLengths;
   return {
     cache: {
       pastRevisions: hasHistory ? PAST_REVISIONS : 0,
+      progressPeriodMs: lengthOf(PROGRESS_PERIOD),
       recovery: outlastsQuorum ? keepServing : new RetryThenReinitialize(),
       slowWatchers: isPatient ? keepSlowWatchers : new CloseSlowWatchers(host.clock),
       newRetention: isPatient ? () => retentionByAge : () => new RingRetention(),
@@ -61,7 +64,7 @@ export function failurePartsOf(
     gate: hasGate ? new StartupGate(host.clock) : noGate,
     // A client whose watch gets 403 lists again, so the history would be of no use to it.
     roleDelayMs: hasGate || hasHistory ? 0 : Math.min(ROLE_DELAY.ms, startupWaitMsMax),
-    lengthOf: isMitigated(host, 'prompt-controllers') ? promptLengths : upstreamLengths,
+    lengthOf,
   };
 }
 

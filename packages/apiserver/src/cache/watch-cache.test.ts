@@ -58,6 +58,7 @@ const cacheOf = (storage: EmptyStorage): WatchCache =>
   new WatchCache({
     rules: {
       pastRevisions: PAST_REVISIONS,
+      progressPeriodMs: 0,
       recovery: keepServing,
       slowWatchers: keepSlowWatchers,
       newRetention: () => retentionByAge,

@@ -45,6 +45,7 @@ import { type CachedResource, ResourceCache } from './resource-cache.ts';
 import type { Retention } from './retention.ts';
 import { RevisionWaiters } from './revision-waiters.ts';
 import type { SlowWatchers } from './slow-watchers.ts';
+import { WatchProgress } from './watch-progress.ts';
 
 /** Page size of the lists that fill the caches. */
 const PAGE_KEYS = 2_000;
@@ -64,6 +65,8 @@ export const REGISTRY_PREFIX = '/registry/';
 export interface CacheRules {
   /** A starting server fills its caches from this many revisions ago. With upstream's 0, older watches get 410. */
   readonly pastRevisions: number;
+  /** A resource's watch is asked for its progress at most once in this time. */
+  readonly progressPeriodMs: number;
   readonly recovery: Recovery;
   readonly slowWatchers: SlowWatchers;
   newRetention(): Retention;
@@ -86,6 +89,7 @@ export class WatchCache {
   readonly #options: WatchCacheOptions;
   readonly #byPrefix = new Map<string, ResourceCache>();
   readonly #waiters: RevisionWaiters;
+  readonly #progress = new WeakMap<ResourceCache, WatchProgress>();
   readonly #touched = new Set<ResourceCache>();
   /** Events that arrived for caches that are being filled, by prefix. */
   readonly #missed = new Map<string, StorageEvent[]>();
@@ -402,7 +406,7 @@ export class WatchCache {
     signal?: AbortSignal,
   ): Promise<Entry | undefined> {
     const keepsUp = this.notReadyForMs === undefined && this.#overdueRevision <= this.#revision;
-    if (keepsUp && (await this.#mirrorsStore(signal))) {
+    if (keepsUp && (await this.#mirrorsStore(cache, signal))) {
       cache.unreadable.check(namespace, name);
       return cache.get(namespace, name);
     }
@@ -415,10 +419,22 @@ export class WatchCache {
     return this.#catchUp(await this.#options.storage.currentRevision(signal), timeoutMs);
   }
 
+  /** Like `fresh`, for a client's consistent list of one resource. */
+  async freshForList(cache: ResourceCache, timeoutMs: number, signal?: AbortSignal): Promise<boolean> {
+    const { storage, clock, rules } = this.#options;
+    const revision = await storage.currentRevision(signal, cache.resource.prefix);
+    if (!(await this.#catchUp(revision, timeoutMs))) return false;
+    const progress =
+      this.#progress.get(cache) ?? new WatchProgress(clock, rules.progressPeriodMs, () => this.#revision);
+    this.#progress.set(cache, progress);
+    await progress.reach(revision, cache.changedAt);
+    return true;
+  }
+
   /** Like `fresh`, but also false if the caches are ahead of the store, as after a restore. */
-  async #mirrorsStore(signal: AbortSignal | undefined): Promise<boolean> {
+  async #mirrorsStore(cache: ResourceCache, signal: AbortSignal | undefined): Promise<boolean> {
     const cachedRevision = this.#revision;
-    const revision = await this.#options.storage.currentRevision(signal);
+    const revision = await this.#options.storage.currentRevision(signal, cache.resource.prefix);
     return revision >= cachedRevision && this.#catchUp(revision, CURRENT_WAIT_MS_MAX);
   }
 

@@ -49,7 +49,7 @@ export function encryptedStorage(
         },
       };
     },
-    currentRevision: (signal) => storage.currentRevision(signal),
+    currentRevision: (signal, prefix) => storage.currentRevision(signal, prefix),
     compact: (revision) => storage.compact(revision),
     compactIfFirst: (last) => storage.compactIfFirst(last),
     status: () => storage.status(),

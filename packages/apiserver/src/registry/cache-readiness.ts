@@ -43,8 +43,8 @@ function initializing(forMs: number, cause?: unknown): StatusError {
 }
 
 /** Waits until the cache has every write acknowledged so far. Returns false if it lags by more than 3 s. */
-export function catchUp({ registry, signal }: StoredContext): Promise<boolean> {
-  return withStatusErrors(registry.watchCache.fresh(REVISION_WAIT.ms, signal));
+export function catchUp({ registry, storedKind, signal }: StoredContext): Promise<boolean> {
+  return withStatusErrors(registry.watchCache.freshForList(storedKind.cache, REVISION_WAIT.ms, signal));
 }
 
 /**

@@ -1,6 +1,7 @@
 // Upstream: k8s.io/apiserver/pkg/storage/etcd3/lease_manager.go and compact.go.
 
 import type { Clock } from '@wherry/daemon';
+import { setNewest } from '@wherry/formats';
 import {
   type CallOptions,
   type KeyValue,
@@ -12,6 +13,7 @@ import {
 } from '@wherry/store/client';
 import { KeyPrefix } from './key-prefix.ts';
 import { type StoreFailureParts, storeFailureParts } from './mitigations.ts';
+import { resourceAt } from './resource-paths.ts';
 import { RevisionReads } from './revision-reads.ts';
 import {
   type CompactionState,
@@ -35,6 +37,8 @@ const LEASE_SHARED_FRACTION = 0.05;
 const LEASE_SHARED_SECONDS_MAX = 60;
 /** Caps the keys per lease, because revoking a lease deletes them all in one revision. */
 const LEASE_KEYS_MAX = 1_000;
+/** Beyond it, the reads of a resource that was first read long ago are briefly not shared. */
+const RESOURCES_MAX = 2_000;
 /** The prefix of all keys inside this server; see `KeyPrefix`. */
 const PREFIX = '/registry';
 /** Read only to learn the current revision; never written. */
@@ -51,7 +55,8 @@ export class ClientStorage implements Storage {
   readonly #clock: Clock;
   readonly #failures: StoreFailureParts;
   readonly #leases = new Map<number, { id: Promise<number | bigint>; keys: number; grantedAtMs: number }>();
-  readonly #revisionReads = new RevisionReads((signal) => this.#readRevision(signal));
+  /** By the prefix of a resource. */
+  readonly #revisionReads = new Map<string | undefined, RevisionReads>();
 
   /** @param prefix replaces `/registry` in the store's keys */
   constructor(client: StoreClient, clock: Clock, prefix: string = PREFIX, failures = storeFailureParts({})) {
@@ -62,7 +67,7 @@ export class ClientStorage implements Storage {
   }
 
   async get(key: string, options: ReadOptions = {}): Promise<StoredValue | undefined> {
-    const response = await this.#forRequest(options, (call) =>
+    const response = await this.#forRequest(key, options, (call) =>
       this.#client.range({ key: this.#keys.inStore(key) }, call),
     );
     const kv = response.kvs[0];
@@ -81,7 +86,7 @@ export class ClientStorage implements Storage {
           revision: options.revision,
           limit: options.limit,
         },
-        options.signal === undefined ? {} : { signal: options.signal },
+        callOptions(prefix, options),
       ),
     );
     return {
@@ -91,13 +96,18 @@ export class ClientStorage implements Storage {
     };
   }
 
-  currentRevision(signal?: AbortSignal): Promise<number> {
-    return this.#revisionReads.current(signal);
+  currentRevision(signal?: AbortSignal, prefix?: string): Promise<number> {
+    let reads = this.#revisionReads.get(prefix);
+    if (reads === undefined) {
+      reads = new RevisionReads((shared) => this.#readRevision(prefix ?? REVISION_KEY, shared));
+      setNewest(this.#revisionReads, prefix, reads, RESOURCES_MAX);
+    }
+    return reads.current(signal);
   }
 
-  async #readRevision(signal: AbortSignal | undefined): Promise<number> {
+  async #readRevision(prefix: string, signal: AbortSignal | undefined): Promise<number> {
     const request = { key: this.#keys.inStore(REVISION_KEY), countOnly: true };
-    const response = await this.#forRequest({ signal }, (call) => this.#client.range(request, call));
+    const response = await this.#forRequest(prefix, { signal }, (call) => this.#client.range(request, call));
     return response.revision;
   }
 
@@ -107,14 +117,14 @@ export class ClientStorage implements Storage {
 
   async update(key: string, value: Uint8Array, expected: number, options: WriteOptions = {}): Promise<WriteOutcome> {
     const lease = await this.#lease(options.ttlSeconds);
-    return this.#compareAndWrite(this.#keys.inStore(key), expected, options, (inStore) => ({
+    return this.#compareAndWrite(key, expected, options, (inStore) => ({
       kind: 'put',
       request: { key: inStore, value, lease },
     }));
   }
 
   delete(key: string, expected: number, options: WriteOptions = {}): Promise<WriteOutcome> {
-    return this.#compareAndWrite(this.#keys.inStore(key), expected, options, (inStore) => ({
+    return this.#compareAndWrite(key, expected, options, (inStore) => ({
       kind: 'deleteRange',
       request: { key: inStore },
     }));
@@ -122,12 +132,13 @@ export class ClientStorage implements Storage {
 
   /** Writes if the key is at the expected revision; 0 means that the key must not exist. */
   async #compareAndWrite(
-    key: string,
+    ownKey: string,
     expected: number,
     options: WriteOptions,
     write: (key: string) => RequestOp,
   ): Promise<WriteOutcome> {
-    const response = await this.#forRequest(options, (call) =>
+    const key = this.#keys.inStore(ownKey);
+    const response = await this.#forRequest(ownKey, options, (call) =>
       this.#client.txn(
         {
           compare: [{ key, target: 'mod', result: 'equal', modRevision: expected }],
@@ -216,9 +227,11 @@ export class ClientStorage implements Storage {
   }
 
   /** Makes a call for a client's request, whose signal aborts when the client has gone or has been answered with 504. */
-  #forRequest<T>({ signal }: ReadOptions, call: (options?: CallOptions) => Promise<T>): Promise<T> {
-    if (signal === undefined) return this.#translated(call());
-    return this.#translated(call({ signal })).catch((error: unknown) => {
+  #forRequest<T>(key: string, options: ReadOptions, call: (options: CallOptions) => Promise<T>): Promise<T> {
+    const { signal } = options;
+    const answer = this.#translated(call(callOptions(key, options)));
+    if (signal === undefined) return answer;
+    return answer.catch((error: unknown) => {
       throw error === signal.reason ? canceled(error) : error;
     });
   }
@@ -250,6 +263,12 @@ export class ClientStorage implements Storage {
     shared.keys += 1;
     return shared.id;
   }
+}
+
+function callOptions(key: string, { signal }: ReadOptions): CallOptions {
+  const found = resourceAt(key);
+  const resource = found.resource === '' ? undefined : `${found.group}/${found.resource}`;
+  return signal === undefined ? { resource } : { resource, signal };
 }
 
 function rangeResult(response: TxnResponse): KeyValue | undefined {

@@ -86,8 +86,8 @@ export class MeteredStorage implements Storage {
     return this.#measured('list', prefix, this.#storage.list(prefix, options));
   }
 
-  currentRevision(signal?: AbortSignal): Promise<number> {
-    return this.#measured('getCurrentResourceVersion', '', this.#storage.currentRevision(signal));
+  currentRevision(signal?: AbortSignal, prefix?: string): Promise<number> {
+    return this.#measured('getCurrentResourceVersion', '', this.#storage.currentRevision(signal, prefix));
   }
 
   create(key: string, value: Uint8Array, options?: WriteOptions): Promise<WriteOutcome> {

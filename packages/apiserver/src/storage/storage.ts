@@ -6,8 +6,11 @@ export interface Storage {
   get(key: string, options?: ReadOptions): Promise<StoredValue | undefined>;
   /** Keys below `prefix` in order, from one snapshot. */
   list(prefix: string, options: ListOptions): Promise<StoredList>;
-  /** The newest committed revision; linearizable: everything acknowledged before the call is included. */
-  currentRevision(signal?: AbortSignal): Promise<number>;
+  /**
+   * The newest committed revision; linearizable: everything acknowledged before the call is included.
+   * @param prefix that of the resource for whose read it is needed
+   */
+  currentRevision(signal?: AbortSignal, prefix?: string): Promise<number>;
   create(key: string, value: Uint8Array, options?: WriteOptions): Promise<WriteOutcome>;
   /** Writes if the key is at `expectedRevision`. */
   update(key: string, value: Uint8Array, expectedRevision: number, options?: WriteOptions): Promise<WriteOutcome>;

@@ -170,6 +170,7 @@ function allPlugins(dependencies: AdmissionDependencies): readonly (AdmissionPlu
     authorizer,
     conditions,
     clock,
+    logger: dependencies.logger,
     parameters: new Parameters(dependencies.kinds, reader),
   };
   return [

@@ -1,9 +1,24 @@
 import type { Resource, Stored, ValidatingAdmissionPolicyBinding } from '@wherry/api';
+import { declareWait, type Logger, logDifference } from '@wherry/daemon';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { RequestAttributes } from '../chain.ts';
 import { checkRulesAreKnown } from '../matching/known-rules.ts';
 import { compileSelectors, type Selectors } from '../matching/selectors.ts';
 import type { CompiledPolicy, PolicyObject } from './compiled-policy.ts';
+
+const REFRESH = declareWait({
+  id: 'admission-policy-refresh',
+  reason: 'an admission policy or its binding changed',
+  upstream: {
+    source:
+      'staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/generic/policy_source.go, policyRefreshIntervalDefault',
+    length: 'every second',
+  },
+  standing: {
+    kind: 'differs',
+    why: 'A new admission policy or binding takes effect at once in Wherry, and up to a second later upstream.',
+  },
+});
 
 /** Mutating bindings have the same fields, except validationActions. */
 type BindingObject = ValidatingAdmissionPolicyBinding;
@@ -40,10 +55,11 @@ export class PolicyCatalog<P extends PolicyObject, C extends CompiledPolicy> {
   #bound: readonly BoundPolicy<C>[] | undefined;
   #cache = new Map<string, CachedPolicy<C>>();
 
-  constructor(reader: ObjectReader, kind: PolicyKind<P, C>) {
+  constructor(reader: ObjectReader, kind: PolicyKind<P, C>, logger: Logger) {
     this.#reader = reader;
     this.#kind = kind;
     const changed = (): void => {
+      if (this.#bound !== undefined) logDifference(logger, REFRESH);
       this.#bound = undefined;
     };
     reader.onChange(kind.policies, changed);

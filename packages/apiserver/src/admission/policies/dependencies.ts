@@ -1,4 +1,4 @@
-import type { Clock } from '@wherry/daemon';
+import type { Clock, Logger } from '@wherry/daemon';
 import type { Authorizer } from '../../auth/authorizer.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { MatchConditions } from '../matching/conditions.ts';
@@ -11,4 +11,5 @@ export interface PolicyDependencies {
   readonly conditions: MatchConditions;
   readonly parameters: Parameters;
   readonly clock: Clock;
+  readonly logger: Logger;
 }

@@ -9,13 +9,14 @@ import {
   isPodReady,
   isPodTerminal,
   labelSelectorMatches,
+  notFound,
   type Pod,
   type PodDisruptionBudget,
   resources,
   StatusError,
   setCondition,
-  tooManyRequests,
 } from '@wherry/api';
+import { declareWait, jitter, logWaitFromNow } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import type { Entry } from '../../cache/entry.ts';
 import { success, valueResponse } from '../../codecs/respond.ts';
@@ -30,8 +31,22 @@ import { removeObject } from '../verbs/delete.ts';
 import { type Deletion, deletionOf } from '../verbs/delete-options.ts';
 import { decremented, mayEvictUnready, violation } from './disruption-budget.ts';
 
-/** Limit on retries for a pod that keeps changing. */
+/** Limit on retries for a pod or a budget that keeps changing. */
 const ATTEMPTS_MAX = 20;
+
+const CONFLICT_RETRY = declareWait({
+  id: 'eviction-conflict',
+  kind: 'delay',
+  reason: 'an eviction waited after another write to its budget',
+  ms: 500,
+  promptMs: 10,
+  upstream: {
+    source: 'pkg/registry/core/pod/storage/eviction.go, EvictionsRetry',
+    length: '0.5 to 0.55 s, for 20 attempts',
+  },
+  standing: { kind: 'short' },
+});
+const CONFLICT_RETRY_JITTER = 0.1;
 
 /** Whether the eviction is allowed outright, or only while the pod stays pending or unready. */
 type Permission = 'allowed' | 'while pending' | 'while unready';
@@ -150,13 +165,34 @@ async function checkBudget(
   if (!isPodReady(pod) && mayEvictUnready(budget)) {
     return 'while unready';
   }
-  try {
-    await registry.objects.update(budgets, info.namespace, budget.metadata.name, { dryRun }, (current) => ({
-      kind: 'write',
-      object: decremented(current.object() as PodDisruptionBudget, info.name, rfc3339(registry.clock.now())),
-    }));
-  } catch (error) {
-    throw isConflict(error) ? tooManyRequests('Too many concurrent evictions of pods of one budget', 1) : error;
-  }
+  await takeDisruption(context, budgets, budget.metadata.name, dryRun);
   return 'allowed';
+}
+
+/** Of evictions that have read the same version of a budget, one takes a disruption, and the others try again later. */
+async function takeDisruption(
+  context: StoredContext,
+  budgets: StoredKind,
+  name: string,
+  dryRun: boolean,
+): Promise<void> {
+  const { registry, info, signal } = context;
+  const { objects, clock, random, logger } = registry;
+  for (let attempt = 1; ; attempt += 1) {
+    const read = await objects.current(budgets, info.namespace, name, signal);
+    if (read === undefined) throw notFound(budgets, name);
+    const object = decremented(read.object() as PodDisruptionBudget, info.name, rfc3339(clock.now()));
+    try {
+      await objects.update(budgets, info.namespace, name, { dryRun, newest: read }, (current) => {
+        if (current.revision !== read.revision) throw conflict(budgets, name);
+        return { kind: 'write', object };
+      });
+      return;
+    } catch (error) {
+      if (!isConflict(error) || attempt === ATTEMPTS_MAX) throw error;
+    }
+    const ms = jitter(random, registry.lengthOf(CONFLICT_RETRY), CONFLICT_RETRY_JITTER);
+    logWaitFromNow(logger, { ...CONFLICT_RETRY, ms, key: `${info.namespace}/${info.name}` });
+    await clock.sleep(ms, signal);
+  }
 }

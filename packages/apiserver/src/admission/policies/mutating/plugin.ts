@@ -10,11 +10,15 @@ import { MutationRound } from './mutation-round.ts';
 
 /** Mutates objects by the CEL expressions of MutatingAdmissionPolicies. */
 export function mutatingAdmissionPolicy(dependencies: PolicyDependencies, metrics: PolicyMetrics): UniversalPlugin {
-  const catalog = new PolicyCatalog(dependencies.reader, {
-    policies: resources.mutatingadmissionpolicies,
-    bindings: resources.mutatingadmissionpolicybindings,
-    compile: compileMutating,
-  });
+  const catalog = new PolicyCatalog(
+    dependencies.reader,
+    {
+      policies: resources.mutatingadmissionpolicies,
+      bindings: resources.mutatingadmissionpolicybindings,
+      compile: compileMutating,
+    },
+    dependencies.logger,
+  );
   const selection = new PolicySelection(catalog, dependencies.parameters, dependencies.reader);
   const firstRounds = new FirstRounds<ApiObject>();
   return {

@@ -15,11 +15,15 @@ import { evaluatePolicy } from './validator.ts';
 /** Validates requests by the CEL expressions of ValidatingAdmissionPolicies. */
 export function validatingAdmissionPolicy(dependencies: PolicyDependencies, metrics: PolicyMetrics): UniversalPlugin {
   const { reader, parameters, authorizer, conditions, clock } = dependencies;
-  const catalog = new PolicyCatalog(reader, {
-    policies: resources.validatingadmissionpolicies,
-    bindings: resources.validatingadmissionpolicybindings,
-    compile: compileValidating,
-  });
+  const catalog = new PolicyCatalog(
+    reader,
+    {
+      policies: resources.validatingadmissionpolicies,
+      bindings: resources.validatingadmissionpolicybindings,
+      compile: compileValidating,
+    },
+    dependencies.logger,
+  );
   const selection = new PolicySelection(catalog, parameters, reader);
 
   /** @throws StatusError for the first denial */
