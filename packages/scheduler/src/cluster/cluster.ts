@@ -109,7 +109,7 @@ export class Cluster implements ClusterView {
   onNode({ kind, object, previous }: Change<Stored<Node>>): void {
     if (kind === 'deleted') {
       this.table.removeNode(object.metadata.name);
-      this.onEvent({ kind: 'node-removed' });
+      this.onEvent({ kind: 'node-removed', node: object });
       return;
     }
     if (previous !== undefined && isSameNode(previous, object)) return;

@@ -239,23 +239,12 @@ const rows = {
     ['Node UpdateNodeLabel', [a, placed(app('x')), waiting(near)], inZone('a')],
     ['Pod Add', [inZone('a'), waiting(near)], placed(app('x'))],
     ['Pod Delete', [inZone('a'), placed(app('x')), waiting(apart)], gone(placed())],
-    ['Pod Delete of one that avoids it', [inZone('a'), placed({ spec: apart }), waiting({}, app('x'))], gone(placed())],
-    [
-      'Pod Delete of the last of its group',
-      [inZone('a', 'a', tiny), inZone('b'), placed(app('x')), waiting(near, { ...app('x'), ...cpu('1') })],
-      gone(placed()),
-    ],
     ['Pod UpdatePodLabel for affinity', [inZone('a'), placed(), waiting(near)], placed(app('x'))],
     ['Pod UpdatePodLabel for anti-affinity', [inZone('a'), placed(app('x')), waiting(apart)], placed(app('y'))],
     [
       'Pod UpdatePodLabel of itself',
       [inZone('a'), placed({ spec: apart }), waiting({}, app('x'))],
       waiting({}, app('y')),
-    ],
-    [
-      'Node Delete, which upstream does not register',
-      [inZone('a'), inZone('b', 'a'), placed(app('x')), waiting(apart)],
-      gone(a),
     ],
   ],
   DynamicResources: [
@@ -286,6 +275,46 @@ describe.each(Object.entries(rows))('a pod that %s refused', (plugin, events) =>
     expect(attempt()).toBe('placed');
   });
 });
+
+// isSchedulableAfterPodChange of interpodaffinity/plugin.go looks only at the anti-affinity of the waiting pod.
+it.each([
+  ['Pod Delete of one that avoids it', [inZone('a'), placed({ spec: apart }), waiting({}, app('x'))], gone(placed())],
+  [
+    'Pod Delete of the last of its group',
+    [inZone('a', 'a', tiny), inZone('b'), placed(app('x')), waiting(near, { ...app('x'), ...cpu('1') })],
+    gone(placed()),
+  ],
+  [
+    'Node Delete, which upstream does not register',
+    [inZone('a'), inZone('b', 'a'), placed(app('x')), waiting(apart)],
+    gone(a),
+  ],
+])('a pod that InterPodAffinity refused waits for the flush after %s', async (_, before, change) => {
+  const { write, attempt, queue } = setUp();
+  await write(...before);
+  expect(attempt('InterPodAffinity')).toContain('InterPodAffinity');
+  await write(change);
+  expect(attempt()).toBe('not tried');
+  queue.tick(330_000);
+  expect(attempt()).toBe('placed');
+});
+
+const relabelled = nodeOf('b', { labels: { other: 'label' }, ...tiny });
+
+it.each([
+  ['NodeUnschedulable', [cordoned, nodeOf('b', tiny), waiting({}, cpu('1'))], relabelled],
+  ['TaintToleration', [nodeOf('a', tainted), nodeOf('b', tiny), waiting({}, cpu('1'))], relabelled],
+  ['PodTopologySpread', [...skewed, spreading()], ['pods', pod('third', { ...app('y'), spec: { nodeName: 'b' } })]],
+])(
+  'a pod that %s refused is not tried after a change that is nothing to that plugin',
+  async (plugin, before, change) => {
+    const { write, attempt } = setUp();
+    await write(...before);
+    expect(attempt(plugin)).toContain(plugin);
+    await write(change);
+    expect(attempt()).toBe('not tried');
+  },
+);
 
 it('has rows for every filter plugin but NodeName, which refuses no pod that waits for a node', () => {
   expect([...Object.keys(rows), 'NodeName'].sort()).toEqual(defaultProfile.filters.map(({ name }) => name).sort());

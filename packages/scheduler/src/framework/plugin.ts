@@ -52,7 +52,7 @@ export const SKIP: Prepared = { kind: 'skip' };
 export type ClusterEvent =
   | { readonly kind: 'node-added'; readonly node: Node }
   | { readonly kind: 'node-changed'; readonly node: Node; readonly previous: Node }
-  | { readonly kind: 'node-removed' }
+  | { readonly kind: 'node-removed'; readonly node: Node }
   | { readonly kind: 'pod-placed'; readonly pod: PodInfo }
   | { readonly kind: 'pod-changed'; readonly pod: PodInfo; readonly previous: PodInfo }
   | { readonly kind: 'pod-left'; readonly pod: PodInfo }
@@ -150,6 +150,12 @@ export function scaleByLargest(scores: Float64Array, reverse: boolean): void {
     const score = largest === 0 ? 0 : Math.floor((SCORE_MAX * (scores[index] ?? 0)) / largest);
     scores[index] = reverse ? SCORE_MAX - score : score;
   }
+}
+
+/** Whether the event is of a new node that passes the test, or of one that has begun to. */
+export function nodeBeginsTo(event: ClusterEvent, passes: (node: Node) => boolean): boolean {
+  if (event.kind === 'node-changed') return passes(event.node) && !passes(event.previous);
+  return event.kind === 'node-added' && passes(event.node);
 }
 
 export function labelsChanged(node: Node, previous: Node): boolean {

@@ -1,7 +1,7 @@
 // Upstream: pkg/scheduler/framework/plugins/interpodaffinity/filtering.go and scoring.go.
 
-import { type Labels, labelsMatch } from '@wherry/api';
-import { jsonEqual } from '@wherry/formats';
+import { type Labels, type Node } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import { firstRefusal } from '../framework/cycle.ts';
 import { DomainSums } from '../framework/domain-sums.ts';
 import type { PlacedTerms } from '../framework/placed-terms.ts';
@@ -10,7 +10,6 @@ import {
   type ClusterEvent,
   type ClusterView,
   type FilterPlugin,
-  labelsChanged,
   type Refusal,
   SCORE_MAX,
   type ScorePlugin,
@@ -38,23 +37,34 @@ export const interPodAffinity: FilterPlugin = {
   mayHelp,
 };
 
+/**
+ * Upstream looks only at the waiting pod's own terms. So a pod that another's anti-affinity keeps away is not tried
+ * again when that one leaves, but at the flush of unschedulable pods.
+ */
 function mayHelp(event: ClusterEvent, pod: PodInfo): boolean {
-  const terms = [...pod.affinity.required, ...pod.antiAffinity.required];
+  const near = pod.affinity.required;
+  const apart = pod.antiAffinity.required;
   switch (event.kind) {
     case 'node-added':
-    // The pods of a removed node leave its topology domains.
-    case 'node-removed':
-      return true;
-    case 'node-changed':
-      return labelsChanged(event.node, event.previous);
+      return apart.length > 0 || near.some((term) => domainOf(event.node, term) !== undefined);
+    case 'node-changed': {
+      const { node, previous } = event;
+      const hasMoved = (term: AffinityTerm): boolean => domainOf(node, term) !== domainOf(previous, term);
+      return (
+        near.some((term) => hasMoved(term) && domainOf(node, term) !== undefined) ||
+        apart.some((term) => hasMoved(term) && domainOf(previous, term) !== undefined)
+      );
+    }
     case 'pod-placed':
-      return mayMatch(pod.affinity.required, event.pod);
+      return matchesAll(near, event.pod);
     case 'pod-changed':
-      if (jsonEqual(event.pod.labels, event.previous.labels)) return false;
-      return mayMatch(terms, event.pod) || mayMatch(terms, event.previous);
+      return (
+        (!matchesAll(near, event.previous) && matchesAll(near, event.pod)) ||
+        (matchesAll(apart, event.previous) && !matchesAll(apart, event.pod))
+      );
     case 'pod-left':
-      // Once the last pod of a group with affinity to itself has left, the next may start anywhere.
-      return mayMatch(terms, event.pod) || mayMatch(event.pod.antiAffinity.required, pod);
+      return matchesAll(apart, event.pod);
+    case 'node-removed':
     case 'volume-detached':
     case 'claim-changed':
     case 'storage-changed':
@@ -63,11 +73,12 @@ function mayHelp(event: ClusterEvent, pod: PodInfo): boolean {
   }
 }
 
-/** A hint has no labels of namespaces, so it assumes that each namespace selector matches. */
-function mayMatch(terms: readonly AffinityTerm[], pod: PodTraits): boolean {
-  return terms.some(
-    (term) => (term.namespaces.has(pod.namespace) || usesNamespaceLabels(term)) && labelsMatch(term.filter, pod.labels),
-  );
+const domainOf = (node: Node, { topologyKey }: AffinityTerm): string | undefined =>
+  ownValue(node.metadata?.labels ?? {}, topologyKey);
+
+/** As upstream's, a hint has no labels of namespaces. */
+function matchesAll(terms: readonly AffinityTerm[], pod: PodTraits): boolean {
+  return terms.length > 0 && terms.every((term) => termMatches(term, pod, () => undefined));
 }
 
 /** For each required term, the node's domain must have a pod that matches all terms. */

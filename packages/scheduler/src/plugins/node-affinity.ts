@@ -2,7 +2,7 @@
 import { type Node, type NodeSelector, nodeSelectorTermMatches, nodeSuitsPod } from '@wherry/api';
 import {
   type FilterPlugin,
-  labelsChanged,
+  nodeBeginsTo,
   type Refusal,
   type ScorePlugin,
   SKIP,
@@ -49,11 +49,8 @@ export function nodeAffinity({ addedAffinity }: Arguments = {}): FilterPlugin {
       if (nodeNames?.size === 0) return { kind: 'refuse', message: 'pod affinity terms conflict' };
       return nodeNames === undefined ? { kind: 'check', check } : { kind: 'only', nodeNames, check };
     },
-    mayHelp(event, pod) {
-      if (event.kind !== 'node-added' && event.kind !== 'node-changed') return false;
-      if (event.kind === 'node-changed' && !labelsChanged(event.node, event.previous)) return false;
-      return isAllowed(event.node) && nodeSuitsPod(pod.pod, event.node);
-    },
+    mayHelp: (event, pod) =>
+      nodeBeginsTo(event, (node) => nodeSuitsPod(pod.pod, node)) && 'node' in event && isAllowed(event.node),
   };
 }
 

@@ -1,6 +1,6 @@
 // Upstream: pkg/scheduler/framework/plugins/nodeunschedulable/node_unschedulable.go.
 import { type Taint, toleratesTaint } from '@wherry/api';
-import { type FilterPlugin, type Refusal, SKIP } from '../framework/plugin.ts';
+import { type FilterPlugin, nodeBeginsTo, type Refusal, SKIP } from '../framework/plugin.ts';
 
 const CORDONED: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 
@@ -13,6 +13,5 @@ export const nodeUnschedulable: FilterPlugin = {
     if (table.cordoned.size === 0 || toleratesTaint(pod.tolerations, CORDONED)) return SKIP;
     return { kind: 'check', check: (row) => (table.cordoned.has(row) ? REFUSAL : undefined) };
   },
-  mayHelp: (event) =>
-    (event.kind === 'node-added' || event.kind === 'node-changed') && event.node.spec?.unschedulable !== true,
+  mayHelp: (event) => nodeBeginsTo(event, (node) => node.spec?.unschedulable !== true),
 };

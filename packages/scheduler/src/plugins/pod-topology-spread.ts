@@ -4,6 +4,7 @@ import {
   type LabelFilter,
   labelFilterOf,
   labelsMatch,
+  type Node,
   nodeSuitsPod,
   type TopologySpreadConstraint,
   untoleratedTaint,
@@ -14,7 +15,6 @@ import {
   type ClusterEvent,
   type ClusterView,
   type FilterPlugin,
-  labelsChanged,
   type Prepared,
   type Refusal,
   SCORE_MAX,
@@ -62,7 +62,11 @@ type Arguments = PluginArguments['PodTopologySpread'];
 /** Filters by the DoNotSchedule constraints. */
 export function podTopologySpread(args: Arguments = {}): FilterPlugin {
   const defaults = args.defaultingType === 'List' ? (args.defaultConstraints ?? []).filter(isHard) : [];
-  return { name: NAME, prepare: (pod, view) => prepareFilter(pod, view, defaults), mayHelp };
+  return {
+    name: NAME,
+    prepare: (pod, view) => prepareFilter(pod, view, defaults),
+    mayHelp: (event, pod) => mayHelp(event, pod, defaults),
+  };
 }
 
 const isHard = ({ whenUnsatisfiable }: TopologySpreadConstraint): boolean => whenUnsatisfiable === 'DoNotSchedule';
@@ -128,25 +132,36 @@ function globalMinimum(
   return seen.size < minDomains ? 0 : fewest;
 }
 
-function mayHelp(event: ClusterEvent, pod: PodInfo): boolean {
+function mayHelp(event: ClusterEvent, pod: PodInfo, defaults: readonly TopologySpreadConstraint[]): boolean {
+  const own = pod.pod.spec?.topologySpreadConstraints ?? [];
+  const constraints = own.length > 0 ? own.filter(isHard) : defaults;
+  const domainsOf = (node: Node) =>
+    constraints.map(({ topologyKey }) => ownValue(node.metadata?.labels ?? {}, topologyKey));
+  const isCounted = (node: Node): boolean => !domainsOf(node).includes(undefined);
+  // The selector of a default constraint is that of the pod's workload, which a hint cannot look up.
+  const matches = (other: PodInfo) =>
+    constraints.map((each) => own.length === 0 || labelsMatch(constraintFilter(each, pod), other.labels));
   switch (event.kind) {
     case 'node-added':
     case 'node-removed':
-      return true;
-    case 'node-changed':
-      // Under nodeTaintsPolicy Honor, a taint can take the emptiest domain out of the count.
-      return (
-        labelsChanged(event.node, event.previous) || !jsonEqual(event.node.spec?.taints, event.previous.spec?.taints)
-      );
+      return isCounted(event.node);
+    case 'node-changed': {
+      const { node, previous } = event;
+      const isSame =
+        jsonEqual(domainsOf(node), domainsOf(previous)) && jsonEqual(node.spec?.taints, previous.spec?.taints);
+      return isCounted(node) !== isCounted(previous) || (isCounted(node) && !isSame);
+    }
     case 'volume-detached':
     case 'claim-changed':
     case 'storage-changed':
     case 'devices-changed':
       return false;
-    case 'pod-placed':
     case 'pod-changed':
+      if (event.pod.namespace !== pod.namespace || jsonEqual(event.pod.labels, event.previous.labels)) return false;
+      return own.length === 0 || !jsonEqual(matches(event.pod), matches(event.previous));
+    case 'pod-placed':
     case 'pod-left':
-      return event.pod.namespace === pod.namespace;
+      return event.pod.namespace === pod.namespace && matches(event.pod).includes(true);
   }
 }
 

@@ -1,6 +1,12 @@
 // Upstream: pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go.
 import { toleratesTaint, untoleratedTaint } from '@wherry/api';
-import { type FilterPlugin, type Refusal, type ScorePlugin, scaleByLargest } from '../framework/plugin.ts';
+import {
+  type FilterPlugin,
+  nodeBeginsTo,
+  type Refusal,
+  type ScorePlugin,
+  scaleByLargest,
+} from '../framework/plugin.ts';
 
 const NAME = 'TaintToleration';
 
@@ -23,8 +29,7 @@ export const taintToleration: FilterPlugin = {
     },
   }),
   mayHelp: (event, pod) =>
-    (event.kind === 'node-added' || event.kind === 'node-changed') &&
-    untoleratedTaint(event.node.spec?.taints, pod.tolerations, REFUSING) === undefined,
+    nodeBeginsTo(event, (node) => untoleratedTaint(node.spec?.taints, pod.tolerations, REFUSING) === undefined),
 };
 
 /** Prefers nodes with fewer untolerated PreferNoSchedule taints. */

@@ -12,7 +12,7 @@ import {
   type Stored,
 } from '@wherry/api';
 import { type ApiClient, awaitedAfter, logPlan, type PlanRecord, type SeriesRecorder } from '@wherry/client';
-import { type Clock, declareWait, type Logger, logWait } from '@wherry/daemon';
+import { type Clock, declareWait, type Logger, logDifference, logWait } from '@wherry/daemon';
 import { counted, messageOf } from '@wherry/formats';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Extender } from '../extenders/extender.ts';
@@ -41,6 +41,7 @@ export interface Reservation {
 /** Retry delay while the API server does not respond. */
 const LOOK_UP_RETRY = declareWait({
   id: 'binding-without-answer',
+  reason: 'a binding got no answer',
   ms: 1_000,
   upstream: {
     source: 'pkg/scheduler/schedule_one.go, handleBindingCycleError',
@@ -186,6 +187,7 @@ export class Binder {
       return await this.#options.client.create(pods, binding, { namespace, name, subresource: 'binding', signal });
     } catch (error) {
       if (isRejection(error)) throw error;
+      logDifference(this.#options.logger, LOOK_UP_RETRY, { controller: 'scheduler', key: queued.info.key });
       // The outcome is unknown. If the pod was bound, its resources must not be given to another pod.
       const found = await this.#lookUp(queued, signal);
       if (found?.metadata.uid !== uid || found.spec?.nodeName !== binding.target.name) throw error;

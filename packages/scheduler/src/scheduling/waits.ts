@@ -27,3 +27,13 @@ export function logBackoff(logger: Logger, { info, sinceMs, backoffUntilMs }: Qu
 export function logTimeout(logger: Logger, { info, timedOutAfterMs = 0 }: QueuedPod): void {
   logWait(logger, { ...UNSCHEDULABLE_TIMEOUT, ms: timedOutAfterMs, controller: 'scheduler', key: info.key });
 }
+
+// Each plugin's `mayHelp` decides it.
+declareWait({
+  id: 'queueing-hints',
+  upstream: {
+    source: 'pkg/scheduler/framework/plugins, the functions isSchedulableAfter...',
+    length: 'until an event that the plugin expects to help, or until the flush',
+  },
+  standing: { kind: 'unchecked', why: 'No experiment has measured it on the official programs.' },
+});
