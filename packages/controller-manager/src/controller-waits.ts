@@ -54,10 +54,13 @@ export const EVICTION_RETRIES = declareWait({
   id: 'taint-eviction-retries',
   kind: 'retry',
   reason: 'a controller backed off after a failure',
-  upstream: { source: 'pkg/controller/tainteviction/taint_eviction.go, deletePodHandler', length: '10 ms, five times' },
+  upstream: {
+    source: 'pkg/controller/tainteviction/taint_eviction.go, deletePodHandler',
+    length: "five attempts at once, and then until the node's taints or the pod's tolerations change",
+  },
   standing: {
-    kind: 'differs',
-    why: 'Wherry repeats a failed eviction until it works. Upstream gives up after five attempts, until the pod or the taints change.',
+    kind: 'unchecked',
+    why: 'The API server would have to refuse an eviction, while the manager keeps its Lease.',
   },
 });
 

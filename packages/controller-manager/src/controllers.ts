@@ -95,7 +95,7 @@ export const descriptors = [
     limitWait: waits.EVICTION_REQUESTS,
     // Upstream has a goroutine for each eviction, so under a request limit all of a node's advance together.
     workers: 250,
-    retries: { backOff: waits.EVICTION_RETRIES },
+    retries: { retriesMax: 4, backOff: waits.EVICTION_RETRIES },
     words: { queue: 'noexec_taint_pod', message: 'TaintEvictionController: timed worker failed' },
   }),
   defineController('service-cidr-controller', startServiceCidrs, {

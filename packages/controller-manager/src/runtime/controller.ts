@@ -111,6 +111,8 @@ export class Controller {
   readonly logger: Logger;
   readonly name: string;
   readonly settings: ControllerSettings;
+  /** Called when a key must wait until the caches show its own writes. */
+  onDeferred: ((key: string) => void) | undefined;
   readonly #context: RuntimeContext;
   /** The resourceVersions of the changes that queued each waiting key. */
   readonly #queuedCauses = new Map<string, string[]>();
@@ -236,7 +238,10 @@ export class Controller {
           logger.warn({ controller: name, key, err }, words?.dropped ?? 'retried several times'),
         reconcile: async (key, workerSignal) => {
           // OwnWrites queues the key again when the caches have caught up.
-          if (!this.ownWrites.settled(key)) return undefined;
+          if (!this.ownWrites.settled(key)) {
+            this.onDeferred?.(key);
+            return undefined;
+          }
 
           const causes = this.#queuedCauses.get(key) ?? [];
           this.#active.set(key, { causes, startedMs: clock.monotonicMs() });

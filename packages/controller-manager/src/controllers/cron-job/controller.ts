@@ -14,14 +14,14 @@ import {
   statusErrorOf,
 } from '@wherry/api';
 import type { Outcome } from '@wherry/client';
-import { exponentialBuckets } from '@wherry/daemon';
+import { exponentialBuckets, logDifference } from '@wherry/daemon';
 import { messageOf, rfc3339 } from '@wherry/formats';
 import { type Workload, workloadReconciler } from '../../clients/workload.ts';
 import { BY_ACTIVE_JOB, BY_CONTROLLER } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { controllerKey } from '../../runtime/owner-keys.ts';
 import { type CronJobPlan, delayAfterChangeMs, planCronJob, TOO_MANY_MISSED, withActive } from './plan.ts';
-import { NEXT_TIME } from './waits.ts';
+import { NEXT_TIME, STARTING_DEADLINE } from './waits.ts';
 
 /** @param skewMs from when the run was due to its Job's creationTimestamp */
 type OnCreated = (skewMs: number) => void;
@@ -62,6 +62,10 @@ async function reconcile(workload: Workload<CronJob>, onCreated: OnCreated): Pro
   workload.events(plan.events);
   if (plan.events.includes(TOO_MANY_MISSED)) {
     sync.controller.logger.info({ cronjob: sync.key }, 'too many missed times');
+  }
+  const { schedule = '', startingDeadlineSeconds } = cronJob.spec ?? {};
+  if (plan.create !== undefined && schedule.includes('@every') && startingDeadlineSeconds !== undefined) {
+    logDifference(sync.controller.logger, STARTING_DEADLINE, { controller: 'cronjob-controller', key: sync.key });
   }
   await act(workload, plan, onCreated).finally(() => sync.logPlan([cronJob, ...jobs], plan.why));
   return { requeueAfterMs: plan.requeueAfterMs, waitsFor: NEXT_TIME };

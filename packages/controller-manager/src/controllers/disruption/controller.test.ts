@@ -33,6 +33,20 @@ it('reads the scale subresource of a custom owner', async () => {
   expect(status).toMatchObject({ expectedPods: 2, desiredHealthy: 1, disruptionsAllowed: 1 });
 });
 
+it('counts the new scale of an owner only when a pod changes', async () => {
+  world = new World('disruption-controller');
+  const spec = { replicas: 2, selector: {}, template: { spec: { containers: [] } } };
+  const set = await world.client.create(resources.replicasets, { metadata: { name: 'web', namespace: 'ns' }, spec });
+  await statusWith({ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', uid: set.metadata.uid });
+  const expectedPods = () => world.api.list(resources.poddisruptionbudgets)[0]?.status?.expectedPods;
+  await world.client.update(resources.replicasets, { ...set, spec: { ...spec, replicas: 5 } });
+  await world.run(60_000, 1_000);
+  expect(expectedPods()).toBe(2);
+  await world.client.delete(resources.pods, 'a', { namespace: 'ns' });
+  await world.run(1_000);
+  expect(expectedPods()).toBe(5);
+});
+
 it('does not take a custom kind named Deployment for the built-in one', async () => {
   world = new World('disruption-controller');
   const metadata = { name: 'web', namespace: 'ns' };

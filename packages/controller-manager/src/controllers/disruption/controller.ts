@@ -20,7 +20,7 @@ import type { Sync } from '../../runtime/sync.ts';
 import { sameStatus } from '../../status/zeros.ts';
 import { selectorText } from '../horizontal-pod-autoscaler/metric-proposals.ts';
 import { failSafe, needsScales, planDisruption, protectedPods, staleTargetInMs, withoutTarget } from './plan.ts';
-import { DELETION_TIMEOUT, STALE_TARGET, UNKNOWN_SCALE_RETRY } from './waits.ts';
+import { DELETION_TIMEOUT, STALE_TARGET } from './waits.ts';
 
 /** Maintains the status of PodDisruptionBudgets, which the API server uses to allow or deny evictions. */
 export function startDisruption(context: ControllerContext): void {
@@ -43,12 +43,7 @@ export function startDisruption(context: ControllerContext): void {
     caches.of(resources.statefulsets),
     caches.of(resources.replicationcontrollers),
   ];
-  for (const cache of workloads) {
-    // Scaling a workload can change expectedPods of any budget in its namespace.
-    controller.watch(cache, ({ object, previous }) =>
-      object.metadata.generation === previous?.metadata.generation ? [] : budgetsBeside(object).map(objectKey),
-    );
-  }
+  // As upstream, no workload is watched: a scale is read again only when the budget or one of its pods changes.
   controller.run([budgets, caches.pods, ...workloads], async (key, sync) => {
     const budget = budgets.get(key);
     return budget === undefined ? undefined : reconcile(sync, budget, scales, recorder);
@@ -117,6 +112,6 @@ async function reconcile(
     sync.context.logger.warn({ key: sync.key, err: error.message }, 'Failed to sync PDB');
     const status = failSafe(budget, error.message, now);
     if (!sameStatus(status, budget.status)) await write(status);
-    return { requeueAfterMs: UNKNOWN_SCALE_RETRY.ms };
+    return {};
   }
 }

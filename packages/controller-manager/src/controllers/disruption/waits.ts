@@ -19,16 +19,11 @@ export const STALE_TARGET = declareWait({
   standing: { kind: 'checked', experiment: 'disruption-waits' },
 });
 
-/** The polling interval after a lookup of a scale has failed: custom owner kinds are not watched. */
-export const UNKNOWN_SCALE_RETRY = declareWait({
+declareWait({
   id: 'budget-after-scaling',
-  ms: 30_000,
   upstream: {
     source: 'pkg/controller/disruption/disruption.go, updatePod',
     length: "until one of the budget's pods changes",
   },
-  standing: {
-    kind: 'differs',
-    why: 'Wherry also counts a budget again when a workload is scaled, and every 30 s while the scale of an owner is unknown. That matters only if no pod changes.',
-  },
+  standing: { kind: 'unchecked', why: 'Nothing ends this wait within an experiment but another change.' },
 });

@@ -10,6 +10,7 @@ import {
   type Service,
   type Stored,
 } from '@wherry/api';
+import { logDifference } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { SliceControl } from '../../clients/slice-control.ts';
 import { BY_LABEL, BY_NAMESPACE, BY_NODE, BY_SERVICE, type Caches, labelKey } from '../../runtime/caches.ts';
@@ -18,7 +19,7 @@ import type { Delay } from '../../runtime/controller.ts';
 import { lacksNode } from './desired.ts';
 import { MANAGED_BY, MANAGED_BY_LABEL, planSlices, RESERVED_LABELS, SERVICE_NAME_LABEL } from './plan.ts';
 import { affectsEndpoints, isSelecting, selects } from './selection.ts';
-import { POD_BATCH, RESTORE_DELAY } from './waits.ts';
+import { POD_BATCH, RESTORE_DELAY, STALE_SLICES } from './waits.ts';
 import { isTopologyAware, ZONE_LABEL, zoneCapacity, zoneShares } from './zone-hints.ts';
 
 export function startEndpointSlices(context: ControllerContext): void {
@@ -28,6 +29,7 @@ export function startEndpointSlices(context: ControllerContext): void {
   const nodes = caches.of(resources.nodes);
   const recorder = context.recorder('endpoint-slice-controller');
   controller.watchPrimary(services);
+  controller.onDeferred = (key) => logDifference(controller.logger, STALE_SLICES, { controller: controller.name, key });
   const batchMs = context.options.batchPeriodsMs.slices;
   watchSelectedPods(context, { ...POD_BATCH, ms: batchMs });
   const sliceControl = new SliceControl(context, (slice) => serviceKeyOf(slice, MANAGED_BY), {

@@ -26,3 +26,16 @@ export const RESTORE_DELAY = declareWait({
   },
   standing: { kind: 'checked', experiment: 'workload-retries' },
 });
+
+export const STALE_SLICES = declareWait({
+  id: 'endpoint-slice-stale-cache',
+  reason: 'the pods of a Service changed before the cache showed its last slices',
+  upstream: {
+    source: 'pkg/controller/endpointslice/endpointslice_controller.go, StaleSlices',
+    length: '1 s, doubling, if a sync begins before the cache shows the previous one',
+  },
+  standing: {
+    kind: 'differs',
+    why: 'Wherry syncs as soon as its cache shows its own write. Upstream backs off, so the second of two changes that are milliseconds apart can reach the slice a second later.',
+  },
+});

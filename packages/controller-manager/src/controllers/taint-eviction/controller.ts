@@ -23,11 +23,12 @@ export function startTaintEviction(context: ControllerContext): void {
     if (jsonEqual(noExecuteTaints(object), noExecuteTaints(previous))) return [];
     return pods.byIndex(BY_NODE, object.metadata.name).map(objectKey);
   });
-  controller.watch(pods, ({ key, object, kind }) => {
+  controller.watch(pods, ({ key, object, previous, kind }) => {
     if (kind === 'deleted') {
       scheduled.delete(key);
       countdowns.stop(key);
     }
+    if (kind === 'updated' && jsonEqual(evictionInputs(object), evictionInputs(previous))) return [];
     return kind !== 'deleted' && noExecuteTaints(nodes.get(object.spec?.nodeName ?? '')).length > 0 ? [key] : [];
   });
   controller.run([nodes, pods], async (key, sync) => {
@@ -63,6 +64,11 @@ export function startTaintEviction(context: ControllerContext): void {
         return undefined;
     }
   });
+}
+
+/** No other change of a pod leads to another attempt. */
+function evictionInputs(pod: Stored<Pod> | undefined): readonly unknown[] {
+  return [pod?.metadata.uid, pod?.metadata.deletionTimestamp, pod?.spec?.nodeName, pod?.spec?.tolerations];
 }
 
 function tolerationWait(controller: string, pod: Stored<Pod>, node: Stored<Node>, ms: number): Wait {
