@@ -18,6 +18,8 @@ import {
   stillPending,
 } from './plan/resize.ts';
 import type { PodEnvironment, PodState } from './pod-environment.ts';
+import { logPodDifference } from './pod-waits.ts';
+import { RESIZE_RETRY } from './waits/syncs.ts';
 
 export interface AllocationHooks {
   readonly wake: (podUid: string) => void;
@@ -133,6 +135,7 @@ export class AllocationManager {
     if (pending !== undefined) {
       const { reason, message: error, asked } = pending;
       if (reason !== before?.reason || asked !== before.asked) {
+        if (reason === 'Deferred') logPodDifference(state, this.#environment, RESIZE_RETRY);
         events.pod(pod, 'Warning', `Resize${reason}`, resizeMessage(reason, pod, { generation, error }));
       }
       return false;

@@ -99,6 +99,8 @@ export interface PodState {
   reported?: { readonly pod: BoundPod; readonly runtime: RuntimePod };
   /** When the volumes that have failed may be tried again, on the monotonic clock. */
   volumeRetryAtMs?: number;
+  /** When the first attempt to set up the volumes began, on the monotonic clock. */
+  volumesSinceMs?: number;
   /** What the pod occupies on the node; undefined until it is admitted. */
   reservation: Reservation | undefined;
   /** The resources allocated to its containers. */

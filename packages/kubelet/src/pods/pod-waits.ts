@@ -1,7 +1,7 @@
 // The log's record of what a pod has waited for on this node, and its wait for the PLEG.
 
 import { awaitedAfter } from '@wherry/client';
-import { type Awaited, type DeclaredWait, logWait, type Wait, type WaitName } from '@wherry/daemon';
+import { type Awaited, type DeclaredWait, logDifference, logWait, type Wait, type WaitName } from '@wherry/daemon';
 import { waitAtMost } from '../concurrency/deadline.ts';
 import { ContainerConfigError } from '../podspec/container-config-error.ts';
 import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
@@ -19,6 +19,14 @@ const JUST_LISTED_MS = 100;
 
 export function logPodWait({ identity }: PodState, { logger }: Host, wait: Wait): void {
   logWait(logger, { ...wait, controller: 'kubelet', key: `${identity.namespace}/${identity.name}` });
+}
+
+export function logPodDifference(
+  { identity }: PodState,
+  { logger }: Host,
+  wait: Pick<WaitName, 'id' | 'reason'>,
+): void {
+  logDifference(logger, wait, { controller: 'kubelet', key: `${identity.namespace}/${identity.name}` });
 }
 
 /** What has to change before a pod's volume or container that failed with this error can be set up. */

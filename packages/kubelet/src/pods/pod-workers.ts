@@ -36,12 +36,13 @@ import {
   reportTerminating,
   syncTerminatingPod,
 } from './pod-termination.ts';
-import { expectNextList, waitForNextList } from './pod-waits.ts';
+import { expectNextList, logPodDifference, waitForNextList } from './pod-waits.ts';
 import { SyncQueue } from './queue/sync-queue.ts';
 import type { StaticPods } from './static-pods.ts';
 import { SyncFailure } from './sync-error.ts';
 import { reportProbes, syncPod } from './sync-pod.ts';
 import {
+  HOUSEKEEPING,
   LIST_BEFORE_REMOVAL,
   LIST_BEFORE_SYNC,
   LIST_BEFORE_TERMINATION,
@@ -288,7 +289,11 @@ export class PodWorkers {
   }
 
   async #sync(uid: string, stop: AbortSignal): Promise<number | undefined> {
-    if (this.#environment.cache.holdsSyncs) return UNHEALTHY_RUNTIME.ms;
+    if (this.#environment.cache.holdsSyncs) {
+      const held = this.#states.get(uid);
+      if (held !== undefined) logPodDifference(held, this.#environment, UNHEALTHY_RUNTIME);
+      return UNHEALTHY_RUNTIME.ms;
+    }
     const state = this.#states.get(uid) ?? this.#orphan(uid);
     if (state === undefined) return undefined;
     if (state.phase === 'running') {
@@ -317,6 +322,7 @@ export class PodWorkers {
     const identity: PodIdentity = { uid, name: found.name, namespace: found.namespace };
     this.#environment.logger.info({ pod: identity }, 'terminating an orphaned pod');
     const state = newPodState(identity, undefined, this.#environment.clock.monotonicMs());
+    logPodDifference(state, this.#environment, HOUSEKEEPING);
     this.#states.set(uid, state);
     return state;
   }
@@ -325,7 +331,10 @@ export class PodWorkers {
   async #run(state: PodState, stop: AbortSignal): Promise<number | 'rejected' | undefined> {
     const { pod } = state;
     if (pod === undefined || state.removed || state.termination !== undefined || !isPodActive(pod)) return undefined;
-    if (this.#hasPredecessor(state)) return STATIC_PREDECESSOR.ms;
+    if (this.#hasPredecessor(state)) {
+      logPodDifference(state, this.#environment, STATIC_PREDECESSOR);
+      return STATIC_PREDECESSOR.ms;
+    }
 
     const admitted = await this.#allocations.admit(state, pod);
     if (admitted === 'stopping') return undefined;

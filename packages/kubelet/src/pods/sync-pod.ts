@@ -32,7 +32,7 @@ import { allocatedPod, memoryLimitError, resizeMessage } from './plan/resize.ts'
 import { podGraceSeconds, probeGraceSeconds } from './plan/termination.ts';
 import { computeStatus, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { killContainer, readRuntimeState, stopAllContainers } from './pod-termination.ts';
-import { logPodWait, startPodWait } from './pod-waits.ts';
+import { logPodDifference, logPodWait, startPodWait } from './pod-waits.ts';
 import { beginSandbox, networkProblemOf, type SandboxInUse } from './sandbox.ts';
 import { syncVolumes, volumeRetryMs } from './sync-volumes.ts';
 import { STARTING } from './waits/containers.ts';
@@ -233,6 +233,7 @@ async function executeActions(
   if (needsClaims && !(await prepareClaims(state, pod, environment, signal))) {
     const retryMs = exponentialBackoffMs(CLAIM_RETRY.ms, CLAIM_RETRY_MS_MAX, state.claimFailures);
     state.claimFailures++;
+    logPodDifference(state, environment, CLAIM_RETRY);
     return retryMs;
   }
   const { attempt } = actions;

@@ -10,7 +10,7 @@ import { volumeUse } from '../volumes/plan/volume-use.ts';
 import type { PodEnvironment, PodState } from './pod-environment.ts';
 import { awaitedByPod, logPodWait } from './pod-waits.ts';
 import { logUnmountedVolumes, logVolumeFailure, SyncFailure } from './sync-error.ts';
-import { MOUNT_POLL } from './waits/syncs.ts';
+import { MOUNT_POLL, MOUNT_TIMEOUT } from './waits/syncs.ts';
 
 export type VolumesSync =
   | { readonly kind: 'ready'; readonly volumes: HostVolumes }
@@ -35,6 +35,7 @@ export async function syncVolumes(
   }
 
   const isFirst = state.volumePaths === undefined;
+  state.volumesSinceMs ??= startedAtMs;
   const volumes = await setUpVolumes(state, pod, environment);
   if (volumes === undefined) {
     const ms = volumeRetryMs(state);
@@ -47,11 +48,22 @@ export async function syncVolumes(
   }
 
   if (isFirst && usesVolumes(pod)) {
-    const ms = lengthOf(MOUNT_POLL, MOUNT_POLL.ms - ((clock.monotonicMs() - startedAtMs) % MOUNT_POLL.ms));
-    logPodWait(state, environment, { ...MOUNT_POLL, ms, leftMs: ms });
+    const backoffMs = lengthOf(MOUNT_TIMEOUT, backoffLeftMs(clock.monotonicMs() - state.volumesSinceMs, environment));
+    const pollMs = lengthOf(MOUNT_POLL, MOUNT_POLL.ms - ((clock.monotonicMs() - startedAtMs) % MOUNT_POLL.ms));
+    const ms = backoffMs > 0 ? backoffMs : pollMs;
+    logPodWait(state, environment, { ...(backoffMs > 0 ? MOUNT_TIMEOUT : MOUNT_POLL), ms, leftMs: ms });
     await clock.sleep(ms, signal);
   }
   return { kind: 'ready', volumes };
+}
+
+/** Upstream's worker alternates between a sync that waits for the volumes and a back-off. 0 if it is in a sync. */
+function backoffLeftMs(waitedMs: number, { pacing }: PodEnvironment): number {
+  let syncMs = 0;
+  while (syncMs + MOUNT_TIMEOUT.ms <= waitedMs) {
+    syncMs += MOUNT_TIMEOUT.ms + pacing.afterError();
+  }
+  return Math.max(0, syncMs - waitedMs);
 }
 
 function usesVolumes(pod: BoundPod): boolean {

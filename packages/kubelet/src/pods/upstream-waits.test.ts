@@ -62,7 +62,7 @@ test.each([
 
 test.each([
   ['spreads the first probes of the pods that it has found', -5_000, [false, true]],
-  ['probes new pods as an older one does', 2_000, [true]],
+  ['spreads those of new pods too', 2_000, [false, true]],
 ])('a kubelet that is younger than the period %s', async (_, sinceStartMs, readiness) => {
   const { api, clock, pass } = await startNode({ ageMs: 2_000 });
   const creationTimestamp = rfc3339(clock.now() - 2_000 + sinceStartMs);
@@ -115,6 +115,23 @@ test('a change of the pod does not end the back-off of a volume', async () => {
   expect(triedMs.map((atMs) => atMs - triedMs[0])).toEqual([0, 500, 1_500, 3_500, 7_500]);
 });
 
+// The attempts are at 63.5 s and 127.5 s. The sync fails at 123 s, and the next comes 10 to 15 s later.
+test.each([
+  [60_000, 64, 65],
+  [100_000, 133, 139],
+])('a pod whose volume can be mounted after %i ms starts after %i to %i s', async (lateMs, least, most) => {
+  const setUp = async (pod) =>
+    node.clock.monotonicMs() < mountableMs
+      ? { ready: new Map(), failures: [new Error('configmap "c" not found')] }
+      : hollowVolumes.setUp(pod);
+  const node = await startNode({ services: { volumes: { ...hollowVolumes, setUp } } });
+  const mountableMs = node.clock.monotonicMs() + lateMs;
+  putPod(node.api, { name: 'a', ...withVolume });
+  const seconds = await node.secondsUntil(() => isReady(node.api, 'a'));
+  expect(seconds).toBeGreaterThanOrEqual(least);
+  expect(seconds).toBeLessThanOrEqual(most);
+});
+
 test('a pod with a volume starts 300 ms later, and so can miss a list', async () => {
   const { api, pass } = await startNode({ ageMs: 20_800 });
   putPod(api, { name: 'plain' });
@@ -133,8 +150,8 @@ test('a kubelet reads its pods a second after its start', async () => {
 });
 
 test('a change of the pod runs the probe of a container that is not ready', async () => {
-  const { api, clock, pass, secondsUntil } = await startNode();
-  const container = { readinessProbe: probe({ periodSeconds: 3_600 }) };
+  const { api, clock, pass, secondsUntil } = await startNode({ ageMs: 60_100 });
+  const container = { readinessProbe: probe({ periodSeconds: 60 }) };
   const pod = putPod(new FakeApi(), { name: 'a', container, annotations: hollow({ 'ready-after': '10s' }) });
   api.put('pods', { ...pod, metadata: { ...pod.metadata, creationTimestamp: rfc3339(clock.now()) } });
   await pass(20_000);

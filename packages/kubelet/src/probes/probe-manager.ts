@@ -3,12 +3,13 @@
 
 import { allContainers, type BoundPod } from '@wherry/api';
 import type { Random, Scope } from '@wherry/daemon';
-import { getOrInsert, parseApiTime } from '@wherry/formats';
+import { getOrInsert } from '@wherry/formats';
 import type { Family } from '../prometheus/exposition.ts';
 import { latestContainer, type RuntimePod } from '../runtime/plan/runtime-state.ts';
 import { type ProbeResult, probeOf, probeTiming } from './plan/probe-state.ts';
 import { type ProbeKind, type ProbeStatus, type ProbeStatuses, probeKinds } from './plan/probe-status.ts';
 import { type ProbeServices, type ProbeSubject, ProbeWorker, probeLabels } from './probe-worker.ts';
+import { START_JITTER } from './waits.ts';
 
 export interface ProbeManagerOptions extends ProbeServices {
   readonly random: Random;
@@ -22,8 +23,6 @@ const resultLabels: Readonly<Record<ProbeResult['kind'], string>> = {
   failure: 'failed',
   error: 'unknown',
 };
-/** The API's times have whole seconds. */
-const TIMESTAMP_MS = 1_000;
 
 export class ProbeManager implements ProbeStatuses {
   readonly #options: ProbeManagerOptions;
@@ -141,17 +140,12 @@ export class ProbeManager implements ProbeStatuses {
     });
   }
 
-  /**
-   * A kubelet that is younger than the period spreads the first ticks over it, since it may have found many pods. Upstream
-   * does that for new pods too. Then the first times of a new cluster, and so of most experiments, would be left to chance.
-   */
-  #startJitterMs({ pod, probe }: ProbeSubject): number {
-    const { clock, random } = this.#options;
+  /** A kubelet that is younger than the period spreads the first ticks over it, since it may have found many pods. */
+  #startJitterMs({ probe }: ProbeSubject): number {
+    const { clock, random, lengthOf } = this.#options;
     const { periodMs } = probeTiming(probe);
     const isYoung = clock.now() - this.#bornAtMs < periodMs;
-    const createdAtMs = parseApiTime(pod.metadata.creationTimestamp ?? '') ?? 0;
-    const wasFound = createdAtMs + TIMESTAMP_MS <= this.#bornAtMs;
-    return isYoung && wasFound ? random.next() * periodMs : 0;
+    return isYoung ? lengthOf(START_JITTER, random.next() * periodMs) : 0;
   }
 
   /** A container's other probes wait until its startup probe has passed. */

@@ -4,14 +4,12 @@ import { declareWait } from '@wherry/daemon';
 export const START_JITTER = declareWait({
   id: 'probe-start-jitter',
   kind: 'period',
+  promptMs: 0,
   upstream: {
     source: 'pkg/kubelet/prober/worker.go, run',
     length: 'up to one period, while the kubelet is younger than that',
   },
-  standing: {
-    kind: 'differs',
-    why: "Wherry delays only the probes of pods that are older than their kubelet. Upstream also delays those of a pod that is created within one period of the kubelet's start.",
-  },
+  standing: { kind: 'unchecked', why: 'Its length is random, and depends on the age of the kubelet.' },
 });
 
 export const INITIAL_DELAY = declareWait({

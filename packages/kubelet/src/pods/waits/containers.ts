@@ -7,12 +7,9 @@ export const STARTING = declareWait({
   reason: 'the runtime started the container',
   upstream: {
     source: 'pkg/kubelet/kuberuntime/kuberuntime_manager.go, SyncPod',
-    length: 'as long as the runtime needs',
+    length: 'as long as the runtime needs; a simulated one draws from the times of containerd on an idle machine',
   },
-  standing: {
-    kind: 'differs',
-    why: "A simulated runtime starts a container in 20 ms, and a real one needs several tenths of a second. So a real pod can miss one more of the kubelet's lists, which costs a second.",
-  },
+  standing: { kind: 'checked', experiment: 'kubelet-pods-in-series' },
 });
 
 export const PULLING = declareWait({

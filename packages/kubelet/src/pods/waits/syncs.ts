@@ -83,6 +83,7 @@ export const NETWORK_RETRY = declareWait({
 
 export const UNHEALTHY_RUNTIME = declareWait({
   id: 'sync-loop-back-off',
+  reason: 'a sync waited for a healthy runtime',
   ms: 1_000,
   upstream: {
     source: 'pkg/kubelet/kubelet.go, syncLoop',
@@ -96,6 +97,7 @@ export const UNHEALTHY_RUNTIME = declareWait({
 
 export const STATIC_PREDECESSOR = declareWait({
   id: 'static-pod-predecessor',
+  reason: 'a static pod waited for its last version to end',
   ms: 500,
   upstream: { source: 'pkg/kubelet/pod_workers.go, allowPodStart', length: '10 to 15 s' },
   standing: {
@@ -107,6 +109,7 @@ export const STATIC_PREDECESSOR = declareWait({
 /** The first delay, which doubles. */
 export const CLAIM_RETRY = declareWait({
   id: 'claim-preparation-retry',
+  reason: "a pod's ResourceClaims could not be prepared",
   ms: 1_000,
   upstream: {
     source: 'pkg/kubelet/kuberuntime/kuberuntime_manager.go, SyncPod',
@@ -141,6 +144,20 @@ export const MOUNT_POLL = declareWait({
   standing: { kind: 'short' },
 });
 
+/** A sync fails after this time without its volumes. Those that are mounted during the back-off wait for the next. */
+export const MOUNT_TIMEOUT = declareWait({
+  id: 'volume-mount-timeout',
+  kind: 'delay',
+  reason: 'the kubelet backed off after it had waited for the volumes in vain',
+  ms: 123_000,
+  promptMs: 0,
+  upstream: {
+    source: 'pkg/kubelet/volumemanager/volume_manager.go, podAttachAndMountTimeout',
+    length: '123 s, and then the back-off of a failed sync',
+  },
+  standing: { kind: 'unchecked', why: 'No experiment has measured it on the official programs.' },
+});
+
 export const MANIFEST_FILE_CHECK = declareWait({
   id: 'static-pod-file-check',
   ms: 20_000,
@@ -156,4 +173,27 @@ export const MANIFEST_URL_CHECK = declareWait({
   ms: 20_000,
   upstream: { source: 'pkg/kubelet/config/http.go, NewSourceURL', length: '20 s (--http-check-frequency)' },
   standing: { kind: 'unchecked', why: 'The simulation has no static pods, so no experiment compares it.' },
+});
+
+export const HOUSEKEEPING = declareWait({
+  id: 'pod-housekeeping',
+  reason: 'the kubelet found containers of a pod that it does not know',
+  upstream: { source: 'pkg/kubelet/kubelet.go, housekeepingPeriod', length: '2 s' },
+  standing: {
+    kind: 'differs',
+    why: 'Wherry stops the containers of a pod that it does not know as soon as it sees them, which is up to 2 s sooner.',
+  },
+});
+
+export const RESIZE_RETRY = declareWait({
+  id: 'resize-retry',
+  reason: 'a resize was deferred',
+  upstream: {
+    source: 'pkg/kubelet/allocation/allocation_manager.go, retryDelay',
+    length: '30 s at first, and then 3 min',
+  },
+  standing: {
+    kind: 'differs',
+    why: 'Wherry tries a deferred resize again only when a pod ends or is resized. Upstream also does so every 3 minutes.',
+  },
 });
