@@ -1,23 +1,21 @@
 // Upstream: UntilWithSync in k8s.io/client-go/tools/watch/until.go.
 import { type ApiObject, isExpired, isForbidden, isNotFound, type Resource, StatusError } from '@wherry/api';
-import { unlessNotFound } from '@wherry/client';
-import { declareWait, pause } from '@wherry/daemon';
+import { BackedOffReconnect, unlessNotFound } from '@wherry/client';
+import { declareWait, pause, seededRandom } from '@wherry/daemon';
 import { withoutUndefined } from '@wherry/formats';
 import { describeError, Exit } from '../errors/failure.ts';
 import { type Deadline, timeoutError } from './poll.ts';
 import type { Session } from './session.ts';
 
-/** Between a watch that ended or failed and the next. */
-const WATCH_RETRY = declareWait({
+declareWait({
   id: 'kubectl-watches',
-  ms: 500,
   upstream: {
     source: 'staging/src/k8s.io/client-go/tools/watch/until.go, UntilWithSync',
     length: "none while the watch works; after a failure, an informer's back-off",
   },
   standing: {
-    kind: 'differs',
-    why: "Wherry's wait, delete and rollout status watch again half a second after a failure. kubectl backs off from 0.8 s to 30 s, so it can end later after an outage.",
+    kind: 'unchecked',
+    why: "Experiments run Wherry's commands, also on the official programs, so none of them measures kubectl.",
   },
 });
 
@@ -67,17 +65,25 @@ interface Position {
 /** Ends only when the signal aborts. */
 async function* statesOf(session: Session, watched: WatchedObject, signal: AbortSignal): States {
   const position: Position = { resourceVersion: undefined };
+  const { clock } = session;
+  const reconnect = new BackedOffReconnect(seededRandom(clock.now()));
   let lastWarning = '';
+  let waitMs: number;
   do {
+    const startedMs = clock.monotonicMs();
+    let failure: unknown;
     try {
       yield* watchOrGet(session, watched, position, signal);
     } catch (error) {
       if (signal.aborted) return;
+      failure = error;
       const warning = `Warning: failed to watch ${watched.resource.resource}/${watched.name}, trying again: ${describeError(error)}`;
       if (!isExpired(error) && warning !== lastWarning) session.terminal.err(warning);
       lastWarning = warning;
     }
-  } while (await pause(session.clock, WATCH_RETRY.ms, signal));
+    const ending = { error: failure, hasListed: false, hadEvents: false, startedMs, endedMs: clock.monotonicMs() };
+    waitMs = reconnect.after({ ...ending, during: failure === undefined ? 'stream' : 'open' }).waitMs;
+  } while (await pause(clock, waitMs, signal));
 }
 
 /** Reads the object once if it cannot be watched: the user may only get it, or its resource is not served any more. */

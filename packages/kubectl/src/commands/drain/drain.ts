@@ -24,6 +24,11 @@ import { type Session, withSession } from '../../session/session.ts';
 import type { DrainFlags } from './command.ts';
 import { cordon, nodeNames } from './cordon.ts';
 import { isTerminatingTooLong, podDeleteStatus } from './filters.ts';
+import { type DrainClients, drainClients } from './request-limit.ts';
+
+interface DrainSession extends Session {
+  readonly clients: DrainClients;
+}
 
 /** Interval between retries of an eviction that a PodDisruptionBudget blocks. */
 const EVICTION_RETRY = declareWait({
@@ -38,11 +43,11 @@ const EVICTION_RETRY = declareWait({
 
 const DELETION_POLL = declareWait({
   id: 'drain-poll',
-  ms: 500,
+  ms: 1_000,
   upstream: { source: 'staging/src/k8s.io/kubectl/pkg/drain/drain.go, waitForDelete', length: 'every second' },
   standing: {
-    kind: 'differs',
-    why: "Wherry's drain looks for its pods every half second, so it can end half a second before kubectl's.",
+    kind: 'unchecked',
+    why: "Experiments run Wherry's commands, also on the official programs, so none of them measures kubectl.",
   },
 });
 
@@ -62,7 +67,8 @@ class UndeletablePodsError extends CommandError {
 export function drain(context: Context, names: readonly string[], flags: DrainFlags): Promise<void> {
   parseInteger('--grace-period', flags.gracePeriod);
   durationMs('--timeout', flags.timeout);
-  return withSession(context, flags, async (session) => {
+  return withSession(context, flags, async (opened) => {
+    const session = { ...opened, clients: drainClients(opened) };
     const nodes = await nodeNames(session, 'drain', names, flags);
     for (const name of nodes) await cordon(session, name, true, flags);
     const pending: string[] = [];
@@ -88,9 +94,12 @@ export function drain(context: Context, names: readonly string[], flags: DrainFl
   });
 }
 
-async function drainOne(session: Session, node: string, flags: DrainFlags): Promise<void> {
+async function drainOne(session: DrainSession, node: string, flags: DrainFlags): Promise<void> {
   const selector = flags.podSelector === undefined ? {} : { labelSelector: flags.podSelector };
-  const { items } = await session.client.list(resources.pods, { fieldSelector: `spec.nodeName=${node}`, ...selector });
+  const { items } = await session.clients.core.list(resources.pods, {
+    fieldSelector: `spec.nodeName=${node}`,
+    ...selector,
+  });
   const evictable = await podsToEvict(session, items, flags);
 
   const untilMs = deadlineAfter(session, flags.timeout);
@@ -104,7 +113,7 @@ async function drainOne(session: Session, node: string, flags: DrainFlags): Prom
 }
 
 /** @throws CommandError listing every pod that cannot be deleted with these flags */
-async function podsToEvict(session: Session, pods: readonly Pod[], flags: DrainFlags): Promise<readonly Pod[]> {
+async function podsToEvict(session: DrainSession, pods: readonly Pod[], flags: DrainFlags): Promise<readonly Pod[]> {
   const orphans = await orphanedDaemonPods(session, pods);
   const options = {
     ignoreDaemonSets: flags.ignoreDaemonsets === true,
@@ -136,18 +145,18 @@ async function podsToEvict(session: Session, pods: readonly Pod[], flags: DrainF
 }
 
 /** The pods whose DaemonSet no longer exists. */
-async function orphanedDaemonPods(session: Session, pods: readonly Pod[]): Promise<ReadonlySet<Pod>> {
+async function orphanedDaemonPods(session: DrainSession, pods: readonly Pod[]): Promise<ReadonlySet<Pod>> {
   const orphans = new Set<Pod>();
   for (const pod of pods) {
     const owner = controllerOf(pod.metadata);
     if (owner?.kind !== 'DaemonSet') continue;
     const scope = { namespace: pod.metadata?.namespace ?? '' };
-    if (!(await unlessNotFound(session.client.get(resources.daemonsets, owner.name, scope)))) orphans.add(pod);
+    if (!(await unlessNotFound(session.clients.apps.get(resources.daemonsets, owner.name, scope)))) orphans.add(pod);
   }
   return orphans;
 }
 
-async function removePod(session: Session, pod: Pod, flags: DrainFlags, untilMs: number): Promise<void> {
+async function removePod(session: DrainSession, pod: Pod, flags: DrainFlags, untilMs: number): Promise<void> {
   if (flags.dryRun === 'client') return session.terminal.out(`evicting pod ${objectKey(pod)} (dry run)`);
   const exists = await evictWithRetries(session, pod, flags, untilMs);
   if (!exists || flags.dryRun === 'server') return;
@@ -159,7 +168,7 @@ async function removePod(session: Session, pod: Pod, flags: DrainFlags, untilMs:
 }
 
 /** @returns false if the pod is already gone */
-async function evictWithRetries(session: Session, pod: Pod, flags: DrainFlags, untilMs: number): Promise<boolean> {
+async function evictWithRetries(session: DrainSession, pod: Pod, flags: DrainFlags, untilMs: number): Promise<boolean> {
   const { name = '', namespace = '', deletionTimestamp } = pod.metadata ?? {};
   const failure = `error when evicting pods/"${name}" -n "${namespace}"`;
   for (;;) {
@@ -179,36 +188,38 @@ async function evictWithRetries(session: Session, pod: Pod, flags: DrainFlags, u
     await session.clock.sleep(EVICTION_RETRY.ms, session.signal);
     if (session.clock.monotonicMs() >= untilMs)
       throw new CommandError(`${failure}: global timeout reached: ${flags.timeout}`);
-    const current = await unlessNotFound(session.client.get(resources.pods, name, { namespace }));
+    const current = await unlessNotFound(session.clients.core.get(resources.pods, name, { namespace }));
     if (current === undefined) return false;
     if (current.metadata.deletionTimestamp !== undefined) return true;
   }
 }
 
-async function waitUntilRemoved(session: Session, pod: Pod, flags: DrainFlags, untilMs: number): Promise<void> {
+async function waitUntilRemoved(session: DrainSession, pod: Pod, flags: DrainFlags, untilMs: number): Promise<void> {
   const { name = '', namespace = '', uid } = pod.metadata ?? {};
   const { clock, signal, terminal } = session;
   const skipWaitSeconds = Number(flags.skipWaitForDeleteTimeout);
   for (;;) {
-    const current = await unlessNotFound(session.client.get(resources.pods, name, { namespace }));
+    const askedMs = clock.monotonicMs();
+    const current = await unlessNotFound(session.clients.core.get(resources.pods, name, { namespace }));
     if (current === undefined || current.metadata.uid !== uid)
       return terminal.out(`pod/${name} ${flags.disableEviction === true ? 'deleted' : 'evicted'}`);
     if (isTerminatingTooLong(current, { skipWaitSeconds, nowMs: clock.now() }))
       return terminal.out(`pod "${name}" has DeletionTimestamp older than ${skipWaitSeconds} seconds, skipping`);
     if (clock.monotonicMs() >= untilMs) throw new CommandError('context deadline exceeded');
-    await clock.sleep(DELETION_POLL.ms, signal);
+    // The wait for the request limit counts towards the period.
+    await clock.sleep(Math.max(0, askedMs + DELETION_POLL.ms - clock.monotonicMs()), signal);
   }
 }
 
-async function requestRemoval(session: Session, pod: Pod, flags: DrainFlags): Promise<void> {
+async function requestRemoval(session: DrainSession, pod: Pod, flags: DrainFlags): Promise<void> {
   const dryRun = flags.dryRun === 'server';
   const { name = '', namespace = '' } = pod.metadata ?? {};
   const seconds = Number(flags.gracePeriod);
   const grace = seconds < 0 ? {} : { gracePeriodSeconds: seconds };
   if (flags.disableEviction === true) {
-    await session.client.delete(resources.pods, name, { namespace, ...grace, dryRun });
+    await session.clients.core.delete(resources.pods, name, { namespace, ...grace, dryRun });
     return;
   }
   const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace }, deleteOptions: grace };
-  await session.client.create<ApiObject>(resources.pods, eviction, { subresource: 'eviction', dryRun });
+  await session.clients.policy.create<ApiObject>(resources.pods, eviction, { subresource: 'eviction', dryRun });
 }

@@ -17,14 +17,14 @@ import type { ScaleFlags } from './command.ts';
 
 const REPLICAS_POLL = declareWait({
   id: 'kubectl-scale-poll',
-  ms: 250,
+  ms: 1_000,
   upstream: {
     source: 'staging/src/k8s.io/kubectl/pkg/cmd/scale/scale.go, RunScale',
     length: 'every second, with --timeout',
   },
   standing: {
-    kind: 'differs',
-    why: "Wherry's scale looks for the replicas four times a second, so it can end up to a second before kubectl's.",
+    kind: 'unchecked',
+    why: "Experiments run Wherry's commands, also on the official programs, so none of them measures kubectl.",
   },
 });
 
