@@ -14,14 +14,13 @@ const HEAP_FACTOR = 2;
 
 export type Daemon = 'apiserver-1' | 'store-1' | 'scheduler-1';
 
-/** A control plane of upstream's programs on loopback, and what each of them has used. */
+/** A cluster of upstream's programs, and what each of them has used. */
 export class OfficialCluster {
   readonly #home = mkdtempSync(join(tmpdir(), 'wherry-costs-'));
   #transport: Transport | undefined;
 
-  async start(programs: string): Promise<void> {
-    const flags = ['--nodes=0', '--bind-address=127.0.0.1', '--official=all', `--official-dir=${programs}`];
-    await this.wherry('up', ...flags);
+  async start(programs: string, flags: readonly string[]): Promise<void> {
+    await this.wherry('up', ...flags, `--official-dir=${programs}`);
     this.#transport = undiciTransport(this.#connection);
   }
 

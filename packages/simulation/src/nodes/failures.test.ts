@@ -44,6 +44,8 @@ describe.each(['upstream', 'mitigated'])('a node with --failures %s', (failures)
   it(`pulls an image ${either('after', 'beside')} a slow one`, async () => {
     const annotations = { 'hollow.wherry.io/pull-time': '10s' };
     await cluster.run(create('slow', { container: { image: 'slow:1' }, annotations }));
+    // A pull begins when the sandbox runs, and the times of two sandboxes differ.
+    await cluster.advance(1_000);
     await cluster.run(create('quick', { container: { image: 'quick:1' } }));
     await cluster.advance(5_000);
     expect((await podOf('quick')).status.phase).toBe(either('Pending', 'Running'));

@@ -26,7 +26,8 @@ async function run(name, nodeName, container = {}, spec = {}, metadata = {}) {
     metadata: { name, labels: { name }, ...metadata },
     spec: { nodeName, containers, ...spec },
   });
-  await cluster.advance(1_500);
+  // The volumes and the runtime take up to a second, and the PLEG's next list another.
+  await cluster.advance(2_500);
   return (await podOf(name)).status.podIP;
 }
 

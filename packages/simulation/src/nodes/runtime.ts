@@ -15,6 +15,7 @@ import {
   type SandboxSpec,
 } from '@wherry/kubelet';
 import { KILLED_CODE, OOM_KILLED } from '@wherry/presets';
+import { drawRuntimeMs, type RuntimeOperation } from '../capacity/runtime-times.ts';
 import { unknownImage } from '../containers/foresee.ts';
 import { imageOf, pullFailure, sampleOf } from '../containers/images.ts';
 import type { NetworkHost } from '../network/network.ts';
@@ -75,7 +76,9 @@ export class NodeRuntime extends HollowRuntime {
   #onHint: ((hint: RuntimeHint) => void) | undefined;
 
   constructor(options: NodeRuntimeOptions) {
-    super({ clock: options.clock, random: options.world.random, pullFailure });
+    // The measured times of the operations replace those of a hollow node. A pod's annotations add to them.
+    const defaults = { startMs: 0, stopMs: 0 };
+    super({ clock: options.clock, random: options.world.random, defaults, pullFailure });
     this.#options = options;
     void super.watch((hint) => this.#onHint?.(hint), new AbortController().signal);
   }
@@ -126,7 +129,7 @@ export class NodeRuntime extends HollowRuntime {
   }
 
   killAll(): void {
-    for (const id of this.#sandboxes.keys()) void this.stopSandbox(id);
+    for (const id of this.#sandboxes.keys()) void this.#stopSandboxNow(id);
   }
 
   /** It keeps its containers, so nothing is rebuilt from statuses. */
@@ -151,6 +154,7 @@ export class NodeRuntime extends HollowRuntime {
   }
 
   override async createSandbox(spec: SandboxSpec): Promise<string> {
+    await this.#take('runSandbox');
     const id = await super.createSandbox(spec);
     this.#sandboxes.set(id, {
       spec,
@@ -162,13 +166,19 @@ export class NodeRuntime extends HollowRuntime {
     return id;
   }
 
-  override stopSandbox(id: string): Promise<void> {
+  override async stopSandbox(id: string): Promise<void> {
+    await this.#stopSandboxNow(id);
+    await this.#take('stopSandbox');
+  }
+
+  #stopSandboxNow(id: string): Promise<void> {
     const sandbox = this.#sandboxes.get(id);
     if (sandbox !== undefined) sandbox.isReady = false;
     return super.stopSandbox(id);
   }
 
   override async createContainer(spec: ContainerSpec): Promise<string> {
+    await this.#take('createContainer');
     const sandbox = this.#sandboxes.get(spec.sandboxId);
     if (sandbox === undefined) throw new RuntimeError('refused', `No such container: ${spec.sandboxId}`);
     const { memoryBytes } = spec.cgroup;
@@ -199,6 +209,7 @@ export class NodeRuntime extends HollowRuntime {
   }
 
   override async startContainer(id: string): Promise<void> {
+    await this.#take('startContainer');
     const container = this.#container(id);
     const { run } = container;
     const { spec, life } = run;
@@ -224,6 +235,12 @@ export class NodeRuntime extends HollowRuntime {
     if (isAnnotated)
       run.write(`simulation: ${run.notSimulated} is not run: the pod's annotations say what the container does\n`);
     else if (run.notSimulated !== undefined) this.#report(container, standIn(run.notSimulated));
+  }
+
+  /** An operation that makes something has its effect after this time. One that ends something has it before. */
+  #take(operation: RuntimeOperation): Promise<void> {
+    const { clock, world } = this.#options;
+    return clock.sleep(drawRuntimeMs(operation, world.random));
   }
 
   #container(id: string): Container {
@@ -254,6 +271,11 @@ export class NodeRuntime extends HollowRuntime {
   }
 
   override async stopContainer(id: string, graceMs: number): Promise<void> {
+    await this.#endProgram(id, graceMs);
+    await this.#take('stopContainer');
+  }
+
+  async #endProgram(id: string, graceMs: number): Promise<void> {
     const { run, onExit } = this.#containers.get(id) ?? {};
     if (run === undefined || onExit === undefined || !this.hasProgram(id)) return super.stopContainer(id, graceMs);
     const kill = this.#options.clock.setTimer(graceMs, () => this.exit(id, KILLED_CODE));
@@ -273,11 +295,12 @@ export class NodeRuntime extends HollowRuntime {
     super.exit(id, ...end);
   }
 
-  override remove(id: string): Promise<void> {
+  override async remove(id: string): Promise<void> {
     if (this.#containers.get(id)?.onExit !== undefined) this.exit(id, KILLED_CODE);
     this.#containers.delete(id);
     this.#sandboxes.delete(id);
-    return super.remove(id);
+    await super.remove(id);
+    await this.#take('removeContainer');
   }
 
   /** A probe or a hook. One that is not simulated succeeds. */
