@@ -3,18 +3,6 @@ import type { DeclaredWait } from '@wherry/daemon';
 
 export const missingWaits: readonly DeclaredWait[] = [
   {
-    id: 'admission-policy-refresh',
-    upstream: {
-      source:
-        'staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/generic/policy_source.go, policyRefreshIntervalDefault',
-      length: 'every second',
-    },
-    standing: {
-      kind: 'differs',
-      why: 'A new admission policy or binding takes effect at once in Wherry, and up to a second later upstream.',
-    },
-  },
-  {
     id: 'admission-discovery',
     upstream: {
       source: 'staging/src/k8s.io/apiserver/pkg/server/options/admission.go, discoveryRESTMapper',
@@ -23,14 +11,6 @@ export const missingWaits: readonly DeclaredWait[] = [
     standing: {
       kind: 'differs',
       why: "Wherry's admission knows a new kind at once. Upstream's needs up to 30 s, for example for the parameters of a policy.",
-    },
-  },
-  {
-    id: 'eviction-conflict',
-    upstream: { source: 'pkg/registry/core/pod/storage/eviction.go, EvictionsRetry', length: '0.5 s, up to 20 times' },
-    standing: {
-      kind: 'differs',
-      why: 'Wherry repeats an eviction at once after a conflict. Upstream waits half a second.',
     },
   },
   {
@@ -172,17 +152,6 @@ export const missingWaits: readonly DeclaredWait[] = [
     },
   },
   {
-    id: 'volume-mount-timeout',
-    upstream: {
-      source: 'pkg/kubelet/volumemanager/volume_manager.go, podAttachAndMountTimeout',
-      length: '123 s, and then the back-off of a failed sync',
-    },
-    standing: {
-      kind: 'differs',
-      why: "Upstream's sync gives up after 123 s without its volumes, and pauses for 10 to 15 s. A pod whose volumes are mounted in that pause starts up to 15 s sooner on Wherry.",
-    },
-  },
-  {
     id: 'kubelet-first-ready',
     upstream: { source: 'pkg/kubelet/kubelet.go, fastStatusUpdateOnce', length: 'up to 0.1 s, in the first 2 min' },
     standing: { kind: 'checked', experiment: 'kubelet-restart' },
@@ -193,36 +162,6 @@ export const missingWaits: readonly DeclaredWait[] = [
     standing: {
       kind: 'differs',
       why: "Wherry removes a pod's old containers in that pod's syncs, and has no periodic collection.",
-    },
-  },
-  {
-    id: 'pod-housekeeping',
-    upstream: { source: 'pkg/kubelet/kubelet.go, housekeepingPeriod', length: '2 s' },
-    standing: {
-      kind: 'differs',
-      why: 'Wherry stops the containers of a pod that it does not know as soon as it sees them, which is up to 2 s sooner.',
-    },
-  },
-  {
-    id: 'resize-retry',
-    upstream: {
-      source: 'pkg/kubelet/allocation/allocation_manager.go, retryDelay',
-      length: '30 s at first, and then 3 min',
-    },
-    standing: {
-      kind: 'differs',
-      why: 'Wherry tries a deferred resize again only when a pod ends or is resized. Upstream also does so every 3 minutes.',
-    },
-  },
-  {
-    id: 'queueing-hints',
-    upstream: {
-      source: 'pkg/scheduler/framework/plugins, the functions isSchedulableAfter...',
-      length: 'until an event that the plugin expects to help, or until the flush',
-    },
-    standing: {
-      kind: 'differs',
-      why: "Wherry's hints let every event through that could help. Upstream's miss some, such as the deletion of a pod whose anti-affinity keeps another pod away, which then waits for up to 5.5 minutes.",
     },
   },
   {
@@ -272,17 +211,6 @@ export const missingWaits: readonly DeclaredWait[] = [
     },
   },
   {
-    id: 'cron-job-starting-deadline',
-    upstream: {
-      source: 'pkg/controller/cronjob/utils.go, mostRecentScheduleTime',
-      length: 'a run that is later than startingDeadlineSeconds waits for the next time',
-    },
-    standing: {
-      kind: 'differs',
-      why: "With a schedule of @every and a deadline that is shorter than its period, Wherry runs the Job, and upstream never does. Other schedules follow upstream's source.",
-    },
-  },
-  {
     id: 'stale-status-writes',
     upstream: {
       source:
@@ -314,17 +242,6 @@ export const missingWaits: readonly DeclaredWait[] = [
     standing: { kind: 'unchecked', why: 'Nothing ends this wait within an experiment but another change.' },
   },
   {
-    id: 'endpoint-slice-stale-cache',
-    upstream: {
-      source: 'pkg/controller/endpointslice/endpointslice_controller.go, StaleSlices',
-      length: '1 s, doubling, if a sync begins before the cache shows the previous one',
-    },
-    standing: {
-      kind: 'differs',
-      why: 'Wherry syncs as soon as its cache shows its own write. Upstream backs off, so the second of two changes that are milliseconds apart can reach the slice a second later.',
-    },
-  },
-  {
     id: 'kubectl-request-limit',
     upstream: {
       source: 'staging/src/k8s.io/client-go/rest/config.go, DefaultQPS',
@@ -332,7 +249,7 @@ export const missingWaits: readonly DeclaredWait[] = [
     },
     standing: {
       kind: 'differs',
-      why: "Wherry's commands do not limit their requests. kubectl sends five a second, so it takes longer to drain a node that has more than a few pods.",
+      why: "Of Wherry's commands only drain limits its requests. kubectl also takes longer to delete or change more than ten objects of one kind that a selector or their names choose.",
     },
   },
 ];
