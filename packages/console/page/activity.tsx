@@ -94,7 +94,8 @@ function Repeats({ repeats }: ActivityRow) {
 
 /** A sentence about a fault or its impact has its own subject. */
 const hasSubject = (phase: string, text: string): boolean =>
-  phase === 'fault' || phase === 'impact' || /^(The (fault|API|application)|Ready again)/.test(text);
+  ['fault', 'outage', 'impact'].includes(phase) ||
+  /^(The (fault|API|application)|Ready again|\S+ runs again)/.test(text);
 
 function Story({ story: { title, fromMs, lines }, isNewest }: { story: StoryView; isNewest: boolean }) {
   return (

@@ -2,7 +2,7 @@ import { isConditionTrue, type Node, resources } from '@wherry/api';
 import { type ApiClient, createClient, readConnection } from '@wherry/client';
 import { counted } from '@wherry/formats';
 import { describeError, Failure } from '@wherry/kubectl/failure';
-import { hintFor } from '@wherry/presets';
+import { hintFor, isHindered } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { requestHealth } from '../daemons/health.ts';
 import { lastLogMessage } from '../daemons/logs.ts';
@@ -17,6 +17,7 @@ import {
 } from '../daemons/wait-for-progress.ts';
 import { isServer } from '../specs/specs.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
+import { faultsInForce } from '../state/fault-records.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { findUnreadableSecret, missingKeyCure } from './unreadable-secrets.ts';
 
@@ -244,8 +245,11 @@ export async function waitUntil(
   { context, layout, needed, ...wait }: DaemonWait,
   check: (signal: AbortSignal) => Promise<Attempt>,
 ): Promise<void> {
+  // The others may do without a daemon that is gone because of a fault.
+  const isExcused = (spec: DaemonSpec): boolean => isHindered(faultsInForce(layout, context.clock.now()), spec);
   const findExited = () =>
-    observeDaemons(layout).find(({ record, state }) => needed(record.spec) && state === 'gone')?.record.spec.name;
+    observeDaemons(layout).find(({ record: { spec }, state }) => needed(spec) && state === 'gone' && !isExcused(spec))
+      ?.record.spec.name;
   const exited = new AbortController();
   const watched = watchedDaemons(layout, (spec) => needed(spec) || isServer(spec));
   // A request that depends on a daemon which has exited may never be answered.

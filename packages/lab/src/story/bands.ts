@@ -56,6 +56,7 @@ export function describeOutage({ what, kind = '', members, sides, oneWay }: Outa
   }
   if (sides === undefined) {
     const state = states[kind];
+    if (kind === 'down') return `${listed(members)} is not running.`;
     if (state === undefined) return `Fault “${what}” begins on ${listed(members)}.`;
     const isOne = members.length === 1;
     return `${listed(members)} ${isOne ? `is ${state}` : `are ${state.replace('its', 'their')}`} (${what}).`;
@@ -65,4 +66,11 @@ export function describeOutage({ what, kind = '', members, sides, oneWay }: Outa
   return oneWay
     ? `A one-way partition stops all traffic from ${first} to ${second}.`
     : `A partition separates ${first} from ${second}.`;
+}
+
+/** A daemon that was down without a fault may have exited by itself. */
+export function describeEnd({ what, kind, members }: Outage, lasted: string): string {
+  return kind === 'down'
+    ? `${listed(members)} runs again, after ${lasted}.`
+    : `The fault “${what}” ends, having lasted ${lasted}.`;
 }

@@ -1,7 +1,7 @@
 import { actionsOf, deedOf } from '../record/deeds.ts';
 import { isOfUser, type TimelineEvent } from '../record/event.ts';
 import type { Outage, StepResult } from '../run/result.ts';
-import { describeOutage, listed } from './bands.ts';
+import { describeEnd, describeOutage, listed } from './bands.ts';
 import { daemonStatements } from './daemon-statements.ts';
 import { readStatements, trafficStatements, violationStatements, writeStatements } from './impact.ts';
 import {
@@ -110,7 +110,7 @@ function markedEpisode(run: StoryRecord, main: Period): Episode | undefined {
 }
 
 function outageStatements(run: StoryRecord, outage: Outage, period: Period): readonly Statement[] {
-  const { what, members, fromMs, toMs } = outage;
+  const { members, fromMs, toMs } = outage;
   const [lane = 'lab'] = members;
   const statements: Statement[] = [{ phase: 'fault', atMs: fromMs, lane, text: describeOutage(outage) }];
   if (toMs >= run.endedMs) return statements;
@@ -118,7 +118,7 @@ function outageStatements(run: StoryRecord, outage: Outage, period: Period): rea
     phase: 'recovery',
     atMs: toMs,
     lane,
-    text: `The fault “${what}” ends, having lasted ${roughly(toMs - fromMs)}.`,
+    text: describeEnd(outage, roughly(toMs - fromMs)),
   });
   // The end of a fault is recorded once it is undone everywhere, so a member may have rejoined just before.
   const stop = run.steps.find(
