@@ -80,7 +80,7 @@ export { checkChallenge, type PlayOptions, setUpChallenge } from './real/challen
 export { httpVisit } from './real/node-port.ts';
 export { runExperiment } from './real/real-cluster.ts';
 export { reloadingClient } from './real/reloading-client.ts';
-export { type Deed, deedOf } from './record/deeds.ts';
+export { type Deed, deedOf, leadingEvent, withoutInputs } from './record/deeds.ts';
 export { isNotable, type TimelineEvent } from './record/event.ts';
 export { followLogs } from './record/follow-logs.ts';
 export { type Cpus, type HostLoad, measureLoad } from './record/host-load.ts';

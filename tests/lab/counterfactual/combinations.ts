@@ -39,6 +39,21 @@ export const combinations = {
     // Both delays count from the start of the container.
     shares: (values) => ({ ...values, [DELAY]: 0 }),
   },
+  'startup probe that fails for a while, readiness delay, minReadySeconds': {
+    settings: { [DELAY]: [3, 9], minReadySeconds: [4, 10] },
+    steps: ({ minReadySeconds, ...values }) => {
+      const startupProbe = { exec: { command: ['test', '-e', '/tmp/up'] }, periodSeconds: 2, failureThreshold: 99 };
+      const container = shell('sleep 20; touch /tmp/up; sleep 9999', {
+        startupProbe,
+        readinessProbe: probe(values[DELAY]),
+      });
+      return [
+        apply(workload('Deployment', { minReadySeconds }, { containers: [container] })),
+        status('deployments/a', { availableReplicas: 1 }),
+      ];
+    },
+    shares: (values) => ({ ...values, [DELAY]: 0, 'readinessProbe.periodSeconds': 0 }),
+  },
   'startup probe, longer readiness delay': {
     settings: { [STARTUP]: [4, 10], [DELAY]: [16, 24] },
     steps: (values) => [

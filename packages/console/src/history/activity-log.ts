@@ -1,4 +1,4 @@
-import { type Deed, deedOf, isNotable, type TimelineEvent } from '@wherry/lab';
+import { type Deed, deedOf, isNotable, type TimelineEvent, withoutInputs } from '@wherry/lab';
 import type { Activity, ActivityRow } from '../view/view.ts';
 import { countUntil, insert } from './sorted.ts';
 
@@ -37,7 +37,7 @@ export class ActivityLog {
 
   /** @returns its row, unless it has none or the page folds it with the warning before */
   add(event: TimelineEvent): Activity | undefined {
-    const { atMs, lane, kind, text, details } = event;
+    const { atMs, lane, kind, text } = event;
     if (kind === 'watch' || UNSHOWN.includes(deedOf(event)?.kind)) return undefined;
     const activity = activityOf(event);
     // Many daemons log the same warning, each for several resources.
@@ -48,9 +48,7 @@ export class ActivityLog {
       const saysSomethingNew = fold(first, activity);
       if (!saysSomethingNew && kind === 'problem') return undefined;
     }
-    const kept =
-      details === undefined ? event : { ...event, details: details.filter((line) => !line.startsWith('saw ')) };
-    insert(this.#events, kept, this.#max);
+    insert(this.#events, withoutInputs(event), this.#max);
     if (isRepeat || !isNotable(event)) return undefined;
     const followsWarning = this.#rows.at(-1)?.kind === 'problem';
     const row = { ...activity, repeats: [], total: 0, lastMs: atMs };

@@ -1,4 +1,4 @@
-import { listed, overlapping, type TimelineEvent, tellObserved } from '@wherry/lab';
+import { leadingEvent, listed, overlapping, tellObserved } from '@wherry/lab';
 import type { SeenOutage } from '../history/outage-log.ts';
 import { countWhile } from '../history/sorted.ts';
 import { subjectOf } from '../objects/journal.ts';
@@ -56,10 +56,9 @@ export class Stories {
   #tell(outages: readonly SeenOutage[], fromMs: number, endedMs: number): StoryView {
     const { objects, daemons, traffic } = this.#watchers;
     const startedMs = fromMs - 1;
-    const leaders = (daemons.samples.at(startedMs) ?? []).flatMap(({ name, leader, raft }): TimelineEvent[] => {
-      const text = raft?.term === undefined ? 'became leader' : `leader in term ${raft.term}`;
-      return leader ? [{ atMs: startedMs, lane: name, kind: 'leader', text }] : [];
-    });
+    const leaders = (daemons.samples.at(startedMs) ?? []).flatMap(({ name, leader, raft }) =>
+      leader ? leadingEvent(name, startedMs, raft?.term) : [],
+    );
     const statements = tellObserved({
       startedMs,
       endedMs,

@@ -56,6 +56,8 @@ export interface Wait extends WaitName {
   readonly watches?: string;
   /** For a wait of one of a pod's containers, its name. */
   readonly container?: string;
+  /** For a wait of one of that container's probes, its kind. */
+  readonly probe?: string;
   /** For what an API server has held back from one client, that user. */
   readonly client?: string;
   /** The resourceVersions of the changes that started it. */

@@ -54,7 +54,8 @@ export function probeWaits(
   }
   if (otherResultMs !== undefined) {
     const before = `the container ${result === 'success' ? 'failed' : 'passed'} its ${kind} probe`;
-    waits.push({ ...PERIOD, reason: before, ...between(sinceMs, otherResultMs) });
+    // Whatever has happened in that time, a later run has had the same result.
+    waits.push({ ...PERIOD, kind: 'delay', reason: before, ...between(sinceMs, otherResultMs) });
     const reason = `until the next ${kind} probe`;
     waits.push({ ...PERIOD, ...period, reason, ...between(otherResultMs, sameResultMs) });
   }

@@ -255,7 +255,7 @@ export class ProbeWorker {
     const { containerId, state, times } = target;
     const nowMs = clock.monotonicMs();
     for (const wait of probeWaits(kind, this.#timing, state.lastKind ?? 'success', times, nowMs)) {
-      logWait(logger, { ...wait, controller: 'kubelet', key: objectKey(pod), container: container.name });
+      logWait(logger, { ...wait, controller: 'kubelet', key: objectKey(pod), container: container.name, probe: kind });
     }
     target.times = { sinceMs: nowMs, latestMs: nowMs };
     logger.info(

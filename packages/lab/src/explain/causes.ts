@@ -50,11 +50,11 @@ export function triggerOf(evidence: Evidence, point: Point): Cause | undefined {
   return latest([...lastWaitsOfKey(evidence, point), inputOf(evidence, point), ...events, action && causeAt(action)]);
 }
 
-/** A pod's containers wait side by side. One goes on after another's wait only if it has just ended none of its own. */
+/** A pod's containers and probes wait side by side. One goes on after another's wait only if it has just ended none of its own. */
 function lastWaitsOfKey(evidence: Evidence, point: Point): readonly Cause[] {
   const waits = evidence.waitsOfKey(point);
-  const isOwn = ({ container, toMs }: RecordedWait) =>
-    container !== undefined && container === point.container && toMs >= point.atMs - SLACK_MS;
+  const isOwn = ({ container, probe, toMs }: RecordedWait) =>
+    container !== undefined && container === point.container && probe === point.probe && toMs >= point.atMs - SLACK_MS;
   return (waits.some(isOwn) ? waits.filter(isOwn) : waits).map(endOf);
 }
 

@@ -12,8 +12,9 @@ export interface Point {
   /** Whose work it was, as in a plan's record. */
   readonly controller?: string | undefined;
   readonly key?: string | undefined;
-  /** At a wait of one of a pod's containers, its name. */
+  /** At a wait of one of a pod's containers, its name, and the kind of its probe. */
   readonly container?: string | undefined;
+  readonly probe?: string | undefined;
   /** The writes that it had read, or that woke it. */
   readonly inputs?: readonly TimelineEvent[];
   /** Set while the point is that event itself, and no wait before it. */

@@ -28,6 +28,7 @@ export function entryOf(evidence: Evidence, wait: RecordedWait, heldUp: Point): 
     controller: wait.controller ?? work?.controller,
     key: wait.key ?? work?.key,
     container: wait.container,
+    probe: wait.probe,
     inputs: [...started, ...(work?.inputs ?? [])],
     awaits: wait.awaits,
     precedes,
@@ -91,10 +92,12 @@ function startsWithin(evidence: Evidence, atEnd: Point, fromMs: number): readonl
     .map((event) => evidence.causeAt(event));
 }
 
-/** The check of one container finds nothing that another has waited for. */
+/** The check of a container finds only what that has done. The pod's other timers run beside it. */
 function timersWithin(evidence: Evidence, atEnd: Point, fromMs: number): readonly Cause[] {
-  const isOwn = ({ container }: RecordedWait) => atEnd.container === undefined || container === atEnd.container;
-  return [...evidence.waitsOfKey(atEnd).filter(isOwn), ...evidence.waitsOfDaemon(atEnd, fromMs)]
+  if (atEnd.container !== undefined) {
+    return [];
+  }
+  return [...evidence.waitsOfKey(atEnd), ...evidence.waitsOfDaemon(atEnd, fromMs)]
     .filter(({ kind, toMs }) => kind !== 'period' && toMs > fromMs)
     .map(endOf);
 }

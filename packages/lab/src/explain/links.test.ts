@@ -91,6 +91,16 @@ describe('the containers of a pod', () => {
     ]);
   });
 
+  test.each([6_000, 10_010])('have probes that do not wait for each other: one ends after %i ms', (toMs) => {
+    const startup = { ...of('c'), probe: 'startup' };
+    const waits = [
+      wait('period', 'failing', 0, 10_000, startup),
+      wait('period', 'next', 10_000, 20_000, startup),
+      wait('delay', 'other', 0, toMs, { ...of('c'), probe: 'readiness' }),
+    ];
+    expect(partsOf([...waits, reported]).map(([, reason]) => reason)).toEqual(['failing', 'next']);
+  });
+
   test('start one after the other', () => {
     const waits = [wait('delay', 'run', 0, 8_000, of('init')), wait('delay', 'run', 8_000, 20_000, of('c'))];
     const [{ parts }] = explained([...waits, reported]).expectations;

@@ -134,6 +134,17 @@ export function deedOf(event: TimelineEvent): Deed | undefined {
   return undefined;
 }
 
+/** The event that a daemon has logged when it began to lead, for one that is only known to lead. Only the store has terms. */
+export function leadingEvent(lane: string, atMs: number, term: number | undefined): TimelineEvent {
+  return { atMs, lane, kind: 'leader', text: term === undefined ? 'became leader' : `leader in term ${term}` };
+}
+
+/** The event without the lines that say what a plan has read, which are most of its size. */
+export function withoutInputs(event: TimelineEvent): TimelineEvent {
+  const { details } = event;
+  return details === undefined ? event : { ...event, details: details.filter((line) => !line.startsWith('saw ')) };
+}
+
 /** Whether a daemon says that it stops in order, or has done so. */
 export function isStop(event: TimelineEvent): boolean {
   const kind = event.kind === 'life' ? deedOf(event)?.kind : undefined;

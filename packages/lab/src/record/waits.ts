@@ -36,8 +36,8 @@ export function waitOf({ wait, lane, atMs }: TimelineEvent): RecordedWait | unde
 }
 
 /** What a daemon's records of one wait have in common. */
-function subjectOf({ lane, controller, key, container, watches, id, setting }: RecordedWait): string {
-  return JSON.stringify([lane, controller, key, container, watches, id, setting]);
+function subjectOf({ lane, controller, key, container, probe, watches, id, setting }: RecordedWait): string {
+  return JSON.stringify([lane, controller, key, container, probe, watches, id, setting]);
 }
 
 /**

@@ -392,6 +392,25 @@ test.each(cases)(
   },
 );
 
+test.each([
+  { fault: 'delay', target: ['scheduler', 'apiserver'] },
+  { fault: 'delay-requests', target: 'user/system:kube-scheduler' },
+  { fault: 'stale-cache', target: 'apiserver' },
+  { fault: 'slow-disk', target: 'store' },
+])('$fault has logged what it delayed', { timeout: 600_000 }, async (fault) => {
+  const { observedMs, msOf, told } = await play({
+    cluster: { nodes: 1 },
+    steps: [
+      { ...fault, delay: '1s' },
+      { apply: [pod({ containers: [idle()] })] },
+      from({ wait: '1ms' }),
+      to({ object: 'pods/a', contains: { spec: { nodeName: 'node-1' } } }),
+    ],
+  });
+  expect(observedMs, told).toBeGreaterThan(900);
+  expect(observedMs - msOf('delay'), told).toBeLessThanOrEqual(500);
+});
+
 test('a timer that runs out beside the chain is no part of it', { timeout: 600_000 }, async () => {
   const other = { ...job('true', { ttlSecondsAfterFinished: 18 }), metadata: { name: 'other' } };
   const probed = pod({ containers: [idle({ readinessProbe: { ...exists('/'), initialDelaySeconds: 20 } })] });
