@@ -147,4 +147,5 @@ export {
   type WorkloadTable,
   workloadChanges,
 } from './study/workload-tables.ts';
+export { checkLoads } from './workloads/check-loads.ts';
 export { ZONAL_DRIVER } from './workloads/zonal-disks.ts';

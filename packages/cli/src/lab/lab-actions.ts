@@ -13,7 +13,7 @@ import type { Context } from '../context/context.ts';
 import { allExperiments, experimentOf, findExperimentFile } from './experiments.ts';
 import { observedIn, officialRuns, upstreamText, withMeasured } from './measured.ts';
 import { openBrowser } from './open-browser.ts';
-import { hasDefaults } from './prepare-run.ts';
+import { hasDefaults, requireManifests } from './prepare-run.ts';
 import { allSaved, findSaved, mapSaved, readRun } from './runs.ts';
 import { topics } from './topics.ts';
 
@@ -60,6 +60,7 @@ export async function show(context: Context, name: string, output: 'yaml' | unde
     await context.terminal.write(file.text);
     return;
   }
+  await requireManifests(context, experiment);
   const { title, learn, incident, parameters, steps, expect } = experiment;
   const { out } = context.terminal;
   const read = incident?.read === undefined ? '' : `What was read of it: ${incident.read.trim()}\n`;

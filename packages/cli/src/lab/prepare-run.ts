@@ -1,11 +1,13 @@
 // What a single run and a study both make of the flags of `wherry lab run`.
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { formatDuration, jsonEqual, omit } from '@wherry/formats';
+import { formatDuration, jsonEqual, messageOf, omit } from '@wherry/formats';
+import { nodeMachine } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import {
   allSteps,
   BadStudy,
+  checkLoads,
   describeValues,
   type Experiment,
   type GivenValues,
@@ -151,6 +153,33 @@ export function orFailure<T>(work: () => T): T {
     return work();
   } catch (error) {
     throw error instanceof BadStudy ? new Failure(error.message) : error;
+  }
+}
+
+/** @throws Failure if a step's manifests are missing, or those of a `load` cannot be parsed or have too many objects */
+export async function requireManifests(
+  { environment }: Pick<Context, 'environment'>,
+  { name, steps }: Experiment,
+  values: GivenValues = {},
+): Promise<void> {
+  const withValues = Object.keys(values).length === 0 ? '' : ` (with ${describeValues(values)})`;
+  const required = allSteps(steps).filter((step) => step.kind !== 'parallel' && step.optional !== true);
+  const missing = manifestPaths(required).find((path) => !/^https?:|[*?[]/.test(path) && !existsSync(path));
+  if (missing !== undefined) {
+    throw new Failure(`There is no file ${missing}, which "${name}" applies${withValues}`);
+  }
+  const isRereadable = (path: string): boolean => {
+    const stats = statSync(path, { throwIfNoEntry: false });
+    return stats === undefined ? path !== '-' && !/^https?:/.test(path) : stats.isFile() || stats.isDirectory();
+  };
+  try {
+    await checkLoads(
+      steps,
+      (source, recursive) => nodeMachine.readSource(source, recursive, environment),
+      isRereadable,
+    );
+  } catch (error) {
+    throw new Failure(`${name}: ${messageOf(error)}${withValues}`);
   }
 }
 

@@ -54,6 +54,7 @@ import {
   orFailure,
   type RunFlags,
   recordManifests,
+  requireManifests,
   setFlags,
 } from './prepare-run.ts';
 import { stepLine } from './print-result.ts';
@@ -82,6 +83,7 @@ export async function runLab(context: Context, given: string, flags: RunFlags): 
   // A summary without parameters in it was written for their defaults.
   const experiment = isChanged && chosen.summary === experimentOf(file).summary ? omit(chosen, 'summary') : chosen;
 
+  await requireManifests(context, experiment, values);
   const record = new ManifestRecord();
   recordManifests(record, experiment);
   const secrets = new SecretValues();

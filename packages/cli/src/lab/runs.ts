@@ -42,7 +42,9 @@ const SAVED_BYTES_MAX = 1 << 30;
  */
 export function chooseSeed({ random }: Context, given: string | undefined): number {
   const seed = given === undefined ? random.integer(SEEDS) : Number(given);
-  if (!Number.isSafeInteger(seed) || seed < 0) throw new Failure(`--seed is "${given}", must be a whole number`);
+  if (!Number.isSafeInteger(seed) || !/^\d+$/.test(given ?? '0')) {
+    throw new Failure(`--seed is "${given}", must be a whole number`);
+  }
   return seed;
 }
 

@@ -3,16 +3,17 @@ import {
   type CustomResourceDefinition,
   groupVersion,
   parseGroupVersion,
-  parseLabelSelector,
   type Resource,
   resources,
 } from '@wherry/api';
-import { messageOf, suggest } from '@wherry/formats';
+import { messageOf, ownValue, suggest } from '@wherry/formats';
 import { isClientFault } from '../faults/client-faults.ts';
 import { targetedPod } from '../faults/request.ts';
 import { checkResource, isCustomGroup } from '../faults/resources.ts';
+import { changesCluster, conditionProblem, KnownNames, objectProblem } from './check-conditions.ts';
+import { containsProblem, unknownField } from './check-fields.ts';
+import { checkReferences, placedSteps } from './check-references.ts';
 import { allSteps, CHOSEN_NODES, type ClusterSize, type Experiment, type Step } from './experiment.ts';
-import { runVariables } from './parameters.ts';
 import type { ErrorAt, Path } from './read-file.ts';
 
 const addOns = ['dns', 'metrics-server', 'local-path', 'ingress', 'vertical-pod-autoscaler', 'balancer'];
@@ -52,19 +53,23 @@ function targetNames({
 const anyCluster = { stores: 3, apiservers: 2, schedulers: 2, controllerManagers: 2, nodes: 1, hollowNodes: 1 };
 
 /**
- * Checks what a file refers to by name, so that a misspelling does not wait for its step: steps, daemons, resources, variables.
+ * Checks what a file refers to by name, so that a misspelling does not wait for its step: steps, daemons, nodes, resources, fields, variables.
  * @param isSized whether the cluster will be exactly as large as the file says
  * @throws BadExperiment
  */
 export function checkNames(experiment: Experiment, isSized: boolean, errorAt: ErrorAt): void {
+  checkReferences(experiment, errorAt);
   const steps = allSteps(experiment.steps);
+  const known = new KnownNames(experiment, isSized);
+  const refuse = (problem: string | undefined, path: Path): void => {
+    if (problem !== undefined) throw errorAt(path, problem);
+  };
   const require = (name: string | undefined, known: readonly string[], path: Path, missing: string) => {
     if (name !== undefined && !known.includes(name)) throw errorAt(path, `${missing} "${name}"${suggest(name, known)}`);
   };
   const namesOf = (...kinds: readonly Step['kind'][]) =>
     steps.flatMap(({ kind, as }) => (kinds.length === 0 || kinds.includes(kind) ? (as ?? []) : []));
-  const mayGrow =
-    !isSized || steps.some((step) => step.kind === 'run' && /^(up|node|store member)\b/.test(step.command));
+  const mayGrow = !isSized || changesCluster(steps);
   const { topology, stores } = experiment.cluster;
   const grown = { ...anyCluster, ...(topology && { topology, stores }) };
   const requireTarget = (target: string | undefined, path: Path) => {
@@ -82,7 +87,6 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
   const all: readonly Resource<ApiObject>[] = Object.values(resources);
   const definitions = definitionsIn(steps);
   const plurals = [...Object.keys(resources), ...definitions.flatMap(({ spec }) => spec?.names?.plural ?? [])];
-  const variables = [...runVariables, ...steps.flatMap((step) => ('saveAs' in step ? (step.saveAs ?? []) : []))];
 
   const requireLoad = (path: Path): void => {
     if (!steps.some(({ kind }) => kind === 'load'))
@@ -91,23 +95,26 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
 
   const checkStep = (step: Step, path: Path): void => {
     const condition = 'condition' in step ? step.condition : undefined;
-    const given: Partial<Record<'object' | 'command' | 'run' | 'daemon' | 'traffic' | 'clients' | 'since', string>> &
-      Pick<Step, 'kind'> = { ...step, ...condition };
+    const given: Partial<Record<'object' | 'daemon' | 'fact', string>> & Pick<Step, 'kind'> = { ...step, ...condition };
     const plural = given.object?.split('/')[0];
     // With its group, it may be a custom resource that a command has installed.
-    if (plural?.includes('.') !== true) require(plural, plurals, path, 'there is no resource');
-    require(given.traffic, namesOf('traffic'), path, 'no traffic step has the name');
-    require(given.clients, namesOf('clients'), path, 'no clients step has the name');
-    require(given.since, namesOf(), path, 'no step has the name');
-    requireTarget(given.daemon, path);
+    if (!/[.{]/.test(plural ?? '')) require(plural, plurals, path, 'there is no resource');
+    if (given.daemon?.includes('{{') === false) {
+      requireTarget(given.daemon, path);
+      refuse(daemonProblem(given.daemon, mayGrow ? undefined : experiment.cluster), path);
+    }
+    if (given.fact?.startsWith('a client ') && !steps.some(({ kind }) => kind === 'clients')) {
+      throw errorAt(path, `"${given.fact}" is about the clients of a "clients" step, and there is none`);
+    }
+    refuse(condition && conditionProblem(condition, known), path);
+    if (step.kind === 'delete') refuse(objectProblem(step.object, known), path);
+    if (step.kind === 'traffic') refuse(known.serviceProblem(step.service), path);
     const target = step.kind === 'fault' ? step.request.targets.join() : undefined;
-    for (const [, name] of (given.command ?? given.run ?? target ?? '').matchAll(/\{\{([a-z]+)\}\}/g))
-      require(name, variables, path, 'no step has saveAs');
     const isSaved = target?.includes('{{') === true;
     if (step.kind === 'fault' && !isSaved && targetedPod(step.request) === undefined && !isClientFault(step.request))
       requireTarget(target, [...path, 'target']);
     if (step.kind === 'fault') {
-      checkSelector(step.nodes?.selector?.replace(/\{\{[a-z]+\}\}/g, 'saved'), [...path, 'selector'], errorAt);
+      refuse(known.selectorProblem(step.nodes?.selector), [...path, 'selector']);
       const problem = mayGrow ? undefined : targetProblem(step, experiment.cluster);
       if (problem !== undefined) throw errorAt([...path, 'target'], problem);
     }
@@ -116,27 +123,23 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
     } catch (error) {
       throw errorAt(path, messageOf(error));
     }
-    if (step.kind === 'drain') checkSelector(step.selector, [...path, 'selector'], errorAt);
+    if (step.kind === 'drain') refuse(known.selectorProblem(step.selector), [...path, 'selector']);
     if ((condition && 'workloads' in condition) || (step.kind === 'fault' && step.nodes?.worst)) requireLoad(path);
-    if (step.kind === 'stop')
-      require(step.step, namesOf(
-        'fault',
-        'clients',
-        'traffic',
-        'load',
-      ), path, 'no fault, clients or traffic step has the name');
     // With `times`, later objects repeat the first ones.
-    for (const [index, { apiVersion = '', kind }] of step.kind === 'apply' ? step.objects.entries() : []) {
+    for (const [index, object] of step.kind === 'apply' ? step.objects.entries() : []) {
+      const { apiVersion = '', kind } = object;
       if (isCustomApiVersion(apiVersion)) continue;
       const at = [...path, 'apply', index];
       require(kind, all.map((each) => each.kind), [...at, 'kind'], 'there is no built-in kind');
       const versions = all.filter((each) => each.kind === kind).map(groupVersion);
       require(apiVersion, versions, [...at, 'apiVersion'], `${kind} has no apiVersion`);
+      const resource = all.find((each) => each.kind === kind && groupVersion(each) === apiVersion);
+      // Another cluster may know more fields.
+      const mustPass = isSized && step.kind === 'apply' && !step.fails && step.optional !== true;
+      refuse(mustPass && resource ? unknownField(resource, object) : undefined, at);
     }
-    for (const [index, branch] of step.kind === 'parallel' ? step.branches.entries() : [])
-      for (const [position, each] of branch.entries()) checkStep(each, [...path, 'parallel', index, position]);
   };
-  for (const [index, step] of experiment.steps.entries()) checkStep(step, ['steps', index]);
+  for (const { step, path } of placedSteps(experiment.steps)) checkStep(step, path);
 
   const checkPeriod = (period: { readonly from?: string; readonly to: string }, path: Path): void => {
     const { to, from = to } = period;
@@ -154,12 +157,15 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
     ], 'no traffic or clients step has the name');
     requireTarget(expectation.daemon, ['expect', index, 'daemon']);
     if (expectation.measure === 'workloads') requireLoad(['expect', index]);
-    const { resource, selector } = expectation.count ?? {};
+    const { resource, namespace, selector, contains } = expectation.count ?? {};
     const path = ['expect', index, 'count'];
     if (resource === 'events')
       throw errorAt(path, 'Events cannot be counted, because their sources merge and drop them');
     require(resource, Object.keys(resources), [...path, 'resource'], 'there is no built-in resource');
-    checkSelector(selector, [...path, 'selector'], errorAt);
+    refuse(known.selectorProblem(selector, namespace), [...path, 'selector']);
+    refuse(namespace === '*' ? undefined : known.namespaceProblem(namespace), [...path, 'namespace']);
+    const counted = ownValue<Resource>(resources, resource ?? '');
+    refuse(counted && contains && containsProblem(counted, contains), [...path, 'contains']);
   }
 }
 
@@ -177,12 +183,24 @@ function targetProblem({ request, nodes: choice }: Step & { kind: 'fault' }, siz
     : undefined;
 }
 
-function checkSelector(selector: string | undefined, path: Path, errorAt: ErrorAt): void {
-  try {
-    parseLabelSelector(selector ?? '');
-  } catch (error) {
-    throw errorAt(path, `"${selector}" is not a label selector: ${messageOf(error)}`);
+/**
+ * Of all targets, a condition takes those that always mean the same one daemon.
+ * @param size undefined if the file does not decide it
+ */
+function daemonProblem(name: string, size: ClusterSize | undefined): string | undefined {
+  if (/-(leader|followers?)$/.test(name)) {
+    return `"${name}" is a role, which moves between daemons: name a daemon, or use the condition "leader"`;
   }
+  if (/^(hollow-)?node-\d+$|^(nodes|docker|control-plane-\d+)$|,/.test(name)) {
+    return `"${name}" is not one daemon, such as kubelet-node-1; a node has the condition "node"`;
+  }
+  const numbered =
+    size === undefined
+      ? []
+      : targetNames(size).filter((each) => each.replace(/(-node)?-\d+$/, '') === name && each !== name);
+  return numbered.length > 1 && name !== 'dns'
+    ? `"${name}" is ${numbered.length} daemons: name one, such as ${numbered[0]}`
+    : undefined;
 }
 
 function definitionsIn(steps: readonly Step[]): readonly CustomResourceDefinition[] {

@@ -2,9 +2,10 @@
 // within one argument of a command, a regular expression matches it literally, and nothing in it is substituted again.
 import { facts, parseGroupVersion, type SchemaNode } from '@wherry/api';
 import { editDistance, isObject, suggest } from '@wherry/formats';
+import { childOf } from './check-fields.ts';
 import { PARAMETER_NAME, type ParameterValue, type ParameterValues, runVariables, scalarOf } from './parameters.ts';
 import { type ErrorAt, type Path, UntypedValue } from './read-file.ts';
-import { protectInObject, SubstitutionLimit } from './substitution.ts';
+import { asLiteralPattern, protectInObject, SubstitutionLimit } from './substitution.ts';
 
 const PLACEHOLDER = new RegExp(`\\{\\{ *(${PARAMETER_NAME}) *\\}\\}`, 'g');
 const ONLY_PLACEHOLDER = new RegExp(`^${PLACEHOLDER.source}$`);
@@ -43,7 +44,7 @@ class Filler {
   fill(value: unknown, path: Path): unknown {
     const key = String(path.findLast((part) => typeof part === 'string'));
     if (key === 'contains' || (key === 'apply' && isObject(value))) {
-      return this.#fillObject(value, schemaOf(value), path, key === 'apply' ? protectInObject : unchanged);
+      return this.#fillObject(value, schemaOf(value), path, path[0] === 'steps' ? protectInObject : unchanged);
     }
     if (Array.isArray(value)) {
       return value.map((item, index) => this.fill(item, [...path, index]));
@@ -101,7 +102,7 @@ class Filler {
     return text.replace(PLACEHOLDER, (placeholder: string, name: string, position: number) => {
       const value = this.#values.get(name);
       if (value === undefined) {
-        return placeholder;
+        return this.#saved.includes(name) ? `{{${name}}}` : placeholder;
       }
       const problem = this.#limit.add(name, String(value));
       if (problem !== undefined) {
@@ -126,8 +127,6 @@ class Filler {
 }
 
 const unchanged: Escape = (value) => value;
-
-const asLiteralPattern: Escape = (value) => value.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 /** Quotes for `splitArguments`. Each brace stands alone, so that no `{{name}}` is left for the step to replace. */
 const asArgument: Escape = (value, before) => {
@@ -155,13 +154,6 @@ function schemaOf(object: unknown): SchemaNode | undefined {
   }
   const { group = '', version = '' } = parseGroupVersion(String(object['apiVersion'])) ?? {};
   return facts.ofKind(group, version, String(object['kind']));
-}
-
-function childOf(node: SchemaNode | undefined, key: string): SchemaNode | undefined {
-  if (node?.type === 'map') {
-    return node.values;
-  }
-  return node?.type === 'object' ? node.fields.get(key)?.node : undefined;
 }
 
 function savedNames(steps: unknown): readonly string[] {

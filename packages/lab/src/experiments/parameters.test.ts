@@ -57,7 +57,7 @@ test.each([
 
 test.each([
   [{ outage: 'long' }, 'line 8: "for" must be a duration with a unit, such as 500ms, 30s or 1m30s, not "long"'],
-  [{ outage: '1s, name: x' }, 'line 8: "for" must be a duration'],
+  [{ outage: '1s, name: x' }, 'line 3: "outage" cannot be "1s, name: x"'],
   [{ stores: '2' }, 'line 5: "stores" must be one of 1, 3, 5, 7, not 2'],
   [{ outgae: '1s' }, 'line 3: there is no parameter "outgae"; did you mean "outage"?'],
 ])('the values %j are refused', (values, problem) => {

@@ -37,8 +37,33 @@ export function chooseValues(
     throw errorAt(['parameters'], `there is no parameter ${quoted(unknown)}${advice}`);
   }
 
+  for (const [name, text] of Object.entries(given)) {
+    const problem = givenProblem(text, defaults[name] ?? '');
+    if (problem !== undefined) {
+      throw errorAt(['parameters', name], `"${name}" cannot be ${quoted(text)}: ${problem}`);
+    }
+  }
+
   const hasOtherValues = Object.entries(given).some(([name, text]) => !isSameValue(text, String(defaults[name])));
   return { values: withGiven(defaults, given), hasOtherValues };
+}
+
+/** A command or a manifest takes any text, so the default shows which values cannot have been meant. */
+function givenProblem(text: string, standard: ParameterValue): string | undefined {
+  if (typeof standard === 'boolean') {
+    return typeof scalarOf(text) === 'boolean' ? undefined : 'it is true or false';
+  }
+  const isAmount = /^-?\d[\d.]*([a-zA-Z]{1,2}|%|([hms][\d.]+)+[hms]+)?$/.test(String(standard));
+  if (isAmount && text.includes('..')) {
+    return 'a range has two dots and one kind of unit, as in 1s..2m, and needs --find';
+  }
+  if (isAmount && !/^\S+$/.test(text)) {
+    return `it is one amount without spaces, such as ${standard}`;
+  }
+  const isDuration = /[sh]$/.test(String(standard)) && parseDuration(String(standard)) !== undefined;
+  return isDuration && typeof scalarOf(text) === 'number' && text !== '0'
+    ? `it needs a unit, as in ${text}s`
+    : undefined;
 }
 
 /** Two spellings of one duration, such as `300s` and `5m`, are one value. */

@@ -19,7 +19,7 @@ const time = {
 };
 const percent = {
   like: 'a percentage such as 5%',
-  read: (text: string) => (/^[\d.]+%$/.test(text) ? Number.parseFloat(text) : undefined),
+  read: (text: string) => (/^\d*\.?\d+%$/.test(text) ? Number.parseFloat(text) : undefined),
 };
 const amount = { like: 'a number', read: (text: string) => (Number.isFinite(Number(text)) ? Number(text) : undefined) };
 

@@ -84,6 +84,26 @@ function checkPatterns({ matches, until, assert }: RawStep): void {
   if (matches !== undefined) RegExp(matches);
 }
 
+/** @throws Error for what a shell would read otherwise than a step does */
+function checkCommand(command: string): void {
+  if (/^(kubectl|wherry) /.test(command)) {
+    throw new Error('"run" takes a command without the program\'s name, such as "get pods"');
+  }
+  if (/^(["'])\S+\s.*\1$/.test(command)) {
+    throw new Error('a value stays within one argument of a command, so a parameter cannot hold the whole command');
+  }
+  const unquoted = command.replace(/"[^"]*"|'[^']*'/g, '_');
+  const [quote] = /["']/.exec(unquoted) ?? [];
+  if (quote !== undefined) {
+    throw new Error(`the command has a ${quote} that is not closed`);
+  }
+  // What follows "--" is a container's command.
+  const [, operator] = /\s(\|\|?|&&|;|[12]?>>?|<)(\s|$)/.exec(unquoted.replace(/\s--\s.*/s, '')) ?? [];
+  if (operator !== undefined) {
+    throw new Error(`no shell runs the command, so it cannot have "${operator}": use "matches", or several steps`);
+  }
+}
+
 function parseStep(step: RawStep): Step {
   checkPatterns(step);
   const condition = step.until ?? step.assert ?? {};
@@ -91,14 +111,12 @@ function parseStep(step: RawStep): Step {
   const hasState = 'are' in condition;
   if ('clients' in condition && hasStatus === hasState)
     throw new Error('a condition on clients needs either "status" or "are"');
-  if (/^(kubectl|wherry) /.test(step.run ?? ''))
-    throw new Error('"run" takes a command without the program\'s name, such as "get pods"');
-  if (/^(["'])\S+\s.*\1$/.test(step.run ?? ''))
-    throw new Error('a value stays within one argument of a command, so a parameter cannot hold the whole command');
+  checkCommand(step.run ?? ('run' in condition ? String(condition.run) : ''));
   const fails = step.fails === true;
   if (step.wait !== undefined) {
     const [from, to] = typeof step.wait === 'string' ? [step.wait, step.wait] : step.wait;
-    return { kind: 'wait', fromMs: durationMs(from), toMs: durationMs(to) };
+    const timesMs = [durationMs(from), durationMs(to)];
+    return { kind: 'wait', fromMs: Math.min(...timesMs), toMs: Math.max(...timesMs) };
   }
   if (step.fault !== undefined) return { kind: 'fault', request: parseFault(step, step.fault), ...nodeChoiceOf(step) };
   const withinMs = step.within === undefined ? WITHIN_MS : parseProfileTime(step.within);
@@ -126,9 +144,14 @@ function parseStep(step: RawStep): Step {
   return { kind: 'assert', condition: step.assert as Condition, forMs };
 }
 
-function expandObjects(objects: readonly ApiObject[], { times = 1, padding = 0 }: RawStep): readonly ApiObject[] {
+/** A script in a manifest keeps its variables: `$name` always, and `$n` in a step without `times`. */
+function expandObjects(objects: readonly ApiObject[], { times, padding = 0 }: RawStep): readonly ApiObject[] {
   const text = JSON.stringify(objects).replaceAll('$padding', 'x'.repeat(padding * 1024));
-  return Array.from({ length: times }, (_, index) => JSON.parse(text.replaceAll('$n', String(index + 1)))).flat();
+  if (times === undefined) {
+    return JSON.parse(text);
+  }
+  const numbered = (number: number) => JSON.parse(text.replace(/\$n(?![A-Za-z_])/g, String(number)));
+  return Array.from({ length: times }, (_, index) => numbered(index + 1)).flat();
 }
 
 function nodeChoiceOf({ target, selector, count, worst }: RawStep): { readonly nodes?: NodeChoice } {
@@ -158,6 +181,7 @@ function parseFault(step: RawStep, name: string): FaultRequest {
     ...(skew === undefined ? {} : { skewMs: durationMs(skew) }),
     ...withoutUndefined({ percent, rate, oneWay, field, memory, resource, verb, status, times, after, expire }),
   };
+  if (request.forMs > FAULT_MS_MAX) throw new Error(`"for" is ${step.for}, and a fault lasts at most 1h`);
   checkRequest(request, (flag) => `"${flag.slice(2).replace('one-way', 'oneWay')}"`);
   return request;
 }
@@ -168,5 +192,11 @@ function parseProfileTime(time: Duration): ProfileTime {
     : { upstream: durationMs(time.upstream), fast: durationMs(time.fast) };
 }
 
-/** The schema has already validated the format. */
-const durationMs = (text: string): number => parseDuration(text) ?? 0;
+/** The schema has checked the format. */
+function durationMs(text: string): number {
+  const ms = parseDuration(text);
+  if (ms === undefined) {
+    throw new Error(`the duration ${text} is too long`);
+  }
+  return ms;
+}

@@ -24,3 +24,6 @@ export function protectInObject(value: string): string {
 export function revealInObject(text: string): string {
   return text.replace(/\{\{U\+00(24|7B)\}\}/g, (_, code: string) => (code === '24' ? '$' : '{'));
 }
+
+/** A regular expression that matches exactly this text. */
+export const asLiteralPattern = (value: string): string => value.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');

@@ -1,3 +1,4 @@
+import { BadExperiment } from '../experiments/read-file.ts';
 import { TITLE } from './generate.ts';
 import type { Line } from './script.ts';
 import { type Play, playTrial, type Trial } from './trial.ts';
@@ -25,8 +26,12 @@ export async function shrink(
     if (units.size === 0 || lines.length === 0 || runs === SHRINK_RUNS_MAX) return;
     runs++;
     options.onRun?.(best.lines.length);
-    const trial = await playTrial({ head, lines }, found.result.seed, options.play);
-    if (trial.violations.some(isWanted)) best = trial;
+    const trial = await playTrial({ head, lines }, found.result.seed, options.play).catch((error: unknown) => {
+      // A step that is left may name what a removed one has made.
+      if (error instanceof BadExperiment) return undefined;
+      throw error;
+    });
+    if (trial?.violations.some(isWanted)) best = trial;
   };
   const valuesOf = <T>(read: (line: Line) => T): readonly T[] => [
     ...new Set(best.lines.filter(({ isGiven }) => !isGiven).map(read)),

@@ -6,7 +6,15 @@ import type { DaemonState, Member } from '../cluster/lab-cluster.ts';
 import { Gauges } from '../counts/gauges.ts';
 import { DEFAULT_DAEMON } from '../counts/metrics.ts';
 import type { ClusterFailures } from '../experiments/experiment.ts';
-import { allSteps, awaitsConvergence, type Experiment, hasLimits, isQuiet, type Step } from '../experiments/experiment.ts';
+import {
+  allSteps,
+  awaitsConvergence,
+  type Experiment,
+  hasLimits,
+  isQuiet,
+  type Step,
+} from '../experiments/experiment.ts';
+import { BadExperiment } from '../experiments/read-file.ts';
 import { AbsenceObserver } from '../facts/absences.ts';
 import { allObservations, type Exit, factsOf } from '../facts/facts.ts';
 import { type Observation, Observations } from '../facts/observations.ts';
@@ -16,13 +24,15 @@ import type { LostWriteWindow } from '../load/numbered-writer.ts';
 import { Pace } from '../load/pace.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { type Cpus, measureLoad } from '../record/host-load.ts';
+import { impossibleStep } from '../steps/check-cluster.ts';
 import { NeverHolds } from '../steps/conditions.ts';
-import { giveZones } from '../steps/nodes.ts';
+import { giveZones, nameOfNode } from '../steps/nodes.ts';
 import { pollMs, pollUntil } from '../steps/polling.ts';
 import { reportWaits } from '../steps/report-waits.ts';
 import { drainedNode } from '../steps/rolling-drain.ts';
 import type { WorkloadResult } from '../workloads/harm.ts';
 import { CurveSampler } from './curves.ts';
+import { describeStep } from './describe.ts';
 import { evaluateRun, periodOf, runVerdict } from './evaluate.ts';
 import { ownExits } from './exits.ts';
 import { InvariantChecker, NAMESPACE } from './invariant-checker.ts';
@@ -173,6 +183,7 @@ class Run {
     if (isOwn) await giveZones(this.#client, zones);
     try {
       await during('start the background load', this.#warmUp());
+      this.#rejectImpossibleStep();
       const hasLoad = !isQuiet(this.#experiment.steps);
       if (!hasLoad) await this.#checker.stopRequests();
       const startedMs = clock.now();
@@ -210,6 +221,14 @@ class Run {
         this.#client.delete(resources.namespaces, NAMESPACE, { signal }),
       ).catch(() => undefined);
     }
+  }
+
+  /** @throws BadExperiment */
+  #rejectImpossibleStep(): void {
+    const nodes = this.#checker.watchers.nodes.events.map(({ object }) => nameOfNode(object));
+    const cluster = { members: this.#members, nodes, isSimulated: this.#checker.models !== undefined };
+    const { step, problem } = impossibleStep(this.#experiment.steps, cluster) ?? {};
+    if (step !== undefined) throw new BadExperiment(`The step "${describeStep(step)}" can never pass: ${problem}`);
   }
 
   #newSampler(): CurveSampler | undefined {

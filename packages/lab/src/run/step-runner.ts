@@ -12,7 +12,8 @@ import type { Faults } from '../faults/record.ts';
 import type { FaultRequest } from '../faults/request.ts';
 import { FULL_RATE_MS, type Pace } from '../load/pace.ts';
 import { Traffic } from '../load/traffic.ts';
-import { splitArguments, substituteInObject, substituteVariables } from '../steps/command-line.ts';
+import { daemonsNamed } from '../steps/check-cluster.ts';
+import { splitArguments, withSavedValues } from '../steps/command-line.ts';
 import { type ConditionContext, checkCondition } from '../steps/conditions.ts';
 import { concernOf, excerptOf, hasGivenUp } from '../steps/giving-up.ts';
 import { chooseNodes, nameOfNode, nodesMatching } from '../steps/nodes.ts';
@@ -95,7 +96,7 @@ export class StepRunner {
   readonly outages: ReadonlyMap<string, Outage>;
   /** The daemons when the latest fault began. */
   members: readonly Member[] | undefined;
-  /** What `{{name}}` stands for in commands. */
+  /** What `{{name}}` stands for in steps. */
   readonly variables: Map<string, string>;
   readonly loader: Loader;
   /** Why a `traffic` step sends no requests, by its name. */
@@ -158,15 +159,19 @@ export class StepRunner {
       const attempt: Attempt = { startedMs: clock.now(), sinceMs, signal };
       let problem: string | undefined;
       let momentMs: number | undefined;
+      // The record keeps the file's words, so that it has no saved secret and two runs have the same steps.
+      let played: Step = step;
       pace?.quicken();
       try {
+        const resolved = await this.#resolve(step);
+        if ('condition' in resolved) played = resolved;
         if (step.as !== undefined && step.kind === 'fault') await onMoment?.(step);
-        momentMs = await reportWaits(describeStep(step), this.#perform(step, attempt), this.#options);
+        momentMs = await reportWaits(describeStep(step), this.#perform(resolved, attempt), this.#options);
         if (step.as !== undefined) this.#noteMoment(step.as, step, momentMs ?? clock.now(), overMs);
         if (step.as !== undefined && step.kind !== 'fault') await onMoment?.(step);
       } catch (error) {
         signal.throwIfAborted();
-        problem = await this.#withObstacles(messageOf(error), step, attempt);
+        problem = await this.#withObstacles(messageOf(error), played, attempt);
       }
       overMs = momentMs === undefined || step.kind === 'fault' ? clock.now() : Math.max(overMs, momentMs);
       // A fault may have run out long before its `stop`.
@@ -175,10 +180,20 @@ export class StepRunner {
       const failure = step.optional === true ? { ignoredProblem: problem } : { problem };
       const more = withoutUndefined({ note: step.note, phase: step.phase, ...failure, obstacles, output, momentMs });
       const result: StepResult = { what: describeStep(step), startedMs, endedMs: clock.now(), ...more };
-      onStep(result, step);
+      onStep(result, played);
       if (result.problem !== undefined) return result;
     }
     return undefined;
+  }
+
+  /** The step with the saved values, and with the name of the one daemon that its condition names by its kind. */
+  async #resolve(given: Step): Promise<Step> {
+    const step = withSavedValues(given, this.variables);
+    if (!('condition' in step && 'daemon' in step.condition)) return step;
+    const [daemon, second] = daemonsNamed(step.condition.daemon, await this.#options.cluster.members());
+    return daemon === undefined || second !== undefined
+      ? step
+      : { ...step, condition: { ...step.condition, daemon: daemon.name } };
   }
 
   /**
@@ -188,7 +203,8 @@ export class StepRunner {
   async #drain(step: Step & { kind: 'drain' }, signal: AbortSignal): Promise<StepResult | undefined> {
     const { profile, clock, onStep } = this.#options;
     const startedMs = clock.now();
-    const nodes = await this.#chooseNodes(step, signal).catch(messageOf);
+    const choose = async () => this.#chooseNodes(withSavedValues(step, this.variables) as NodeChoice, signal);
+    const nodes = await choose().catch(messageOf);
     if (typeof nodes === 'string') {
       const result = { what: describeStep(step), startedMs, endedMs: clock.now(), problem: nodes };
       onStep(result, step);
@@ -276,9 +292,7 @@ export class StepRunner {
           this.#active.set(name, async () => undefined);
           break;
         }
-        const targets = step.request.targets.map((target) =>
-          target === CHOSEN_NODES ? String(nodes) : substituteVariables(target, this.variables),
-        );
+        const targets = step.request.targets.map((target) => (target === CHOSEN_NODES ? String(nodes) : target));
         return this.#beginFault({ ...step.request, targets }, step);
       }
       case 'load':
@@ -295,11 +309,9 @@ export class StepRunner {
         if (step.optional !== true) await this.#restarted.untilServingIfUnhindered(signal);
         return endedMs;
       }
-      case 'apply': {
-        const objects = step.objects.map((each) => substituteInObject(each, this.variables));
-        await applyAll(client, { ...step, objects }, clock, signal);
+      case 'apply':
+        await applyAll(client, step, clock, signal);
         break;
-      }
       case 'certificate': {
         const [namespace = '', service = ''] = step.service.split('/');
         const { cert, key, ca } = await cluster.certificate(`${service}.${namespace}.svc`);
@@ -398,8 +410,7 @@ export class StepRunner {
 
   async #chooseNodes(choice: NodeChoice, signal: AbortSignal): Promise<readonly string[]> {
     const { client, clock, random } = this.#options;
-    const selector = substituteVariables(choice.selector ?? '', this.variables);
-    const list = (timeout: AbortSignal) => nodesMatching(client, selector, AbortSignal.any([signal, timeout]));
+    const list = (timeout: AbortSignal) => nodesMatching(client, choice.selector, AbortSignal.any([signal, timeout]));
     const nodes = await withTimeout(clock, LIST_MS_MAX, list);
     const { worst } = choice;
     const { application } = this.loader;
@@ -438,12 +449,9 @@ export class StepRunner {
   }
 
   async #runAndMatch({ command, fails, matches, saveAs }: Step & { kind: 'run' }, attempt: Attempt): Promise<void> {
-    const { code, output } = await this.#command(splitArguments(substituteVariables(command, this.variables)), attempt);
+    const { code, output } = await this.#command(splitArguments(command), attempt);
     if ((code !== 0) !== fails) throw new Error(`the command exited with code ${code}: ${excerptOf(output)}`);
-    const found =
-      matches === undefined
-        ? [output.trim()]
-        : new RegExp(substituteVariables(matches, this.variables), 'm').exec(output);
+    const found = matches === undefined ? [output.trim()] : new RegExp(matches, 'm').exec(output);
     if (found === null) throw new Error(`unexpected output: ${excerptOf(output)}`);
     if (saveAs !== undefined) this.variables.set(saveAs, found[1] ?? found[0] ?? '');
   }
@@ -466,7 +474,6 @@ export class StepRunner {
       traffic: this.traffic,
       noTraffic: this.noTraffic,
       ...(application && { checkWorkloads: (goal, signal) => application.check(goal, this.#lostNodes(), signal) }),
-      variables: this.variables,
       afterMs: this.afterMs,
       cluster: { members: () => this.#options.cluster.members(), command: (words) => this.#command(words, attempt) },
       ledBefore: this.#ledBefore,

@@ -1,4 +1,7 @@
-import { revealInObject, SubstitutionLimit } from '../experiments/substitution.ts';
+import { isObject } from '@wherry/formats';
+import type { Step } from '../experiments/experiment.ts';
+import { mapSavedFields } from '../experiments/saved-fields.ts';
+import { asLiteralPattern, revealInObject, SubstitutionLimit } from '../experiments/substitution.ts';
 
 export { splitArguments } from '../experiments/arguments.ts';
 
@@ -15,13 +18,32 @@ export function substituteVariables(text: string, variables: Variables): string 
 }
 
 /**
- * The same in all strings of an object. Unknown names stay, because objects may hold templates of other programs.
+ * The step with the saved values in its fields. A regular expression looks for exactly their text.
+ * @throws Error for an unknown name, or if the values are too long
+ */
+export function withSavedValues(step: Step, variables: Variables): Step {
+  const literal = () => new Map([...variables].map(([name, value]) => [name, asLiteralPattern(value)]));
+  return mapSavedFields(step, {
+    text: (text) => substituteVariables(text, variables),
+    pattern: (pattern) => substituteVariables(pattern, literal()),
+    object: (object) => substituteInObject(object, variables),
+  });
+}
+
+/**
+ * Replaces the saved values in all keys and strings of an object. Unknown names stay, because objects may hold templates of other programs.
  * @throws Error if the values are too long
  */
 export function substituteInObject<T extends object>(object: T, variables: Variables): T {
   const limit = new SubstitutionLimit();
   const replace = (text: string): string => revealInObject(substitute(text, variables, limit, (name) => `{{${name}}}`));
-  return JSON.parse(JSON.stringify(object, (_, value) => (typeof value === 'string' ? replace(value) : value)));
+  const replaceIn = (_: string, value: unknown): unknown => {
+    if (isObject(value)) {
+      return Object.fromEntries(Object.entries(value).map(([key, item]) => [replace(key), item]));
+    }
+    return typeof value === 'string' ? replace(value) : value;
+  };
+  return JSON.parse(JSON.stringify(object, replaceIn));
 }
 
 function substitute(

@@ -1,7 +1,6 @@
 import { type ApiObject, type Pod, resources } from '@wherry/api';
 import { type ApiClient, unlessNotFound, withTimeout } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
-import { didYouMean } from '@wherry/formats';
 import { strayContainers } from '../checks/container-runs.ts';
 import { settledResources } from '../checks/settled.ts';
 import type { ApiLoad } from '../clients/api-load.ts';
@@ -13,7 +12,8 @@ import type { Traffic } from '../load/traffic.ts';
 import type { ModelChecker } from '../models/model-checker.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { type Gap, lacks } from '../record/gaps.ts';
-import { splitArguments, substituteVariables } from './command-line.ts';
+import { daemonsNamed, notOneDaemon } from './check-cluster.ts';
+import { splitArguments } from './command-line.ts';
 import { judgeEndpoints, judgeNode, judgeObject, judgePods, slicesOf, unmetSpecsOf } from './judge-objects.ts';
 import { findObject } from './objects.ts';
 
@@ -41,7 +41,6 @@ export interface ConditionContext {
   /** By step name, the first time that counts as after the step. */
   readonly afterMs?: ReadonlyMap<string, number>;
   readonly containers?: Pick<ContainerRuns, 'runs'> | undefined;
-  readonly variables: ReadonlyMap<string, string>;
   readonly checkWorkloads?: (
     goal: ConditionOn<'workloads'>['workloads'],
     signal: AbortSignal,
@@ -90,12 +89,10 @@ async function check(
   }
   if ('daemon' in condition) {
     const members = await cluster.members();
-    const found = members.find(({ name }) => name === condition.daemon);
-    if (found === undefined) {
-      // A later step, or another branch, may still add it.
-      const known = members.map(({ name }) => name);
-      return `there is no daemon "${condition.daemon}"${didYouMean(condition.daemon, known) ?? ''}`;
-    }
+    const [found, second] = daemonsNamed(condition.daemon, members);
+    if (second !== undefined) throw new NeverHolds(notOneDaemon(condition.daemon, members));
+    // A later step, or another branch, may still add it.
+    if (found === undefined) return notOneDaemon(condition.daemon, members);
     return found.state === condition.state || `${condition.daemon} is ${found.state}`;
   }
   if ('node' in condition) return judgeNode(condition, await client.get(resources.nodes, condition.node, { signal }));
@@ -115,7 +112,7 @@ async function check(
     return judgeEndpoints(condition, items);
   }
   if ('run' in condition) {
-    const { output } = await cluster.command(splitArguments(substituteVariables(condition.run, context.variables)));
+    const { output } = await cluster.command(splitArguments(condition.run));
     return new RegExp(condition.matches).test(output) || `output: ${output.trim().slice(-500)}`;
   }
   if ('traffic' in condition) {

@@ -10,7 +10,9 @@ export function judgeNode({ node, ready }: ConditionOn<'node'>, { status }: Node
 }
 
 /** @param pods those that the condition selects by their namespace and labels */
-export function judgePods({ ready, onNode, notOnNode }: ConditionOn<'pods'>, pods: readonly Pod[]): true | string {
+export function judgePods(condition: ConditionOn<'pods'>, pods: readonly Pod[]): true | string {
+  const { ready, onNode, notOnNode, namespace = 'default' } = condition;
+  if (pods.length === 0 && ready > 0) return `no pod in the namespace ${namespace} has the labels ${condition.pods}`;
   const found = pods
     .filter(isPodReady)
     .filter(
@@ -19,7 +21,10 @@ export function judgePods({ ready, onNode, notOnNode }: ConditionOn<'pods'>, pod
         (onNode === undefined || spec?.nodeName === onNode) &&
         (notOnNode === undefined || spec?.nodeName !== notOnNode),
     );
-  return found.length === ready || `${found.length} of ${pods.length} pods are ready there`;
+  return (
+    found.length === ready ||
+    `${found.length} of ${pods.length} pods are ready${(onNode ?? notOnNode) === undefined ? '' : ' there'}`
+  );
 }
 
 /** @param service `namespace/name` */

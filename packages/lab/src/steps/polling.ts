@@ -1,5 +1,5 @@
 import type { Clock } from '@wherry/daemon';
-import { messageOf } from '@wherry/formats';
+import { formatDuration, messageOf } from '@wherry/formats';
 import type { Condition } from '../experiments/experiment.ts';
 import { CHECK_EVERY_MS } from '../models/model-checker.ts';
 import { NeverHolds } from './conditions.ts';
@@ -44,7 +44,7 @@ export async function pollUntil(
       return messageOf(error);
     });
     if (answer === true) return;
-    if (clock.now() > startedMs + msMax) throw new Error(`${NOT_WITHIN} ${msMax} ms: ${answer}`);
+    if (clock.now() > startedMs + msMax) throw new Error(`${NOT_WITHIN} ${formatDuration(msMax)}: ${answer}`);
     await pauseAfter(checkedMs, Math.max(pauseMsMin, pollMs(clock.now() - startedMs, options)), options);
   }
 }

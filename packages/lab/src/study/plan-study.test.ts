@@ -57,6 +57,7 @@ test.each([
   [['a=1s .. 30s'], { isSearch: true }, 'and got "a=1s .. 30s"'],
   [['\u001b[2J'], {}, '--set is "\\u001b[2J"'],
   [['a=1s..9'], { isSearch: true }, '--find needs a range'],
+  [['a=100ms...5s'], { isSearch: true }, 'Join the ends with ".."'],
   [['a=x,y'], { isSearch: true }, '--find needs a range'],
 ])('the settings %j with %j are refused', (flags, more, problem) => {
   expect(() => plan(flags, more)).toThrow(problem);

@@ -60,7 +60,8 @@ export const settingText = (name: string, value: string): string => `${name}=${v
 
 /** The range of a setting such as `outage=1s..2m`; undefined for any other setting. */
 export function rangeOf({ values, isCpu }: Setting): Range | undefined {
-  const ends = values.length === 1 ? (values[0]?.split('..') ?? []) : [];
+  // With a third dot, an end would be read as `.5s` or `5.`.
+  const ends = values.length === 1 && !values[0]?.includes('...') ? (values[0]?.split('..') ?? []) : [];
   const [from, to] = (ends.length === 2 && amountsOf(ends, isCpu)) || [];
   if (from === undefined || to === undefined) {
     return undefined;

@@ -29,10 +29,16 @@ export function parseSought(text: string, { steps, expect }: Pick<Experiment, 's
   // A run's facts leave restarts out, because they depend on when it ends.
   const isFact = kind === undefined && new RegExp(FACT_PATTERN).test(name);
   if (isFact && !name.endsWith(' was restarted')) {
+    if (name.startsWith('a client ') && !allSteps(steps).some((step) => step.kind === 'clients')) {
+      throw new BadStudy(`"${name}" is about the clients of a "clients" step, and the experiment has none`);
+    }
     return { kind: 'fact', name };
   }
   const index = expect.findIndex(({ what }) => what === name);
   if (index !== -1 && kind !== 'step') {
+    if (index !== expect.findLastIndex(({ what }) => what === name)) {
+      throw new BadStudy(`--find is ${quoted(text)}, and several expectations have that name: give each its own`);
+    }
     return { kind: 'expectation', name, index };
   }
   const hasStep = allSteps(steps).some((step) => step.as === name || describeStep(step) === name);

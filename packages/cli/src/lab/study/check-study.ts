@@ -1,5 +1,4 @@
 // Turns the flags of a study into its plan and its empty record. Every mistake is found here, before the first run.
-import { existsSync } from 'node:fs';
 import { jsonEqual } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import {
@@ -49,6 +48,7 @@ import {
   orFailure,
   type RunFlags,
   recordManifests,
+  requireManifests,
 } from '../prepare-run.ts';
 import { chooseSeed } from '../runs.ts';
 import { checkOfficialExperiment } from '../sites/official-faults.ts';
@@ -163,23 +163,31 @@ async function checkCombinations(
     if (allSteps(experiment.steps).some((step) => step.kind === 'load' && step.path === '-')) {
       throw new Failure('The runs of a study cannot all read standard input: save the manifests in a file');
     }
-    const missing = manifestPaths(experiment.steps).find((path) => !/^https?:/.test(path) && !existsSync(path));
-    if (missing !== undefined) {
-      throw new Failure(`There is no file ${missing}, which "${experiment.name}" applies${withValues}`);
-    }
     return experiment;
   };
 
+  // The ends of a range are checked as they were typed: in `1m..120`, the second could pass for 120000m.
+  const [searched = ''] = plan.varied;
+  const typed = plan.range && plan.settings.find((setting) => setting.name === searched)?.values[0];
+  for (const end of typed?.split('..') ?? []) {
+    experimentFor(file, flags, { ...plan.combinations[0], [searched]: end });
+  }
   const first = check(plan.combinations[0] ?? {});
   const firstTraits = traitsOf(first);
   const record = new ManifestRecord();
   const differsIn = new Set<string>();
+  const checkedPaths = new Set<string>();
   const host = hostOf(context, flags);
   const namespace = host && namespaceOf(host);
   const effects = new Map<string, Effect>();
   const objects = new Map<string, ObjectName>();
   for (const values of plan.combinations) {
     const experiment = check(values);
+    const paths = manifestPaths(experiment.steps).join();
+    if (!checkedPaths.has(paths)) {
+      checkedPaths.add(paths);
+      await requireManifests(context, experiment, values);
+    }
     recordManifests(record, experiment);
     secrets.learn(experiment.steps);
     const reach = host && reachOf(experiment, { manifests: record.manifests, namespace, secrets });
