@@ -14,7 +14,7 @@ function table(title, header, rows) {
   return [make('h2', {}, title), make('table', {}, head, ...rows.map((row) => make('tr', {}, ...cells(row))))];
 }
 
-function runCard({ run, controlPlane, verdict, host }, side) {
+function runCard({ run, controlPlane, verdict, host, notKnown }, side) {
   return make(
     'div',
     {},
@@ -25,6 +25,7 @@ function runCard({ run, controlPlane, verdict, host }, side) {
       make('a', { href: `../${encodeURIComponent(run)}/report.html` }, run),
       host && ` · load ${host.load} on ${host.cores} cores`,
     ),
+    ...notKnown.map((line) => make('p', { class: 'warn small' }, line)),
   );
 }
 
@@ -80,7 +81,7 @@ const figures = comparison.expectations.map(({ what, wanted, observedMs, observe
   wanted || 'only measured',
 ]);
 function yesOrNo(value) {
-  if (value === null) return '-';
+  if (value === null) return 'not known';
   return value ? 'yes' : 'no';
 }
 

@@ -16,18 +16,18 @@ const verdict = (held, good, bad) => make('span', { class: held ? 'good' : 'bad'
 const PART_SHADES = 6;
 const OTHER_TIMERS_MAX = 4;
 
-function invariantSummary({ what, problems, isViolationExpected }) {
-  if (problems.length > 0) return `${isViolationExpected ? 'Violated, as expected' : 'Violated'}: ${what}.`;
-  return isViolationExpected ? `Not violated, although that was expected: ${what}.` : [];
+/** A line of the answer begins with its label, as in `Effect: `. */
+function answerLine(line) {
+  const end = line.indexOf(': ') + 1;
+  const tone = { 'Failed:': 'bad', 'Not known:': 'warn' }[line.slice(0, end)] ?? '';
+  return make('p', { class: tone }, make('strong', {}, line.slice(0, end)), line.slice(end));
 }
 
 function head() {
   const outcome = run.verdict ?? (run.held ? 'passed' : 'failed');
-  const failures = [
-    ...run.invariants.flatMap(invariantSummary),
-    ...run.expectations.filter(({ held }) => !held).map(({ what }) => `Not as expected: ${what}.`),
-    ...run.steps.filter(({ problem }) => problem !== undefined).map(({ what }) => `Step failed: ${what}.`),
-  ];
+  const expected = run.invariants.filter(
+    ({ problems, isViolationExpected }) => isViolationExpected && problems.length > 0,
+  );
   return [
     make(
       'p',
@@ -38,10 +38,11 @@ function head() {
       ...Object.entries(run.parameters ?? {}).map(([name, value]) => ` · ${name}=${value}`),
     ),
     make('h1', {}, run.title),
-    make('p', { class: 'point' }, run.point),
+    make('div', { class: 'answer' }, ...run.answer.map(answerLine)),
+    ...(run.held && run.summary ? [make('p', { class: 'point' }, run.summary)] : []),
     ...(run.bugs ?? []).map((bug) => make('p', { class: 'warn' }, `The bug ${bug} was switched on.`)),
     ...(run.caveat ? [make('p', { class: 'warn small' }, run.caveat)] : []),
-    ...failures.map((text) => make('p', { class: 'bad' }, text)),
+    ...expected.map(({ what }) => make('p', { class: 'bad' }, `Violated, as expected: ${what}.`)),
   ];
 }
 
@@ -93,7 +94,6 @@ function story() {
     const title = episodes.length === 1 ? 'What happened' : `What happened, part ${index + 1}`;
     return [make('h2', {}, title), make('div', { class: 'story' }, before, ...statements.map(statementItem))];
   });
-  if (episodes.length === 0) return [make('p', { class: 'soft' }, 'This run got to no fault, so it has no story.')];
   return untold === 0
     ? told
     : [...told, make('p', { class: 'soft' }, `${untold} later faults are only on the timeline.`)];
@@ -233,11 +233,18 @@ function costs() {
   ];
 }
 
+function faultHits() {
+  const items = (run.faults ?? []).map(({ what, hitsText }) => make('li', {}, `${what}: ${hitsText}`));
+  return items.length === 0 ? [] : [make('h2', {}, 'What each fault hit'), make('ul', {}, ...items)];
+}
+
 function observedFacts() {
   if (run.facts === undefined) return [];
-  const { observed } = run.facts;
+  const { observed, incomplete } = run.facts;
   const list = make('ul', {}, ...observed.map((fact) => make('li', {}, fact)));
-  return [make('h2', {}, 'Facts'), observed.length === 0 ? make('p', {}, 'None of the facts was observed.') : list];
+  const unknown = incomplete && make('p', {}, 'Other facts about the daemons are not known.');
+  const none = incomplete ? undefined : make('p', {}, 'None of the facts was observed.');
+  return [make('h2', {}, 'Facts'), observed.length === 0 ? none : list, unknown].filter(Boolean);
 }
 
 function invariants() {
@@ -304,7 +311,8 @@ const explanation = make('section', {}, ...lesson(), ...circumstances());
 root.append(...head(), ...rendered(run.workloadsHtml), ...whereTimeWent(), ...timeline.elements());
 root.append(make('div', { class: 'opening' }, make('section', {}, ...story()), explanation));
 root.append(...overTime(), ...incident());
-root.append(...expectations(), ...observedFacts(), ...costs(), ...invariants(), ...steps(), ...rerunSection());
+root.append(...expectations(), ...faultHits(), ...observedFacts(), ...costs());
+root.append(...invariants(), ...steps(), ...rerunSection());
 timeline.showMain();
 const first = run.story.episodes.find(({ chainEnd }) => chainEnd !== undefined);
 timeline.choose(

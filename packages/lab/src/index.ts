@@ -83,6 +83,7 @@ export { reloadingClient } from './real/reloading-client.ts';
 export { type Deed, deedOf, leadingEvent, withoutInputs } from './record/deeds.ts';
 export { isNotable, type TimelineEvent } from './record/event.ts';
 export { followLogs } from './record/follow-logs.ts';
+export { gapLines } from './record/gaps.ts';
 export { type Cpus, type HostLoad, measureLoad } from './record/host-load.ts';
 export { eventsOfLogs } from './record/log-event.ts';
 export { readLogs } from './record/read-logs.ts';
@@ -102,6 +103,7 @@ export {
   isMeasurement,
   isTime,
   isWithinBounds,
+  isWorthTelling,
 } from './run/evaluate.ts';
 export { OpenRun } from './run/open-run.ts';
 export { type FaultTarget, perform, undo } from './run/perform-fault.ts';
@@ -111,10 +113,11 @@ export type { RunOptions } from './run/run-experiment.ts';
 export { SecretValues } from './secrets/secret-values.ts';
 export { splitArguments, substituteVariables } from './steps/command-line.ts';
 export { describeObstacles } from './steps/obstacles.ts';
+export { answerOf } from './story/answer.ts';
 export { listed } from './story/bands.ts';
+export { overloadCaveat } from './story/caveat.ts';
 export { tellObserved } from './story/observed.ts';
-export { overloadCaveat, pointOf, sentenceOf } from './story/point.ts';
-export { counted, roughly } from './story/statement.ts';
+export { counted, roughly, sentenceOf } from './story/statement.ts';
 export { overlapping, tellStory } from './story/story.ts';
 export { answersOf } from './study/answer.ts';
 export { basisOf, differenceLines } from './study/basis.ts';

@@ -177,8 +177,11 @@ function Narration({ told, problem, hasResult, outcome }: ExperimentStatus) {
 
 const phaseTones = { fault: 'bad', detection: 'busy', reaction: 'term-1', impact: 'term-2', recovery: 'good' };
 
-const Story = ({ episodes, violations }: NonNullable<ExperimentStatus['outcome']>) => (
+const Story = ({ answer = [], episodes, violations }: NonNullable<ExperimentStatus['outcome']>) => (
   <>
+    {answer.map((line) => (
+      <p key={line}>{line}</p>
+    ))}
     <details>
       <summary>In detail, from the daemons’ logs</summary>
       {episodes.map((lines, episode) => (

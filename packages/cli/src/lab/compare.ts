@@ -10,7 +10,7 @@ import { pageAssets, readRun, type Saved } from './runs.ts';
 const sides = ['A', 'B'];
 
 function yesOrNo(value: boolean | null): string {
-  if (value === null) return '-';
+  if (value === null) return 'not known';
   return value ? 'yes' : 'no';
 }
 
@@ -52,6 +52,9 @@ export async function compareSavedRuns(
   );
   const described = runs.map(({ run, verdict, controlPlane }, side) => [sides[side] ?? '', run, verdict, controlPlane]);
   out(`\n${table(['', 'RUN', 'VERDICT', 'CONTROL PLANE'], described)}`);
+  for (const [side, { notKnown }] of runs.entries()) {
+    for (const line of notKnown) out(`${sides[side]}: ${line}`);
+  }
   // Steps and expectations that passed in both runs would hide the rest.
   const shown = facts.filter((row) => !isVerdict(row) || row.values.includes(false));
   const answers = shown.map(({ fact, values }) => [fact, ...values.map(yesOrNo)]);

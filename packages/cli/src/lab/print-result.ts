@@ -1,14 +1,19 @@
 // What `wherry lab run` prints about each step and each check: into a pipe, or with --verbose.
 import { formatDuration } from '@wherry/formats';
 import {
+  answerOf,
+  describeHits,
   describeObserved,
+  differenceLines,
   isAsExpected,
   isMeasurement,
+  isWorthTelling,
   partLines,
   type RunResult,
   runWorkloadTables,
   type StepResult,
   stepMs,
+  tellStory,
 } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { upstreamText } from './measured.ts';
@@ -16,6 +21,9 @@ import { workloadsText } from './print-workloads.ts';
 
 /** How many problems are printed for each invariant. */
 const PROBLEMS_SHOWN_MAX = 10;
+
+/** Begins a line about a wait that a measured time has met. */
+export const UNLIKE_KUBERNETES = 'Unlike Kubernetes:';
 
 export function stepLine(step: StepResult): string {
   const { what, problem, ignoredProblem } = step;
@@ -48,16 +56,28 @@ export function expectationLine(expectation: RunResult['expectations'][number]):
   return `${held ? '✓' : '✗'} ${what}: ${describeObserved(expectation)} (${wanted}${upstream && `; upstream: ${upstream}`})`;
 }
 
-export function printResult({ terminal }: Context, result: RunResult): void {
-  const { expectations, invariants, facts, host, verdict, simulated, seed, trace } = result;
-  terminal.out('');
-  for (const line of [
-    ...expectations.flatMap((each) => [expectationLine(each), ...partLines(each.parts ?? [])]),
-    ...invariants.flatMap(invariantLines),
-  ])
-    terminal.out(line);
+/** @param listsSteps false if they were printed as they ended */
+export function printResult({ terminal }: Context, result: RunResult, listsSteps: boolean): void {
+  const { steps, expectations, effects = [], invariants, facts, host, verdict, simulated, seed, trace } = result;
+  const answer = answerOf(result, tellStory(result));
+  const parts = [
+    answer,
+    effects.filter(({ text }) => !answer.some((line) => line.includes(text))).map(({ text }) => `  ${text}`),
+    listsSteps ? steps.map(stepLine) : [],
+    [
+      ...(result.faults ?? []).map((fault) => `• hits of the fault ${fault.what}: ${describeHits(fault)}`),
+      ...expectations.filter(isWorthTelling).flatMap((each) => [expectationLine(each), ...partLines(each.parts ?? [])]),
+      ...differenceLines(expectations).map((line) => `${UNLIKE_KUBERNETES} ${line}`),
+      ...invariants.flatMap(invariantLines),
+    ],
+  ];
+  const text = parts.filter((lines) => lines.length > 0).map((lines) => lines.join('\n'));
+  terminal.out(`${listsSteps ? '' : '\n'}${text.join('\n\n')}`);
   for (const table of runWorkloadTables(result)) terminal.out(`\n${workloadsText(table)}`);
-  if (facts !== undefined) terminal.out(`\nObserved: ${facts.observed.join('; ') || 'none of the facts'}`);
+  if (facts !== undefined) {
+    const observed = [...facts.observed, ...(facts.incomplete ? ['other facts about the daemons are not known'] : [])];
+    terminal.out(`\nObserved: ${observed.join('; ') || 'none of the facts'}`);
+  }
   if (simulated) terminal.out(`\nSimulated: all times are virtual. Seed ${seed}, trace ${trace}`);
   if (verdict !== 'inconclusive') terminal.out(`\nThe run ${verdict}.`);
   if (host === undefined) return;

@@ -27,13 +27,16 @@ const result = {
     { what: 'more', verdict: 'not-checked', problems: [] },
   ],
   outages: [],
+  lanes: [],
   spans: [],
   events: [],
 };
 const options = { columns: 80, name: 'mine', run: 'mine-1', next: { name: 'other', title: 'Another' } };
 
-test('a run is told in the order of time, with one line for its checks', () => {
-  expect(storyText(result, options)).toBe(`It broke, because of the cause.
+test('a run begins with its answer, is told in the order of time, and says nothing of checks that held', () => {
+  expect(storyText(result, options)).toBe(`Fault: A change.
+
+It broke, because of the cause.
 
 What happened
        0s  A change.
@@ -44,7 +47,7 @@ What happened
 What it teaches
   A lesson in two lines.
 
-✓ The run passed (simulated, seed 1). 1 check held; --verbose lists them.
+✓ The run passed (simulated, seed 1).
 
 What to try next
   See this run on a timeline:

@@ -1,14 +1,16 @@
 // What `wherry lab run` prints for a reader at a terminal. print-result.ts has the list of all checks.
 import { wrapAfter } from '@wherry/kubectl';
 import {
+  answerOf,
   counted,
   describeObserved,
   describeObstacles,
+  differenceLines,
   type Experiment,
   isAsExpected,
   isMeasurement,
+  isWorthTelling,
   partLines,
-  pointOf,
   type RunResult,
   roughly,
   runWorkloadTables,
@@ -17,7 +19,7 @@ import {
 } from '@wherry/lab';
 import { bugs, mitigations } from '@wherry/presets';
 import { shellWord } from '../host/shell-quote.ts';
-import { expectationLine, invariantLines, stepLine } from './print-result.ts';
+import { expectationLine, invariantLines, stepLine, UNLIKE_KUBERNETES } from './print-result.ts';
 import { workloadsText } from './print-workloads.ts';
 
 /** Longer lines are hard to read. */
@@ -36,11 +38,12 @@ export function storyText(result: RunResult, options: StoryOptions): string {
   const width = Math.min(options.columns, WIDTH_MAX);
   const story = tellStory(result);
   const parts = [
-    [wrapAfter('', pointOf(result, story), width)],
+    answerOf(result, story).map((line) => wrapAfterLabel(line, options.columns)),
+    result.held && result.summary !== undefined ? [wrapAfter('', result.summary, width)] : [],
     happenings(story, width),
     whereTimeWent(result, width),
     teaching(result, width),
-    measurements(result),
+    failedMeasurements(result),
     runWorkloadTables(result).map((table) => workloadsText(table, width)),
     vainWaits(result, width),
     checks(result, width),
@@ -50,6 +53,11 @@ export function storyText(result: RunResult, options: StoryOptions): string {
     .map((lines) => lines.join('\n'))
     .filter((part) => part !== '')
     .join('\n\n');
+}
+
+/** The label of a line of the answer, such as `Effect: `, stands out at the left. */
+function wrapAfterLabel(line: string, width: number): string {
+  return wrapAfter('  ', line, width).trimStart();
 }
 
 function happenings({ setup, episodes, untold }: ReturnType<typeof tellStory>, width: number): readonly string[] {
@@ -76,7 +84,8 @@ function whereTimeWent({ expectations }: RunResult, width: number): readonly str
     if (parts.every(({ reason }) => reason === undefined)) return [];
     return [wrapAfter('  ', `${what}: ${describeObserved(each)}`, width), ...partLines(parts, width)];
   });
-  return times.length === 0 ? [] : ['Where the time went', ...times];
+  const doubts = differenceLines(expectations).map((line) => wrapAfter('  ', `${UNLIKE_KUBERNETES} ${line}`, width));
+  return times.length + doubts.length === 0 ? [] : ['Where the time went', ...times, ...doubts];
 }
 
 function teaching({ learn, held }: RunResult, width: number): readonly string[] {
@@ -85,9 +94,12 @@ function teaching({ learn, held }: RunResult, width: number): readonly string[] 
   return [held ? 'What it teaches' : 'What the experiment expects', paragraphs.join('\n\n')];
 }
 
-function measurements({ expectations }: RunResult): readonly string[] {
-  const lines = expectations.filter(isMeasurement).map((each) => `  ${expectationLine(each)}`);
-  return lines.length === 0 ? [] : ['What was measured', ...lines];
+/** The answer has the values. A measurement that has none for a mistake of its own, such as a misspelt metric, says so. */
+function failedMeasurements({ expectations }: RunResult): readonly string[] {
+  const failed = expectations.filter(
+    (each) => isMeasurement(each) && isWorthTelling(each) && each.problem !== undefined,
+  );
+  return failed.map(expectationLine);
 }
 
 /** The optional steps that gave up, unless the table of workloads has their reasons. */
@@ -103,7 +115,7 @@ function vainWaits({ steps, expectations }: RunResult, width: number): readonly 
   return lines.length === 0 ? [] : ['Where the lab gave up waiting', ...lines];
 }
 
-/** Each check that failed, and one line for those that held. */
+/** Each check that failed, in full, and the verdict. */
 function checks(result: RunResult, width: number): readonly string[] {
   const { steps, expectations, invariants, verdict, simulated, seed } = result;
   const failures = [
@@ -112,12 +124,9 @@ function checks(result: RunResult, width: number): readonly string[] {
     ...invariants.filter((each) => !isAsExpected(each) || each.isViolationExpected).flatMap(invariantLines),
   ];
 
-  const held =
-    expectations.filter((each) => each.held && !isMeasurement(each)).length +
-    invariants.filter((each) => each.verdict === 'held').length;
   const outcome = verdict === 'inconclusive' ? 'is inconclusive, because the host was overloaded' : verdict;
   const how = simulated ? `simulated, seed ${seed}` : `seed ${seed}`;
-  const line = `The run ${outcome} (${how}). ${counted(held, 'check')} held; --verbose lists them.`;
+  const line = `The run ${outcome} (${how}).`;
   return [...failures, wrapAfter(result.held ? '✓ ' : '✗ ', line, width)];
 }
 

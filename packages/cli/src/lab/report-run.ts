@@ -64,6 +64,8 @@ export async function report(
   const { mode, bugs = [], official } = setting;
   const { terminal } = forPeople(context, flags);
   const columns = storyColumns(context, flags);
+  // A simulation is over in seconds, so its answer can come before its steps.
+  const showsSteps = columns === undefined && (flags.verbose === true || !flags.simulate);
   const observed = await play({
     seed,
     command: repeatingCommand(request, setting),
@@ -71,8 +73,8 @@ export async function report(
     node: process.version,
     signal: context.signal,
     onStep: (step) => {
-      if (columns === undefined) terminal.out(stepLine(step));
-      else if (terminal.interactive) showProgress(context, flags, stepLine(step));
+      if (showsSteps) terminal.out(stepLine(step));
+      else if (columns !== undefined && terminal.interactive) showProgress(context, flags, stepLine(step));
     },
   });
 
@@ -92,7 +94,7 @@ export async function report(
   );
 
   if (columns === undefined) {
-    printResult(forPeople(context, flags), result);
+    printResult(forPeople(context, flags), { ...result, bugs }, !showsSteps);
     terminal.out(`\nReport: ${page}\nRun:    ${run}`);
   } else {
     const next = await nextExperiment(context, name, flags);

@@ -1,6 +1,7 @@
 // Works out a run's causes from its record: the write that each event has answered, and the chain of events and waits
 // that has ended each measured time. The parts, the story and the report's timers all come from these.
 
+import { awaitsConvergence } from '../experiments/experiment.ts';
 import { type RecordedWait, waitsOf } from '../record/waits.ts';
 import { endsProcess } from '../run/outages.ts';
 import type { MeasuredPeriod, PlayedRun } from '../run/played-run.ts';
@@ -49,7 +50,7 @@ export function explainRun(played: PlayedRun): RunResult {
   });
 
   // The story also tells of conditions to which no time is measured. A generated experiment has no story to tell.
-  const hasStory = periods.length > 0 || steps.some(({ step }) => step.phase !== undefined);
+  const hasStory = periods.length > 0 || !awaitsConvergence(steps.map(({ step }) => step));
   for (const each of hasStory ? steps : []) {
     const { kind, phase } = each.step;
     const hasWaited =
@@ -69,10 +70,11 @@ function timersOf(waits: readonly RecordedWait[], onChains: ReadonlySet<Recorded
   const elections = waits.filter((wait) => wait.kind === 'silence' && wait.setting === '--election-timeout');
   const chosen = [...new Set([...onChains, ...elections, ...countdowns])].slice(0, TIMERS_MAX);
   return chosen.map((wait) => {
-    const { lane, reason, setting, key, watches, object, fromMs, toMs, cancelledMs } = wait;
+    const { lane, reason, setting, controller, key, watches, object, fromMs, toMs, cancelledMs } = wait;
     const subject = object ?? key ?? watches;
     const more = { ...(setting && { setting }), ...(subject && { subject }), ...(cancelledMs && { cancelledMs }) };
-    return { lane, reason, fromMs, toMs, ...more, ...(onChains.has(wait) && { hasDecided: true as const }) };
+    const owner = { ...(controller && { controller }), ...(watches && { watches }) };
+    return { lane, reason, fromMs, toMs, ...more, ...owner, ...(onChains.has(wait) && { hasDecided: true as const }) };
   });
 }
 

@@ -341,9 +341,11 @@ describe('the timers of a story include the wait before', () => {
     ['no condition of the set-up', { kind: 'until', phase: 'setup' }, {}, []],
     ['none of the clean-up', { kind: 'until', phase: 'cleanup' }, {}, []],
     ['none that never held', { kind: 'until', phase: 'impact' }, { problem: 'no' }, []],
-    ['none of a generated experiment', { kind: 'until' }, {}, []],
-  ])('%s', (_, fields, result, reasons) => {
+    ['a condition without a phase', { kind: 'until' }, {}, ['scheduling']],
+    ['none of a generated experiment', { kind: 'until' }, {}, [], { converged: true }],
+  ])('%s', (_, fields, result, reasons, first = condition) => {
     const steps = [
+      step({ kind: 'until', phase: 'setup', condition: first }, 0, 0),
       step({ kind: 'apply' }, 3_000, 3_010),
       step({ kind: 'wait' }, 3_010, 3_020),
       step({ ...fields, condition }, 3_020, 9_100, { momentMs: 9_000, ...result }),

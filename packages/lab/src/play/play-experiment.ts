@@ -1,3 +1,4 @@
+import { withEffects } from '../effects/with-effects.ts';
 import type { Experiment } from '../experiments/experiment.ts';
 import { explainRun } from '../explain/explain-run.ts';
 import type { RunResult } from '../run/result.ts';
@@ -23,5 +24,5 @@ export async function playExperiment(experiment: Experiment, options: PlayedOpti
     onStep: (step) => options.onStep(secrets.hideInStep(step)),
     ...(onWait && { onWait: (what, waitedMs) => onWait(secrets.hideInDescription(what), waitedMs) }),
   });
-  return secrets.hideInRun(explainRun(played));
+  return secrets.hideInRun(withEffects({ ...played, result: explainRun(played) }));
 }

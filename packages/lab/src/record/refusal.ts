@@ -13,7 +13,7 @@ const WHY_CHARACTERS_MAX = 300;
 
 const patterns: readonly (readonly [Refusal['by'], RegExp])[] = [
   ['webhook', /admission webhook "([^"]*)" denied the request:? ?(.*)/s],
-  ['failed-webhook', /failed calling webhook "([^"]*)": (.*)/s],
+  ['failed-webhook', /failed calling webhook "([^"]*)": (?:failed to call webhook: )?(?:Post "[^"]*": )?(.*)/s],
   ['quota', /(?:exceeded|failed) quota: ([^\s,:]+)[,:] (.*)/s],
   ['policy', /[Pp]olicy '([^']*)'(?: with binding '[^']*')? denied request: (.*)/s],
   ['pod-security', /violates PodSecurity "([^"]*)": (.*)/s],

@@ -1,6 +1,7 @@
 import { describeValues } from '../experiments/parameters.ts';
 import { type FactRow, factRows } from '../facts/compare-facts.ts';
-import { describeObserved } from '../run/evaluate.ts';
+import { gapLines } from '../record/gaps.ts';
+import { describeObserved, isWorthTelling } from '../run/evaluate.ts';
 import type { InvariantResult, RunResult } from '../run/result.ts';
 import type { Statement } from '../story/statement.ts';
 import { tellStory } from '../story/story.ts';
@@ -21,6 +22,8 @@ export interface Comparison {
     readonly verdict: NonNullable<RunResult['verdict']>;
     readonly official: NonNullable<RunResult['official']>;
     readonly bugs: readonly string[];
+    /** What its record lacks, as sentences. */
+    readonly notKnown: readonly string[];
     /** The programs and settings in a few words, with the experiment and the seed if the runs differ in them. */
     readonly controlPlane: string;
     /** The zero of the common time axis: the run's first fault, or without one its start. */
@@ -69,6 +72,7 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
       profile,
       official,
       bugs,
+      notKnown: gapLines(result.gaps ?? []),
       controlPlane,
       verdict,
       originMs,
@@ -78,7 +82,10 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
       ...(simulated && { simulated }),
     };
   });
-  const expectations = rows(named.map(({ result }) => result.expectations)).map(([{ what, wanted }, both]) => ({
+  const told = rows(named.map(({ result }) => result.expectations)).filter(([, both]) =>
+    both.some((each) => each !== undefined && isWorthTelling(each)),
+  );
+  const expectations = told.map(([{ what, wanted }, both]) => ({
     what,
     wanted,
     observedMs: both.map((each) => each?.observedMs ?? null),

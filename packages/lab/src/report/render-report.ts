@@ -1,11 +1,14 @@
 import { shownParts } from '../explain/part-lines.ts';
+import { describeHits } from '../faults/hits.ts';
 import { runCurveFigures } from '../plot/curve-plot.ts';
-import { describeObserved } from '../run/evaluate.ts';
+import { describeObserved, isWorthTelling } from '../run/evaluate.ts';
 import { type RunResult, stepMs } from '../run/result.ts';
+import { answerOf } from '../story/answer.ts';
 import { bandsOf } from '../story/bands.ts';
+import { overloadCaveat } from '../story/caveat.ts';
 import { votesOf } from '../story/elections.ts';
 import { mainPeriod } from '../story/marked-steps.ts';
-import { overloadCaveat, pointOf, sentenceOf } from '../story/point.ts';
+import { sentenceOf } from '../story/statement.ts';
 import { tellStory } from '../story/story.ts';
 import { runWorkloadTables } from '../study/workload-tables.ts';
 import type { Comparison } from './compare.ts';
@@ -46,15 +49,16 @@ function shown(result: RunResult): object {
   return {
     ...result,
     steps: result.steps.map((step) => ({ ...step, tookMs: stepMs(step) })),
-    expectations: result.expectations.map((each) => ({
+    expectations: result.expectations.filter(isWorthTelling).map((each) => ({
       ...each,
       observedText: describeObserved(each),
       shownParts: shownParts(each.parts ?? []),
     })),
     workloadsHtml: runWorkloadTables(result).map(workloadsHtml).join(''),
     curvesHtml: curvesHtml(runCurveFigures(result.expectations)),
+    faults: result.faults?.map((fault) => ({ ...fault, hitsText: describeHits(fault) })),
     votes: votesOf(result.events),
-    point: pointOf(result, story),
+    answer: answerOf(result, story),
     caveat: overloadCaveat(result),
     story: { ...story, episodes },
     main: { ...main, fromMs: Math.max(result.startedMs, main.fromMs - calmMs) },

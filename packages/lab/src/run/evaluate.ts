@@ -202,6 +202,14 @@ export function periodOf(
 /** Whether the expectation has no bound. */
 export const isMeasurement = ({ wanted }: Pick<ExpectationResult, 'wanted'>): boolean => wanted === '';
 
+/** Whether it has a value, or a time that its value is known to exceed. */
+export const hasValue = ({ observedMs, observed, absence }: ExpectationResult): boolean =>
+  (observedMs ?? observed) !== undefined || absence?.kind === 'not-within';
+
+/** Whether a reader is told of it. A measurement without a value is told only if that is for a mistake of its own. */
+export const isWorthTelling = (each: ExpectationResult): boolean =>
+  hasValue(each) || !each.held || (each.problem !== undefined && !each.problem.startsWith(NOT_MEASURED));
+
 export function isWithinBounds({ atLeast, atMost }: Expectation, profile: 'upstream' | 'fast', value: number): boolean {
   return value >= timeFor(atLeast ?? value, profile) && value <= timeFor(atMost ?? value, profile);
 }

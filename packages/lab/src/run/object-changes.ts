@@ -10,6 +10,11 @@ import { type InvariantChecker, NAMESPACE } from './invariant-checker.ts';
 
 type Sources = Pick<InvariantChecker, 'models' | 'watchers'>;
 
+/** A run tells what happened to the user's objects of these resources, and to pods and ReplicaSets. */
+const resourcesWithEffects = ['deployments', 'statefulsets', 'daemonsets', 'jobs', 'endpointslices', 'namespaces'];
+/** Without such a step, a run has no objects of the user's. */
+const writingKinds: readonly Step['kind'][] = ['apply', 'load', 'run', 'delete', 'drain'];
+
 /** When objects changed: by the store's writes in a simulation, and elsewhere by the events of the lab's watches. */
 export class ObjectChanges {
   readonly #sources: Sources;
@@ -30,11 +35,12 @@ export class ObjectChanges {
     this.#watches = new Map(Object.entries({ pods, nodes, replicasets }));
   }
 
-  /** Watches the built-in resources of the steps whose time is measured or told, those of counts, and `more`. */
+  /** Watches the built-in resources of the steps whose time is measured or told, those of counts and effects, and `more`. */
   async start({ steps, expect }: Pick<Experiment, 'steps' | 'expect'>, more: readonly string[] = []): Promise<void> {
     const needed = [
       ...allSteps(steps).flatMap(datedResources),
       ...expect.flatMap(({ count }) => count?.resource ?? []),
+      ...(allSteps(steps).some(({ kind }) => writingKinds.includes(kind)) ? resourcesWithEffects : []),
     ];
     const plurals = this.#sources.models === undefined ? needed : [];
     for (const plural of [...plurals, ...more]) {

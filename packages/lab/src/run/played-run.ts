@@ -1,3 +1,4 @@
+import type { RequestOutcome } from '../clients/tally.ts';
 import type { Step } from '../experiments/experiment.ts';
 import type { RecordedWait } from '../record/waits.ts';
 import type { ObjectChange } from '../steps/object-query.ts';
@@ -15,6 +16,8 @@ export interface PlayedRun {
   changesOf(resource: string): readonly ObjectChange[];
   /** Those of the clients of `clients` steps. */
   readonly clientWaits: readonly RecordedWait[];
+  /** The requests of each `clients` step, by its name. */
+  readonly clientOutcomes: ReadonlyMap<string, readonly RequestOutcome[]>;
   readonly isOfficial: boolean;
 }
 

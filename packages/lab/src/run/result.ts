@@ -19,7 +19,7 @@ export interface RunResult extends ClusterFailures {
   /** The text of the experiment's file, and the manifests that its steps apply. Absent in old records. */
   readonly file?: string;
   readonly manifests?: readonly Manifest[];
-  /** The experiment's own. `pointOf` decides whether it describes this run. */
+  /** The experiment's own. It describes only a run that has passed. */
   readonly summary?: string;
   readonly learn: string;
   readonly incident?: Incident;
@@ -43,6 +43,8 @@ export interface RunResult extends ClusterFailures {
   readonly steps: readonly StepResult[];
   readonly expectations: readonly ExpectationResult[];
   readonly invariants: readonly InvariantResult[];
+  /** What it did to the user's objects and clients, the gravest first. Absent in old records. */
+  readonly effects?: readonly Effect[];
   readonly writes: Outcomes;
   /** Requests to an application, if the experiment has a `traffic` step. */
   readonly traffic?: Outcomes;
@@ -143,6 +145,8 @@ export interface StepResult {
   readonly obstacles?: readonly Obstacle[];
   /** The end of what the step's last command printed. */
   readonly output?: string;
+  /** It changes objects or adds load. Absent in old records. */
+  readonly isChange?: true;
   /** Set on the step from which the first expectation is measured. */
   readonly isOrigin?: true;
   /** Set on the failed step that a run adds at its end for a fault that has hit nothing. */
@@ -154,6 +158,34 @@ export interface FaultResult extends Pick<Outage, 'what' | 'fromMs' | 'toMs'> {
   readonly hits?: number;
   /** What `hits` counts, in the singular: `request`, `packet`, `daemon`. */
   readonly unit: string;
+}
+
+/** The gravest first. `none` says that something was not harmed. */
+export const effectKinds = [
+  'refusal',
+  'traffic',
+  'stalled-rollout',
+  'no-pod',
+  'no-endpoint',
+  'failed-job',
+  'clients',
+  'rollout',
+  'fewer-pods',
+  'eviction',
+  'restart',
+  'terminating',
+  'none',
+] as const;
+
+export interface Effect {
+  readonly kind: (typeof effectKinds)[number];
+  /** A sentence. */
+  readonly text: string;
+  readonly fromMs: number;
+  readonly toMs: number;
+  /** The index of the step that the record links to it or, without `isLinked`, of the last change before it. */
+  readonly step?: number;
+  readonly isLinked?: true;
 }
 
 export interface Outage {
@@ -194,6 +226,9 @@ export interface Timer {
   readonly setting?: string;
   /** The object, node, resource or `clients` step that it is about. */
   readonly subject?: string;
+  /** Within its daemon, the controller, or the resource of the watch. Absent in old records. */
+  readonly controller?: string;
+  readonly watches?: string;
   readonly fromMs: number;
   readonly toMs: number;
   /** When it was reset or given up, if it did not run out. */

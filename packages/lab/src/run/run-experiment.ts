@@ -404,6 +404,7 @@ class Run {
       periods,
       changesOf: (resource) => this.#changes.of([resource]) ?? [],
       clientWaits: [...clients.values()].flatMap(({ tally }) => [...tally.decidingWaits]),
+      clientOutcomes: new Map([...clients].map(([name, { tally }]) => [name, tally.outcomes])),
       isOfficial: this.#options.isOfficial ?? false,
     };
   }

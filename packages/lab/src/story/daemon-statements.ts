@@ -47,7 +47,8 @@ export function daemonStatements(
   const warning = entries.find(
     ({ event, said }) => event.kind === 'problem' && said?.kind !== 'fault-injection-enabled',
   )?.event;
-  if (warning !== undefined && !statements.some(({ phase }) => phase === 'detection')) {
+  const isRefused = run.effects?.some(({ kind, fromMs }) => kind === 'refusal' && isWithin(period, fromMs));
+  if (warning !== undefined && !isRefused && !statements.some(({ phase }) => phase === 'detection')) {
     const detail = warning.details?.[0] === undefined ? '' : ` (${warning.details[0]})`;
     statements.push(
       statement('detection', warning, `Logs the first warning after the fault: ${warning.text}${detail}.`),

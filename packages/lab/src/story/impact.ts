@@ -10,7 +10,7 @@ const RECOVERY_ANSWERS = 20;
 /** A network fault delays writes only if both of its ends are on their way. */
 const delaysWrites = ({ members, sides }: Outage): boolean => (sides ?? [members]).every((names) => passWrites(names));
 
-/** What the lab's writers saw in this period, and when their trouble ended. */
+/** The trouble that the lab's writers had in this period, if any, and when it ended. */
 export function writeStatements(
   { writes, steps, endedMs, outages, lanes = [] }: StoryRecord,
   period: Period,
@@ -22,8 +22,7 @@ export function writeStatements(
   const failed = writes.failedMs.filter((atMs) => isWithin(period, atMs));
   // A gap during a fault that no write passes has another cause, such as a busy host.
   const faults = outages.filter(({ fromMs }) => isWithin(period, fromMs));
-  if (failed.length === 0 && faults.length > 0 && !faults.some(delaysWrites))
-    return [{ phase: 'impact', atMs: period.fromMs, lane: 'writes', text: 'No write failed.', isOverall: true }];
+  if (failed.length === 0 && faults.length > 0 && !faults.some(delaysWrites)) return [];
   // The writers stop at the first acknowledgement after the last step. Waiting for their last answers is no outage.
   const lastMs = acknowledgedMs.at(-1) ?? 0;
   const stoppedMs = lastMs > (steps.at(-1)?.endedMs ?? endedMs) ? lastMs : endedMs;
@@ -38,7 +37,8 @@ export function writeStatements(
     .reduce((a, b) => (b.toMs - b.fromMs > a.toMs - a.fromMs ? b : a));
   const gapMs = gap.toMs - gap.fromMs;
   const isPause = gapMs >= PAUSE_MS;
-  const failures = failed.length === 0 ? 'No write failed' : `${counted(failed.length, 'write')} failed`;
+  if (!isPause && failed.length === 0) return [];
+  const failures = failed.length === 0 ? [] : [`${counted(failed.length, 'write')} of the lab failed.`];
   // The lab's writers keep their connection, so they tell nothing about the other API servers.
   const hasOtherServers = lanes.filter((lane) => kindOf(lane) === 'apiserver').length > 1;
   const pause = hasOtherServers
@@ -48,11 +48,8 @@ export function writeStatements(
     phase: 'impact',
     atMs: isPause ? gap.fromMs : (failed[0] ?? period.fromMs),
     lane: 'writes',
-    text: isPause
-      ? `${pause} for ${roughly(gapMs)}. ${failures}.`
-      : `${failures}. The longest gap between acknowledged writes was ${roughly(gapMs)}.`,
+    text: [...(isPause ? [`${pause} for ${roughly(gapMs)}.`] : []), ...failures].join(' '),
   };
-  if (!isPause && failed.length === 0) return [{ ...impact, isOverall: true }];
   const troubleEndMs = Math.max(isPause ? gap.toMs : 0, failed.at(-1) ?? 0);
   const atMs = acknowledgedMs.find((each) => each >= troubleEndMs && isWithin(period, each));
   if (atMs === undefined) return [impact];
@@ -104,6 +101,12 @@ export function trafficStatements({ traffic }: StoryRecord, period: Period): rea
   const felt = { ...impact, atMs: firstMs, text };
   if (atMs === undefined || afterwards.length < RECOVERY_ANSWERS) return [felt];
   return [felt, { phase: 'recovery', atMs, lane: 'traffic', text: 'The application answers every request again.' }];
+}
+
+/** What began to happen to the user's objects in this period. The application's requests have their own lane. */
+export function effectStatements({ effects = [] }: StoryRecord, period: Period): readonly Statement[] {
+  const own = effects.filter(({ kind, fromMs }) => kind !== 'traffic' && kind !== 'none' && isWithin(period, fromMs));
+  return own.map(({ text, fromMs }) => ({ phase: 'impact', atMs: fromMs, lane: 'lab', text }));
 }
 
 /** The invariants that the run violated. They are found at its end, so they belong to no fault in particular. */

@@ -15,6 +15,10 @@ export function mainPeriod({ steps, startedMs, endedMs }: StoryRecord): Period {
   return { fromMs, toMs: lastMs + 1 };
 }
 
+/** When the user's last step was over. */
+export const lastStepEndMs = ({ steps, endedMs }: StoryRecord): number =>
+  steps.findLast(({ isUnhitFault }) => !isUnhitFault)?.endedMs ?? endedMs;
+
 const passed = ({ steps }: StoryRecord): readonly StepResult[] =>
   steps.filter(({ problem, ignoredProblem }) => (problem ?? ignoredProblem) === undefined);
 

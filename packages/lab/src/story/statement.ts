@@ -7,7 +7,7 @@ import type { RunResult } from '../run/result.ts';
 export interface StoryRecord
   extends Pick<
     RunResult,
-    'startedMs' | 'endedMs' | 'steps' | 'invariants' | 'outages' | 'spans' | 'events' | 'traffic'
+    'startedMs' | 'endedMs' | 'steps' | 'invariants' | 'outages' | 'spans' | 'events' | 'traffic' | 'effects'
   > {
   /** Absent if nothing was written to measure the API. */
   readonly writes?: RunResult['writes'];
@@ -30,6 +30,13 @@ export interface Statement {
   readonly label?: string;
   /** Index of the event that shows it. */
   readonly event?: number;
+}
+
+/** The statement as a sentence that can stand without its lane. */
+export function sentenceOf({ phase, lane, text }: Statement): string {
+  const hasSubject =
+    phase === 'fault' || ['lab', 'writes', 'reads', 'traffic'].includes(lane) || /^(The |Ready again)/.test(text);
+  return hasSubject ? text : `${lane} ${text.charAt(0).toLowerCase()}${text.slice(1)}`;
 }
 
 /** From a fault until the next one that does not overlap it, or the end of the run. */

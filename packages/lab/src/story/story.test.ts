@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { renderReport } from '../report/render-report.ts';
 import { bandsOf } from './bands.ts';
-import { overloadCaveat, pointOf } from './point.ts';
+import { overloadCaveat } from './caveat.ts';
 import { tellStory } from './story.ts';
 
 const every = (stepMs, fromMs, toMs) => Array.from({ length: (toMs - fromMs) / stepMs }, (_, i) => fromMs + i * stepMs);
@@ -59,7 +59,7 @@ test('a partitioned Raft leader', () => {
     }),
   ).toEqual([
     'fault 1000 store-1: A partition separates store-1 from store-2, store-3.',
-    'impact 1000 writes: The API acknowledged no write for 1.6s. 1 write failed.',
+    'impact 1000 writes: The API acknowledged no write for 1.6s. 1 write of the lab failed.',
     'detection 2000 store-2: Knows no leader, and asks the other members for pre-votes.',
     'reaction 2010 store-2: Wins the election, and is the Raft leader of term 2.',
     'reaction 2010 store-1: Has not stepped down, so for 490ms both it and store-2 believe that they lead.',
@@ -164,24 +164,22 @@ test.each([
   expect(told(run, 'detection', 'reaction')).toEqual(wanted);
 });
 
-const fine = 'impact 1000 writes: No write failed. The longest gap between acknowledged writes was 100ms.';
-
 test.each([
-  ['nothing', {}, [fine]],
+  ['nothing', {}, []],
   [
     'writes that never resume',
     { writes: { acknowledgedMs: [500, 2000, 2100], failedMs: [] } },
-    ['impact 2100 writes: The API acknowledged no write for 7.9s. No write failed.'],
+    ['impact 2100 writes: The API acknowledged no write for 7.9s.'],
   ],
   [
     'failures during the set-up',
     { traffic: { acknowledgedMs: [2000, 3000], failedMs: [500] } },
-    [fine, 'impact 1000 traffic: The application answered all of 2 requests.'],
+    ['impact 1000 traffic: The application answered all of 2 requests.'],
   ],
   [
     'no recovery in one answer',
     { traffic: { acknowledgedMs: [1500, 4100, 3000], failedMs: [4000, 2000] } },
-    ['impact 2000 traffic: 2 of 3 requests to the application failed, within 2s.', fine],
+    ['impact 2000 traffic: 2 of 3 requests to the application failed, within 2s.'],
   ],
   [
     'requests that fail for a while',
@@ -194,13 +192,12 @@ test.each([
     [
       'impact 2000 traffic: 2 of 3 requests to the application failed, within 2s.',
       'recovery 4100 traffic: The application answers every request again.',
-      fine,
     ],
   ],
   [
     'requests that fail to the end',
     { traffic: { acknowledgedMs: [], failedMs: [2000, 9000] } },
-    ['impact 2000 traffic: 2 of 2 requests to the application failed, within 7s.', fine],
+    ['impact 2000 traffic: 2 of 2 requests to the application failed, within 7s.'],
   ],
 ])('users feel %s', (_, run, wanted) => {
   expect(told({ ...run, outages: [outage('kill', ['store-1'], 1000, 10_000)] }, 'impact', 'recovery')).toEqual(wanted);
@@ -250,7 +247,7 @@ test('without an outage, the story starts at the action that the first measureme
     { what: 'until it exists', startedMs: 2100, endedMs: 2200, isOrigin: true },
   ];
   expect(told({ outages: [], steps, events: [request(2000), account(0)] }, 'fault', 'reaction')).toEqual([
-    'fault 1900 lab: No daemon is broken. The step is: wherry create namespace n.',
+    'fault 1900 lab: wherry create namespace n',
     'reaction 6000 manager-2: The accounts creates serviceaccounts/n/default: none exists.',
   ]);
   expect(told({ outages: [], steps: steps.slice(0, 2) })).toEqual([]);
@@ -314,15 +311,15 @@ test('steps with a phase make one story, without set-up, failed steps, or what a
 test('the wait for the last answers after a run is no outage', () => {
   const steps = [{ what: 'wait 1s', startedMs: 4000, endedMs: 5000 }];
   const writes = { acknowledgedMs: every(100, 0, 5200), failedMs: [] };
-  expect(told({ steps, writes }, 'impact')).toEqual([expect.stringContaining('writes was 100ms')]);
+  expect(told({ steps, writes }, 'impact')).toEqual([]);
 });
 
 test('a gap in the writes is not blamed on a fault that no write passes', () => {
   const writes = { acknowledgedMs: [...every(100, 0, 3000), ...every(100, 6000, 10_000)], failedMs: [] };
   const felt = (fault) => told({ writes, outages: [fault] }, 'impact').join();
   const cut = (...sides) => outage('cut', sides.flat(), 1000, 8000, { sides });
-  expect(felt(outage('pause', ['scheduler-1']))).toBe('impact 1000 writes: No write failed.');
-  expect(felt(cut(['scheduler-1'], ['apiserver-1']))).toBe('impact 1000 writes: No write failed.');
+  expect(felt(outage('pause', ['scheduler-1']))).toBe('');
+  expect(felt(cut(['scheduler-1'], ['apiserver-1']))).toBe('');
   expect(felt(cut(['store-1'], ['apiserver-1']))).toContain('no write for 3.1s');
 });
 
@@ -350,7 +347,6 @@ test('the faults of the set-up and the clean-up are neither told nor drawn', () 
     'fault 1000 b: b is killed (kill it).',
     'impact 3000 lab: Bad.',
     'recovery 3000 b: The fault “kill it” ends, having lasted 2s.',
-    'impact 1000 writes: No write failed.',
   ]);
   const html = renderReport(record(run), { css: '', scripts: [] });
   expect(JSON.parse(/id="run">(.*?)<\/script>/s.exec(html)[1])).toMatchObject({
@@ -364,25 +360,6 @@ test('waiting for a recovery is no repair, so what daemons do meanwhile is told'
   expect(told({ outages: [], steps, events: [request(2000), account(0)] }, 'reaction')).toEqual([
     expect.stringContaining('creates serviceaccounts'),
   ]);
-});
-
-test.each([
-  [{ held: true, summary: 'As written.' }, 'As written.'],
-  [
-    { held: true },
-    'store-1 is killed (kill it). No write failed. The longest gap between acknowledged writes was 100ms.',
-  ],
-  [
-    {
-      held: false,
-      summary: 'As written.',
-      bugs: ['b'],
-      invariants: [{ what: 'no write is lost', problems: ['one is'] }],
-    },
-    'store-1 is killed (kill it). The cluster broke its promise that no write is lost. It ran with the bug b.',
-  ],
-])('the point of %j', (more, wanted) => {
-  expect(pointOf(record(more), tellStory(record(more)))).toBe(wanted);
 });
 
 test.each([
@@ -417,7 +394,7 @@ test.each([
 test("does not take one client's pause for an outage of several API servers", () => {
   const writes = { acknowledgedMs: every(100, 5000, 10_000), failedMs: [] };
   const [{ statements }] = tellStory(record({ writes, lanes: ['apiserver-1', 'apiserver-2'] })).episodes;
-  expect(statements[1].text).toBe('A client that was already connected could not write for 4s. No write failed.');
+  expect(statements[1].text).toBe('A client that was already connected could not write for 4s.');
 });
 
 test('what works again before the last impact that the experiment names is no recovery yet', () => {
@@ -513,10 +490,7 @@ describe('a drain that a budget blocks', () => {
 
   test('begins the story of a run without phases, in the place of the step from which it is measured', () => {
     const steps = [{ what: 'wherry uncordon b', startedMs: 990, endedMs: 1000, isOrigin: true }, drain];
-    expect(told({ ...run, steps })).toEqual([
-      'fault 1000 lab: No daemon is broken. The step is: wherry drain a --timeout=6s.',
-      refused,
-    ]);
+    expect(told({ ...run, steps })).toEqual(['fault 1000 lab: wherry drain a --timeout=6s', refused]);
   });
 });
 

@@ -3,7 +3,7 @@ import { isOfUser, type TimelineEvent } from '../record/event.ts';
 import type { Outage, StepResult } from '../run/result.ts';
 import { describeEnd, describeOutage, listed } from './bands.ts';
 import { daemonStatements } from './daemon-statements.ts';
-import { readStatements, trafficStatements, violationStatements, writeStatements } from './impact.ts';
+import { effectStatements, readStatements, trafficStatements, violationStatements, writeStatements } from './impact.ts';
 import {
   failedCommandStatements,
   type MarkedStatement,
@@ -24,6 +24,7 @@ import {
   type StoryRecord,
   withDuration,
 } from './statement.ts';
+import { causingSteps } from './what-broke.ts';
 
 /** Faults that overlap, and what followed until the next fault. */
 export interface Episode extends Period {
@@ -75,21 +76,34 @@ export function overlapping<T extends Outage>(outages: readonly T[]): readonly (
   return groups;
 }
 
-/** A run that breaks no daemon starts its story at the command that it measures first, or else at the last action before. */
+/** A run that breaks no daemon starts its story at the step that its effects go back to, and tells the later changes. */
 function stepEpisode(run: StoryRecord, { toMs }: Period): readonly Episode[] {
-  const next = run.steps.findIndex(({ isOrigin }) => isOrigin) + 1;
+  const causing = causingSteps(run).steps;
+  const first = causing[0] ?? measuredStep(run);
+  if (first === undefined) return [];
+  const later = run.steps.slice(run.steps.indexOf(first) + 1);
+  const changes = later.filter(
+    ({ isChange, phase, startedMs }) => isChange && phase === undefined && startedMs < toMs - 1,
+  );
+  const told = [first, ...changes.slice(0, REPEATS_MAX)];
+  const statements = told.map(
+    (step): Statement => ({
+      phase: step === first || causing.includes(step) ? 'fault' : 'reaction',
+      atMs: step.startedMs,
+      lane: 'lab',
+      text: step.what,
+    }),
+  );
+  const roots = told.flatMap((step) => requestsOf(run, step));
+  return [episode(run, { fromMs: first.startedMs, toMs }, statements, roots)];
+}
+
+/** The command that a run measures first, or else the last action before. */
+function measuredStep({ steps }: StoryRecord): StepResult | undefined {
+  const next = steps.findIndex(({ isOrigin }) => isOrigin) + 1;
   const isLong = ({ startedMs, endedMs }: StepResult) => endedMs - startedMs >= MEASURED_COMMAND_MS_MIN;
-  const candidates = run.steps.filter((each, index) => index < next || (index === next && next > 0 && isLong(each)));
-  const step = candidates.findLast((each) => !onlyWaits(each) && !/^(wait|check:|\d+ branches) /.test(each.what));
-  if (step === undefined) return [];
-  const { startedMs, what } = step;
-  const fault: Statement = {
-    phase: 'fault',
-    atMs: startedMs,
-    lane: 'lab',
-    text: `No daemon is broken. The step is: ${what}.`,
-  };
-  return [episode(run, { fromMs: startedMs, toMs }, [fault], requestsOf(run, step))];
+  const candidates = steps.filter((each, index) => index < next || (index === next && next > 0 && isLong(each)));
+  return candidates.findLast((each) => !onlyWaits(each) && !/^(wait|check:|\d+ branches) /.test(each.what));
 }
 
 const requestsOf = ({ events }: StoryRecord, { startedMs, endedMs }: StepResult): readonly TimelineEvent[] =>
@@ -231,8 +245,6 @@ function episode(
   // What holds for a while comes after the events of its first millisecond, which have brought it about.
   const lasting = marked.filter(({ statement, untilMs }) => untilMs > statement.atMs).map(({ statement }) => statement);
   const lastingLast = (a: Statement, b: Statement) => Number(lasting.includes(a)) - Number(lasting.includes(b));
-  // That writes go on is no news while every daemon is well.
-  const writes = writeStatements(run, period).filter(({ isOverall }) => !isOverall || run.outages.length > 0);
   const statements = [
     ...given.filter(({ phase }) => phase === 'fault'),
     ...marked.map(({ statement }) => statement),
@@ -241,9 +253,10 @@ function episode(
     ...withoutEarlyRecovery(daemons, marked),
     ...repairStatements(run, period),
     ...twoLeaders(run, period),
-    ...withoutEarlyRecovery(writes, marked),
+    ...withoutEarlyRecovery(writeStatements(run, period), marked),
     ...readStatements(run, period),
     ...trafficStatements(run, period),
+    ...effectStatements(run, period),
     ...(isLast ? violationStatements(run, period) : []),
     ...readyStatements(run, period, repair === undefined ? daemons : []),
   ].sort(

@@ -165,7 +165,7 @@ function statesByWorkload(changes: readonly ObjectChange[]): ReadonlyMap<string,
 }
 
 /** A pod on a node that a fault has taken serves nobody, although the API calls it ready until the node is missed. */
-function readySeries(states: readonly PodState[], outages: PodRecord['outages']): Series {
+export function readySeries(states: readonly PodState[], outages: PodRecord['outages']): Series {
   const differences = new Map<number, number>([[0, 0]]);
   const add = (atMs: number, difference: number) => differences.set(atMs, (differences.get(atMs) ?? 0) + difference);
   for (const state of states.filter(({ pod }) => countsAsReady(pod))) {

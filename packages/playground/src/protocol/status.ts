@@ -43,8 +43,8 @@ export interface ExperimentStatus {
   readonly outcome?: {
     /** `passed`, `failed`, `stopped`, or why it could not run. */
     readonly verdict: string;
-    /** What broke and why. */
-    readonly point?: string;
+    /** The lines with which its result begins: what broke, and what that did. */
+    readonly answer?: readonly string[];
     /** One list for each group of overlapping faults. */
     readonly episodes: readonly (readonly StoryLine[])[];
     readonly expectations: readonly {

@@ -112,7 +112,9 @@ export class Experiments implements Pick<ConsoleCluster, 'experiments' | 'runExp
   }
 }
 
-const outcomeLines = ({ point, episodes, expectations, violations }: Outcome): readonly string[] => [
+const outcomeLines = ({ answer = [], episodes, expectations, violations }: Outcome): readonly string[] => [
+  '',
+  ...answer,
   ...episodes.flatMap((lines) => [
     '',
     ...lines.map(
@@ -126,5 +128,4 @@ const outcomeLines = ({ point, episodes, expectations, violations }: Outcome): r
     ...parts,
   ]),
   ...violations.map((what) => `VIOLATED  ${what}`),
-  ...(point ? ['', point] : []),
 ];

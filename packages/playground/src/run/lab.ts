@@ -1,9 +1,10 @@
 // The lab's reader and runner. They are loaded with the first experiment.
 import {
+  answerOf,
   describeObserved,
   type Experiment,
+  isWorthTelling,
   partLines,
-  pointOf,
   type RunResult,
   readExperiment,
   renderReport,
@@ -39,7 +40,7 @@ export function outcomeOf(result: RunResult): NonNullable<ExperimentStatus['outc
   const story = tellStory(result);
   return {
     verdict: result.held ? 'passed' : 'failed',
-    point: pointOf(result, story),
+    answer: answerOf(result, story),
     episodes: story.episodes.map(({ fromMs, statements }) =>
       statements.map((each) => ({
         phase: each.phase,
@@ -47,7 +48,7 @@ export function outcomeOf(result: RunResult): NonNullable<ExperimentStatus['outc
         ...(!each.isOverall && { afterMs: each.atMs - fromMs }),
       })),
     ),
-    expectations: result.expectations.map((each) => {
+    expectations: result.expectations.filter(isWorthTelling).map((each) => {
       const { what, upstream, held } = each;
       return { what, observed: describeObserved(each), parts: partLines(each.parts ?? []), upstream, held };
     }),
