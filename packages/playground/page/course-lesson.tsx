@@ -92,7 +92,9 @@ export function LessonPage(props: {
           <button type="button" class="action" aria-disabled={status.speed > 0} onClick={playRest}>
             Play the rest
           </button>{' '}
-          <span class="soft">The report and the exercises follow at its end.</span>
+          <span class="soft">
+            {lesson.exercises.length === 0 ? 'The report follows' : 'The report and the exercises follow'} at its end.
+          </span>
         </p>
       )}
       {outcome !== undefined && (

@@ -10,8 +10,10 @@ export function Hint() {
   if (start !== undefined) return 'A new cluster is starting.';
   if (status.experiment !== undefined && status.experiment.outcome === undefined)
     return status.experiment.caption === undefined ? 'The experiment is running.' : null;
-  if (status.subject !== undefined && status.experiment === undefined)
-    return 'The map shows what this lesson is about. Predict what happens, and then watch it here.';
+  if (status.subject !== undefined && status.experiment === undefined) {
+    const about = status.subject.length === 0 ? '' : 'The map shows what this lesson is about. ';
+    return `${about}Predict what happens, and then watch it here.`;
+  }
   if (session.chapter !== undefined)
     return 'The chapter’s commands are in the terminal, and the tab Course explains them.';
   if (status.scene.kind !== 'application') return 'Select anything to look into it, or to break it.';

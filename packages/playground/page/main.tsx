@@ -128,7 +128,7 @@ function App() {
             <Caption />
           </>
         }
-        subject={status?.subject}
+        subject={status?.subject?.length === 0 ? undefined : status?.subject}
         standIn={isStarting && <StartProgress />}
         toasts={<ToastNotice />}
         live={<TimeNotice />}

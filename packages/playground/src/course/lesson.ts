@@ -45,7 +45,7 @@ export interface Lesson {
   readonly experiment: string;
   /** The name of the step after which the answer is shown, or a phase for its last step. */
   readonly result?: string;
-  /** The parts of the map that it is about. */
+  /** The parts of the map that it is about. Empty for the whole map. */
   readonly subject: Subject;
   readonly introduction: Prose;
   readonly question: Prose;

@@ -74,8 +74,7 @@ test.each(['\n', '\r\n'])('a lesson with the line end %j becomes a tree, with li
 
 test('a lesson needs only a question, two choices, an experiment and an answer', () => {
   const lesson = read(least);
-  expect(lesson).toMatchObject({ right: 1, introduction: [], exercises: [], questions: [], source: [] });
-  expect(lesson.subject.map(({ part }) => part)).toContain('workloads');
+  expect(lesson).toMatchObject({ right: 1, subject: [], introduction: [], exercises: [], questions: [], source: [] });
   expect(read(least.replace('One.\n', 'One.\n\n')).choices).toEqual(lesson.choices);
 });
 

@@ -9,8 +9,6 @@ import { type Block, blocksOf, mistakeAt, type Names, readProse, textOf } from '
 const headings = ['Predict', 'Run', 'Answer', 'Try it in the playground', 'Questions', 'Source'] as const;
 type Heading = (typeof headings)[number];
 
-const wholeMap: Subject = mapParts.filter((part) => part !== 'machines').map((part) => ({ part }));
-
 export interface WrittenLesson extends Omit<Lesson, 'experiment' | 'result'> {
   /** What "Run" names: a built-in experiment, or a file. */
   readonly run: Named;
@@ -153,7 +151,7 @@ class LessonReader {
 
   #subject(): Subject {
     const setting = this.#setting('map');
-    if (setting === undefined) return wholeMap;
+    if (setting === undefined) return [];
     return setting.name.split(',').map((words) => {
       const [name, ...only] = words.trim().split(/\s+/);
       const part = mapParts.find((each) => each === name);

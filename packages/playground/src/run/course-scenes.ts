@@ -8,6 +8,7 @@ import type { Scene } from '../protocol/recording.ts';
 import type { ChallengeStatus } from '../protocol/status.ts';
 import { withFlagsAtStart } from './lesson-experiment.ts';
 import { withResult } from './lesson-result.ts';
+import { withNarration } from './narration.ts';
 import { letConsoleFollow, type PreparedScene } from './prepared-scene.ts';
 
 /** @returns undefined if no lesson of the built-in course runs this experiment */
@@ -38,7 +39,7 @@ function partScene(files: CourseFiles, file: string) {
 }
 
 function lessonScene(part: Extract<Part, { kind: 'lesson' }>, files: CourseFiles): PreparedScene {
-  const experiment = withResult(withFlagsAtStart(part.experiment), part.lesson.result);
+  const experiment = withResult(withNarration(withFlagsAtStart(part.experiment)), part.lesson.result);
   return {
     settings: experiment.cluster,
     experiment,

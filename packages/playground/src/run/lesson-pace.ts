@@ -10,6 +10,8 @@ const speeds = [
   { afterS: 60, speed: 60 },
 ] as const;
 const BEFORE_FAULT_SPEED = 2;
+/** After this time without a first piece of news, it is a long wait like any other. */
+const BEFORE_FAULT_US_MAX = 12e6;
 const CLEANUP_SPEED = 60;
 
 /** Sets the speed of a lesson's run. It stops time at each piece of news, so that high speed does not carry it past one. */
@@ -18,10 +20,11 @@ export class LessonPace {
   readonly election: SlowElection | undefined;
   readonly #run: Run;
   #caption: string | undefined;
-  #newsUs = 0;
+  #newsUs: number;
 
   constructor(run: Run) {
     this.#run = run;
+    this.#newsUs = run.nowUs;
     const awaitsElection = run.scene.experiment?.steps.some(
       (step) => step.kind === 'until' && 'leader' in step.condition && step.condition.leader === 'store',
     );
@@ -36,7 +39,7 @@ export class LessonPace {
       return undefined;
     if (status.isCleaningUp && nowUs - this.#newsUs >= speeds[1].afterS * 1e6) return CLEANUP_SPEED;
     if (this.election?.state === 'slow') return ELECTION_SPEED;
-    if (this.#caption === undefined) return BEFORE_FAULT_SPEED;
+    if (this.#caption === undefined && nowUs - this.#newsUs < BEFORE_FAULT_US_MAX) return BEFORE_FAULT_SPEED;
     if (this.#awaitedElection !== undefined) return speeds[0].speed;
     return speeds.findLast(({ afterS }) => nowUs - this.#newsUs >= afterS * 1e6)?.speed;
   }

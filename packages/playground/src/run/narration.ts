@@ -1,11 +1,24 @@
-// What the page says while an experiment runs: the notes of its steps that are sentences, and never a step's syntax.
-import { describeStep, type Experiment, type StepResult } from '@wherry/lab';
+// What the page says while an experiment runs: the notes of its steps that are sentences, and no step's syntax
+// unless a lesson has no such note.
+import { allSteps, describeStep, type Experiment, type StepResult } from '@wherry/lab';
 
 type Step = Experiment['steps'][number];
 
 /** Other notes are remarks, which make sense only beside their step. */
 const sentenceOf = ({ note, phase }: Pick<StepResult, 'note' | 'phase'>): string | undefined =>
   phase !== undefined || note?.endsWith('.') ? note : undefined;
+
+/** Gives the steps of an experiment that would tell nothing their descriptions as notes. */
+export function withNarration(experiment: Experiment): Experiment {
+  if (allSteps(experiment.steps).some((step) => sentenceOf(step) !== undefined)) return experiment;
+  const narrated = (step: Step): Step => {
+    if (step.kind === 'parallel') return { ...step, branches: step.branches.map((branch) => branch.map(narrated)) };
+    if (step.kind === 'fault') return step;
+    const what = describeStep(step);
+    return { ...step, note: step.kind === 'until' ? `Now ${what.slice('until '.length)}.` : `Step: ${what}.` };
+  };
+  return { ...experiment, steps: experiment.steps.map(narrated) };
+}
 
 /** What a step waits through or asserts is true from its start, and over at its end. */
 export function sentenceBefore(step: Step): string | undefined {
