@@ -3,7 +3,6 @@ import {
   type ClusterSettings,
   experimentCluster,
   type SimulatedCluster,
-  textFiles,
   whyNotSimulated,
 } from '@wherry/simulation/lab';
 import type { CourseFiles } from './course.ts';
@@ -34,7 +33,7 @@ export async function startChallenge(
 ): Promise<StartedChallenge> {
   const { name } = challenge;
   const { clock, random } = cluster.world;
-  const options = { cluster: experimentCluster(cluster, signal, textFiles(files)), clock, random, signal };
+  const options = { cluster: experimentCluster(cluster, signal, { texts: files }), clock, random, signal };
   const { failed, variables } = await playSetUp(challenge, options);
   if (failed !== undefined)
     throw new Error(`Cannot prepare "${name}". The step "${failed.what}" failed: ${failed.problem}`);

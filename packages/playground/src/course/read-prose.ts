@@ -15,7 +15,10 @@ export const BUILT_IN_FOLDER = 'docs/learn/course';
 export interface Names {
   /** @returns the line for the terminal */
   command(line: string): string;
-  /** For a link without a scheme. @returns undefined if only its text is shown */
+  /**
+   * For a link that is no web or mail address.
+   * @returns undefined if only its text is shown
+   */
   link(href: string): Pick<ProseElement, 'tag' | 'href'> | undefined;
 }
 

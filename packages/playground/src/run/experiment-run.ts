@@ -87,7 +87,7 @@ export class ExperimentRun {
       this.result = await lab.playOn(this.#cluster, experiment, {
         seed,
         signal,
-        files: lab.textFiles(files),
+        files: { texts: files },
         profile: 'upstream',
         command: `lab run ${experiment.name}`,
         node: '',

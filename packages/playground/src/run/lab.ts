@@ -11,13 +11,13 @@ import {
   sentenceOf,
   tellStory,
 } from '@wherry/lab';
-import { playOn, textFiles, whyNotSimulated } from '@wherry/simulation/lab';
+import { playOn, whyNotSimulated } from '@wherry/simulation/lab';
 import { builtInExperiment, builtInText } from '../course/experiments.ts';
 import { resolveFrom } from '../course/folder.ts';
 import { text as reportPage } from '../files/report-page.build-time.ts';
 import type { ExperimentStatus } from '../protocol/status.ts';
 
-export { builtInText, playOn, textFiles };
+export { builtInText, playOn };
 
 /**
  * @param name with its folder in the editor, if it is in one

@@ -62,8 +62,10 @@ export class LessonPace {
     const run = this.#run;
     if (this.election?.state === 'slow') this.election.endIfShown(run);
     else this.election?.endIfMissed(run);
-    const caption = run.experiments.status?.caption;
-    if (caption === this.#caption) return;
+    const { status } = run.experiments;
+    const caption = status?.caption;
+    // The time in which the question is open does not count.
+    if (caption === this.#caption && status !== undefined) return;
     this.#caption = caption;
     this.#newsUs = run.nowUs;
   }

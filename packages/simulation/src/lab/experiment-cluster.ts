@@ -1,4 +1,3 @@
-import type { Files } from '@wherry/kubectl/portable';
 import type { DaemonState, ExperimentCluster } from '@wherry/lab';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
 import { reach } from '../cluster/reach.ts';
@@ -7,13 +6,17 @@ import { whatIsNotSimulated } from '../containers/foresee.ts';
 import { serviceCertificate } from '../daemons/keys.ts';
 import type { SimulatedProcess } from '../process/process.ts';
 import { internalsOf } from './internals.ts';
-import { runCommand } from './lazy-commands.ts';
+import { type ReadableFiles, readSource, runCommand } from './lazy-commands.ts';
 
 /**
  * A simulated cluster as experiments see it.
  * @param files what its commands can read; by default nothing
  */
-export function experimentCluster(cluster: SimulatedCluster, signal: AbortSignal, files?: Files): ExperimentCluster {
+export function experimentCluster(
+  cluster: SimulatedCluster,
+  signal: AbortSignal,
+  files?: ReadableFiles,
+): ExperimentCluster {
   const { store, nodes } = cluster;
   return {
     folder: '/simulated',
@@ -21,7 +24,7 @@ export function experimentCluster(cluster: SimulatedCluster, signal: AbortSignal
     daemons: () => [...cluster.processes.values()].map(stateOf),
     isStarting: (member) => isStarting(cluster.process(member)),
     command: (words) => runCommand(cluster, words, signal, files),
-    ...(files && { readSource: (...args) => cluster.world.timeline.held(files.readSource(...args)) }),
+    ...(files && { readSource: (...args) => cluster.world.timeline.held(readSource(files, ...args)) }),
     whatIsNotSimulated,
     connect: async ({ server } = {}) => cluster.transport(server?.addresses[0]),
     async metrics(member) {

@@ -1,7 +1,6 @@
 // Experiments and commands on a simulated cluster, also in a browser. The commands' code is loaded with the first one.
 export { SimulatedCluster } from '../cluster/cluster.ts';
 export { untilNoProblem } from '../cluster/readiness.ts';
-export { textFiles } from '../commands/text-files.ts';
 export type { ClusterSettings } from '../daemons/settings.ts';
 export type { ChangingCommand } from '../shell/changing-command.ts';
 export type { KnownNames } from '../shell/complete.ts';

@@ -1,5 +1,4 @@
 import { seededRandom } from '@wherry/daemon';
-import type { Files } from '@wherry/kubectl/portable';
 import {
   type Experiment,
   hasLimits,
@@ -13,6 +12,7 @@ import { describeCosts } from '../capacity/costs.ts';
 import { type ClusterOptions, SimulatedCluster } from '../cluster/cluster.ts';
 import { startOf } from '../time/start.ts';
 import { experimentCluster } from './experiment-cluster.ts';
+import type { ReadableFiles } from './lazy-commands.ts';
 import { whyNotSimulated } from './needs-real.ts';
 
 type PlayOptions = Pick<
@@ -20,7 +20,7 @@ type PlayOptions = Pick<
   'seed' | 'profile' | 'command' | 'node' | 'signal' | 'beforeStep' | 'onStep' | 'onClients' | 'onWait' | 'outside'
 > & {
   /** What its commands can read; by default nothing. */
-  readonly files?: Files;
+  readonly files?: ReadableFiles;
 } & Pick<PlayedOptions, 'secrets'>;
 export type SimulateOptions = PlayOptions & Pick<ClusterOptions, 'nextTurn' | 'print' | 'bugs'>;
 
