@@ -40,6 +40,8 @@ export interface StartInputs {
   /** Resolves to whether the sandbox started. `beginSandbox` reports a failure. */
   readonly sandboxRuns: Promise<boolean>;
   readonly volumes: HostVolumes;
+  /** For the first container of a new sandbox, how long that took. Its start is logged together with the container's. */
+  readonly sandboxMs?: number | undefined;
 }
 
 export type StartOutcome = { readonly kind: 'started' } | { readonly kind: 'failed'; readonly retryAfterMs: number };
@@ -140,7 +142,7 @@ export async function startContainer(
   const backoffMs = exited === undefined ? 0 : nextBackoff(entry, failedAtMs, nowMs, restartBackoffMsMax).backoffMs;
   const attempt = previous === undefined ? await firstAttempt(pod, name, environment) : previous.attempt + 1;
   const resolved = { volumes: volumes.volumes, image: image.image, imageReference: image.reference };
-  const started = startPodWait(state, environment);
+  const startingMs = clock.monotonicMs() - (inputs.sandboxMs ?? 0);
   let created: string;
   try {
     await writeHostsFile(pod, inputs.podIps, environment);
@@ -170,7 +172,7 @@ export async function startContainer(
     events.container(pod, name, 'Warning', 'Failed', `Error: ${error.message.replaceAll(created, name)}`);
     return fail(state, name, { reason: 'RunContainerError', message: error.message }, pacing.afterError());
   }
-  started(STARTING);
+  logPodWait(state, environment, { ...STARTING, ms: clock.monotonicMs() - startingMs });
   events.container(pod, name, 'Normal', 'Started', 'Container started');
   state.startFailures.delete(name);
   return postStart(state, inputs, created, environment, signal);

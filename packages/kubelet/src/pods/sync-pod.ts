@@ -32,7 +32,7 @@ import { allocatedPod, memoryLimitError, resizeMessage } from './plan/resize.ts'
 import { podGraceSeconds, probeGraceSeconds } from './plan/termination.ts';
 import { computeStatus, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { killContainer, readRuntimeState, stopAllContainers } from './pod-termination.ts';
-import { logPodDifference, logPodWait, startPodWait } from './pod-waits.ts';
+import { logPodDifference, logPodWait } from './pod-waits.ts';
 import { beginSandbox, networkProblemOf, type SandboxInUse } from './sandbox.ts';
 import { syncVolumes, volumeRetryMs } from './sync-volumes.ts';
 import { STARTING } from './waits/containers.ts';
@@ -239,16 +239,17 @@ async function executeActions(
   const { attempt } = actions;
   const onSandboxRunning = (id: string, ips: readonly string[]) =>
     reportAddress(state, pod, now, { id, ips, attempt }, environment);
-  const begun = startPodWait(state, environment);
+  const begunMs = environment.clock.monotonicMs();
   const sandbox = actions.createSandbox
     ? await beginSandbox(pod, attempt, environment, onSandboxRunning, signal)
     : { id: actions.sandboxId ?? '', podIps: podIpsOf(pod, runtime, environment), runs: Promise.resolve(true) };
-  begun(STARTING);
+  const sandboxMs = environment.clock.monotonicMs() - begunMs;
+  logPodWait(state, environment, { ...STARTING, ms: sandboxMs });
   if (sandbox === undefined) return sandboxRetryMs(state, pod, environment);
 
   try {
     // Step 8: Start the ephemeral, init and regular containers, in this order.
-    const inputs = { runtime: now, planned: runtime, volumes, sandbox };
+    const inputs = { runtime: now, planned: runtime, volumes, sandbox, sandboxMs };
     const waitMs = await startContainers(state, pod, actions, inputs, environment, signal);
     if (!(await sandbox.runs)) return sandboxRetryMs(state, pod, environment);
 
@@ -269,7 +270,7 @@ function sandboxRetryMs(state: PodState, pod: BoundPod, environment: PodEnvironm
   return ms;
 }
 
-interface StartsInputs extends Pick<StartInputs, 'runtime' | 'planned' | 'volumes'> {
+interface StartsInputs extends Pick<StartInputs, 'runtime' | 'planned' | 'volumes' | 'sandboxMs'> {
   readonly sandbox: SandboxInUse;
 }
 
@@ -278,12 +279,12 @@ async function startContainers(
   state: PodState,
   pod: BoundPod,
   actions: PodActions,
-  { sandbox, ...inputs }: StartsInputs,
+  { sandbox, sandboxMs, ...inputs }: StartsInputs,
   environment: PodEnvironment,
   signal: AbortSignal,
 ): Promise<number> {
   const waits = [NEVER];
-  for (const name of containersToStart(actions)) {
+  for (const [index, name] of containersToStart(actions).entries()) {
     signal.throwIfAborted();
     const container = containerNamed(pod, name);
     if (container === undefined) continue;
@@ -295,7 +296,12 @@ async function startContainers(
       continue;
     }
 
-    const inSandbox = { sandboxId: sandbox.id, podIps: sandbox.podIps, sandboxRuns: sandbox.runs };
+    const inSandbox = {
+      sandboxId: sandbox.id,
+      podIps: sandbox.podIps,
+      sandboxRuns: sandbox.runs,
+      sandboxMs: index === 0 ? sandboxMs : undefined,
+    };
     const outcome = await startContainer(state, { ...inputs, ...inSandbox, pod, container }, environment, signal);
     if (!(await sandbox.runs)) break;
     reportStart(state, pod, name, environment);

@@ -3,6 +3,7 @@ import { resources } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { measuredRuntime } from '../capacity/generated/measured-runtime.ts';
 import { runCommand } from '../commands/run-command.ts';
+import { play } from '../testing/play.ts';
 import { SimulatedCluster } from './cluster.ts';
 
 const namespace = 'default';
@@ -175,4 +176,20 @@ it("a runtime's operations take measured times, which vary", async () => {
   expect(new Set(startsMs).size).toBeGreaterThan(1);
   const { startContainer } = measuredRuntime.samplesMs;
   expect(startsMs.filter((ms) => !startContainer.some((sample) => Math.abs(sample - ms) <= 1))).toEqual([]);
+});
+
+it("a pod's sandbox and the start of its container are one part of a time", async () => {
+  const { expectations } = await play(`
+title: A pod starts
+cluster: { nodes: 1 }
+steps:
+  - wait: 5s
+  - { run: 'run web --image=wherry/echo:1', name: created }
+  - { until: { pods: run=web, ready: 1 }, name: ready }
+expect:
+  - { name: time, from: created, to: ready }
+`);
+  const { runSandbox, startContainer } = measuredRuntime.samplesMs;
+  const part = expectations[0].parts.find(({ wait }) => wait === 'container-start');
+  expect(part.ms).toBeGreaterThanOrEqual(Math.min(...runSandbox) + Math.min(...startContainer));
 });
