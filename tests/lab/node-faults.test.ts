@@ -69,6 +69,7 @@ test('a disconnected node stays so across its reboot and up, and a killed one st
   await machine.wherry('fault', 'clear', power);
   await machine.wherry('up');
   expect(await linksDown()).toHaveLength(1);
+  expect(await machine.wherry('daemon', 'list')).toMatch(/^kubelet-node-1 .* running /m);
   await endAll();
   expect(await linksDown()).toEqual([]);
   await eventually('the pod runs again', async () => expect(await containers()).not.toBe(''));

@@ -13,8 +13,8 @@ export async function* lagging<T>(
   signal: AbortSignal,
 ): AsyncIterable<T> {
   const lagMs = () => Math.max(0, ...faults.all('cache').map((fault) => fault.lagMs));
-  for await (const { item, arrivedMs } of readAhead(source, clock)) {
-    faults.countHit(...faults.all('cache'));
+  const countHit = () => faults.countHit(...faults.all('cache'));
+  for await (const { item, arrivedMs } of readAhead(source, clock, countHit)) {
     while (lagMs() > 0) {
       const leftMs = arrivedMs + lagMs() - clock.monotonicMs();
       if (leftMs <= 0) break;
@@ -26,7 +26,11 @@ export async function* lagging<T>(
 }
 
 /** The items with their times of arrival. An error of the source overtakes those that are held. */
-async function* readAhead<T>(source: AsyncIterable<T>, clock: Clock): AsyncIterable<{ item: T; arrivedMs: number }> {
+async function* readAhead<T>(
+  source: AsyncIterable<T>,
+  clock: Clock,
+  onArrival: () => void,
+): AsyncIterable<{ item: T; arrivedMs: number }> {
   const held: { item: T; arrivedMs: number }[] = [];
   let isOver = false;
   let failure: { readonly error: unknown } | undefined;
@@ -39,6 +43,7 @@ async function* readAhead<T>(source: AsyncIterable<T>, clock: Clock): AsyncItera
   const read = async (): Promise<void> => {
     try {
       for await (const item of source) {
+        onArrival();
         held.push({ item, arrivedMs: clock.monotonicMs() });
         wake();
         if (held.length >= HELD_MAX && !isOver) await woken();

@@ -19,6 +19,7 @@ import { UnreadableSecret, withAdminClient } from '../lifecycle/wait.ts';
 import { faultLines, warnOfFaults } from '../operations/active-faults.ts';
 import { checkFlags, hollowWarning, NODES_DEFAULT, nodeNetwork, type UpFlags } from '../state/config.ts';
 import { addEncryptionKeys, keptKeys } from '../state/encryption-config.ts';
+import { readFaults } from '../state/fault-records.ts';
 import { hasClusterData, hasRecord } from '../state/folder-contents.ts';
 import { unlessDamaged } from '../state/format-version.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
@@ -146,7 +147,9 @@ async function upOnHost(
     .finally(() => warnOfFaults(context, layout));
   if (nodeNetwork(result.config) !== undefined)
     await ensureSampleImages(context, progress, imageLoader(context, layout, result.config));
-  for (const line of describeActions(result)) context.terminal.err(`  ✓ ${line}`);
+  // A fault may keep a daemon down.
+  const isTold = result.actions.length > 0 || readFaults(layout).length === 0;
+  for (const line of isTold ? describeActions(result) : []) context.terminal.err(`  ✓ ${line}`);
   for (const note of await dataPlaneNotes(layout)) progress.note(note);
   return summarizeUp(result);
 }

@@ -1,5 +1,7 @@
 import { lookup } from 'node:dns/promises';
+import { existsSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import { SocketAddress } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import type { Logger } from '@wherry/daemon';
 import { familyOf } from '@wherry/formats';
@@ -13,11 +15,22 @@ export function withoutForeignAddresses(given: readonly string[], logger: Logger
   const own = Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address));
   return given.map((ip) => {
     const any = unspecified[familyOf(ip)];
-    if (ip === any || own.includes(ip)) return ip;
+    if (ip === any || own.includes(ip) || isOnLinkWithoutCarrier(ip)) return ip;
     const err = `failed to validate nodeIP: node IP: "${ip}" not found in the host's network interfaces`;
     logger.error({ err }, 'Failed to set some node status fields');
     return any;
   });
+}
+
+/** Go lists the addresses of such a link, and Node.js does not. A kubelet that starts without its cable must run. */
+function isOnLinkWithoutCarrier(ip: string): boolean {
+  const table = (name: string) => (existsSync(`/proc/net/${name}`) ? readFileSync(`/proc/net/${name}`, 'utf8') : '');
+  if (familyOf(ip) === 'IPv4') {
+    return [...table('fib_trie').matchAll(/-- (\S+)\n +\/32 host LOCAL/g)].some(([, address]) => address === ip);
+  }
+  const canonical = (address: string) => new SocketAddress({ address, family: 'ipv6' }).address;
+  const own = table('if_inet6').match(/^[\da-f]{32}/gm) ?? [];
+  return own.some((digits) => canonical(digits.replace(/.{4}(?!$)/g, '$&:')) === canonical(ip));
 }
 
 /**
