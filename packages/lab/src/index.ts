@@ -47,7 +47,7 @@ export { isLimit, isLimitStep, type LimitStep, rejectSecondLimit } from './fault
 export { beginLoss, endLoss, listLoss, lostPackets } from './faults/packet-loss.ts';
 export { type FaultStep, killsEngine, type PodStep, planFault } from './faults/plan.ts';
 export { planInCompose, planOnHost, planOnMachines } from './faults/plan-external.ts';
-export { type FaultRecord, type Faults, stepsOf, withoutFaults } from './faults/record.ts';
+export { type FaultRecord, type Faults, stepsOf } from './faults/record.ts';
 export {
   checkRequest,
   describeFaultKinds,
@@ -105,6 +105,7 @@ export {
   isWithinBounds,
   isWorthTelling,
 } from './run/evaluate.ts';
+export { withoutFaults } from './run/fault-log.ts';
 export { OpenRun } from './run/open-run.ts';
 export { type FaultTarget, perform, undo } from './run/perform-fault.ts';
 export type { Outage, RunResult, StepResult, TimePart } from './run/result.ts';

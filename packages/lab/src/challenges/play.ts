@@ -1,5 +1,5 @@
 import { ApiClient } from '@wherry/client';
-import { withoutFaults } from '../faults/record.ts';
+import { withoutFaults } from '../run/fault-log.ts';
 import { Recorder } from '../run/recorder.ts';
 import type { StepResult } from '../run/result.ts';
 import { type StepOptions, StepRunner } from '../run/step-runner.ts';

@@ -32,15 +32,5 @@ export interface Faults {
   hitsOf(fault: FaultRecord): Promise<number | undefined>;
 }
 
-/** For a run that cannot make faults. */
-export function withoutFaults(reason: string): Faults {
-  return {
-    begin: () => Promise.reject(new Error(reason)),
-    end: async () => undefined,
-    recorded: () => [],
-    hitsOf: async () => undefined,
-  };
-}
-
 export const stepsOf = (faults: readonly Pick<FaultRecord, 'steps'>[]): readonly FaultStep[] =>
   faults.flatMap(({ steps }) => steps.map(({ step }) => step));

@@ -68,3 +68,13 @@ export class FaultLog {
     return { faults, failed };
   }
 }
+
+/** For a run that cannot make faults. */
+export function withoutFaults(reason: string): Faults {
+  return {
+    begin: () => Promise.reject(new Error(reason)),
+    end: async () => undefined,
+    recorded: () => [],
+    hitsOf: async () => undefined,
+  };
+}
