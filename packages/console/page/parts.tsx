@@ -49,6 +49,10 @@ export function Act(props: {
   return <button type="button" class="action" aria-busy={isBusy} onClick={onClick} {...rest} />;
 }
 
+/** A state such as `ContainerCreating`, which may be broken between its words. */
+export const Breakable = ({ text }: { text: string }) =>
+  text.split(/(?<=[a-z])(?=[A-Z])/).flatMap((word, index) => (index === 0 ? word : [<wbr key={index} />, word]));
+
 export const More = ({ of: { items, total } }: { of: Some<unknown> }) =>
   total > items.length ? <p class="soft">and {count(total - items.length)} more</p> : null;
 

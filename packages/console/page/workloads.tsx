@@ -4,7 +4,7 @@ import { isSilent } from '../src/view/silence.ts';
 import type { PodGroup, ReplicaView, Some, WorkloadView } from '../src/view/view.ts';
 import { usePage } from './api.ts';
 import { Countdowns } from './countdown.tsx';
-import { counted, fullName, More, Nothing, Pick } from './parts.tsx';
+import { Breakable, counted, fullName, More, Nothing, Pick } from './parts.tsx';
 
 /** A group with more pods than this shows them as cells. */
 const TILES_MAX = 8;
@@ -164,7 +164,9 @@ function Replica(props: { pod: ReplicaView; owner: string | undefined; badge: Co
         <b class="name dot">{name.length > NAME_CHARACTERS_MAX ? `…${name.split('-').at(-1)}` : name}</b>
         {props.badge || (props.isNew && <span class="new">new</span>)}
       </span>
-      <span class="status name">{status}</span>
+      <span class="status name">
+        <Breakable text={status} />
+      </span>
       <span class={`place name ${isOnSilentNode ? 'silent' : ''}`}>
         {isOnSilentNode ? `${node}, silent` : (node ?? 'no node')}
         {restarts > 0 && ` · ${counted(restarts, 'restart')}`}

@@ -2,7 +2,14 @@ export { clientsViews, type StepClients } from './cluster/clients-view.ts';
 export { type ConsoleCluster, Refused, type RunOutcome } from './cluster/console-cluster.ts';
 export { faultView } from './cluster/fault-view.ts';
 export { type Count, nextCount, ratesOf, requestCounters } from './cluster/rates.ts';
-export { type LoadReading, loadMetrics, nextLoad, sumOf } from './cluster/server-load.ts';
+export {
+  type ClientsReading,
+  type LoadReading,
+  loadMetrics,
+  nextClientsLoad,
+  nextLoad,
+  sumOf,
+} from './cluster/server-load.ts';
 export { Monitor } from './monitor/monitor.ts';
 export { keyOf, type ObjectRecord } from './objects/record.ts';
 export { type ConsoleApi, consoleApi } from './server/console-api.ts';

@@ -42,7 +42,7 @@ export { type Agreement, agreement, type FactRow, factRows, isVerdict } from './
 export type { Facts } from './facts/facts.ts';
 export { isClientFault } from './faults/client-faults.ts';
 export { type FaultFlags, parseFaultFlags } from './faults/flags.ts';
-export { describeHits, HITS_NOT_KNOWN, sumHits } from './faults/hits.ts';
+export { describeHits, HITS_NOT_KNOWN, sumHits, unitOfHits } from './faults/hits.ts';
 export { isLimit, isLimitStep, type LimitStep, rejectSecondLimit } from './faults/limits.ts';
 export { beginLoss, endLoss, listLoss, lostPackets } from './faults/packet-loss.ts';
 export { type FaultStep, killsEngine, type PodStep, planFault } from './faults/plan.ts';

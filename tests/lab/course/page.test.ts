@@ -52,7 +52,8 @@ const onMap = {
   'container-crashes': /3 restarts/,
   'rollout-stuck': /ProgressDeadlineExceeded/,
   'herd-after-restart': /200 of 200 clients are served/,
-  'retry-storm': /(?<!\d)\d\d? of 150 clients are served.*Queue1\d\d.*CPU(19|20) % of a core/,
+  'retry-storm':
+    /(?<!\d)\d\d? of 150 clients are served.*Queue.*up to 1[45]\d.*Latency[56]\.\d s.*CPU(19|20) % of a core/,
   'retry-storm-with-fairness': /150 of 150 clients are served/,
   'machine-cut-off': /controller-manager-\dleader/,
   'leader-kill': /^(?=.*not running).*leader, term [2-9]/,

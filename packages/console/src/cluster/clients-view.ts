@@ -12,4 +12,7 @@ export const clientsViews = (byStep: ReadonlyMap<string, StepClients>): readonly
     isStopped,
     served: tally.clientsThat(true),
     failing: tally.clientsThat(false),
+    waiting: tally.waiting,
+    ended: tally.totals.served + tally.totals.failed,
+    waitedMs: tally.totals.waitedMs,
   }));

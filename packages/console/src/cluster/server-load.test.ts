@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nextLoad } from './server-load.ts';
+import { nextClientsLoad, nextLoad } from './server-load.ts';
 
 const metrics = (lists, seconds, rejected) => `
 apiserver_flowcontrol_current_inqueue_requests{priority_level="a"} 30
@@ -28,4 +28,16 @@ test('the CPU is the share of a core that the process has used since the last re
   const using = (seconds) => `${metrics(10, 1, 5)}process_cpu_seconds_total ${seconds}\n`;
   const first = nextLoad(undefined, using(3), 1_000);
   expect(nextLoad(first, using(3.5), 3_000).view.cpuPercent).toBe(25);
+});
+
+test('clients that all wait have their number as the queue, and the latency of those that ended last', () => {
+  const clients = (waiting, ended, waitedMs, isStopped = false) => [{ waiting, ended, waitedMs, isStopped }];
+  const calm = nextClientsLoad(undefined, clients(0, 150, 15_000));
+  const timedOut = nextClientsLoad(calm, clients(140, 160, 75_000));
+  const waiting = nextClientsLoad(timedOut, clients(150, 160, 75_000));
+  expect([timedOut.view, waiting.view]).toEqual([
+    { queue: 140, latencyMs: 6_000 },
+    { queue: 150, latencyMs: 6_000 },
+  ]);
+  expect(nextClientsLoad(waiting, clients(0, 160, 75_000, true))).toBeUndefined();
 });

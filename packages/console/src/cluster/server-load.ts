@@ -1,4 +1,4 @@
-import type { LoadView } from '../view/view.ts';
+import type { ClientsView, LoadView } from '../view/view.ts';
 
 const WAITING = 'apiserver_flowcontrol_current_inqueue_requests';
 const SERVING = 'apiserver_current_inflight_requests';
@@ -45,4 +45,30 @@ export function nextLoad(last: LoadReading | undefined, metrics: string, atMs: n
   const usedSeconds = (counters.cpuSeconds ?? Number.NaN) - (last.cpuSeconds ?? Number.NaN);
   const cpu = usedSeconds >= 0 && { cpuPercent: (100_000 * usedSeconds) / (atMs - last.atMs) };
   return { ...counters, view: { queue, rejected, ...latency, ...cpu } };
+}
+
+export interface ClientsReading {
+  readonly ended: number;
+  readonly waitedMs: number;
+  readonly view: Pick<LoadView, 'queue' | 'latencyMs'>;
+}
+
+/**
+ * The queue and the latency as an experiment's clients see them, and as its report draws them. An overloaded server's own
+ * metrics lack the requests that it has not read yet, and count none in a second in which none begins or ends.
+ * @returns undefined unless clients run
+ */
+export function nextClientsLoad(
+  last: ClientsReading | undefined,
+  clients: readonly ClientsView[],
+): ClientsReading | undefined {
+  if (clients.every(({ isStopped }) => isStopped)) return undefined;
+  const sum = (figure: 'waiting' | 'ended' | 'waitedMs') => clients.reduce((total, each) => total + each[figure], 0);
+  const counters = { ended: sum('ended'), waitedMs: sum('waitedMs') };
+  const queue = sum('waiting');
+  const ended = counters.ended - (last?.ended ?? 0);
+  // While all requests still wait, the latest ones that ended stand for them.
+  const earlierMs = queue > 0 ? last?.view.latencyMs : undefined;
+  const latencyMs = ended > 0 ? (counters.waitedMs - (last?.waitedMs ?? 0)) / ended : earlierMs;
+  return { ...counters, view: { queue, ...(latencyMs !== undefined && { latencyMs }) } };
 }

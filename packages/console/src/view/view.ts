@@ -275,6 +275,10 @@ export interface ClientsView {
   /** By their latest attempt. The others have not ended their first one. */
   readonly served: number;
   readonly failing: number;
+  /** Their requests that wait for an answer, those that have ended, and how long those took in all. */
+  readonly waiting: number;
+  readonly ended: number;
+  readonly waitedMs: number;
 }
 
 export interface RunView {

@@ -45,7 +45,7 @@ export function simulatedConsole(
     },
     daemons() {
       podRequests = countRequests(cluster, podRequests);
-      return daemons.sample();
+      return daemons.sample(experiments.clients?.() ?? []);
     },
     faults() {
       const specs = [...processes.values()].map(({ spec }) => spec);

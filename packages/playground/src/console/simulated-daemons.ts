@@ -1,8 +1,11 @@
 import {
+  type ClientsReading,
+  type ClientsView,
   type Count,
   type DaemonView,
   type LoadReading,
   loadMetrics,
+  nextClientsLoad,
   nextCount,
   nextLoad,
   type RaftView,
@@ -28,13 +31,16 @@ export class SimulatedDaemons {
   readonly #cluster: SimulatedCluster;
   /** By lifetime, so that a restarted daemon has none of its predecessor's. */
   readonly #probes = new WeakMap<object, Probe>();
+  #clients: ClientsReading | undefined;
 
   constructor(cluster: SimulatedCluster) {
     this.#cluster = cluster;
   }
 
   /** Starts a health check of each daemon, which is part of the run, and reads its counter. */
-  async sample(): Promise<readonly DaemonView[]> {
+  async sample(clients: readonly ClientsView[]): Promise<readonly DaemonView[]> {
+    // Of several servers it is not known which one a client waits for.
+    this.#clients = this.#cluster.settings.apiservers === 1 ? nextClientsLoad(this.#clients, clients) : undefined;
     const daemons = await this.now();
     for (const { name, state, raft } of daemons) {
       if (state === 'running') await this.#probe(this.#cluster.process(name), raft);
@@ -69,7 +75,7 @@ export class SimulatedDaemons {
     const probe = state === 'running' ? host && this.#probes.get(host) : undefined;
     const rate = probe?.count?.rate;
     // Only a daemon with a budget is charged for its memory.
-    const load = { ...probe?.reading?.view, ...(host?.budget.isLimited && process.memory) };
+    const load = { ...probe?.reading?.view, ...this.#clients?.view, ...(host?.budget.isLimited && process.memory) };
     return {
       healthy: probe?.isHealthy === true && !probe.isLate,
       ...(probe?.isHealthy && probe.isLate && { isUnanswered: true }),

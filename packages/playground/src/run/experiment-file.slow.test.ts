@@ -54,6 +54,7 @@ const lines = [
   'fault add kill store-leader --for 4s',
   'fault add limit-memory scheduler --memory 900Mi --for 2s',
   'fault add refuse-requests scheduler --status 503 --times 2 --for 2s',
+  'fault add refuse-requests scheduler --resource secrets --for 1s',
   'daemon kill scheduler-1; daemon start scheduler-1',
   'drain node-2; uncordon node-2',
 ];

@@ -114,14 +114,14 @@ export class Player implements Calls {
   }
 
   async act(action: Action): Promise<unknown> {
+    const setsOwnSpeed = action.kind === 'check' || (action.kind === 'experiment' && this.#pace !== undefined);
+    if (setsOwnSpeed) {
+      this.#chosenSpeed = undefined;
+      this.#isPaused = false;
+    }
     const isRead = action.kind === 'command' && this.#speed < 1 && (await onlyReads(action.line));
     const { result } = await this.#inTurn(async (run) => {
       const begun = await run.act(action);
-      const setsOwnSpeed = action.kind === 'check' || (action.kind === 'experiment' && this.#pace !== undefined);
-      if (setsOwnSpeed) {
-        this.#chosenSpeed = undefined;
-        this.#isPaused = false;
-      }
       if (isRead || action.kind === 'interrupt') await run.advanceUntil(run.shell.untilIdle(), run.nowUs + READ_US_MAX);
       return begun;
     });

@@ -1,10 +1,13 @@
 // The user's changes as the steps of an experiment, with the waits between them.
 import { formatDuration, messageOf, omit, withoutUndefined } from '@wherry/formats';
-import { type FaultRequest, standardFaultName } from '@wherry/lab';
+import { type FaultRequest, standardFaultName, unitOfHits } from '@wherry/lab';
 import type { ChangingCommand } from '@wherry/simulation/lab';
 import type { Change, Entry } from './draft.ts';
 import { savedCommands } from './saved-command.ts';
 import { asArgument, GeneratedNames, PATIENCE, type Step, withVariables } from './saved-names.ts';
+
+/** Other faults wait for a request, a packet or a write. One that gets none would fail its run. */
+const SURE_HITS = ['daemon', 'node', 'machine', 'pod'];
 
 /** @throws Error that names a command which cannot be saved */
 export function savedSteps(entries: readonly Entry[], beganMs: number, endedMs: number): readonly Step[] {
@@ -110,10 +113,11 @@ class StepWriter {
       .map((each) => withVariables(each, variables))
       .map((each) => (isSingle ? each.replace(/store-\d/, byRole) : each));
     const conditions = this.#isDisturbed ? target.flatMap((each) => each.split(',')).flatMap(conditionFor) : [];
+    const mayMiss = !SURE_HITS.includes(unitOfHits(request)) && { optional: true };
     return [
       ...conditions.map((until) => ({ until, within: PATIENCE })),
       ...lookUps,
-      { fault: standardFaultName(request.kind), target, name: `fault-${id}`, ...optionsOf(request) },
+      { fault: standardFaultName(request.kind), target, name: `fault-${id}`, ...optionsOf(request), ...mayMiss },
     ];
   }
 }
