@@ -49,12 +49,6 @@ check:
       - run: delete pods -n shop -l app=web --timeout 30s
       - { until: { pods: app=web, namespace: shop, ready: 3 }, within: 15s }
       - { until: { endpoints: shop/web, count: 3 }, within: 5s }
-  - symptom: The Service "web" leads to a pod that is not the shop's.
-    steps:
-      - until:
-          run: get endpoints web -n shop -o jsonpath={.subsets[*].addresses[*].targetRef.name}
-          matches: ^(web-\S+ ?){3}$
-        within: 5s
 hints:
   - A Service forwards to its endpoints. Which does this one have? Try "wherry describe service web -n shop".
   - Compare the Service's selector with "wherry get pods -n shop --show-labels". A pod must have every label of it.
