@@ -94,10 +94,8 @@ function startsWithin(evidence: Evidence, atEnd: Point, fromMs: number): readonl
 
 /** The check of a container finds only what that has done. The pod's other timers run beside it. */
 function timersWithin(evidence: Evidence, atEnd: Point, fromMs: number): readonly Cause[] {
-  if (atEnd.container !== undefined) {
-    return [];
-  }
-  return [...evidence.waitsOfKey(atEnd), ...evidence.waitsOfDaemon(atEnd, fromMs)]
+  const ofKey = atEnd.container === undefined ? evidence.waitsOfKey(atEnd) : [];
+  return [...ofKey, ...evidence.waitsOfDaemon(atEnd, fromMs)]
     .filter(({ kind, toMs }) => kind !== 'period' && toMs > fromMs)
     .map(endOf);
 }

@@ -101,6 +101,14 @@ describe('the containers of a pod', () => {
     expect(partsOf([...waits, reported]).map(([, reason]) => reason)).toEqual(['failing', 'next']);
   });
 
+  test('wait for their kubelet within a period', () => {
+    const waits = [
+      wait('period', 'list', 0, 20_000, of('c')),
+      wait('delay', 'start', 0, 15_000, { lane: 'kubelet-n' }),
+    ];
+    expect(partsOf([...waits, reported]).map(([, reason]) => reason)).toEqual(['start', 'list']);
+  });
+
   test('start one after the other', () => {
     const waits = [wait('delay', 'run', 0, 8_000, of('init')), wait('delay', 'run', 8_000, 20_000, of('c'))];
     const [{ parts }] = explained([...waits, reported]).expectations;
