@@ -304,8 +304,8 @@ const cases = [
     setting: 'schedule',
     values: [1, 2],
     changeMs: 60_000,
-    of: (minutes) =>
-      applied(
+    of: (minutes) => ({
+      ...applied(
         {
           apiVersion: 'batch/v1',
           kind: 'CronJob',
@@ -314,6 +314,8 @@ const cases = [
         },
         ready(1),
       ),
+      cluster: { nodes: 1, timeOfDay: '00:00' },
+    }),
   },
   ...['Deployment', 'StatefulSet'].map((kind) => ({
     setting: 'minReadySeconds',
@@ -444,7 +446,7 @@ test.each([
       from({ run: 'set env deployment/a A=1' }),
       { run: 'rollout status deploy/a', name: 'to' },
     ],
-    settings: ['minReadySeconds'],
+    settings: ['minReadySeconds', 'minReadySeconds'],
   },
   {
     what: 'a namespace whose pod ignores SIGTERM',
@@ -477,8 +479,5 @@ test('a healthy cluster logs no wait, however long it runs', { timeout: 600_000 
   });
   const { endedMs } = run.steps.find(({ name }) => name === 'from');
   const waits = run.events.flatMap(({ wait, atMs }) => (atMs > endedMs ? (wait ?? []) : []));
-  // The background load binds a pod to a node that does not exist, and the garbage collector removes it.
-  expect(new Set(waits.map(({ controller, key }) => `${controller} ${key}`))).toEqual(
-    new Set(['pod-garbage-collector-controller wherry-lab/changing']),
-  );
+  expect(waits).toEqual([]);
 });
