@@ -11,6 +11,7 @@ import { areComparable, hashProblems, type StoreHash } from '../checks/store-has
 import { surplusPods } from '../checks/surplus-pods.ts';
 import { type WatchHistory, withoutReplays } from '../checks/watch-history.ts';
 import type { ContainerRuns, ExperimentCluster } from '../cluster/experiment-cluster.ts';
+import type { Member } from '../cluster/lab-cluster.ts';
 import type { Exit } from '../facts/facts.ts';
 import { REVISION_WENT_BACK, WATCH_ENDED, WATCH_EXPIRED } from '../facts/names.ts';
 import type { Observations } from '../facts/observations.ts';
@@ -177,11 +178,15 @@ export class InvariantChecker {
   }: Happened): Promise<readonly InvariantResult[]> {
     const hasStore = (await this.#cluster.logs()).some(({ member }) => member.startsWith('store'));
     const { writer, watchers } = this;
+    // Each request to such a store would wait for its timeout.
+    const isStoreDown = endsBroken && !hasQuorum(await this.#cluster.members());
     const stepsBack = this.#readers.flatMap((reader) => reader.stepsBack);
     // Every watcher then misses changes, so only what the lab's watchers saw before the restore is judged.
     const rewoundMs = forgotten?.revisionGoesBack === true && stepsBack.length > 0 ? forgotten.fromMs : undefined;
     const rewound = rewoundMs === undefined ? undefined : { problems: [], unchecked: REWOUND };
-    const watched = rewound ?? (await watchers.check(this.models?.storedHistory ?? this.#cluster.storedHistory));
+    const watched =
+      rewound ??
+      (await watchers.check(this.models?.storedHistory ?? (isStoreDown ? failForStore : this.#cluster.storedHistory)));
     const seenBy = <T extends ApiObject>(watcher: WatchHistory<T>) =>
       withoutReplays(watcher.events).filter(({ atMs }) => rewoundMs === undefined || atMs < rewoundMs);
     const pods = seenBy(watchers.pods);
@@ -198,7 +203,7 @@ export class InvariantChecker {
       nodes,
       ({ key, atMs }) => scheduled.has(`pods/${key}`) && schedulerKnows(atMs),
     );
-    const { storedObjects } = this.#cluster;
+    const storedObjects = isStoreDown ? failForStore : this.#cluster.storedObjects;
     const runs = this.containers?.runs ?? [];
     const isBound = pods.some(({ object }) => (object.spec?.nodeName ?? '') !== '');
     const isDeleted = pods.some(({ type, object }) => type === 'DELETED' || object.metadata?.deletionTimestamp);
@@ -221,9 +226,10 @@ export class InvariantChecker {
         problems: aroundRestore(events, forgotten).flatMap(duplicateLeaders),
         unchecked: hasStore ? (incomplete ?? (hasLeader ? undefined : 'no member led')) : NO_STORE,
       },
-      'same-history': hasStore
-        ? await this.#compareMembers(rewound ? 0n : (this.#readers[0]?.revision ?? 0n), endsBroken)
-        : { problems: [], unchecked: NO_STORE },
+      'same-history':
+        hasStore && !isStoreDown
+          ? await this.#compareMembers(rewound ? 0n : (this.#readers[0]?.revision ?? 0n), endsBroken)
+          : { problems: [], unchecked: NO_STORE },
       'monotonic-resource-version':
         rewound ??
         finding(
@@ -267,6 +273,14 @@ export class InvariantChecker {
     return finding(problems, latest.length > 1, 'there is no second member to compare with');
   }
 }
+
+/** True also for a cluster whose store is not among its daemons. */
+function hasQuorum(members: readonly Member[]): boolean {
+  const stores = members.filter(({ kind }) => kind === 'store');
+  return stores.length === 0 || 2 * stores.filter(({ state }) => state === 'running').length > stores.length;
+}
+
+const failForStore = (): Promise<never> => Promise.reject(new Error('the store has no quorum'));
 
 const revisionWentBack: Finding = { problems: [], unchecked: 'a restore has taken the revision back' };
 

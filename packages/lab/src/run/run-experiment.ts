@@ -24,10 +24,11 @@ import type { LostWriteWindow } from '../load/numbered-writer.ts';
 import { Pace } from '../load/pace.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { type Cpus, measureLoad } from '../record/host-load.ts';
+import { awaitWrite } from '../steps/await-write.ts';
 import { impossibleStep } from '../steps/check-cluster.ts';
 import { NeverHolds } from '../steps/conditions.ts';
 import { giveZones, nameOfNode } from '../steps/nodes.ts';
-import { pollMs, pollUntil } from '../steps/polling.ts';
+import { pollUntil } from '../steps/polling.ts';
 import { reportWaits } from '../steps/report-waits.ts';
 import { drainedNode } from '../steps/rolling-drain.ts';
 import type { WorkloadResult } from '../workloads/harm.ts';
@@ -48,8 +49,6 @@ import { type StepOptions, StepRunner } from './step-runner.ts';
 const REQUEST_MS_MAX = 10_000;
 const WARM_WRITES = 20;
 const READY_MS_MAX = 60_000;
-/** Longer than a request that began during a fault can hang. */
-const RECOVERY_MS_MAX = 90_000;
 /** A run goes on this long after its steps, so that its facts include what the last step has set off. */
 const AFTERWARDS_MS = 5_000;
 
@@ -488,15 +487,9 @@ class Run {
     }, READY_MS_MAX);
   }
 
-  /** An experiment may leave its cluster broken, so the wait ends without an error. */
-  async #takesWritesAgain(): Promise<boolean> {
-    const { clock, signal } = this.#options;
-    const startedMs = clock.now();
-    const hasWritten = () => (this.#checker.writer.acknowledgedMs.at(-1) ?? 0) > (this.#steps.at(-1)?.endedMs ?? 0);
-    while (!hasWritten() && clock.now() <= startedMs + RECOVERY_MS_MAX) {
-      await clock.sleep(pollMs(clock.now() - startedMs, this.#options), signal);
-    }
-    return hasWritten();
+  #takesWritesAgain(): Promise<boolean> {
+    const lastStepMs = this.#steps.at(-1)?.endedMs ?? 0;
+    return awaitWrite(() => (this.#checker.writer.acknowledgedMs.at(-1) ?? 0) > lastStepMs, this.#options);
   }
 }
 

@@ -46,6 +46,14 @@ test.each([
   ],
   [{ steps: changes, effects: [effect('Bad.', { step: 0, isLinked: true })] }, 'Cause: apply a.'],
   [{ steps: changes, effects: [effect('Bad.', { step: 1 })] }, 'Last change before the effect: apply b.'],
+  [
+    {
+      steps: changes,
+      outages: [{ ...killed, fromMs: 21_000 }],
+      effects: [effect('Bad.', { step: 0, isLinked: true })],
+    },
+    'Fault: apply a; kill store-leader (store-2) for 10s.',
+  ],
   [{ steps: changes }, 'Changes: apply a; then apply b.'],
 ])('the first line of %j is %j', (more, line) => {
   expect(answer(more)[0]).toBe(line);
@@ -76,7 +84,7 @@ test('five lines have every measured time, also beside many effects, and nothing
   const steps = [step('until ready', 1000, { problem: 'no' })];
   const lines = answer({ held: false, outages: [killed], steps, effects, expectations: [...times, without] });
   expect(lines.map((line) => line.split(':')[0])).toEqual(['Fault', 'Failed', 'Effect', 'Measured', 'Largest wait']);
-  expect(lines[2]).toMatch(/^Effect: Effect 0 x+\. \(8 more below\)$/);
+  expect(lines[2]).toMatch(/^Effect: Effect 0 x+\. \(and 8 more\)$/);
   expect(times.filter(({ what }) => !lines[3].includes(`${what}: 9s`))).toEqual([]);
   expect(lines.join()).not.toContain('no value');
 });
@@ -114,6 +122,11 @@ test('a run that measures nothing has the largest timer within its effect', () =
   const timer = (reason, fromMs, toMs) => ({ lane: 'scheduler-1', reason, fromMs, toMs, hasDecided: true });
   const timers = [timer('within', 10_000, 30_000), timer('later', 50_000, 90_000)];
   expect(answer({ effects: [effect('Bad.')], timers }).at(-1)).toBe('Largest wait: 20s, within (scheduler-1).');
+});
+
+test('an effect that began before the first fault is in the story too', () => {
+  const run = record({ outages: [{ ...killed, fromMs: 21_000 }], effects: [effect('Bad.')] });
+  expect(tellStory(run).episodes[0].statements.at(-1)).toMatchObject({ text: 'Bad.', isOverall: true });
 });
 
 test('what a record lacks is said in the answer, the report and a comparison', () => {

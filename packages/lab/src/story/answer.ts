@@ -94,7 +94,7 @@ function effectLines(sentences: readonly string[], linesMax: number): readonly s
   const lines = packed(sentences, ' ', Infinity);
   const shown = lines.slice(0, linesMax);
   const left = sentences.filter((sentence) => !shown.some((line) => line.includes(sentence))).length;
-  const more = left === 0 ? '' : ` (${left} more below)`;
+  const more = left === 0 ? '' : ` (and ${left} more)`;
   return shown.map((line, index) => `Effect: ${line}${index === shown.length - 1 ? more : ''}`);
 }
 

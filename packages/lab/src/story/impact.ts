@@ -103,10 +103,25 @@ export function trafficStatements({ traffic }: StoryRecord, period: Period): rea
   return [felt, { phase: 'recovery', atMs, lane: 'traffic', text: 'The application answers every request again.' }];
 }
 
-/** What began to happen to the user's objects in this period. The application's requests have their own lane. */
-export function effectStatements({ effects = [] }: StoryRecord, period: Period): readonly Statement[] {
-  const own = effects.filter(({ kind, fromMs }) => kind !== 'traffic' && kind !== 'none' && isWithin(period, fromMs));
-  return own.map(({ text, fromMs }) => ({ phase: 'impact', atMs: fromMs, lane: 'lab', text }));
+/**
+ * What began to happen to the user's objects in this period. The application's requests have their own lane.
+ * @param isFirst whether it is the run's first episode, which also has what began before it
+ */
+export function effectStatements(
+  { effects = [] }: StoryRecord,
+  period: Period,
+  isFirst: boolean,
+): readonly Statement[] {
+  return effects.flatMap(({ kind, text, fromMs }): readonly Statement[] => {
+    const told = { phase: 'impact', lane: 'lab', text } as const;
+    if (kind === 'traffic' || kind === 'none') {
+      return [];
+    }
+    if (isFirst && fromMs < period.fromMs) {
+      return [{ ...told, atMs: period.fromMs, isOverall: true }];
+    }
+    return isWithin(period, fromMs) ? [{ ...told, atMs: fromMs }] : [];
+  });
 }
 
 /** The invariants that the run violated. They are found at its end, so they belong to no fault in particular. */

@@ -256,7 +256,7 @@ function episode(
     ...withoutEarlyRecovery(writeStatements(run, period), marked),
     ...readStatements(run, period),
     ...trafficStatements(run, period),
-    ...effectStatements(run, period),
+    ...effectStatements(run, period, isFirst),
     ...(isLast ? violationStatements(run, period) : []),
     ...readyStatements(run, period, repair === undefined ? daemons : []),
   ].sort(

@@ -29,6 +29,9 @@ function faultLine(run: RunResult): string | undefined {
     during.some(({ fromMs }) => fromMs >= startedMs && fromMs <= endedMs);
   const marked = run.steps.filter((step) => step.phase === 'fault' && step.problem === undefined && !isOutage(step));
   const inOrder = [
+    ...earlierCauses(run, [...faults.map(({ fromMs }) => fromMs), ...marked.map(({ startedMs }) => startedMs)]).map(
+      (step) => ({ atMs: step.startedMs, text: shortly(step) }),
+    ),
     ...marked.map((step) => ({ atMs: step.startedMs, text: describeMarked(step) })),
     ...faults.map((fault) => ({ atMs: fault.fromMs, text: describeFault(fault, run) })),
   ].sort((a, b) => a.atMs - b.atMs);
@@ -36,6 +39,15 @@ function faultLine(run: RunResult): string | undefined {
   const texts = [...inOrder.map(({ text }) => text), ...limits.map((limit) => describeFault(limit, run))];
   const more = texts.length > NAMED_MAX ? [`and ${texts.length - NAMED_MAX} more`] : [];
   return texts.length === 0 ? undefined : `Fault: ${[...texts.slice(0, NAMED_MAX), ...more].join('; ')}.`;
+}
+
+/** The changes that had done the gravest harm before any fault began. A rollout that ends is no harm. */
+function earlierCauses(run: RunResult, faultsMs: readonly number[]): readonly StepResult[] {
+  const [gravest] = run.effects ?? [];
+  if (faultsMs.length === 0 || gravest === undefined || gravest.kind === 'rollout' || !gravest.isLinked) {
+    return [];
+  }
+  return gravest.fromMs + TOGETHER_MS < Math.min(...faultsMs) ? causingSteps(run).steps : [];
 }
 
 /** The note of a step that has failed tells what did not happen. */
