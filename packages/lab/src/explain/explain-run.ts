@@ -5,14 +5,14 @@ import { awaitsConvergence } from '../experiments/experiment.ts';
 import { type RecordedWait, waitsOf } from '../record/waits.ts';
 import { endsProcess } from '../run/outages.ts';
 import type { MeasuredPeriod, PlayedRun } from '../run/played-run.ts';
-import type { RunResult, TimePart, Timer } from '../run/result.ts';
+import type { RunResult, Timer } from '../run/result.ts';
 import { AT_ONCE_MS, type Point } from './chain.ts';
 import { differencesIn } from './differences.ts';
 import { Evidence } from './evidence.ts';
 import { observedWaits } from './observed-waits.ts';
 import { officialWaits } from './official-waits.ts';
 import { ownReasons } from './own-reasons.ts';
-import { followChain, NO_SETTING } from './parts.ts';
+import { type Chain, followChain, NO_SETTING } from './parts.ts';
 import { isAction, requestPoint } from './steps.ts';
 import { withCauses } from './writers.ts';
 
@@ -25,18 +25,19 @@ export function explainRun(played: PlayedRun): RunResult {
   const waits = [...logged, ...(run.isOfficial ? officialWaits(run) : []), ...observedWaits(run, logged)];
   const evidence = new Evidence(run, waits);
   const onChains = new Set<RecordedWait>();
-  const follow = (last: Point, fromMs: number, toMs: number): readonly TimePart[] => {
+  const follow = (last: Point, fromMs: number, toMs: number): Chain => {
     const chain = followChain(evidence, last, fromMs, toMs);
     for (const wait of chain.waits) {
       onChains.add(wait);
     }
-    return chain.parts;
+    return chain;
   };
-  const partsOf = ({ fromMs, toMs, step: name }: MeasuredPeriod): readonly TimePart[] => {
+  const chainOf = ({ fromMs, toMs, step: name }: MeasuredPeriod): Chain => {
     const step = steps.findLast((each) => name !== undefined && each.step.as === name);
     // The writers pause between two writes, so a short gap has no other cause.
     if (step === undefined && toMs - fromMs <= AT_ONCE_MS) {
-      return [{ ms: Math.round(toMs - fromMs), reason: ownReasons.nextWrite, setting: NO_SETTING }];
+      const parts = [{ ms: Math.round(toMs - fromMs), reason: ownReasons.nextWrite, setting: NO_SETTING }];
+      return { parts, waits: [], controllers: new Set() };
     }
     return follow(step === undefined ? requestPoint(toMs) : evidence.steps.momentOf(step), fromMs, toMs);
   };
@@ -45,8 +46,9 @@ export function explainRun(played: PlayedRun): RunResult {
     if (period === undefined) {
       return expectation;
     }
-    const differences = differencesIn(result.events, period);
-    return { ...expectation, parts: partsOf(period), ...(differences.length > 0 && { differences }) };
+    const chain = chainOf(period);
+    const differences = differencesIn(result.events, period, chain);
+    return { ...expectation, parts: chain.parts, ...(differences.length > 0 && { differences }) };
   });
 
   // The story also tells of conditions to which no time is measured. A generated experiment has no story to tell.

@@ -22,12 +22,15 @@ export interface Chain {
   readonly parts: readonly TimePart[];
   /** The waits on the chain, each in its whole length. */
   readonly waits: readonly RecordedWait[];
+  /** Those whose work or wait is a link of it. */
+  readonly controllers: ReadonlySet<string | undefined>;
 }
 
 /** @param last the event that has ended the period */
 export function followChain(evidence: Evidence, last: Point, fromMs: number, toMs: number): Chain {
   const backwards: TimePart[] = [];
   const waits: RecordedWait[] = [];
+  const controllers = new Set([last.controller]);
   let leftUntilMs = toMs;
   const addPart = (sinceMs: number, name: Omit<TimePart, 'ms'>): boolean => {
     const startMs = Math.max(fromMs, Math.min(leftUntilMs, sinceMs));
@@ -52,6 +55,7 @@ export function followChain(evidence: Evidence, last: Point, fromMs: number, toM
       break;
     }
     followed.add(record);
+    controllers.add(next?.controller ?? wait?.controller);
     addGap(cause.atMs, Math.min(point.atMs, leftUntilMs));
     if (next !== undefined) {
       if (wait !== undefined) {
@@ -68,7 +72,7 @@ export function followChain(evidence: Evidence, last: Point, fromMs: number, toM
     }
   }
   addPart(fromMs, {});
-  return { parts: tidied(backwards.reverse(), Math.round(toMs - fromMs)), waits: waits.reverse() };
+  return { parts: tidied(backwards.reverse(), Math.round(toMs - fromMs)), waits: waits.reverse(), controllers };
 }
 
 function nameOf({ writes, run }: Evidence, wait: RecordedWait): Omit<TimePart, 'ms'> {

@@ -24,8 +24,8 @@ test('a time of checked waits alone is not called checked as a whole', () => {
 test.each([
   [{ reason: 'the fault lasted' }, 'is set by the experiment'],
   [{ reason: 'the daemons answered each other without waiting' }, "is the daemons' work"],
-  [{ reason: 'the experiment waited in vain for a condition' }, 'is unexplained'],
-  [{ reason: 'short', wait: 'short' }, 'rests on a wait that was never checked'],
+  [{ reason: 'the experiment waited in vain for a condition' }, 'has no known cause'],
+  [{ reason: 'short', wait: 'short' }, "is waits that follow upstream's source"],
   [{ reason: 'checked' }, 'rests on a wait that was never checked'],
 ])('the part %j is not counted as checked', (part, phrase) => {
   expect(basisFor([{ ms: 200, ...part }])[0]).toContain(
@@ -36,7 +36,7 @@ test.each([
 test('each other share is named, with its reason', () => {
   const parts = [checked(40), { ms: 30, reason: 'shared', wait: 'three' }, { ms: 20, reason: 'new' }, { ms: 10 }];
   expect(basisFor(parts)[0].split('\n').slice(0, 3)).toEqual([
-    'Of "exit", 40% is waits that were checked against the official programs, 30% rests on a wait that differs from Kubernetes, 20% rests on a wait that was never checked and 10% is unexplained.',
+    'Of "exit", 40% is waits that were checked against the official programs, 30% rests on a wait that differs from Kubernetes, 20% rests on a wait that was never checked and 10% has no known cause.',
     '  It is earlier.',
     '  "new" was never checked. No experiment compares it with the official programs.',
   ]);
@@ -54,10 +54,14 @@ test("a known difference is named however short Wherry's own wait is", () => {
 
 test.each([
   [{ atMs: 15, key: 'default/web' }, true],
+  [{ atMs: 15, controller: 'kubelet' }, true],
+  [{ atMs: 15, controller: 'endpointslice-controller' }, false],
   [{ atMs: 25, key: 'default/web' }, false],
   [{ atMs: 15, key: 'wherry-lab/pod' }, false],
-])('a wait that Wherry lacks, and whose condition was met at %j, is named: %s', ({ atMs, key }, isNamed) => {
-  const differences = differencesIn([{ atMs, wait: { id: 'three', ms: 0, key } }], { fromMs: 10, toMs: 20 });
+])('a wait that Wherry lacks, and whose condition was met at %j, is named: %s', ({ atMs, ...subject }, isNamed) => {
+  const events = [{ atMs, wait: { id: 'three', ms: 0, ...subject } }];
+  const chain = { parts: [checked(10)], controllers: new Set(['kubelet']) };
+  const differences = differencesIn(events, { fromMs: 10, toMs: 20 }, chain);
   const outcome = outcomeOf({ held: true, expectations: [{ observedMs: 10, parts: [checked(10)], differences }] });
   const [text] = basisOf(studyOf([studyRun({}, 1, outcome)], { basis }), waits);
   expect(text.includes('It is earlier.')).toBe(isNamed);
@@ -66,7 +70,9 @@ test.each([
 test('a long time does not hide what a short one rests on', () => {
   const measurements = ['long', 'short'].map((name) => ({ name, unit: 's' }));
   const run = studyRun({}, 1, { parts: [[checked(300_000)], [{ ms: 1_000 }]] });
-  expect(basisOf(studyOf([run], { basis, measurements }), waits)[0]).toMatch(/Of "short", 0% .* 100% is unexplained/);
+  expect(basisOf(studyOf([run], { basis, measurements }), waits)[0]).toMatch(
+    /Of "short", 0% .* 100% has no known cause/,
+  );
 });
 
 test('nothing is claimed without parts, for a search, or for a mitigated cluster', () => {

@@ -10,15 +10,16 @@ import type { Basis, Study } from './study.ts';
 const UNCHECKED_SHARE_MIN = 0.05;
 const DOUBTS_NAMED_MAX = 5;
 
-type Standing = 'checked' | 'own' | 'differs' | 'unchecked' | 'work' | 'unexplained';
+type Standing = 'checked' | 'own' | 'short' | 'differs' | 'unchecked' | 'work' | 'unexplained';
 
 const phrases: Readonly<Record<Standing, string>> = {
   checked: 'is waits that were checked against the official programs',
   own: 'is set by the experiment',
+  short: "is waits that follow upstream's source and are too short to time",
   differs: 'rests on a wait that differs from Kubernetes',
   unchecked: 'rests on a wait that was never checked',
   work: "is the daemons' work, which depends on the machine",
-  unexplained: 'is unexplained',
+  unexplained: 'has no known cause',
 };
 
 /** The parts that are no wait of a daemon's. */
@@ -112,8 +113,7 @@ function standingOf({ reason, wait }: TimePart, waits: readonly UpstreamWait[]):
   if (wait === undefined) {
     return ownStandings.get(reason) ?? 'unchecked';
   }
-  const kind = waits.find(({ id }) => id === wait)?.standing.kind;
-  return kind === 'checked' || kind === 'differs' ? kind : 'unchecked';
+  return waits.find(({ id }) => id === wait)?.standing.kind ?? 'unchecked';
 }
 
 function uncheckedLines(parts: readonly TimePart[], waits: readonly UpstreamWait[]): readonly string[] {

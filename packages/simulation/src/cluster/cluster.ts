@@ -251,8 +251,10 @@ export class SimulatedCluster {
   }
 }
 
+/** False for a Node that is encrypted or stored in another format. Idle time then costs what it does otherwise. */
 function isEvicting(storedNode: Buffer | undefined): boolean {
-  const node: Node = JSON.parse(String(storedNode ?? '{}'));
+  const text = String(storedNode);
+  const node: Node = text.startsWith('{') ? JSON.parse(text) : {};
   return node.spec?.taints?.some(({ key, effect }) => key === UNREACHABLE && effect === 'NoExecute') === true;
 }
 
