@@ -10,7 +10,7 @@ export function workloadsText(workloads: WorkloadTable, width?: number): string 
     rows,
   );
   const parts = [
-    listText('Hazards, the worst first', hazards, width),
+    listText(['Hazards', workloads.values, 'the worst first'].filter(Boolean).join(', '), hazards, width),
     `${title}\n${cells.replace(/^/gm, '  ')}`,
     listText('Why', causes, width),
     listText('What was assumed or left out', assumptions, width),

@@ -51,10 +51,17 @@ export class TrialPool implements Disposable {
   readonly #context: Context;
   readonly #bugs: readonly string[];
   readonly #profile: RunResult['profile'];
+  readonly #nodeFlags: readonly string[];
   readonly #all = new Set<Worker>();
   readonly #idle: Worker[] = [];
 
-  constructor(context: Context, bugs: readonly string[], profile: RunResult['profile'] = 'upstream') {
+  constructor(
+    context: Context,
+    bugs: readonly string[],
+    profile: RunResult['profile'] = 'upstream',
+    nodeFlags: readonly string[] = [],
+  ) {
+    this.#nodeFlags = nodeFlags;
     this.#context = context;
     this.#bugs = bugs;
     this.#profile = profile;
@@ -106,7 +113,7 @@ export class TrialPool implements Disposable {
 
   #start(): Worker {
     const { node, root, environment } = this.#context;
-    const child = spawn(node, [commandLineFile(root), 'lab', 'play-trials'], {
+    const child = spawn(node, [...this.#nodeFlags, commandLineFile(root), 'lab', 'play-trials'], {
       env: environment,
       stdio: ['pipe', 'pipe', 'inherit'],
     });

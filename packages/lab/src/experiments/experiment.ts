@@ -181,6 +181,8 @@ export type Step = AnyStep &
     /** Drains the nodes one by one. Each stays cordoned for `forMs` after its drain. */
     | {
         readonly kind: 'drain';
+        /** Without kubectl's limit on requests. No file can give it. */
+        readonly isUnlimited?: true;
         readonly selector?: string;
         readonly forMs: ProfileTime;
         readonly withinMs: ProfileTime;

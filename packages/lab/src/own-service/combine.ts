@@ -4,10 +4,11 @@ import { isAsExpected } from '../run/evaluate.ts';
 import type { ExpectationResult, RunResult } from '../run/result.ts';
 import type { Assumptions } from '../workloads/assumptions.ts';
 import type { WorkloadResult } from '../workloads/harm.ts';
-import { isWebhook, type LoadPlan } from '../workloads/plan-load.ts';
+import type { LoadPlan } from '../workloads/plan-load.ts';
 import { templateOf } from '../workloads/pod-templates.ts';
 import { type Survey, type SurveyFault, type SurveyRow, surveyFaults, TIME_STEP_MS } from '../workloads/survey.ts';
-import { labelOfObject, mayRefusePods } from './batches.ts';
+import { assumptionsOf } from './assumed.ts';
+import { labelOfObject } from './batches.ts';
 import { longestOf, type OwnService, WITH_ALL_NODES, WITHOUT_A_ZONE } from './experiments.ts';
 import { findingsOfManifests, findingsOfRequests, findingsOfRoom } from './findings.ts';
 import { exceedsBound, isShort } from './hazards.ts';
@@ -30,6 +31,7 @@ interface Parts {
   readonly notes: Assumptions;
   readonly room: PartResult;
   readonly runs: readonly JudgedRun[];
+  readonly isGuest: boolean;
 }
 
 /** Upstream's --node-monitor-grace-period. */
@@ -73,7 +75,7 @@ export function combine(parts: Parts): RunResult {
     ...pick(own, 'title', 'learn'),
     endedMs: room.startedMs + all.reduce((sum, { startedMs, endedMs }) => sum + endedMs - startedMs, 0),
     survey,
-    assumptions: assumptionsOf(parts),
+    assumptions: assumptionsOf({ ...parts, graceMs: countsGrace(room) ? GRACE_MS : undefined }),
     steps: all.flatMap(({ steps }) => steps),
     expectations,
     invariants,
@@ -131,12 +133,13 @@ function withoutChance(result: WorkloadResult, hasGrace: boolean, patienceMs: nu
   const { withoutAnyMs, unnoticedMs, after, setback, causes } = result;
   const ms =
     hasGrace && unnoticedMs !== undefined && withoutAnyMs > 0 ? withoutAnyMs - unnoticedMs + GRACE_MS : withoutAnyMs;
+  const told = causes.filter((cause) => /^(pod|its pods) /.test(cause));
   const needsCauses = setback?.kind === 'starting' || setback?.kind === 'not-created';
   return {
     ...omit(result, 'unnoticedMs', 'isSpared'),
     withoutAnyMs: after === 0 && result.wanted > 0 ? patienceMs : TIME_STEP_MS * Math.ceil(ms / TIME_STEP_MS),
     ...(result.wanted === 0 && { withoutAnyMs: 0 }),
-    causes: needsCauses ? causes.filter((cause) => /^(pod|its pods) /.test(cause)).slice(0, 1) : [],
+    causes: needsCauses ? told.slice(0, 1).map((cause) => cause.replace(/^pod \S+/, 'a pod')) : [],
   };
 }
 
@@ -171,30 +174,4 @@ function expectationOf(
   const sizeOf = ({ observedMs, observed, absence }: ExpectationResult) =>
     observedMs ?? observed ?? (absence?.kind === 'not-within' ? Number.MAX_VALUE : -1);
   return measured.toSorted((a, b) => sizeOf(b) - sizeOf(a))[0] ?? { ...bare, absence: { kind: 'not-measurable' } };
-}
-
-function assumptionsOf({ own, plan: { objects, entry }, notes, room, runs }: Parts): readonly string[] {
-  const { workers, zones, rebootMs, volumes } = own.settings;
-  const { cpu, memory, toleration } = own.parameters ?? {};
-  const workloads = new Set(objects.filter(templateOf));
-  const harmless = objects.filter((each) => isWebhook(each) && !mayRefusePods(each, objects, workloads));
-  notes.add(
-    'Left out of the faults, as no webhook of theirs is served here and fails closed for pods without a match condition',
-    ...harmless.map(labelOfObject),
-  );
-  const traffic = runs.flatMap(({ result }) => result.steps).find(({ name }) => name === 'users');
-  const noRequests = typeof entry === 'string' ? entry : traffic?.ignoredProblem;
-  const hasClaims = objects.some((each) => JSON.stringify(each).match(/"(volumeClaimTemplates?|claimName)"/));
-  return [
-    `Pods have ${workers} nodes in ${Math.min(zones, workers)} zones, each with ${cpu} CPUs and ${memory}. A drained node stays away for ${formatDuration(rebootMs)}. A dead one never returns, and nobody deletes its Node or its pods.`,
-    "A workload's pods stand as close together as its own rules and preferences allow. The scheduler's default spreading often does better, but promises nothing. In the table no workload takes room or quota from another.",
-    `A pod stays on a dead node for ${toleration}s after that is missed, unless it says otherwise. ${countsGrace(room) ? `The times count ${formatDuration(GRACE_MS)} until it is missed, which chance moves by some seconds, and` : 'The times'} are rounded up to ${formatDuration(TIME_STEP_MS)}.`,
-    'Only ready pods are counted. What an application needs of another, its quorum and its data are not known.',
-    ...notes.lines,
-    ...(room.assumptions ?? []),
-    ...(!room.simulated && volumes === 'zonal' && hasClaims
-      ? ['Only simulated nodes have volumes that move within a zone.']
-      : []),
-    ...(noRequests === undefined ? [] : [`No requests were sent: ${noRequests}.`]),
-  ];
 }

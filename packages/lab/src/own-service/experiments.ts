@@ -63,15 +63,19 @@ export function experimentFor(part: Part, own: OwnService, variant: Variant, pre
   const file = { ...script, steps: [...script.steps, ...unload] };
   const { title, steps, expect } = readExperiment(name, JSON.stringify(file));
   const { manifests: path, namespace } = settings;
-  const withManifests = (step: Step): Step =>
-    step.kind === 'load' ? { ...step, path, ...(namespace && { namespace }), ...(prepared && { prepared }) } : step;
+  const complete = (step: Step): Step => {
+    if (step.kind === 'load') {
+      return { ...step, path, ...(namespace && { namespace }), ...(prepared && { prepared }) };
+    }
+    return step.kind === 'drain' ? { ...step, isUnlimited: true } : step;
+  };
   return {
     name,
     title,
     learn: '',
     cluster,
     ...(parameters && { parameters }),
-    steps: steps.map(withManifests),
+    steps: steps.map(complete),
     expect,
   };
 }
@@ -79,7 +83,8 @@ export function experimentFor(part: Part, own: OwnService, variant: Variant, pre
 const scripts: Readonly<Record<Part, (settings: Settings, variant: Variant) => Script>> = {
   room(settings) {
     // The zone of the first worker has the most of them.
-    const ofZone = (command: string) => (settings.zones > 1 ? [{ run: `${command} -l ${ZONE_LABEL}=zone-2` }] : []);
+    const ofZone = (command: string) =>
+      settings.zones > 1 ? [{ run: `${command} -l ${ZONE_LABEL}=zone-2`, optional: true }] : [];
     return {
       title: 'All workloads start together, at first without one zone',
       steps: [

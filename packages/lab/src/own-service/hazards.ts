@@ -5,7 +5,16 @@ import { isLasting, type Setback } from '../workloads/setback.ts';
 import { type Survey, type SurveyRow, surveyFaults } from '../workloads/survey.ts';
 
 /** From the worst on. The findings come before the last. */
-const severities = ['never ready', 'gone', 'blocks', 'outage', 'drain outage', 'fewer', 'preference'] as const;
+const severities = [
+  'never ready',
+  'gone',
+  'blocks',
+  'most gone',
+  'outage',
+  'drain outage',
+  'fewer',
+  'unprotected',
+] as const;
 
 interface Hazard {
   readonly severity: (typeof severities)[number];
@@ -58,9 +67,9 @@ export function hazardsOf({ rows, findings }: Survey): readonly string[] {
       return `${subject} ${text}.`;
     });
   return [
-    ...sentences(sorted.filter(({ severity }) => severity !== 'preference')),
+    ...sentences(sorted.filter(({ severity }) => severity !== 'unprotected')),
     ...findings,
-    ...sentences(sorted.filter(({ severity }) => severity === 'preference')),
+    ...sentences(sorted.filter(({ severity }) => severity === 'unprotected')),
   ];
 }
 
@@ -101,7 +110,7 @@ function hazardsOfRow(row: SurveyRow): readonly Hazard[] {
     ...(before < wanted ? [{ severity: 'fewer', size: Number.MAX_VALUE, text: incomplete } as const] : []),
     ...hazardsOfLosses(row),
     ...hazardsOfDrain(row),
-    ...(isSpared ? [{ severity: 'preference', size: 0, text: preference } as const] : []),
+    ...(isSpared ? [{ severity: 'unprotected', size: 0, text: preference } as const] : []),
   ];
 }
 
@@ -139,7 +148,7 @@ function hazardOfLoss(row: SurveyRow, fault: 'death' | 'zone', event: string): H
   }
   const keeps = `keeps ${losesMost ? `only ${fewest}` : `${fewest} of ${before} pods`} after ${event}`;
   const text = `${losesMost ? `${premise}, and ` : ''}${keeps}${rest ? `, ${isOver ? 'for good' : 'to the end'}: ${cause}` : ''}`;
-  return { severity: 'fewer', size: (before - fewest) / before, text };
+  return { severity: losesMost && rest !== undefined ? 'most gone' : 'fewer', size: (before - fewest) / before, text };
 }
 
 /** Why one fault can take all its pods, or most. */
@@ -184,6 +193,9 @@ function hazardsOfDrain(row: SurveyRow): readonly Hazard[] {
   } else if (before - fewest > 1 && 2 * fewest <= before) {
     const text = `${premise}, and keeps only ${fewest} in a drain, which evicts more before the first is back`;
     hazards.push({ severity: 'fewer', size: (before - fewest) / before, text });
+  } else if (budgets.length === 0 && !isDaemonSet(row)) {
+    const text = 'has no budget, so only the pace of a drain keeps it from evicting all its pods';
+    hazards.push({ severity: 'unprotected', size: 1, text });
   }
   return hazards;
 }

@@ -16,6 +16,8 @@ export interface OwnServiceOptions {
   readonly readSource: NonNullable<ExperimentCluster['readSource']>;
   /** Only a simulation has it. There each run has a cluster of its own. */
   readonly whatIsNotSimulated?: ExperimentCluster['whatIsNotSimulated'];
+  /** Set for a cluster that was not made as the parameters say. */
+  readonly isGuest?: boolean;
   /** How many runs may go on at once. */
   readonly parallel: number;
   play(experiment: Experiment, part: Part): Promise<PartResult>;
@@ -33,7 +35,7 @@ export async function playOwnService(own: OwnService, options: OwnServiceOptions
   // It comes first, because it tells what the API server refuses.
   const room = await player.playRoom();
   const runs = await player.playAll(chooseBatches(plan.objects, own.settings.room));
-  return combine({ own, plan, notes, room, runs });
+  return combine({ own, plan, notes, room, runs, isGuest: options.isGuest === true });
 }
 
 async function planOf({ settings }: OwnService, options: OwnServiceOptions, notes: Assumptions): Promise<LoadPlan> {

@@ -128,7 +128,7 @@ export function workloadsHtml(workloads: WorkloadTable): string {
     rows.map((row) => rowHtml(row.map(escapeHtml))),
   );
   const parts = [
-    listHtml('Hazards, the worst first', hazards),
+    listHtml(['Hazards', workloads.values, 'the worst first'].filter(Boolean).join(', '), hazards),
     `<h2>${escapeHtml(title)}</h2>${cells}`,
     listHtml('Why', causes),
     listHtml('What was assumed or left out', assumptions),

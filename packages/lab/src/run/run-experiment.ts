@@ -436,7 +436,7 @@ class Run {
     const obstacles = waits.flatMap(({ result }) => result.obstacles ?? []);
     const [stalled] = waits.flatMap(({ step, result }) => {
       const node = (result.problem ?? result.ignoredProblem) && drainedNode(step);
-      return node ? { node, atMs: result.endedMs } : [];
+      return node ? { node, fromMs: result.startedMs, toMs: result.endedMs } : [];
     });
     return this.#runner.loader.application?.harmIn({ fromMs, toMs }, record, obstacles, stalled) ?? [];
   }

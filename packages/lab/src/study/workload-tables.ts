@@ -13,6 +13,8 @@ export interface WorkloadTable extends HarmTable {
   /** Only `own-service` has these two. */
   readonly hazards?: readonly string[];
   readonly verdict?: readonly string[];
+  /** In a study: the values that it is about, such as `with nodes=4`. */
+  readonly values?: string;
   readonly assumptions: readonly string[];
 }
 
@@ -46,7 +48,14 @@ export function studyWorkloadTables({ runs, varied, measurements }: Study): read
         told.add(line);
       }
       const title = [table?.title, describeValues(group.values)].filter(Boolean).join(', with ');
-      return table === undefined ? [] : { ...table, title, assumptions };
+      return table === undefined
+        ? []
+        : {
+            ...table,
+            title,
+            assumptions,
+            ...(varied.length > 0 && { values: `with ${describeValues(group.values)}` }),
+          };
     });
 }
 

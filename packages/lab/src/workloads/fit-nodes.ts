@@ -8,6 +8,7 @@ import {
   type PersistentVolume,
   type PodAffinityTerm,
   type PodSpec,
+  type PodTemplateSpec,
 } from '@wherry/api';
 import { getOrInsert, omit } from '@wherry/formats';
 import { ZONE_LABEL } from '../steps/nodes.ts';
@@ -31,6 +32,7 @@ export function fitToNodes(objects: readonly ApiObject[], workers: readonly Node
       const labels = new NodeLabels(workers, notes, label);
       fitNodeAffinity(spec, labels);
       fitTopologyKeys(spec, labels);
+      dropKernelSettings(templateOf(object) ?? {});
       dropExtras(spec, (what) => notes.add(ALL_HAVE, `${what} (${label})`));
     }
     const affinity = object.kind === 'PersistentVolume' ? (object as PersistentVolume).spec?.nodeAffinity : undefined;
@@ -176,4 +178,14 @@ function dropExtras(spec: PodSpec, note: (what: string) => void): void {
       note(`the resource ${name}`);
     }
   }
+}
+
+/** A kubelet rejects a pod whose kernel settings it cannot make. They do not bear on where a pod runs. */
+function dropKernelSettings({ metadata, spec }: PodTemplateSpec): void {
+  Object.assign(spec?.securityContext ?? {}, { sysctls: undefined, appArmorProfile: undefined });
+  for (const { securityContext } of allContainers(spec)) {
+    Object.assign(securityContext ?? {}, { appArmorProfile: undefined });
+  }
+  const profiles = Object.keys(metadata?.annotations ?? {}).filter((key) => key.startsWith('container.apparmor.'));
+  Object.assign(metadata ?? {}, { annotations: omit(metadata?.annotations ?? {}, ...profiles) });
 }

@@ -51,3 +51,20 @@ test('of two stretches without a pod, the longer counts', () => {
   );
   expect(result.withoutAnyMs).toBe(3_000);
 });
+
+test.each([
+  ['was there all the time', [{ atMs: 1, after: pod('a', 'n', true) }], 'blocks-drain'],
+  ['came during the drain', [{ atMs: 2_000, after: pod('a', 'n', true) }], undefined],
+  [
+    'waits for another to start',
+    [pod('a', 'n', true), pod('b', 'm', false)].map((after) => ({ atMs: 1, after })),
+    'slows-drain',
+  ],
+])('a pod that %s is told apart when a drain gives up', (_, changes, kind) => {
+  const period = { fromMs: 1_000, toMs: 60_000 };
+  const [result] = harmIn(period, new Map([['Deployment shop/web', 1]]), { changes, outages: [] }, [], {
+    ...period,
+    node: 'n',
+  });
+  expect(result.setback?.kind).toBe(kind);
+});

@@ -41,9 +41,8 @@ export interface PodRecord {
 }
 
 /** A drain that gave up. */
-export interface StalledDrain {
+export interface StalledDrain extends Period {
   readonly node: string;
-  readonly atMs: number;
 }
 
 /** One version of a pod, for as long as it was the latest. */
@@ -129,8 +128,11 @@ function setbackAtEnd(workload: string, own: readonly Pod[], scene: Scene): Setb
   return { kind: workload.startsWith('Pod ') ? 'no-controller' : 'not-created' };
 }
 
-function setbackOfDrain(states: readonly PodState[], { node, atMs }: StalledDrain): Setback | undefined {
-  const left = podsAt(states, atMs).filter(({ spec }) => spec?.nodeName === node);
+function setbackOfDrain(states: readonly PodState[], drain: StalledDrain): Setback | undefined {
+  const { node, toMs: atMs } = drain;
+  // A pod that tolerates the cordon may come to the node later, and the drain leaves it alone.
+  const found = podsAt(states, drain.fromMs).filter(({ spec }) => spec?.nodeName === node);
+  const left = podsAt(states, atMs).filter((pod) => found.some(({ metadata }) => metadata?.uid === pod.metadata?.uid));
   if (left.every(({ metadata }) => controllerOf(metadata)?.kind === 'DaemonSet')) {
     return undefined;
   }

@@ -11,6 +11,15 @@ import { OTHER_SCRIPT } from './samples.ts';
 
 export const unknownImage = (reference: string): string => `the image "${reference}"`;
 
+/** For a user's application. Whatever command an unknown image is given, it has programs and files that nobody knows here. */
+export function whatALoadLacks(container: Container): string | undefined {
+  const { image: reference = '' } = container;
+  const canStart = parseImageReference(reference) !== undefined && pullFailure(reference) === undefined;
+  return canStart && imageOf(reference).distribution === 'unknown'
+    ? unknownImage(reference)
+    : whatIsNotSimulated(container);
+}
+
 /** What the simulation lacks to run the container, as the subject of a sentence. More may show when it runs. */
 export function whatIsNotSimulated({ image: reference = '', command, args }: Container): string | undefined {
   // A container whose image is invalid or cannot be pulled fails here as it does in a real cluster.

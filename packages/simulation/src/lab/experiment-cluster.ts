@@ -2,7 +2,7 @@ import type { DaemonState, ExperimentCluster } from '@wherry/lab';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
 import { reach } from '../cluster/reach.ts';
 import { isStarting } from '../cluster/readiness.ts';
-import { whatIsNotSimulated } from '../containers/foresee.ts';
+import { whatALoadLacks } from '../containers/foresee.ts';
 import { serviceCertificate } from '../daemons/keys.ts';
 import type { SimulatedProcess } from '../process/process.ts';
 import { internalsOf } from './internals.ts';
@@ -25,7 +25,7 @@ export function experimentCluster(
     isStarting: (member) => isStarting(cluster.process(member)),
     command: (words) => runCommand(cluster, words, signal, files),
     ...(files && { readSource: (...args) => cluster.world.timeline.held(readSource(files, ...args)) }),
-    whatIsNotSimulated,
+    whatIsNotSimulated: whatALoadLacks,
     connect: async ({ server } = {}) => cluster.transport(server?.addresses[0]),
     async metrics(member) {
       const { host, state } = cluster.process(member);

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { asOwnService, playOwnService, readExperiment, runWorkloadTables } from '@wherry/lab';
 import { expect, test } from 'vitest';
 import { textFiles } from '../commands/text-files.ts';
-import { whatIsNotSimulated } from '../containers/foresee.ts';
+import { whatALoadLacks } from '../containers/foresee.ts';
 import { play, playRead } from '../testing/play.ts';
 
 const file = readFileSync(new URL('../../../lab/experiments/98-own-service.yaml', import.meta.url), 'utf8');
@@ -82,7 +82,12 @@ async function ownService(items, values = {}, seed = 1) {
   const { readSource } = textFiles({ 'app.json': JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) });
   const given = { ...small, ...values };
   const own = asOwnService(readExperiment('own-service', file, true, given), given);
-  const options = { readSource, whatIsNotSimulated, parallel: 1, play: (part) => playRead(part, {}, seed) };
+  const options = {
+    readSource,
+    whatIsNotSimulated: whatALoadLacks,
+    parallel: 1,
+    play: (part) => playRead(part, {}, seed),
+  };
   const run = await playOwnService(own, options);
   expect(run.invariants.flatMap(({ problems }) => problems)).toEqual([]);
   const [{ hazards, rows, assumptions }] = runWorkloadTables(run);

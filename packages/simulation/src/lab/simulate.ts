@@ -35,7 +35,7 @@ export async function simulate(experiment: Experiment, options: SimulateOptions)
   const skipsIdleTime = isQuiet(experiment.steps);
   const cluster = new SimulatedCluster({ ...experiment.cluster, seed, nextTurn, print, bugs, profile, skipsIdleTime });
   await cluster.run(cluster.up());
-  await cluster.advance(startOf(seed, experiment.cluster.timeOfDay).ageMs);
+  if (!skipsIdleTime) await cluster.advance(startOf(seed, experiment.cluster.timeOfDay).ageMs);
   cluster.world.idle?.allowAlways();
   return cluster.run(playOn(cluster, experiment, options));
 }

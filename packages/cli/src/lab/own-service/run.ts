@@ -26,6 +26,9 @@ import { printJson, type RunRequest, type RunSetting, repeatingCommand, showProg
 import { CHECK_FAILED, createRunFolder, pageAssets, saveRun } from '../runs.ts';
 import { defaultParallel, TrialPool } from '../trial-pool.ts';
 
+/** Left to itself, V8 lets a process grow to several times what a run holds. */
+const SMALL_HEAP = ['--max-semi-space-size=16', '--heap-growing-percent=50'];
+
 interface Players {
   readonly parallel: number;
   readonly isSimulated: boolean;
@@ -39,7 +42,7 @@ export async function simulateOwnService(
   run: RunRequest,
   setting: RunSetting,
 ): Promise<void> {
-  using pool = new TrialPool(context, setting.bugs ?? [], run.flags.profile);
+  using pool = new TrialPool(context, setting.bugs ?? [], run.flags.profile, SMALL_HEAP);
   const play = (experiment: Experiment) => pool.play(experiment, run.seed);
   await runOwnService(context, own, run, setting, { parallel: defaultParallel(), isSimulated: true, play });
 }
@@ -57,6 +60,7 @@ export async function runOwnService(
   const pages: { readonly title: string; readonly file: string; readonly html: string }[] = [];
   const combined = await answerOf(context, own, secrets, isSimulated, {
     parallel,
+    isGuest: flags.cluster !== undefined && !flags.ownCluster,
     async play(experiment, part) {
       const result = await play(experiment);
       const html = renderReport(secrets.hide({ ...result, ...common }), pageAssets(context, 'report.js'));
@@ -103,7 +107,7 @@ export async function answerOf(
   own: OwnService,
   secrets: SecretValues,
   isSimulated: boolean,
-  options: Pick<OwnServiceOptions, 'parallel' | 'play' | 'onProgress'>,
+  options: Pick<OwnServiceOptions, 'parallel' | 'isGuest' | 'play' | 'onProgress'>,
 ): Promise<RunResult> {
   const simulation = isSimulated ? await loadSimulation(context.root) : undefined;
   const readSource: OwnServiceOptions['readSource'] = async (source, recursive) => {
@@ -114,7 +118,7 @@ export async function answerOf(
     return files;
   };
   try {
-    const { whatIsNotSimulated } = simulation ?? {};
+    const whatIsNotSimulated = simulation?.whatALoadLacks;
     return secrets.hide(await playOwnService(own, { ...options, readSource, whatIsNotSimulated }));
   } catch (error) {
     throw error instanceof NoAnswer ? new Failure(secrets.hide(error.message)) : error;

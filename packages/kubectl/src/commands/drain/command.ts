@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import type { CommandDefinition, Context } from '../../command-line/context.ts';
 import { type ConnectionFlags, type WriteFlags, withConnectionFlags, withWrite } from '../../command-line/flags.ts';
 
@@ -11,6 +11,8 @@ export interface DrainFlags extends CordonFlags {
   readonly deleteEmptydirData?: boolean;
   readonly force?: boolean;
   readonly disableEviction?: boolean;
+  /** Only the lab gives it, so that the pods of one workload do not wait for the requests about another's. */
+  readonly unlimitedRequests?: boolean;
   readonly gracePeriod: string;
   readonly timeout: string;
   readonly skipWaitForDeleteTimeout: string;
@@ -38,6 +40,7 @@ export const drainCommand: CommandDefinition = (parent, context) => {
     .option('--delete-emptydir-data', 'also evict pods with emptyDir volumes, whose data is lost')
     .option('--force', 'also evict pods that have no controller')
     .option('--disable-eviction', 'delete pods instead of evicting them, bypassing disruption budgets')
+    .addOption(new Option('--unlimited-requests').hideHelp())
     .option('--grace-period <seconds>', 'grace period; -1 uses the pod’s own', '-1')
     .option('--timeout <duration>', 'give up after this long; 0s waits forever', '0s')
     .option(

@@ -68,7 +68,7 @@ export function drain(context: Context, names: readonly string[], flags: DrainFl
   parseInteger('--grace-period', flags.gracePeriod);
   durationMs('--timeout', flags.timeout);
   return withSession(context, flags, async (opened) => {
-    const session = { ...opened, clients: drainClients(opened) };
+    const session = { ...opened, clients: drainClients(opened, flags.unlimitedRequests === true) };
     const nodes = await nodeNames(session, 'drain', names, flags);
     for (const name of nodes) await cordon(session, name, true, flags);
     const pending: string[] = [];

@@ -21,8 +21,8 @@ const LIMIT = declareWait({
 /** The clients of the API groups that a drain uses. An Eviction belongs to `policy`. */
 export type DrainClients = Readonly<Record<'core' | 'apps' | 'policy', ApiClient>>;
 
-export function drainClients({ client, clock }: Session): DrainClients {
+export function drainClients({ client, clock }: Session, isUnlimited: boolean): DrainClients {
   const throttle = new ClientThrottle({ clock, logger: silentLogger });
-  const limited = (): ApiClient => throttle.limited(client, LIMIT);
+  const limited = (): ApiClient => (isUnlimited ? client : throttle.limited(client, LIMIT));
   return { core: limited(), apps: limited(), policy: limited() };
 }
