@@ -1,4 +1,5 @@
 title: How do your workloads do when nodes are drained, or die?
+summary: Each workload meets a rolling drain, the death of its worst node, and the loss of its worst zone.
 description: |
   This loads your manifests: a file, a folder, a kustomization, the output of "helm template" or of "kubectl get -o yaml".
   Each workload meets its own worst case: a rolling drain, the death of its worst node, and the loss of its worst zone.
