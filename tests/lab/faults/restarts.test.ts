@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { undiciTransport } from '@wherry/client';
 import { systemClock } from '@wherry/daemon';
-import { afterAll, beforeAll, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, test } from 'vitest';
 import { Cluster } from '../../harness/cluster.ts';
 import { playRound } from './play-round.ts';
 import { rounds, type Stage } from './table.ts';
@@ -49,6 +49,7 @@ beforeAll(async () => {
       ),
   };
 });
+afterEach(() => cluster.wherry(['fault', 'clear', '--all', '--name', cluster.name]));
 afterAll(async () => {
   await stage?.transport.close();
   await cluster.down();

@@ -42,6 +42,17 @@ test('a torn write stores half of its data', async () => {
   await file.close();
 });
 
+test('a torn write leaves the bytes that it did not reach', async () => {
+  const bytes = Buffer.alloc(1_000, 'a');
+  const file = await disk.open('log');
+  await file.write(Buffer.alloc(8_192), 0);
+  await file.writeDurably(bytes, 0);
+  begin('torn');
+  await expect(file.writeDurably(bytes, 0)).rejects.toThrow('the power went off');
+  expect((await disk.read('log')).subarray(0, bytes.length).equals(bytes)).toBe(true);
+  await file.close();
+});
+
 test('corruption changes the last write, and nothing after its end', async () => {
   const file = await disk.open('log');
   await file.writeDurably(Buffer.from('abcd'), 0);

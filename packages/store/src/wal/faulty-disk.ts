@@ -39,7 +39,9 @@ export function faultyDisk(disk: Disk, registry: FaultRegistry, clock: Clock): D
     ...file,
     async writeDurably(bytes, position, mayBlock) {
       if (isHit('torn')) {
-        await file.writeDurably(bytes.subarray(0, bytes.length >> 1), position);
+        // Not `writeDurably`, which may fill its last block with zeros: a torn write keeps the bytes that it did not reach.
+        await file.write(bytes.subarray(0, bytes.length >> 1), position);
+        await file.sync();
         throw failure('EIO', 'the power went off in the middle of a write');
       }
       await beforeSync();
