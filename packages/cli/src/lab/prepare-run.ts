@@ -11,6 +11,7 @@ import {
   describeValues,
   type Experiment,
   type GivenValues,
+  isOwnService,
   type ManifestRecord,
   manifestPaths,
   settingText,
@@ -159,14 +160,19 @@ export function orFailure<T>(work: () => T): T {
 /** @throws Failure if a step's manifests are missing, or those of a `load` cannot be parsed or have too many objects */
 export async function requireManifests(
   { environment }: Pick<Context, 'environment'>,
-  { name, steps }: Experiment,
+  experiment: Experiment,
   values: GivenValues = {},
 ): Promise<void> {
+  const { name, steps } = experiment;
   const withValues = Object.keys(values).length === 0 ? '' : ` (with ${describeValues(values)})`;
   const required = allSteps(steps).filter((step) => step.kind !== 'parallel' && step.optional !== true);
   const missing = manifestPaths(required).find((path) => !/^https?:|[*?[]/.test(path) && !existsSync(path));
   if (missing !== undefined) {
     throw new Failure(`There is no file ${missing}, which "${name}" applies${withValues}`);
+  }
+  // It reads its manifests before its first run.
+  if (isOwnService(experiment)) {
+    return;
   }
   const isRereadable = (path: string): boolean => {
     const stats = statSync(path, { throwIfNoEntry: false });
