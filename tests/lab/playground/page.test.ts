@@ -148,10 +148,14 @@ test('going back replays the run up to there, and what followed happens again', 
   await shows('.time-notice', 'Time is paused');
   await shows('.service', /echo.*1\/1 ready/);
   // The slider is drawn from a view that is polled, and may still end at an earlier time of the replay.
-  await shows('footer', '00:01:00 UTC');
   const slider = page.getByRole('slider');
-  await slider.fill(String(Number(await slider.getAttribute('max')) - 400));
+  const slideBack = async () => {
+    await slider.fill(String(Number(await slider.getAttribute('max')) - 400));
+    return page.locator('.elapsed').textContent();
+  };
+  await expect.poll(slideBack).toMatch(/0:00:(19|20)/);
   await press('Go back to here');
+  await page.locator('main.past').waitFor({ state: 'detached' });
   await shows('.elapsed', /0:00:(19|20)/);
   await shows('.service', '3/3 ready');
   await page.getByLabel('Speed').selectOption('60');

@@ -51,7 +51,7 @@ export function daemonStatements(
   if (warning !== undefined && !isRefused && !statements.some(({ phase }) => phase === 'detection')) {
     const detail = warning.details?.[0] === undefined ? '' : ` (${warning.details[0]})`;
     statements.push(
-      statement('detection', warning, `Logs the first warning after the fault: ${warning.text}${detail}.`),
+      statement('detection', warning, `Logs the first warning: ${warning.text}${detail}.`),
     );
   }
 

@@ -138,7 +138,7 @@ test.each([
   [
     'only a warning',
     { events: [logs(2000, 'dns', 'problem', 'lookup failed', 'timeout')] },
-    ['detection 2000 dns: Logs the first warning after the fault: lookup failed (timeout).'],
+    ['detection 2000 dns: Logs the first warning: lookup failed (timeout).'],
   ],
   ['a killed daemon returns and leads', { outages: [outage('kill', ['manager-2'])], events: [elected] }, []],
   ['a Lease changes hands after a fault elsewhere', { events: [elected] }, []],

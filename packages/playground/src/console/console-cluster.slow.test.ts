@@ -213,7 +213,7 @@ describe('on three store members', () => {
     expect(within).toMatchObject({ past: { atMs: fromMs + 30_000 }, faults: [{ targets: ['store-1', 'store-2'] }] });
     expect(within.problems.join(' ')).toMatch(/no quorum.*Not running: store-1, store-2.*has not served a read/);
     // The leaders that have exited are back by then, but the store is not.
-    expect(told(within)).not.toMatch(/recovery: (?!The fault “(scheduler|controller-manager)-1 down” ends)/);
+    expect(told(within)).not.toMatch(/recovery: (?!(scheduler|controller-manager)-1 runs again)/);
     expect(podsOn(await get(`view?revision=${within.past.revision}`))).toEqual(['web Running']);
   });
 
@@ -223,7 +223,7 @@ describe('on three store members', () => {
     await cluster.advance(3_000);
     await post('revive', { daemon: 'dns' });
     await cluster.advance(3_000);
-    expect(told(await get('view'))).toMatch(/^fault: dns is not running.*recovery: .* ends, having lasted 3s/s);
+    expect(told(await get('view'))).toMatch(/^outage: dns is not running.*recovery: dns runs again, after 3s/s);
   });
 
   it('says when its watches, its samples or its logs are behind, and when the machine is overloaded', async () => {
