@@ -247,8 +247,11 @@ test('a saved run is an experiment that passes', async () => {
     'until',
     'traffic',
     'fault',
+    'until',
     'apply',
     'stop',
+    'until',
+    'until',
     'run',
     'run',
   ]);
