@@ -68,3 +68,9 @@ test.each([
   });
   expect(result.setback?.kind).toBe(kind);
 });
+
+test('a pod whose node returns only as the period ends has not come back', () => {
+  const period = { fromMs: 1_000, toMs: 9_000 };
+  const record = { changes: [{ atMs: 1, after: pod('a', 'n', true) }], outages: [{ ...period, nodes: ['n'] }] };
+  expect(harmIn(period, new Map([['Deployment shop/web', 1]]), record, [])).toMatchObject([{ fewest: 0, after: 0 }]);
+});

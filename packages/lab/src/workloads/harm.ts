@@ -66,13 +66,15 @@ export function harmIn(
   const states = statesByWorkload(record.changes);
   const outages = record.outages.filter(({ fromMs, toMs }) => toMs > period.fromMs && fromMs < period.toMs);
   const lost = outages.flatMap(({ nodes = [] }) => nodes);
+  // The API may still call a dead pod ready when its node returns in the period's last moment.
+  const lasting = record.outages.map((each) => (each.toMs === period.toMs ? { ...each, toMs: each.toMs + 1 } : each));
   const scene = {
     pods: podsAt([...states.values()].flat(), period.toMs),
     lost: new Set(outages.flatMap(({ nodes = [], toMs }) => (toMs >= period.toMs ? nodes : []))),
   };
   return [...wanted].map(([workload, count]) => {
     const own = states.get(workload) ?? [];
-    const whole = readySeries(own, record.outages);
+    const whole = readySeries(own, lasting);
     const series = between(whole, period.fromMs, period.toMs);
     // A fault takes its pods in the period's first moment.
     const before = valueAt(whole, period.fromMs - 1) ?? 0;
