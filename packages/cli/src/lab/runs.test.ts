@@ -25,14 +25,15 @@ function save(name: string, files: Record<string, string>): void {
 }
 
 test('stray files, empty folders and damaged records hide no run', () => {
-  save('good-20260101-120000', { 'run.json': '{"steps":[],"seed":7,"command":"wherry lab run a"}' });
+  save('good-20260101-120000', { 'run.json': '{"steps":[],"events":[],"seed":7,"command":"wherry lab run a"}' });
   save('damaged-20260101-110000', { 'run.json': '{"ste' });
   save('other-20260101-113000', { 'run.json': 'null' });
+  save('partial-20260101-114000', { 'run.json': '{"steps":[],"command":"wherry lab run a"}' });
   save('interrupted-20260101-130000', {});
   save('', { '.DS_Store': 'x' });
   expect(findSaved(context, undefined).name).toBe('good-20260101-120000');
   expect(mapSaved(context, allSaved(context), (each) => readRun(each).seed)).toEqual([7]);
-  expect(warnings).toEqual([expect.stringContaining('damaged-2026'), expect.stringContaining('other-2026')]);
+  expect(warnings).toEqual(['damaged', 'other', 'partial'].map((name) => expect.stringContaining(`${name}-2026`)));
 });
 
 test("a run's name has its values, and no run replaces another", async () => {

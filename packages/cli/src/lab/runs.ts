@@ -208,13 +208,13 @@ export function findSaved(context: Context, name: string | undefined): Saved {
 }
 
 /** @throws Failure if the record is damaged */
-export const readRun = (saved: Saved): RunResult => migrateRun(readRecord(saved, 'steps') as RunResult);
+export const readRun = (saved: Saved): RunResult => migrateRun(readRecord(saved, 'steps', 'events') as RunResult);
 
 /** @throws Failure if the record is damaged */
 export const readStudy = (saved: Saved): Study => migrateStudy(readRecord(saved, 'runs') as Study);
 
-/** @param list a member that every record of its kind has */
-function readRecord({ kind, folder }: Saved, list: string): unknown {
+/** @param lists members that every record of its kind has */
+function readRecord({ kind, folder }: Saved, ...lists: readonly string[]): unknown {
   const path = join(folder, recordFiles[kind]);
   let record: unknown;
   try {
@@ -222,7 +222,7 @@ function readRecord({ kind, folder }: Saved, list: string): unknown {
   } catch (cause) {
     throw new Failure(`Cannot read ${path}`, { cause });
   }
-  if (!isObject(record) || !Array.isArray(record[list])) {
+  if (!isObject(record) || !lists.every((list) => Array.isArray(record[list]))) {
     throw new Failure(`Cannot read ${path}: it is not the record of a ${kind}`);
   }
   return record;
