@@ -4,7 +4,7 @@ import { formatDuration } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
 import { compareRuns, isVerdict, renderComparison, renderSurveyChanges, workloadChanges } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
-import { listText } from './print-workloads.ts';
+import { listText } from './own-service/print-workloads.ts';
 import { pageAssets, readRun, type Saved } from './runs.ts';
 
 const sides = ['A', 'B'];

@@ -17,7 +17,7 @@ import {
 } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { upstreamText } from './measured.ts';
-import { workloadsText } from './print-workloads.ts';
+import { workloadsText } from './own-service/print-workloads.ts';
 
 /** How many problems are printed for each invariant. */
 const PROBLEMS_SHOWN_MAX = 10;

@@ -19,8 +19,8 @@ import {
 } from '@wherry/lab';
 import { bugs, mitigations } from '@wherry/presets';
 import { shellWord } from '../host/shell-quote.ts';
+import { workloadsText } from './own-service/print-workloads.ts';
 import { expectationLine, invariantLines, stepLine, UNLIKE_KUBERNETES } from './print-result.ts';
-import { workloadsText } from './print-workloads.ts';
 
 /** Longer lines are hard to read. */
 const WIDTH_MAX = 110;

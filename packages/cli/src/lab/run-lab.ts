@@ -42,7 +42,6 @@ import { withOwnCluster } from './guest/own-cluster.ts';
 import { withVisit } from './guest/visit.ts';
 import { hostCpus } from './host-cpus.ts';
 import { defaultFlags } from './measured.ts';
-import { runOwnService, simulateOwnService } from './own-service/run.ts';
 import {
   experimentFor,
   flagChecker,
@@ -59,6 +58,7 @@ import {
 } from './prepare-run.ts';
 import { stepLine } from './print-result.ts';
 import { announce, announceOwn, type RunRequest, type RunSetting, report, showProgress } from './report-run.ts';
+import { runOwnService, simulateOwnService } from './run-own-service.ts';
 import { chooseSeed, removeOldest } from './runs.ts';
 import { labCluster } from './sites/lab-cluster.ts';
 import { requireCgroups } from './sites/limit-faults.ts';

@@ -7,7 +7,7 @@ import { shellWord } from '../../host/shell-quote.ts';
 import { runLabInChild } from '../child-run.ts';
 import { countOf } from '../count-flag.ts';
 import { tidyUp } from '../guest/tidy-up.ts';
-import { answerOf } from '../own-service/run.ts';
+import { answerOf } from '../own-service/answer.ts';
 import { experimentFor, type RunFlags, setFlags } from '../prepare-run.ts';
 import { defaultParallel, PARALLEL_MAX, TrialPool } from '../trial-pool.ts';
 import type { CheckedStudy } from './check-study.ts';

@@ -15,7 +15,7 @@ import {
   summaryTable,
 } from '@wherry/lab';
 import { shellWord } from '../../host/shell-quote.ts';
-import { listText, workloadsText } from '../print-workloads.ts';
+import { listText, workloadsText } from '../own-service/print-workloads.ts';
 
 /** As `table` lays out its columns. */
 const COLUMN_GAP = 3;

@@ -2,29 +2,24 @@
 import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { omit, withoutUndefined } from '@wherry/formats';
-import { columnsOf, nodeMachine } from '@wherry/kubectl';
-import { Failure } from '@wherry/kubectl/failure';
+import { columnsOf } from '@wherry/kubectl';
 import {
   type Experiment,
   isAsExpected,
-  NoAnswer,
   type OwnService,
-  type OwnServiceOptions,
   overloadCaveat,
-  playOwnService,
   type RunResult,
   renderReport,
   runWorkloadTables,
-  type SecretValues,
 } from '@wherry/lab';
-import { loadSimulation } from '../../bundles/simulation.ts';
-import type { Context } from '../../context/context.ts';
-import { forPeople } from '../prepare-run.ts';
-import { invariantLines } from '../print-result.ts';
-import { workloadsText } from '../print-workloads.ts';
-import { printJson, type RunRequest, type RunSetting, repeatingCommand, showProgress } from '../report-run.ts';
-import { CHECK_FAILED, createRunFolder, pageAssets, saveRun } from '../runs.ts';
-import { defaultParallel, TrialPool } from '../trial-pool.ts';
+import type { Context } from '../context/context.ts';
+import { answerOf } from './own-service/answer.ts';
+import { workloadsText } from './own-service/print-workloads.ts';
+import { forPeople } from './prepare-run.ts';
+import { invariantLines } from './print-result.ts';
+import { printJson, type RunRequest, type RunSetting, repeatingCommand, showProgress } from './report-run.ts';
+import { CHECK_FAILED, createRunFolder, pageAssets, saveRun } from './runs.ts';
+import { defaultParallel, TrialPool } from './trial-pool.ts';
 
 /** Left to itself, V8 lets a process grow to several times what a run holds. */
 const SMALL_HEAP = ['--max-semi-space-size=16', '--heap-growing-percent=50'];
@@ -98,29 +93,5 @@ export async function runOwnService(
   }
   if (!result.held) {
     process.exitCode = CHECK_FAILED;
-  }
-}
-
-/** @throws Failure for a mistake in the manifests */
-export async function answerOf(
-  context: Context,
-  own: OwnService,
-  secrets: SecretValues,
-  isSimulated: boolean,
-  options: Pick<OwnServiceOptions, 'parallel' | 'isGuest' | 'play' | 'onProgress'>,
-): Promise<RunResult> {
-  const simulation = isSimulated ? await loadSimulation(context.root) : undefined;
-  const readSource: OwnServiceOptions['readSource'] = async (source, recursive) => {
-    const files = await nodeMachine.readSource(source, recursive, context.environment);
-    for (const [, content] of files) {
-      secrets.learnFile(Buffer.from(content).toString());
-    }
-    return files;
-  };
-  try {
-    const whatIsNotSimulated = simulation?.whatALoadLacks;
-    return secrets.hide(await playOwnService(own, { ...options, readSource, whatIsNotSimulated }));
-  } catch (error) {
-    throw error instanceof NoAnswer ? new Failure(secrets.hide(error.message)) : error;
   }
 }
