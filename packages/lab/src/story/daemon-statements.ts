@@ -50,9 +50,7 @@ export function daemonStatements(
   const isRefused = run.effects?.some(({ kind, fromMs }) => kind === 'refusal' && isWithin(period, fromMs));
   if (warning !== undefined && !isRefused && !statements.some(({ phase }) => phase === 'detection')) {
     const detail = warning.details?.[0] === undefined ? '' : ` (${warning.details[0]})`;
-    statements.push(
-      statement('detection', warning, `Logs the first warning: ${warning.text}${detail}.`),
-    );
+    statements.push(statement('detection', warning, `Logs the first warning: ${warning.text}${detail}.`));
   }
 
   const plans = events.filter((event) => !told.has(event) && mainAction(event) !== undefined);

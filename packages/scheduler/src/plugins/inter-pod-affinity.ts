@@ -1,6 +1,6 @@
 // Upstream: pkg/scheduler/framework/plugins/interpodaffinity/filtering.go and scoring.go.
 
-import { type Labels, type Node } from '@wherry/api';
+import type { Labels, Node } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import { firstRefusal } from '../framework/cycle.ts';
 import { DomainSums } from '../framework/domain-sums.ts';
