@@ -1,4 +1,4 @@
-import { getCondition, resources } from '@wherry/api';
+import { getCondition, internalError, resources } from '@wherry/api';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { World, type WorldSettings } from './testing/world.ts';
 
@@ -105,11 +105,12 @@ it('a failed eviction is retried without waiting for the toleration again', asyn
   await start(['a', 'b'], 300);
   await world.client.patch(resources.nodes, 'a', { spec: { taints: [{ key: 'x', effect: 'NoExecute' }] } });
   await pass(299, 'a', 'b');
-  world.writesLeft = 0;
-  await pass(3, 'a', 'b');
+  // `retries` in taint_eviction.go is 5.
+  let attempts = 0;
+  world.api.fail = (call) => (call.startsWith('DELETE pods') && ++attempts < 5 ? internalError('broken') : undefined);
   expect(isEvicted()).toBe(false);
-  world.writesLeft = Number.POSITIVE_INFINITY;
   await pass(10, 'a', 'b');
+  expect(attempts).toBe(5);
   expect(isEvicted()).toBe(true);
 });
 
