@@ -97,7 +97,8 @@ const hasSubject = (phase: string, text: string): boolean =>
   ['fault', 'outage', 'impact'].includes(phase) ||
   /^(The (fault|API|application)|Ready again|\S+ runs again)/.test(text);
 
-function Story({ story: { title, fromMs, lines }, isNewest }: { story: StoryView; isNewest: boolean }) {
+function Story({ story, isNewest }: { story: StoryView; isNewest: boolean }) {
+  const { title, fromMs, lines, notKnown } = story;
   return (
     <details class="fault-story" open={isNewest}>
       <summary>
@@ -113,6 +114,11 @@ function Story({ story: { title, fromMs, lines }, isNewest }: { story: StoryView
             {text}
           </p>
         </section>
+      ))}
+      {notKnown.map((text) => (
+        <p key={text} class="soft">
+          {text}
+        </p>
       ))}
     </details>
   );

@@ -83,6 +83,7 @@ export { reloadingClient } from './real/reloading-client.ts';
 export { type Deed, deedOf, leadingEvent, withoutInputs } from './record/deeds.ts';
 export { isNotable, type TimelineEvent } from './record/event.ts';
 export { followLogs } from './record/follow-logs.ts';
+export { gapInLog, gapLines } from './record/gaps.ts';
 export { type Cpus, type HostLoad, measureLoad } from './record/host-load.ts';
 export { eventsOfLogs } from './record/log-event.ts';
 export { readLogs } from './record/read-logs.ts';

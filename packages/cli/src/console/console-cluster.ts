@@ -50,8 +50,8 @@ export function consoleCluster(context: Context, layout: ClusterLayout, client: 
         rejectHeld(context, layout, record.spec, state);
         return state === 'paused' ? lab.resume(daemon) : lab.start(daemon);
       }),
-    events: (signal, onRead) =>
-      followLogs(async () => listLogs(layout), context.clock, signal, LOG_HISTORY_BYTES, onRead),
+    events: (signal, onRead, onGap) =>
+      followLogs(async () => listLogs(layout), context.clock, signal, LOG_HISTORY_BYTES, onRead, onGap),
     reach: async (service) => httpVisit(await nodePortUrl(client, service)),
     podTraffic: podTraffic(client, context.clock),
     async daemonLog(daemon) {

@@ -71,6 +71,7 @@ function machineConsole(cluster: MachineCluster, client: ApiClient): ConsoleClus
           `Only the kubelet starts ${program}: find out why it does not in ${cluster.quote(`node shell ${node}`)}`,
         );
       }),
+    hasOnlyEvents: true,
     events(signal, onRead) {
       onEventsRead = onRead;
       return followEvents(client, clock, signal);

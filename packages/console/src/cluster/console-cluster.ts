@@ -53,9 +53,16 @@ export interface ConsoleCluster {
   revive(daemon: string): Promise<void>;
   /**
    * The recent events in the daemons' logs, then the new ones.
-   * @param onRead gets the time up to which none is missing
+   * @param onRead gets the time up to which all have been read
+   * @param onGap is told that lines of a daemon's log are lost; `why` completes "because"
    */
-  events(signal: AbortSignal, onRead: (untilMs: number) => void): AsyncIterable<TimelineEvent>;
+  events(
+    signal: AbortSignal,
+    onRead: (untilMs: number) => void,
+    onGap: (daemon: string, why: string) => void,
+  ): AsyncIterable<TimelineEvent>;
+  /** `events` gives the cluster's Events, and nothing from the logs. */
+  readonly hasOnlyEvents?: true;
   /**
    * How to send a request to a Service from outside.
    * @param service `namespace/name`

@@ -24,6 +24,8 @@ interface Row extends Activity {
 
 /** The newest events of the daemons' logs, and the rows that Activity makes of them. */
 export class ActivityLog {
+  /** Events up to this time may have been dropped. */
+  droppedUntilMs = 0;
   readonly #max: number;
   readonly #events: TimelineEvent[] = [];
   readonly #rows: Row[] = [];
@@ -48,7 +50,8 @@ export class ActivityLog {
       const saysSomethingNew = fold(first, activity);
       if (!saysSomethingNew && kind === 'problem') return undefined;
     }
-    insert(this.#events, withoutInputs(event), this.#max);
+    const dropped = insert(this.#events, withoutInputs(event), this.#max);
+    this.droppedUntilMs = Math.max(this.droppedUntilMs, dropped?.atMs ?? 0);
     if (isRepeat || !isNotable(event)) return undefined;
     const followsWarning = this.#rows.at(-1)?.kind === 'problem';
     const row = { ...activity, repeats: [], total: 0, lastMs: atMs };

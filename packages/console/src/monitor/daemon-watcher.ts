@@ -1,11 +1,12 @@
 import { withTimeout } from '@wherry/client';
 import { type Clock, pause } from '@wherry/daemon';
 import { messageOf, withoutUndefined } from '@wherry/formats';
-import { type HostLoad, measureLoad } from '@wherry/lab';
+import { deedOf, gapInLog, type HostLoad, measureLoad } from '@wherry/lab';
 import type { ConsoleCluster } from '../cluster/console-cluster.ts';
 import { ActivityLog } from '../history/activity-log.ts';
 import { CountdownLog } from '../history/countdown-log.ts';
 import { DaemonSamples } from '../history/daemon-samples.ts';
+import { GapLog } from '../history/gap-log.ts';
 import { OutageLog } from '../history/outage-log.ts';
 import type { RevisionTimes } from '../history/revision-times.ts';
 import type { DaemonView } from '../view/view.ts';
@@ -13,6 +14,8 @@ import type { Watching } from './watching.ts';
 
 const SAMPLE_EVERY_MS = 1_000;
 const LOAD_EVERY_MS = 5_000;
+/** Reading the logs takes less than this on an idle machine. */
+export const LOGS_LATE_MS = 3_000;
 
 /** What can be seen without the API: the daemons' processes, health ports and logs, the faults, and the machine's load. */
 export class DaemonWatcher {
@@ -22,6 +25,10 @@ export class DaemonWatcher {
   countdowns = new CountdownLog();
   /** No event up to this time is missing from `activity`. */
   logsReadMs = 0;
+  /** When lines of the logs were lost. */
+  gaps = new GapLog();
+  /** The time of the first sample. */
+  startedMs: number | undefined;
   load: HostLoad | undefined;
   /** Why sampling or reading the logs last failed. */
   readonly failures = new Map<string, string>();
@@ -66,6 +73,7 @@ export class DaemonWatcher {
   async #sample(): Promise<void> {
     const daemons = await this.#cluster.daemons();
     const lastMs = this.samples.last?.atMs ?? this.#clock.now();
+    this.startedMs ??= lastMs;
     const change = this.samples.add(this.#clock.now(), daemons);
     this.noteFaults(daemons);
     this.outages.noteDaemons(lastMs, daemons);
@@ -75,12 +83,19 @@ export class DaemonWatcher {
   async #read(times: RevisionTimes, signal: AbortSignal): Promise<void> {
     this.activity = new ActivityLog(this.#watching.limits.events);
     this.countdowns = new CountdownLog();
+    this.gaps = new GapLog();
     this.logsReadMs = 0;
+    const onGap = (member: string, why: string) => {
+      this.gaps.add(gapInLog(member, why).text, this.logsReadMs, this.#clock.now());
+    };
     const onRead = (untilMs: number) => {
       this.logsReadMs = untilMs;
       this.failures.delete('the logs');
     };
-    for await (const event of this.#cluster.events(signal, onRead)) {
+    for await (const event of this.#cluster.events(signal, onRead, onGap)) {
+      if (event.kind === 'problem' && deedOf(event)?.kind === 'audit-events-lost') {
+        this.gaps.add(gapInLog(event.lane, 'it could not write to its audit log').text, event.atMs, event.atMs);
+      }
       for (const revision of event.wrote ?? []) times.note(Number(revision), event.atMs);
       this.countdowns.add(event);
       const row = this.activity.add(event);

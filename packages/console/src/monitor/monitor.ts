@@ -14,7 +14,7 @@ import type { ObjectRecord, Objects } from '../objects/record.ts';
 import { workloadTypes } from '../objects/workloads.ts';
 import { yamlDiff } from '../objects/yaml-diff.ts';
 import type { BandView, CountdownView, DaemonView, ObjectMap, View } from '../view/view.ts';
-import { DaemonWatcher } from './daemon-watcher.ts';
+import { DaemonWatcher, LOGS_LATE_MS } from './daemon-watcher.ts';
 import { ExperimentRunner } from './experiment-runner.ts';
 import { type ApiOutage, ObjectWatcher } from './object-watcher.ts';
 import { Stories } from './stories.ts';
@@ -24,7 +24,6 @@ import { realLimits, simulatedLimits } from './watching.ts';
 const DIFFERENCES_MAX = 100;
 const DENSITY_PARTS = 120;
 const BANDS_MAX = 100;
-const LOGS_LATE_MS = 3_000;
 /** For this long the map shows where a deleted pod was. */
 const DELETED_MS = 60_000;
 

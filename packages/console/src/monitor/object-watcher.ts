@@ -11,6 +11,7 @@ import { type ApiClient, withTimeout } from '@wherry/client';
 import { type Clock, pause } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { Refused } from '../cluster/console-cluster.ts';
+import { GapLog } from '../history/gap-log.ts';
 import { RevisionTimes } from '../history/revision-times.ts';
 import { makeRoom } from '../history/sorted.ts';
 import { type Change, hasHistory, Journal } from '../objects/journal.ts';
@@ -30,6 +31,9 @@ const CHECK_SECONDS = 1;
 const OVERDUE_PROBES = 4;
 const PAGE_OBJECTS = 2_000;
 const OUTAGES_MAX = 500;
+
+/** The resources whose changes a story tells. */
+export const toldTypes: readonly string[] = ['pods', 'nodes'];
 
 /** events.k8s.io serves the core group's Events again. */
 const builtIn: readonly Resource[] = resourceTable.filter(
@@ -59,10 +63,14 @@ export class ObjectWatcher {
   journal: Journal;
   readonly times = new RevisionTimes();
   readonly outages: ApiOutage[] = [];
+  /** When changes of pods or nodes were missed. */
+  readonly gaps = new GapLog();
   /** Resources whose last lists or watches failed although the API answers, with the error. */
   readonly failures = new Map<string, string>();
   /** Resources of which the journal may lack changes: their watch still replays, has failed, or delivers late. */
   readonly behind = new Set<string>();
+  /** For each resource, a time up to which its watch had delivered all changes. */
+  readonly currentMs = new Map<string, number>();
   /** When each Lease was last seen to change, by its key. */
   readonly leasesHeardMs = new Map<string, number>();
   readonly #client: ApiClient;
@@ -142,8 +150,12 @@ export class ObjectWatcher {
 
   async #startOver(revision: number, signal: AbortSignal): Promise<void> {
     this.#storeOldest = await this.#findOldest(1, revision, signal);
+    if (this.journal.head > 0) {
+      this.gaps.add("how pods and nodes changed, because the store's revision has gone back", 0, this.#clock.now());
+    }
     this.journal = this.#newJournal(this.#storeOldest);
     this.behind.clear();
+    this.currentMs.clear();
     this.failures.clear();
     this.leasesHeardMs.clear();
     this.#probed = [];
@@ -276,12 +288,16 @@ export class ObjectWatcher {
       try {
         if (cursor.revision === undefined) {
           const list = await this.#list(resource, listAt, [signal]);
+          const { generation } = journal;
           journal.replace(type, list.revision, list.records);
+          if (journal.generation !== generation) this.#noteMissed(type);
           this.#served.set(type, resource);
           cursor.revision = list.revision;
           if (resource.resource === 'leases') this.leasesHeardMs.clear();
         }
+        const watchedMs = this.#clock.now();
         await this.#watch(cursor, signal);
+        if (!behind.has(type)) this.currentMs.set(type, watchedMs);
         failures.delete(type);
         failuresInRow = 0;
         if (this.#clock.monotonicMs() - startedMs >= PROBE_EVERY_MS / 2) continue;
@@ -291,6 +307,7 @@ export class ObjectWatcher {
           this.#served.delete(type);
           failures.delete(type);
           behind.delete(type);
+          this.currentMs.delete(type);
           return;
         }
         behind.add(type);
@@ -313,6 +330,13 @@ export class ObjectWatcher {
         failures.delete(type);
       }
     }
+  }
+
+  /** A list has shown changes that no watch had. */
+  #noteMissed(type: string): void {
+    const fromMs = this.currentMs.get(type);
+    if (fromMs === undefined || !toldTypes.includes(type)) return;
+    this.gaps.add(`how and when ${type} changed while the console's watch was interrupted`, fromMs, this.#clock.now());
   }
 
   /**

@@ -1,10 +1,11 @@
-import { leadingEvent, listed, overlapping, tellObserved } from '@wherry/lab';
+import { gapLines, leadingEvent, listed, overlapping, tellObserved } from '@wherry/lab';
+import type { ConsoleCluster } from '../cluster/console-cluster.ts';
 import type { SeenOutage } from '../history/outage-log.ts';
 import { countWhile } from '../history/sorted.ts';
-import { subjectOf } from '../objects/journal.ts';
+import { type Change, subjectOf } from '../objects/journal.ts';
 import type { StoryView } from '../view/view.ts';
-import type { DaemonWatcher } from './daemon-watcher.ts';
-import type { ObjectWatcher } from './object-watcher.ts';
+import { type DaemonWatcher, LOGS_LATE_MS } from './daemon-watcher.ts';
+import { type ObjectWatcher, toldTypes } from './object-watcher.ts';
 import type { TrafficWatcher } from './traffic-watcher.ts';
 
 const STORIES_MAX = 5;
@@ -21,6 +22,7 @@ function bothEnds<T>(all: readonly T[], max: number): readonly T[] {
 }
 
 interface Watchers {
+  readonly cluster: ConsoleCluster;
   readonly objects: ObjectWatcher;
   readonly daemons: DaemonWatcher;
   readonly traffic: TrafficWatcher;
@@ -47,7 +49,8 @@ export class Stories {
       const known = this.#ended.get(first);
       if (known?.endedMs === endedMs) return known.story;
       const story = this.#tell(group, first.fromMs, endedMs);
-      if (endedMs < Math.min(untilMs, logsReadMs)) this.#ended.set(first, { endedMs, story });
+      const isFinal = endedMs < Math.min(untilMs, logsReadMs) && this.#unread(endedMs).length === 0;
+      if (isFinal) this.#ended.set(first, { endedMs, story });
       return story;
     });
     return stories.reverse();
@@ -59,15 +62,20 @@ export class Stories {
     const leaders = (daemons.samples.at(startedMs) ?? []).flatMap(({ name, leader, raft }) =>
       leader ? leadingEvent(name, startedMs, raft?.term) : [],
     );
+    const events = daemons.activity.between(startedMs, endedMs);
+    const pods = this.#changes('pods/', startedMs, endedMs);
+    const nodes = this.#changes('nodes/', startedMs, endedMs);
+    // Of reads that were never sent, nobody can say that none failed.
+    const tellsReads = this.#hasSeenStart(fromMs) || objects.outages.some((each) => each.fromMs < endedMs);
     const statements = tellObserved({
       startedMs,
       endedMs,
       outages,
-      events: [...leaders, ...bothEnds(daemons.activity.between(startedMs, endedMs), EVENTS_MAX)],
-      failedReads: objects.outages,
+      events: [...leaders, ...bothEnds(events, EVENTS_MAX)],
+      ...(tellsReads && { failedReads: objects.outages }),
       traffic: traffic.outcomes,
-      pods: this.#versions('pods/', startedMs, endedMs),
-      nodes: this.#versions('nodes/', startedMs, endedMs),
+      pods: this.#versions(pods, startedMs, endedMs),
+      nodes: this.#versions(nodes, startedMs, endedMs),
     });
     // A daemon that is down without a fault may have exited by itself.
     const unasked = outages.filter(({ fault }) => fault === undefined);
@@ -76,17 +84,60 @@ export class Stories {
         phase === 'fault' && unasked.some(({ members, fromMs }) => fromMs === atMs && members.includes(lane));
       return { phase: isUnasked ? 'outage' : phase, atMs, lane, text };
     });
-    return { title: listed(outages.map(({ what }) => what)), fromMs, lines };
+    const isCut = events.length > EVENTS_MAX || Math.max(pods.length, nodes.length) > CHANGES_MAX;
+    const gaps = [
+      ...this.#lost(fromMs, endedMs),
+      ...this.#unread(endedMs),
+      ...(isCut ? ['the middle of this story, because it has too many events to be told whole'] : []),
+    ];
+    const notKnown = gapLines(gaps.map((text) => ({ text })));
+    return { title: listed(outages.map(({ what }) => what)), fromMs, lines, notKnown };
   }
 
-  /** The changes of some objects' status in a time, each object's first after the version that it had before. */
-  #versions(prefix: string, startedMs: number, endedMs: number) {
+  #hasSeenStart(fromMs: number): boolean {
+    return fromMs > (this.#watchers.daemons.startedMs ?? Number.POSITIVE_INFINITY);
+  }
+
+  /** What the console will never know of a time. */
+  #lost(fromMs: number, endedMs: number): readonly string[] {
+    const { cluster, objects, daemons, traffic } = this.#watchers;
+    const isForgotten =
+      Math.max(daemons.activity.droppedUntilMs, traffic.droppedUntilMs) >= fromMs ||
+      objects.journal.forgotten > objects.times.revisionAt(fromMs);
+    const texts = [...daemons.gaps.within(fromMs, endedMs), ...objects.gaps.within(fromMs, endedMs)];
+    if (cluster.hasOnlyEvents) texts.unshift('what the daemons did, apart from their Events');
+    if (isForgotten) texts.unshift('the beginning of this story, because the console keeps only the latest events');
+    if (!this.#hasSeenStart(fromMs)) texts.unshift('a part of what happened before the console was started');
+    return texts;
+  }
+
+  /** What the console may still learn of the time up to a story's end. */
+  #unread(endedMs: number): readonly string[] {
+    const { objects, daemons } = this.#watchers;
+    const texts: string[] = [];
+    if (daemons.logsReadMs < endedMs - LOGS_LATE_MS) {
+      texts.push('what the daemons did last, because the console has not read that from their logs');
+    }
+    const interrupted = toldTypes.filter((type) => objects.outage !== undefined || objects.behind.has(type));
+    if (interrupted.some((type) => (objects.currentMs.get(type) ?? 0) < endedMs)) {
+      texts.push('how pods and nodes changed last, because the console has not read that from the API');
+    }
+    return texts;
+  }
+
+  /** The changes of some objects' status in a time. */
+  #changes(prefix: string, startedMs: number, endedMs: number): readonly Change[] {
     const { journal, times } = this.#watchers.objects;
     const indexAt = (atMs: number) => countWhile(journal.changes, ({ revision }) => revision <= times.revisionAt(atMs));
-    const changes = journal.changes
+    return journal.changes
       .slice(indexAt(startedMs), indexAt(endedMs))
       .filter(({ before, after }) => before?.item.status !== after?.item.status)
       .filter((change) => subjectOf(change).item.key.startsWith(prefix));
+  }
+
+  /** Each object's first change comes after the version that it had before. */
+  #versions(changes: readonly Change[], startedMs: number, endedMs: number) {
+    const { times } = this.#watchers.objects;
     const seen = new Set<string>();
     return bothEnds(changes, CHANGES_MAX).flatMap((change) => {
       const { before, after, revision } = change;

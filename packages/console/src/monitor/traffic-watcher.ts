@@ -21,6 +21,8 @@ export class TrafficWatcher {
     acknowledgedMs: [],
     failedMs: [],
   };
+  /** Outcomes up to this time may have been dropped. */
+  droppedUntilMs = 0;
   readonly settings: Watching['limits']['probe'];
   readonly #cluster: ConsoleCluster;
   readonly #clock: Clock;
@@ -57,7 +59,7 @@ export class TrafficWatcher {
       if (answer === undefined) total.failed++;
       else total.answered++;
       const times = answer === undefined ? this.outcomes.failedMs : this.outcomes.acknowledgedMs;
-      makeRoom(times, OUTCOMES_MAX);
+      this.droppedUntilMs = Math.max(this.droppedUntilMs, makeRoom(times, OUTCOMES_MAX) ?? 0);
       times.push(sentMs);
       if (traffic.visits.length >= this.settings.recent) traffic.visits.shift();
       const isFailing = answer === undefined || traffic.visits.some((each) => each.answer === undefined);

@@ -27,6 +27,8 @@ export class Journal {
   head: number;
   /** The oldest revision from which all changes are known. */
   floor: number;
+  /** The changes up to this revision have been forgotten. */
+  forgotten = 0;
   /** Increases with each change that has a history. */
   generation = 0;
   readonly #charactersMax: number;
@@ -118,6 +120,7 @@ export class Journal {
     for (const change of this.#changes.splice(0, Math.ceil(this.changes.length / 4))) {
       this.#characters -= subjectOf(change).json.length;
       this.floor = Math.max(this.floor, change.revision);
+      this.forgotten = Math.max(this.forgotten, change.revision);
     }
   }
 }

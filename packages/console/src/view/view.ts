@@ -217,6 +217,8 @@ export interface StoryView {
     readonly lane: string;
     readonly text: string;
   }[];
+  /** A sentence for each part of this time that the console's record lacks. */
+  readonly notKnown: readonly string[];
 }
 
 /** A time with a fault, or without an API that serves reads. */

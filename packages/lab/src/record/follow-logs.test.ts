@@ -8,7 +8,7 @@ import { followLogs } from './follow-logs.ts';
 const line = (msg: string, second: number) =>
   `${JSON.stringify({ time: `2026-01-01T12:00:0${second}Z`, level: 30, msg })}\n`;
 
-test('followLogs yields new lines of all logs in time order, and waits for partial lines', async () => {
+test('followLogs yields new lines of all logs in time order, waits for partial lines, and tells of lost ones', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'wherry-follow-'));
   const one = join(folder, 'one');
   const other = join(folder, 'other');
@@ -22,7 +22,8 @@ test('followLogs yields new lines of all logs in time order, and waits for parti
     return [one, other].map((path) => ({ member: path.slice(folder.length + 1), path }));
   };
   const stop = new AbortController();
-  const events = followLogs(logs, systemClock, stop.signal);
+  const gaps = [];
+  const events = followLogs(logs, systemClock, stop.signal, 0, undefined, (...gap) => gaps.push(gap.join(': ')));
   const next = events.next();
   const half = line('third', 3);
   await following.promise;
@@ -32,6 +33,9 @@ test('followLogs yields new lines of all logs in time order, and waits for parti
   expect(told.map((event) => event?.text).sort()).toEqual(['first', 'second']);
   await appendFile(one, half.slice(10));
   expect((await events.next()).value).toMatchObject({ lane: 'one', text: 'third' });
+  await writeFile(one, line('anew', 4));
+  expect((await events.next()).value).toMatchObject({ text: 'anew' });
+  expect(gaps).toEqual(['one: only the end of its log was read', 'one: its log was rotated']);
   stop.abort();
   expect((await events.next()).done).toBe(true);
   await rm(folder, { recursive: true });

@@ -30,7 +30,7 @@ export const lacks = (gaps: readonly Gap[], part: Gap['of'][number]): Gap | unde
 const SHOWN_MAX = 3;
 
 /** One line for each gap, or for the first few. */
-export function gapLines(gaps: readonly Gap[]): readonly string[] {
+export function gapLines(gaps: readonly Pick<Gap, 'text'>[]): readonly string[] {
   const texts = [...new Set(gaps.map(({ text }) => text))];
   const lines = texts.slice(0, SHOWN_MAX).map((text) => `Not known: ${text}.`);
   return texts.length <= SHOWN_MAX

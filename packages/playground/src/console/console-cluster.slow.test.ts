@@ -124,7 +124,7 @@ describe('on three store members', () => {
     ...parts,
     cpus: { cores: 2, runnable: () => (slow.test('host') ? 9 : 1) },
     daemons: async () => (slow.test('host') ? held.then(daemons) : daemons()),
-    events: (signal, onRead) => events(signal, (untilMs) => slow.test('host') || onRead(untilMs)),
+    events: (signal, onRead, onGap) => events(signal, (untilMs) => slow.test('host') || onRead(untilMs), onGap),
     transport: {
       async request(request) {
         const response = await transport.request(request);
@@ -244,6 +244,7 @@ describe('on three store members', () => {
     const { delays, overload } = await get('view');
     expect(delays.join(' ')).toMatch(/^The daemons’ states are 1\ds behind\. Activity is 11s behind\.$/);
     expect(overload).toContain('9 threads want its 2 cores');
+    expect((await get('view')).stories[0].notKnown).toEqual([expect.stringContaining('not read that from their logs')]);
   });
 });
 
@@ -260,4 +261,66 @@ it('refuses to cut a link twice, and does not call the exit of a daemon a fault'
   await post('fault', cut);
   await expect(post('fault', cut)).rejects.toThrow('That link is cut already');
   expect(cluster.faults.active.size).toBe(1);
+});
+
+describe('a story says what is not known', () => {
+  const notKnown = async (get) => (await get('view')).stories[0].notKnown.join('\n');
+
+  it("of the time before the console's start, in which it sent no read", async () => {
+    const earlier = ({ faults, ...parts }) => ({
+      ...parts,
+      faults: () => faults().map((fault) => ({ ...fault, beganAtMs: fault.beganAtMs - 10_000 })),
+    });
+    const { cluster, get, post } = await start({}, earlier);
+    await post('fault', { kind: 'kill', targets: ['dns'], for: '1m' });
+    await cluster.advance(5_000);
+    expect(await notKnown(get)).toBe('Not known: a part of what happened before the console was started.');
+    expect(told(await get('view'))).not.toContain('No read from the API failed');
+  });
+
+  it('of lines that a log has dropped, and of events that the console has', async () => {
+    const { cluster, monitor, get, post } = await start({});
+    await cluster.advance(5_000);
+    await post('fault', { kind: 'kill', targets: ['dns'], for: '1m' });
+    await cluster.advance(2_000);
+    expect(await notKnown(get)).toBe('');
+    expect(told(await get('view'))).toContain('No read from the API failed');
+
+    const { log } = cluster.process('scheduler');
+    const { count } = log;
+    while (!log.kept(count).isCut) log.write(' '.repeat(1 << 20));
+    await cluster.advance(2_000);
+    expect(await notKnown(get)).toMatch(/^Not known: a part of what scheduler-1 did, because its log has dropped/);
+
+    const event = { atMs: cluster.world.clock.now() - 1, lane: 'scheduler-1', kind: 'plan', text: 'bind' };
+    for (let added = 0; added <= 10_000; added++) monitor.daemons.activity.add(event);
+    expect(await notKnown(get)).toMatch(/the beginning of this story.*the middle of this story/s);
+  });
+
+  it('of pods while their watch is cut off, and for good if they had to be listed again', async () => {
+    let isCutOff = false;
+    const cutOff = ({ transport, ...parts }) => ({
+      ...parts,
+      transport: {
+        async request(request) {
+          if (isCutOff && request.path.includes('/pods?')) throw new Error('cut off');
+          return transport.request(request);
+        },
+      },
+    });
+    const { cluster, get, post } = await start({}, cutOff);
+    await cluster.advance(5_000);
+    isCutOff = true;
+    await cluster.advance(7_000);
+    await cluster.run(cluster.client.create(resources.pods, pod('unseen')));
+    // A restarted API server has no history.
+    await post('fault', { kind: 'kill', targets: ['apiserver'], for: '10s' });
+    await cluster.advance(8_000);
+    expect(await notKnown(get)).toContain('has not read that from the API');
+    await cluster.advance(40_000);
+    expect(await notKnown(get)).toContain('has not read that from the API');
+    isCutOff = false;
+    await cluster.advance(15_000);
+    expect(await notKnown(get)).toBe("Not known: how and when pods changed while the console's watch was interrupted.");
+  });
 });

@@ -68,7 +68,7 @@ export function simulatedConsole(
       const isPaused = requireDaemon(name).state === 'paused';
       return isPaused ? faults.target.resume(name) : faults.target.start(name);
     },
-    events: (signal, onRead) => followLogs(cluster, signal, onRead),
+    events: (...given) => followLogs(cluster, ...given),
     reach: (service) => reach(cluster, service, cluster.client),
     podTraffic: () => ratesOf(podRequests),
     podLog: (pod, container, lines) => podLog(cluster, pod, container, lines),
@@ -86,14 +86,19 @@ export function simulatedConsole(
   };
 }
 
-async function* followLogs(cluster: SimulatedCluster, signal: AbortSignal, onRead: (untilMs: number) => void) {
+async function* followLogs(
+  cluster: SimulatedCluster,
+  ...[signal, onRead, onGap]: Parameters<ConsoleCluster['events']>
+) {
   const { clock } = cluster.world;
   const read = new Map<string, number>();
   do {
     const logs: { member: string; lines: readonly string[] }[] = [];
     for (const { name, log } of cluster.processes.values()) {
       if (log.count === read.get(name)) continue;
-      logs.push({ member: name, lines: log.lines(read.get(name)) });
+      const { lines, isCut } = log.kept(read.get(name));
+      if (isCut) onGap(name, 'its log has dropped older lines');
+      logs.push({ member: name, lines });
       read.set(name, log.count);
     }
     if (logs.length > 0) yield* eventsOfLogs(logs).toSorted((a, b) => a.atMs - b.atMs);
