@@ -69,7 +69,10 @@ export function factsOf(record: FactsRecord): Facts {
 }
 
 /** @returns undefined if the run's record cannot tell */
-export function wasObserved(fact: string, { observed, incomplete = [] }: Facts): boolean | undefined {
+export function wasObserved(
+  fact: string,
+  { observed, incomplete = [] }: Pick<Facts, 'observed' | 'incomplete'>,
+): boolean | undefined {
   if (observed.includes(fact)) {
     return true;
   }

@@ -112,7 +112,7 @@ export function figuresOf(
   for (const fact of factsIn(runs)) {
     const isEverywhere = runs.every(({ facts, verdict }) => verdict === 'crashed' || facts.includes(fact));
     if (!isEverywhere && !(sought?.kind === 'fact' && sought.name === fact)) {
-      figures.push(shareFigure(fact, ['seen', 'not seen'], ({ facts, endedAt }) => hasFact(fact, facts, endedAt)));
+      figures.push(shareFigure(fact, ['seen', 'not seen'], (run) => hasFact(fact, run)));
     }
   }
   if (figures.length === 0 || !runs.every(hasHeld)) {

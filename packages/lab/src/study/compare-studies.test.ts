@@ -124,7 +124,7 @@ test('runs that did not reach a step say nothing of its time, nor of a fact', ()
   const { rows } = compareStudies(studyOf(times(9, early)), studyOf(times(9, late)));
   expect(rows.slice(1).map(({ seen, agreement }) => [seen[0], agreement])).toEqual([
     ['not reached 9/9', 'unclear'],
-    ['-', 'unclear'],
+    ['not known', 'unclear'],
   ]);
 });
 

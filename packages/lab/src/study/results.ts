@@ -11,6 +11,7 @@ import {
   formatSpread,
   type Group,
   groupsOf,
+  isAnswered,
   type Spread,
   spreadOf,
 } from './statistics.ts';
@@ -24,7 +25,7 @@ const COMBINATIONS_NAMED_MAX = 3;
 type Trend = 'grows with' | 'falls with' | 'changes with' | 'shows no change with';
 type Range = NonNullable<Spread['range']>;
 
-/** The answer of a search, or else a paragraph for each measurement. A study without either tells of its facts. */
+/** The answer of a search, or else a paragraph for each measurement. A study that has measured nothing begins with its facts. */
 export function resultsOf(study: Study): readonly string[] {
   if (study.sought !== undefined) {
     return answersOf(study);
@@ -33,7 +34,9 @@ export function resultsOf(study: Study): readonly string[] {
     return ['No run had a result.'];
   }
   const measured = study.measurements.map((measurement, index) => measurementText(study, measurement, index));
-  return measured.length > 0 ? measured : [factsText(study)];
+  const answers = measured.filter((_, index) => isAnswered(study.runs, index));
+  const others = measured.filter((text) => !answers.includes(text));
+  return [...(answers.length > 0 ? answers : [factsText(study)]), ...others];
 }
 
 function measurementText({ runs, varied }: Study, measurement: Measurement, index: number): string {
@@ -151,8 +154,11 @@ function factsText({ runs, varied }: Study): string {
     const where = varied.length === 0 ? '' : `, with ${namesOf(showing)}`;
     return count === of ? [] : `${quoted(fact)} was seen in ${count} of ${of} runs${where}.`;
   });
-  const facts = changing.length === 0 ? ['No fact differs between them.'] : changing;
-  return [`${passed} of ${counted(runs.length, 'run')} passed.`, ...facts].join(' ');
+  const lacking = runs.filter(({ incomplete }) => incomplete !== undefined).length;
+  const unknown = `Some facts are not known of ${counted(lacking, 'run')}, whose record is incomplete.`;
+  const facts = lacking === 0 ? changing : [...changing, unknown];
+  const differences = facts.length === 0 ? ['No fact differs between them.'] : facts;
+  return [`${passed} of ${counted(runs.length, 'run')} passed.`, ...differences].join(' ');
 }
 
 function namesOf(groups: readonly Group[]): string {

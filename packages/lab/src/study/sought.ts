@@ -2,7 +2,7 @@
 import { suggest } from '@wherry/formats';
 import { allSteps, type Experiment } from '../experiments/experiment.ts';
 import { quoted } from '../experiments/parameters.ts';
-import { wasObserved } from '../facts/facts.ts';
+import { type Facts, wasObserved } from '../facts/facts.ts';
 import { FACT_PATTERN } from '../facts/names.ts';
 import { describeStep } from '../run/describe.ts';
 import { isMeasurement } from '../run/evaluate.ts';
@@ -58,13 +58,20 @@ export function parseSought(text: string, { steps, expect }: Pick<Experiment, 's
   );
 }
 
+interface RunFacts {
+  readonly facts: readonly string[];
+  readonly incomplete?: Facts['incomplete'] | undefined;
+  readonly endedAt?: string | undefined;
+}
+
 /**
  * A run that a failed step has cut short might have shown the fact later, unless that step has waited for it.
  * @returns undefined if the run cannot tell
  */
-export function hasFact(fact: string, facts: readonly string[], endedAt: string | undefined): boolean | undefined {
-  if (facts.includes(fact)) {
-    return true;
+export function hasFact(fact: string, { facts, incomplete, endedAt }: RunFacts): boolean | undefined {
+  const isObserved = wasObserved(fact, { observed: facts, ...(incomplete && { incomplete }) });
+  if (isObserved !== false) {
+    return isObserved;
   }
   return endedAt === undefined || endedAt.includes(`"${fact}"`) ? false : undefined;
 }
@@ -82,9 +89,7 @@ export function isFound(
 ): boolean | undefined {
   switch (sought.kind) {
     case 'fact':
-      return facts && wasObserved(sought.name, facts) !== undefined
-        ? hasFact(sought.name, facts.observed, endedAt)
-        : undefined;
+      return facts && hasFact(sought.name, { facts: facts.observed, incomplete: facts.incomplete, endedAt });
     case 'step': {
       const played = steps.filter(({ name, what }) => name === sought.name || what === sought.name);
       const hasFailed = played.some(({ problem, ignoredProblem }) => (problem ?? ignoredProblem) !== undefined);

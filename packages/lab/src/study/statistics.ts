@@ -65,6 +65,9 @@ export function spreadOf(runs: readonly StudyRun[], index: number): Spread {
   return { range: { median, least: Math.min(...values), most: Math.max(...values) }, values, never, absences };
 }
 
+/** Whether any run has a value of the measurement, or has waited for one in vain. */
+export const isAnswered = (runs: readonly StudyRun[], index: number): boolean => spreadOf(runs, index).never.of > 0;
+
 export const absenceIn = ({ absences }: StudyRun, index: number): Absence | undefined => absences?.[index] ?? undefined;
 
 /** All of these runs have waited at least that long. */
@@ -87,8 +90,7 @@ export function shareOf(runs: readonly StudyRun[], answerOf: (run: StudyRun) => 
   return { count: answers.filter((answer) => answer).length, of: answers.length };
 }
 
-export const factShare = (runs: readonly StudyRun[], fact: string): Share =>
-  shareOf(runs, ({ facts, endedAt }) => hasFact(fact, facts, endedAt));
+export const factShare = (runs: readonly StudyRun[], fact: string): Share => shareOf(runs, (run) => hasFact(fact, run));
 
 export const foundShare = (runs: readonly StudyRun[]): Share => shareOf(runs, ({ found }) => found);
 
@@ -96,7 +98,7 @@ export const foundShare = (runs: readonly StudyRun[]): Share => shareOf(runs, ({
 export const factsIn = (runs: readonly StudyRun[]): readonly string[] =>
   [...new Set(runs.flatMap(({ facts }) => facts))].sort();
 
-export const formatShare = ({ count, of }: Share): string => (of === 0 ? '-' : `${count}/${of}`);
+export const formatShare = ({ count, of }: Share): string => (of === 0 ? 'not known' : `${count}/${of}`);
 
 /** With three digits, and at least the whole units: `6.47s`, `5m52s`, `12.5%`. */
 export function formatFigure(value: number, unit: Measurement['unit']): string {

@@ -4,6 +4,7 @@ import type { ValueCurve } from '../counts/series.ts';
 import type { Expectation, Experiment } from '../experiments/experiment.ts';
 import type { ParameterValues } from '../experiments/parameters.ts';
 import { partsByReason } from '../explain/part-lines.ts';
+import type { FactSource } from '../facts/names.ts';
 import { describeObserved, isAsExpected, isTime, NOT_MEASURED } from '../run/evaluate.ts';
 import type { Absence, Manifest, RunResult, TimePart } from '../run/result.ts';
 import type { WorkloadResult } from '../workloads/harm.ts';
@@ -81,6 +82,8 @@ export interface StudyRun {
   readonly assumptions?: readonly string[];
   readonly survey?: Survey;
   readonly facts: readonly string[];
+  /** See `Facts`. */
+  readonly incomplete?: readonly FactSource[];
   /** See `RunResult`. Such a run does not show that a fact is absent. */
   readonly endedAt?: string;
   /** Whether it showed what `--find` looks for. Absent if the run did not get far enough to tell. */
@@ -164,6 +167,7 @@ export function outcomeOf(result: RunSummary): Outcome {
     ...(notes.length > 0 && { assumptions: notes }),
     ...(result.survey && { survey: result.survey }),
     facts: facts?.observed ?? [],
+    ...(facts?.incomplete && { incomplete: facts.incomplete }),
     ...(endedAt !== undefined && { endedAt }),
     ...(trace !== undefined && { trace }),
     ...(result.host?.overloaded === true && { isOverloaded: true }),

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { studyOf, studyRun } from '../testing/studies.ts';
+import { resultsOf } from './results.ts';
 import { formatSpread, spreadOf } from './statistics.ts';
 import { crashOutcome, measurementsOf, outcomeOf } from './study.ts';
 import { fitColumns, rowsOf, studyCsv, studyRows, summaryTable } from './tables.ts';
@@ -31,6 +32,28 @@ test('the table counts values that never came, and crashed runs apart from them'
     ['5s', '1/2', '6.5s, never 1/2', '1/2'],
     ['"a, \\"b\\""', '1/2, 1 crashed', '7s', '0/1'],
   ]);
+});
+
+test('a run whose record has a gap does not count against a fact', () => {
+  const facts = { observed: [], incomplete: ['exits'] };
+  const lacking = outcomeOf({ held: true, expectations: [], invariants: [], steps: [], facts });
+  const runs = [studyRun({ x: 1 }, 5, { facts: ['scheduler exited'] }), studyRun({ x: 2 }, 5, lacking)];
+  const gapped = studyOf(runs, { measurements: [] });
+  expect(summaryTable(gapped).results.at(-1)).toEqual({ heading: 'scheduler exited', cells: ['1/1', 'not known'] });
+  expect(resultsOf(gapped)).toEqual([
+    '2 of 2 runs passed. Some facts are not known of 1 run, whose record is incomplete.',
+  ]);
+});
+
+test('a measurement that no run could take has no column, and comes last', () => {
+  const absent = { measured: [null, 5], absences: [{ kind: 'not-measurable' }, null] };
+  const measurements = [
+    { name: 'errors', unit: '%' },
+    { name: 'exit', unit: 's' },
+  ];
+  const partial = studyOf([studyRun({}, null, absent)], { measurements });
+  expect(summaryTable(partial).results.map(({ heading }) => heading)).toEqual(['passed', 'exit: median (range)']);
+  expect(resultsOf(partial)).toEqual(['"exit" is 5s in 1 run.', '"errors" has no value: not measurable 1/1.']);
 });
 
 test('the table of a search has one column for what it looks for', () => {

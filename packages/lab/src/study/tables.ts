@@ -11,6 +11,7 @@ import {
   formatSpread,
   foundShare,
   groupsOf,
+  isAnswered,
   spreadOf,
 } from './statistics.ts';
 import type { Study, StudyRun } from './study.ts';
@@ -41,7 +42,9 @@ export function summaryTable({ runs, varied, measurements, sought }: Study): Sum
     results.push(column(soughtFact ?? describeSought(sought), (each) => formatShare(foundShare(each))));
   }
   for (const [index, { name, unit }] of measurements.entries()) {
-    results.push(column(`${name}: median (range)`, (each) => formatSpread(spreadOf(each, index), unit)));
+    if (isAnswered(runs, index)) {
+      results.push(column(`${name}: median (range)`, (each) => formatSpread(spreadOf(each, index), unit)));
+    }
   }
   for (const fact of factsIn(runs).filter((each) => each !== soughtFact)) {
     results.push(column(fact, (each) => formatShare(factShare(each, fact))));
