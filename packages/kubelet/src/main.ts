@@ -33,7 +33,7 @@ import { simulateDevices } from './hollow/simulated-devices.ts';
 import { RuntimeWithoutEngine, withNotRunEvents } from './hollow/without-engine.ts';
 import { runCommand } from './host/commands.ts';
 import { requireCgroupV2, requireKernelTunables, requireNoSwap, setKernelTunables } from './host/host-checks.ts';
-import { machineInfo, measureHost } from './host/machine-info.ts';
+import { machineInfo, measureHost, readBootId } from './host/machine-info.ts';
 import { nodeAddress, withoutForeignAddresses } from './host/node-address.ts';
 import type { MachineInfo } from './host/plan/machine.ts';
 import { ignoreUserSettings } from './host/user-settings.ts';
@@ -123,7 +123,7 @@ async function createAdapters(
 ): Promise<KubeletAdapters> {
   const { clock, random, logger, metrics, scope } = host;
   const { client: unlimited, closeIdleConnections } = connection;
-  const machine = await machineInfo(config.rootDirectory, flags['boot-id-file']);
+  const machine = await machineInfo(config.rootDirectory, await readBootId(flags['boot-id-file'], logger));
   const api = { ...kubeletClients(unlimited, flags, failureChoices(host).qps, host), closeIdleConnections };
   const common = { ...api, mitigations: host.mitigations, machine, clock, random, logger, metrics, scope };
   if (flags.runtime === 'hollow') {

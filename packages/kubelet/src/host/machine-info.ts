@@ -3,7 +3,7 @@
 import { readFile, statfs } from 'node:fs/promises';
 import { arch, cpus, release, totalmem } from 'node:os';
 import type { NodeSystemInfo } from '@wherry/api';
-import { KUBERNETES_VERSION } from '@wherry/daemon';
+import { KUBERNETES_VERSION, type Logger } from '@wherry/daemon';
 import { unlessSystemError } from './errors.ts';
 import type { MachineInfo } from './plan/machine.ts';
 
@@ -17,7 +17,7 @@ export function goArchitecture(): string {
 }
 
 /** @param directory on the file system that holds pods' data */
-export async function machineInfo(directory: string, bootIdFiles?: readonly string[]): Promise<MachineInfo> {
+export async function machineInfo(directory: string, bootId?: string): Promise<MachineInfo> {
   const disk = await statfs(directory);
   return {
     cpuMillis: machineCpuMillis(),
@@ -25,20 +25,29 @@ export async function machineInfo(directory: string, bootIdFiles?: readonly stri
     diskBytes: disk.blocks * disk.bsize,
     architecture: goArchitecture(),
     hasAppArmor: (await readOr('/sys/module/apparmor/parameters/enabled', 'N')) === 'Y',
-    systemInfo: (runtimeVersion) => systemInfo(runtimeVersion, bootIdFiles),
+    systemInfo: (runtimeVersion) => systemInfo(runtimeVersion, bootId),
   };
 }
 
-export async function systemInfo(
-  runtimeVersion: string,
-  bootIdFiles: readonly string[] = ['/proc/sys/kernel/random/boot_id'],
-): Promise<NodeSystemInfo> {
-  const bootIds = await Promise.all(bootIdFiles.map((file) => readOr(file, '')));
+/** The text of the first file that can be read, as cAdvisor's `getInfoFromFiles`. */
+export async function readBootId(files: readonly string[], logger: Logger): Promise<string> {
+  for (const file of files) {
+    const text = await readFile(file, 'utf8').catch(unlessSystemError);
+    if (text !== undefined) {
+      return text.trim();
+    }
+  }
+  logger.warn({}, `Couldn't collect info from any of the files in "${files.join(',')}"`);
+  return '';
+}
+
+/** @param bootId by default the kernel's */
+export async function systemInfo(runtimeVersion: string, bootId?: string): Promise<NodeSystemInfo> {
   const osRelease = await readOr('/etc/os-release', '');
   const machineId = await readOr('/etc/machine-id', '');
   return {
     architecture: goArchitecture(),
-    bootID: bootIds.find((id) => id !== '') ?? '',
+    bootID: bootId ?? (await readOr('/proc/sys/kernel/random/boot_id', '')),
     containerRuntimeVersion: runtimeVersion,
     kernelVersion: release(),
     kubeProxyVersion: '',
