@@ -48,6 +48,7 @@ test.each([
   [until({ node: '{{Node}}', ready: true }), '{{Node}} is neither a parameter nor'],
   [[...until({ node: '{{late}}', ready: true }), { run: 'a', saveAs: 'late' }], 'saved only by this step or a later'],
   [[{ load: '{{pod}}' }], 'cannot have the saved value {{pod}}'],
+  [[{ load: 'a.yaml' }, { load: 'b.yaml' }], 'a.yaml is still loaded: name all files in one "load"'],
   [[{ run: 'a', saveAs: 'folder' }], 'the lab uses that name'],
 ])('the steps %j are refused before the run', (steps, problem) => {
   expect(() => read(steps)).toThrow(problem);

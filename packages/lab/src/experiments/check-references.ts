@@ -40,7 +40,7 @@ export function placedSteps(steps: readonly Step[]): readonly PlacedStep[] {
 export function checkReferences(experiment: Experiment, errorAt: ErrorAt): void {
   const all = allSteps(experiment.steps);
   for (const placed of placedSteps(experiment.steps)) {
-    const problem = savedProblem(placed, all) ?? nameProblem(placed, all);
+    const problem = savedProblem(placed, all) ?? nameProblem(placed, all) ?? loadProblem(placed);
     if (problem !== undefined) {
       throw errorAt(placed.path, problem);
     }
@@ -115,6 +115,20 @@ function leftPlaceholder(step: Step, saved: readonly string[]): string | undefin
     return ownBraces.includes(key) ? undefined : value;
   });
   return problem;
+}
+
+/** The conditions and measures of workloads mean those of one step. */
+function loadProblem({ step, before, beside }: PlacedStep): string | undefined {
+  const index = before.findLastIndex(({ kind }) => kind === 'load');
+  const earlier = before[index];
+  if (step.kind !== 'load' || earlier?.kind !== 'load' || earlier.optional === true) {
+    return undefined;
+  }
+  const isStopped = [...before.slice(index), ...beside].some(
+    (each) => each.kind === 'stop' && each.step === earlier.as,
+  );
+  const advice = 'name all files in one "load", with commas between them, or use "run: apply -f"';
+  return isStopped ? undefined : `${earlier.path} is still loaded: ${advice}`;
 }
 
 function nameProblem({ step, before, beside }: PlacedStep, all: readonly Step[]): string | undefined {

@@ -82,6 +82,9 @@ function check(schema: Schema, value: unknown, path: Path, reading: Reading): un
   if (items !== undefined) {
     const least = Number(schema['minItems']);
     const most = Number(schema['maxItems']);
+    if (path.at(-1) === 'apply' && typeof value === 'string') {
+      throw errorAt(path, `"apply" takes a list of objects; for a file, write "load: ${value}"`);
+    }
     if (!Array.isArray(value)) throw mustBe('a list, with "- " before each item');
     if (value.length < least || value.length > most)
       throw mustBe(`a list of ${least === most ? least : `${least} to ${most}`} items`);

@@ -1,10 +1,11 @@
 // The files that the lessons and challenges of a course name: in their steps, in a student's commands, and in links.
-import { readDocuments, yamlProblem } from '@wherry/client';
+import { yamlProblem } from '@wherry/client';
 import { didYouMean } from '@wherry/formats';
 import { type Locate, mapArguments, splitArguments } from '@wherry/lab';
 import type { CourseFiles } from './course.ts';
 import { type Folder, resolveFrom } from './folder.ts';
-import { manualLink, type Names } from './read-prose.ts';
+import { MISSING_SEPARATOR, manifestProblems } from './manifest-problems.ts';
+import { manualLink, mistakeAt, type Names } from './read-prose.ts';
 
 const FILES_MAX = 200;
 const CHARACTERS_MAX = 4 << 20;
@@ -52,7 +53,10 @@ export class NamedFiles {
     const path = resolveFrom(file, named);
     if (path === undefined) throw new Error(`"${named}" is outside the course's folder`);
     if (this.#folder.kindOf(path) !== undefined) return path;
-    const advice = didYouMean(path, this.#folder.filesBelow('')) ?? '';
+    const isFromRoot = resolveFrom('', named) === named && this.#folder.kindOf(named) !== undefined;
+    const advice = isFromRoot
+      ? `; a path is relative to ${file}`
+      : (didYouMean(path, this.#folder.filesBelow('')) ?? '');
     throw new Error(`the course has no file "${path}"${advice}`);
   }
 
@@ -124,20 +128,29 @@ export class NamedFiles {
   }
 }
 
+/** One of a lesson's own headings, or its first choice. */
+const LESSON_LINE = /^ *(#+[\s*_]*(Predict|Answer)\b|[-*+] +\*\*A\.\*\*)/im;
+const FENCED_CODE = /^(`{3,5}|~{3,5})[\s\S]*?^\1/gm;
 const CHALLENGE_KEY = /^["']?(difficulty|complaint|setup|check|hints|solution)["']? *:/gm;
 
 /** By its contents, so that one with a mistake is refused, and not overlooked. */
 export function partKindOf(path: string, folder: Folder): 'lesson' | 'challenge' | undefined {
   if (/\.(md|markdown)$/i.test(path)) {
-    return /^ *#+ *(Predict|Answer)\b/im.test(folder.peek(path)) ? 'lesson' : undefined;
+    return LESSON_LINE.test(folder.peek(path).replace(FENCED_CODE, '')) ? 'lesson' : undefined;
   }
   const keys = /\.ya?ml$/i.test(path) ? folder.peek(path).match(CHALLENGE_KEY) : null;
   return keys !== null && keys.length > 1 ? 'challenge' : undefined;
 }
 
+/** Any other mistake fails its step, or may be what the exercise is about. */
 function checkYaml(path: string, text: string): void {
+  const lost = problemsOf(path, text).find((problem) => problem.text === MISSING_SEPARATOR);
+  if (lost !== undefined) throw mistakeAt(path, lost.line, lost.text);
+}
+
+function problemsOf(path: string, text: string): ReturnType<typeof manifestProblems> {
   try {
-    readDocuments(text);
+    return manifestProblems(text);
   } catch (cause) {
     throw new Error(`${path}: ${yamlProblem(cause)}`, { cause });
   }

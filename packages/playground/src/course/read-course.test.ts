@@ -100,6 +100,14 @@ test.each([
   [{ '2-dir.md': lesson('../outside.yaml') }, `2-dir.md: line 12: "../outside.yaml" is outside the course's folder`],
   [{ '2-dir.md': lesson('all.yaml', '[a](../outside.yaml)') }, '2-dir.md: line 16: the link "../outside.yaml" leads'],
   [{ '2-dir.md': lesson('all.yaml', '[a](b.md)') }, '2-dir.md: line 16: the course has no file "b.md"'],
+  [
+    { '2-dir.md': lesson('all.yaml').replace(/## (Pre|Ans)/g, '## My $1') },
+    '2-dir.md: line 3: a lesson has no section',
+  ],
+  [{ '2-dir.md': lesson('all.yaml').replace(/## (.*)/g, '## **$1**') }, '2-dir.md: line 3: a lesson has no section'],
+  [{ 'all.yaml': experiment('apply: a.yaml') }, /^all.yaml: line 4: .*for a file, write "load: a.yaml"/],
+  [{ 'my runs/one.yaml': experiment('load: apps/web') }, 'a path is relative to my runs/one.yaml'],
+  [{ 'apps/my app.yaml': manifest + manifest }, 'apps/my app.yaml: line 2: A line "---" is missing'],
   [{ 'all.yaml': experiment('lod: a') }, 'all.yaml: line 4: there is no step "lod"'],
   [{ 'all.yaml': experiment('load: a.yaml') }, 'all.yaml: line 4: the course has no file "a.yaml"'],
   [{ 'all.yaml': experiment('load: apps/../../outside.yaml') }, /^all.yaml: line 4: .* is outside/],
@@ -115,6 +123,14 @@ test.each([
   [{ ...many(20, manifest), 'b.yaml': challenge(undefined, 'kubectl apply -f apps/web') }, 'more than 20 files'],
 ])('mistake %# is named', (changes, message) => {
   expect(() => read({ ...course, ...changes })).toThrow(message);
+});
+
+test('a lesson may underline its headings, and a readme.md that quotes one is none', () => {
+  const { title, lessons } = read({
+    'readme.md': `# Mine\n\n## For teachers\n\n\`\`\`md\n${lesson('pod-deleted')}\`\`\`\n`,
+    'a.md': lesson('pod-deleted').replace(/## (.*)/g, '$1\n---'),
+  });
+  expect([title, lessons.map(({ file }) => file)]).toEqual(['Mine', ['a.md']]);
 });
 
 test('a folder without a part is no course', () => {

@@ -12,7 +12,7 @@ import { NamedFiles, partKindOf } from './named-files.ts';
 import { readLesson, type WrittenLesson } from './read-lesson.ts';
 import { blocksOf, mistakeAt, readProse, textOf } from './read-prose.ts';
 
-const README = 'README.md';
+const README = /^readme\.md$/i;
 const EXPERIMENT_FILE = /\.(ya?ml|json)$/i;
 
 /** A lesson or a challenge, with what is played for it. */
@@ -31,7 +31,8 @@ export function readCourse(folder: Folder): ReadCourse {
     throw new BadCourse('it has neither a lesson, with a section "## Predict", nor a challenge');
   }
   const named = new NamedFiles(folder, partFiles);
-  const head = paths.includes(README) && !partFiles.includes(README) ? readHead(folder, named) : { introduction: [] };
+  const readme = paths.find((path) => README.test(path) && !partFiles.includes(path));
+  const head = readme === undefined ? { introduction: [] } : readHead(readme, folder, named);
   const parts = partFiles.map((file) => readPart(file, folder, named));
   return { ...head, ...listsOf(parts), files: named.files, editorFiles: named.editorFiles };
 }
@@ -57,11 +58,11 @@ const listsOf = (parts: readonly Part[]): Pick<Course, 'lessons' | 'challenges'>
 });
 
 /** The title, and what stands before the first section. The rest is for the teacher's colleagues, and is not published. */
-function readHead(folder: Folder, named: NamedFiles): Pick<Course, 'title' | 'introduction'> {
-  const blocks = blocksOf(folder.read(README));
+function readHead(file: string, folder: Folder, named: NamedFiles): Pick<Course, 'title' | 'introduction'> {
+  const blocks = blocksOf(folder.read(file));
   const end = blocks.findIndex(({ tag }) => tag === 'h2');
   const head = end === -1 ? blocks : blocks.slice(0, end);
-  const prose = readProse(README, head, named.namesFor(README));
+  const prose = readProse(file, head, named.namesFor(file));
   if (head[0]?.tag !== 'h1') return { introduction: prose };
   return { title: textOf(prose.slice(0, 1)), introduction: prose.slice(1) };
 }

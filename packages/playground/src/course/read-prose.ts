@@ -146,7 +146,7 @@ class ProseReader {
       case 'html_block':
         return [element('p', shownOf(content).trim())];
       case 'image':
-        throw new Error('a course cannot show an image, since it may make no request: link to it');
+        throw new Error('a course cannot show an image, since it may make no request: link to it on the web');
       default:
         throw new Error(`the playground cannot show ${type}`);
     }
