@@ -14,3 +14,8 @@ test('a lesson tells its notes, and its steps if it has none', () => {
   expect(told(steps)).toEqual(['Step: wherry delete pod a.', 'Step: wait 5s.', 'Now 2 pods app=a are ready.']);
   expect(told([...steps, { wait: '1s', note: 'It is over.' }])).toEqual(['It is over.']);
 });
+
+test('a fault without a note begins and ends', () => {
+  const steps = [{ fault: 'kill', target: 'store', name: 'a' }, { stop: 'a' }, { wait: '1s', note: 'It is over.' }];
+  expect(told(steps)).toEqual(['The fault begins: kill store.', 'The fault ends: kill store.', 'It is over.']);
+});

@@ -8,12 +8,21 @@ type Step = Experiment['steps'][number];
 const sentenceOf = ({ note, phase }: Pick<StepResult, 'note' | 'phase'>): string | undefined =>
   phase !== undefined || note?.endsWith('.') ? note : undefined;
 
-/** Gives the steps of an experiment that would tell nothing their descriptions as notes. */
+/**
+ * Gives the steps of an experiment that would tell nothing their descriptions as notes.
+ * In any experiment, a fault that has no note is told to end as it is told to begin.
+ */
 export function withNarration(experiment: Experiment): Experiment {
-  if (allSteps(experiment.steps).some((step) => sentenceOf(step) !== undefined)) return experiment;
+  const all = allSteps(experiment.steps);
+  const hasNotes = all.some((step) => sentenceOf(step) !== undefined);
+  const untold = all.filter((step) => step.kind === 'fault' && sentenceOf(step) === undefined);
   const narrated = (step: Step): Step => {
     if (step.kind === 'parallel') return { ...step, branches: step.branches.map((branch) => branch.map(narrated)) };
-    if (step.kind === 'fault') return step;
+    const fault = step.kind === 'stop' ? untold.find(({ as }) => as === step.step) : undefined;
+    if (fault !== undefined && sentenceOf(step) === undefined) {
+      return { ...step, note: `The fault ends: ${describeStep(fault)}.` };
+    }
+    if (hasNotes || step.kind === 'fault') return step;
     const what = describeStep(step);
     return { ...step, note: step.kind === 'until' ? `Now ${what.slice('until '.length)}.` : `Step: ${what}.` };
   };
