@@ -92,3 +92,12 @@ test('a link of 0.3 to a lesson begins without its set-up, as it did', async () 
   const { run } = await start(newRecording('1', { kind: 'experiment', name: 'pod-deleted' }));
   expect(await podsOf(run)).toEqual([]);
 });
+
+test.each([
+  ['hollowNodes: 1', '00:00'],
+  ["timeOfDay: '02:59'", '02:59'],
+])('with "%s" the time of day begins at %s', async (setting, time) => {
+  const scene = { kind: 'experiment', name: 'small', text: text.replace('hollowNodes: 1', setting) };
+  const { run } = await start(newRecording('1', scene));
+  expect(new Date(run.cluster.world.timeline.epochMs).toISOString()).toContain(`T${time}:00.000Z`);
+});

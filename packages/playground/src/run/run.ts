@@ -76,6 +76,8 @@ export class Run {
     // A link names its mode, so that it does not depend on the default.
     this.#start = { ...recording, mode: { ...changes, failures } };
     this.cluster = new SimulatedCluster({
+      // The page's clock counts from the start, and so agrees with the times in the logs and in Activity.
+      timeOfDay: '00:00',
       ...scene.settings,
       failures,
       mitigations,
