@@ -1,6 +1,7 @@
 import type { ApiRequest, Transport } from '@wherry/client';
 import { pause } from '@wherry/daemon';
 import { type Crowd, DEFAULT_USER } from './client.ts';
+import { withNumber } from './numbered.ts';
 import type { ApiLoadRequest } from './request.ts';
 
 /** Delay before retrying a failed request. It equals the Retry-After of an API server's 429. */
@@ -69,7 +70,7 @@ function nextRequest({ request, writes }: Crowd): ApiRequest {
   const headers = { 'impersonate-user': user, 'impersonate-group': 'system:authenticated' };
   if (method === undefined) return { method: 'GET', path, headers };
   writes.count++;
-  const numbered = (text: string): string => text.replaceAll('$n', String(writes.count));
+  const numbered = (text: string): string => withNumber(text, writes.count);
   if (body === undefined) return { method, path: numbered(path), headers };
   const type = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json';
   return {

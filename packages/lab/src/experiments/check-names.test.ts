@@ -109,6 +109,11 @@ test("a manifest's script keeps its variables", () => {
   expect([data({}), data({ times: 1 })]).toEqual(['$n $name', '1 $name']);
 });
 
+test('the number of a repetition may have a unit', () => {
+  const { steps } = read([{ apply: [map({ data: { size: '$nGi', cpu: '$nm', script: 'cd $ns' } })], times: 1 }]);
+  expect(steps.at(-1).objects[0].data).toEqual({ size: '1Gi', cpu: '1m', script: 'cd $ns' });
+});
+
 test.each([
   ['10s', '100ms...5s', 'a range has two dots'],
   [3, '1..3', 'a range has two dots'],

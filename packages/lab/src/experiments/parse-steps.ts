@@ -1,5 +1,6 @@
 import type { ApiObject } from '@wherry/api';
 import { messageOf, parseDuration, withoutUndefined } from '@wherry/formats';
+import { withNumber } from '../clients/numbered.ts';
 import type { ClientOptions } from '../faults/client-faults.ts';
 import { FAULT_MS_MAX } from '../faults/flags.ts';
 import { checkRequest, type FaultRequest, faultCalled } from '../faults/request.ts';
@@ -144,14 +145,13 @@ function parseStep(step: RawStep): Step {
   return { kind: 'assert', condition: step.assert as Condition, forMs };
 }
 
-/** A script in a manifest keeps its variables: `$name` always, and `$n` in a step without `times`. */
+/** A script in a manifest keeps its `$n` in a step without `times`. */
 function expandObjects(objects: readonly ApiObject[], { times, padding = 0 }: RawStep): readonly ApiObject[] {
   const text = JSON.stringify(objects).replaceAll('$padding', 'x'.repeat(padding * 1024));
   if (times === undefined) {
     return JSON.parse(text);
   }
-  const numbered = (number: number) => JSON.parse(text.replace(/\$n(?![A-Za-z_])/g, String(number)));
-  return Array.from({ length: times }, (_, index) => numbered(index + 1)).flat();
+  return Array.from({ length: times }, (_, index) => JSON.parse(withNumber(text, index + 1))).flat();
 }
 
 function nodeChoiceOf({ target, selector, count, worst }: RawStep): { readonly nodes?: NodeChoice } {
