@@ -64,8 +64,9 @@ const test: readonly Queue[] = [
   ],
 ];
 
+// The queues take about equally long.
 const system: readonly Queue[] = [
-  // One queue, because they use the engine's images and this machine's routes for pods.
+  // The first two are in one queue, because they use the engine's images and this machine's routes for pods.
   [
     {
       name: 'containers/nodes',
@@ -81,11 +82,7 @@ const system: readonly Queue[] = [
       packages: [...nodes, 'containerd', 'openssl'],
       needsKubectl: true,
     },
-    {
-      name: 'containers/machines/tour',
-      what: 'kubeadm installs one machine, whose scheduler is taken away and put back',
-      packages: machines,
-    },
+    { name: 'upgrade', what: 'the folders, backups and links of earlier releases open whole' },
   ],
   [
     // Chromium aborts its requests when an address of its machine changes, and the first queue's nodes change them.
@@ -116,6 +113,8 @@ const system: readonly Queue[] = [
       what: "six scenarios with Wherry's and the official controllers and scheduler",
       needsKubectl: true,
     },
+    { name: 'oracles/times', what: "simulated waits take as long as the official programs' recorded ones" },
+    { name: 'oracles/tcp', what: "the model of TCP under cuts and losses, against the kernel's recorded times" },
   ],
   // All but the last need no package, so they run while those of the others are installed.
   [
@@ -125,9 +124,6 @@ const system: readonly Queue[] = [
       name: 'oracles/files',
       what: "a sample of mistaken configuration files, against the official programs' recorded answers",
     },
-    { name: 'oracles/times', what: "simulated waits take as long as the official programs' recorded ones" },
-    { name: 'oracles/tcp', what: "the model of TCP under cuts and losses, against the kernel's recorded times" },
-    { name: 'upgrade', what: 'the folders, backups and links of earlier releases open whole' },
     {
       name: 'lab/verdicts',
       formerName: 'lab-verdicts',
@@ -487,6 +483,11 @@ const full: Queue = [
     load: 'waits',
     packages: nodes,
     needsKubectl: true,
+  },
+  {
+    name: 'containers/machines/tour',
+    what: 'kubeadm installs one machine, whose scheduler is taken away and put back',
+    packages: machines,
   },
   {
     name: 'containers/machines',
