@@ -35,5 +35,5 @@ declareWait({
     source: 'pkg/scheduler/framework/plugins, the functions isSchedulableAfter...',
     length: 'until an event that the plugin expects to help, or until the flush',
   },
-  standing: { kind: 'unchecked', why: 'No experiment has measured it on the official programs.' },
+  standing: { kind: 'checked', experiment: 'queueing-hints' },
 });

@@ -155,7 +155,7 @@ export const MOUNT_TIMEOUT = declareWait({
     source: 'pkg/kubelet/volumemanager/volume_manager.go, podAttachAndMountTimeout',
     length: '123 s, and then the back-off of a failed sync',
   },
-  standing: { kind: 'unchecked', why: 'No experiment has measured it on the official programs.' },
+  standing: { kind: 'checked', experiment: 'volume-mount-timeout' },
 });
 
 export const MANIFEST_FILE_CHECK = declareWait({
