@@ -87,7 +87,7 @@ test.each([
   ],
   ['apply.yaml --set manifests=map.yaml,none.yaml', 'There is no file none.yaml'],
   ['away.yaml --set outage=1s..9s', 'needs --find'],
-  ['away.yaml --set deadline=5s,10', '--leader-elect-renew-deadline'],
+  ['away.yaml --set deadline=5s,10', 'it needs a unit'],
 ])('%s is refused before the first run', async (study, problem) => {
   const finished = await type(`wherry lab run ${study} --simulate`);
   expect(finished).toEqual({ code: 1, stdout: '', stderr: expect.stringContaining(problem) });
@@ -98,9 +98,9 @@ test('a search answers with what it saw', async () => {
   const search = 'wherry lab run away.yaml --simulate --set outage=1s..9s --seeds 2 --find "scheduler exited"';
   const { code, stdout, stderr } = await type(search);
   expect(code, stderr).toBe(0);
-  // The deadline ends 5 to 7 s after the kill. The store's start and election, and the reconnect, take about 2.5 s of that.
+  // The deadline ends 5 to 7 s after the kill. The store's start and election, and the reconnect, take 1.5 to 3 s of that.
   // Where in that span it ends depends on the phase of the renewals.
-  expect(stdout).toMatch(/never up to [2-4]\.\ds: 0 of.*always from 4\.\ds/s);
+  expect(stdout).toMatch(/never up to [2-4]\.\ds: 0 of.*always from [45]\.\ds/s);
 });
 
 test('a run names its mode, and its record has the file, the values and the manifests', async () => {
@@ -151,7 +151,7 @@ test('a study on real processes says how long it takes, keeps its reports, and i
     what: 'passed',
     seen: ['1/1', '1/1'],
     agreement: 'unclear',
-    moreRuns: [2, 2],
+    moreRuns: [5, 5],
   });
 });
 

@@ -8,7 +8,14 @@ const template = {
 
 /** A Job runs from the fifth minute on. In the tenth, the node loses power. */
 async function play(failures, skipsIdleTime) {
-  const cluster = new SimulatedCluster({ seed: 1, nextTurn: setImmediate, nodes: 1, failures, skipsIdleTime });
+  const cluster = new SimulatedCluster({
+    seed: 1,
+    nextTurn: setImmediate,
+    nodes: 1,
+    timeOfDay: '00:00',
+    failures,
+    skipsIdleTime,
+  });
   const { client } = cluster;
   const list = (resource, namespace) => cluster.run(client.list(resource, { namespace }));
   await cluster.run(cluster.up());
