@@ -311,6 +311,17 @@ describe('planDeployment, conditions', () => {
     expect(result.requeueAfterMs).toBeUndefined();
   });
 
+  it.each([
+    ['NewReplicaSetAvailable', false],
+    ['DeploymentPaused', true],
+  ])('does not check a deadline again that has passed under the reason %s', (reason, paused) => {
+    const status = { updatedReplicas: 4, replicas: 4, conditions: progressing(reason, '2024-12-31T23:00:00Z') };
+    const sets = [{ image: 'v1', size: 4, available: 3, revision: 1 }];
+    const result = plan(deploymentOf({ status, paused, revision: '1' }), sets);
+    expect(conditionOf(result, 'Progressing')?.reason).toBe(reason);
+    expect(result.requeueAfterMs).toBeUndefined();
+  });
+
   it('gives up after the progress deadline', () => {
     const status = {
       updatedReplicas: 4,

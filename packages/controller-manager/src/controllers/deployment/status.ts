@@ -205,6 +205,8 @@ export function deadlineCheckMs(deployment: Deployment, status: DeploymentStatus
   if (isComplete(deployment, status) || progressing.reason === 'ProgressDeadlineExceeded') return undefined;
   const since = parseApiTime(progressing.lastUpdateTime) ?? nowMs;
   const left = since + (deployment.spec?.progressDeadlineSeconds ?? 0) * 1000 - nowMs;
+  // A rollout that has ended or is paused does not time out. Upstream keeps checking the former, which changes nothing.
+  if (left < 0) return undefined;
   // Upstream's requeueStuckDeployment checks a second late. Within the last second it checks every 5 ms instead.
-  return left < 1000 ? Math.max(0, left) + 5 : left + 1000;
+  return left < 1000 ? left + 5 : left + 1000;
 }
