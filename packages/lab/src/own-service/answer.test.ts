@@ -28,6 +28,15 @@ test('the worst hazard comes first, and workloads with one hazard share its sent
 });
 
 test.each([
+  [{ death: 'preferred', zone: 'preferred' }, /^web has only a preference to keep its pods apart/],
+  [{ death: 'required', zone: 'preferred' }, /^web has only a preference to keep its pods in different zones/],
+  [{ death: 'required', zone: 'required' }, /^No hazard was found/],
+])('a preference that has spared a workload is named: %j', (apart, hazard) => {
+  const web = row('web', 2, { budgets: ['maxUnavailable 1'], death: { fewest: 1 }, zone: { fewest: 1 } });
+  expect(answerOfSurvey(survey([{ ...web, apart }])).hazards).toEqual([expect.stringMatching(hazard)]);
+});
+
+test.each([
   [rows, undefined, []],
   [rows.slice(0, 3), 360_000, [expect.stringContaining('passed')]],
   [rows, 360_000, [expect.stringContaining('failed'), expect.stringContaining('shop/db')]],

@@ -26,7 +26,7 @@ const CROWDED =
 const ONLY_PODS =
   'Only ready pods are counted. What an application needs of another, its quorum and its data are not known.';
 const WEBHOOKS =
-  'Left out of the faults, as no webhook of theirs is served here and fails closed for all pods that it selects';
+  'Left out of the faults, which keep a webhook only if a workload serves it, it fails closed for new pods, and it has no match condition';
 
 export function assumptionsOf(basis: Basis): readonly string[] {
   const { own, plan, notes, room, runs } = basis;

@@ -57,7 +57,11 @@ export function findingsOfManifests(objects: readonly ApiObject[]): readonly str
     ...shared,
     ...selectingNoPod(objects)
       .filter(isBudget)
-      .map((budget) => `${labelOfObject(budget)} selects no pod, so it protects nothing.`),
+      // Its pods may be those that an operator would make.
+      .map(
+        (budget) =>
+          `${labelOfObject(budget)} selects no pod of any workload in the table, so it protects none of them.`,
+      ),
   ];
 }
 

@@ -104,14 +104,22 @@ function hazardsOfRow(row: SurveyRow): readonly Hazard[] {
   }
   const isDrainHeld = ['blocks-drain', 'slows-drain'].includes(row.drain.setback?.kind ?? '');
   const incomplete = `gets only ${before} of its ${wanted} pods ready even without a fault: ${isDrainHeld ? causeOf(row.death, row) : why}`;
-  const isSpared = row.death.fewest > 0 && row.apart.death === 'preferred' && !isDaemonSet(row);
-  const preference = 'has only a preference to keep its pods apart, so they can share a node where room is short';
   return [
     ...(before < wanted ? [{ severity: 'fewer', size: Number.MAX_VALUE, text: incomplete } as const] : []),
     ...hazardsOfLosses(row),
     ...hazardsOfDrain(row),
-    ...(isSpared ? [{ severity: 'unprotected', size: 0, text: preference } as const] : []),
+    ...hazardsOfPreference(row),
   ];
+}
+
+/** The runs have room for every preference, and a user's cluster may not. */
+function hazardsOfPreference(row: SurveyRow): readonly Hazard[] {
+  const texts = {
+    death: 'has only a preference to keep its pods apart, so they can share a node where room is short',
+    zone: 'has only a preference to keep its pods in different zones, so they can share one where room is short',
+  };
+  const fault = (['death', 'zone'] as const).find((each) => row[each].fewest > 0 && row.apart[each] === 'preferred');
+  return fault === undefined || isDaemonSet(row) ? [] : [{ severity: 'unprotected', size: 0, text: texts[fault] }];
 }
 
 /** A node and a zone with one outcome share a sentence. */
