@@ -28,10 +28,10 @@ cluster:
   nodeCpu: '{{cpu}}'
   nodeMemory: '{{memory}}'
   kubeApiserverArg: ['default-unreachable-toleration-seconds={{toleration}}']
-  # No workload waits for the requests that another one causes.
+  # No workload waits for the requests or the image pulls that another one causes.
   kubeControllerManagerArg: &unlimited [kube-api-qps=1000, kube-api-burst=1000]
   kubeSchedulerArg: *unlimited
-  kubeletArg: *unlimited
+  kubeletArg: [kube-api-qps=1000, kube-api-burst=1000, registry-qps=0]
 # These steps only start the application. "wherry lab run own-service" plays its short experiments in their place, each as
 # often as the manifests need, and "wherry lab show own-service" lists them.
 steps:

@@ -23,6 +23,8 @@ interface Basis {
 
 const CROWDED =
   "A workload's pods stand as close together as its own rules and preferences allow. The scheduler's default spreading often does better, but promises nothing. In the table no workload takes room or quota from another.";
+const UNLIMITED =
+  'The rate limits of the daemons and of the drain are lifted, for API requests and image pulls. With them, many pods that move at once take longer.';
 const ONLY_PODS =
   'Only ready pods are counted. What an application needs of another, its quorum and its data are not known.';
 const WEBHOOKS =
@@ -40,6 +42,7 @@ export function assumptionsOf(basis: Basis): readonly string[] {
   return [
     ofNodes(basis),
     CROWDED,
+    ...(basis.isGuest ? [] : [UNLIMITED]),
     ofTimes(basis),
     ONLY_PODS,
     ...notes.lines,

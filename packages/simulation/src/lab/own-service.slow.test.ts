@@ -143,6 +143,15 @@ test('each workload meets its own worst case, whatever the seed and the other wo
   expect([later.run.verdict, later.run.held]).toEqual(['failed', false]);
 });
 
+test("no workload waits for the pulls of its neighbours' images", async () => {
+  // A kubelet begins ten pulls at once, and backs off from the others.
+  const items = Array.from({ length: 14 }, (_, n) =>
+    deployment(`app-${n}`, 1, {}, { image: `shop.example/app-${n}:1` }),
+  );
+  const { cells } = await ownService(items);
+  expect([...new Set(Object.values(cells))]).toEqual(['0 for 10s | 0 for 1m10s | 0 for 1m10s']);
+});
+
 test('a disk moves within its zone, and leaves a dead node only six minutes after its pod is gone', async () => {
   const items = [
     ...withDisk('files', 1),
