@@ -30,6 +30,7 @@ export async function run(): Promise<void> {
       const what = `own-service, ${workloads} workloads`;
       printRows([
         { what, unit: 's', ours: runs.map((each) => each.seconds), goal: `≤ ${seconds}` },
+        { what: 'CPU time of all its processes', unit: 's', ours: runs.map((each) => each.cpuSeconds), goal: '' },
         { what: 'PSS of all its processes', unit: 'MiB', ours: runs.map((each) => each.mebibytes), goal: '≤ 1,024' },
       ]);
     }
@@ -90,13 +91,14 @@ function application(workloads: number): readonly object[] {
 }
 
 /** @throws Error if the command fails */
-async function measure(workloads: number): Promise<{ seconds: number; mebibytes: number }> {
+async function measure(workloads: number): Promise<{ seconds: number; cpuSeconds: number; mebibytes: number }> {
   writeFileSync(
     join(home, 'app.json'),
     JSON.stringify({ apiVersion: 'v1', kind: 'List', items: application(workloads) }),
   );
   const words = ['lab', 'run', 'own-service', '--simulate', '--set', 'manifests=app.json'];
   const startMs = performance.now();
+  const cpuBefore = childrenCpuSeconds();
   const child = spawn(join(repository, 'wherry'), words, {
     cwd: home,
     env: { ...process.env, WHERRY_HOME: home },
@@ -110,7 +112,14 @@ async function measure(workloads: number): Promise<{ seconds: number; mebibytes:
   if (code !== 0) {
     throw new Error(`own-service has ended with the code ${code}`);
   }
-  return { seconds: (performance.now() - startMs) / 1000, mebibytes: kibibytes / 1024 };
+  const seconds = (performance.now() - startMs) / 1000;
+  return { seconds, cpuSeconds: childrenCpuSeconds() - cpuBefore, mebibytes: kibibytes / 1024 };
+}
+
+/** Of all descendants that have ended: cutime and cstime in proc_pid_stat(5), which count hundredths of a second. */
+function childrenCpuSeconds(): number {
+  const fields = readFileSync('/proc/self/stat', 'utf8').split(') ')[1].split(' ');
+  return (Number(fields[13]) + Number(fields[14])) / 100;
 }
 
 function treeKibibytes(pid: string): number {
