@@ -11,6 +11,8 @@ const WEIGHT_MAX = 100;
 /** Upstream's default for a probe. */
 const PERIOD_SECONDS = 10;
 const FAILURES = 3;
+/** A delay counts from a time in whole seconds, so it can end this much early, and the time would be rounded by chance. */
+const EARLY_SECONDS_MAX = 1;
 
 /** Any constraint turns the scheduler's default spreading off. This one counts no pod. */
 const NO_SPREADING = {
@@ -80,8 +82,9 @@ function probeEverySecond(template: PodTemplateSpec): void {
   for (const probe of containers.flatMap(({ startupProbe, readinessProbe }) => [startupProbe, readinessProbe])) {
     if (probe) {
       const period = probe.periodSeconds || PERIOD_SECONDS;
+      const delay = (probe.initialDelaySeconds ?? 0) + ((probe.successThreshold || 1) - 1) * period;
       Object.assign(probe, {
-        initialDelaySeconds: (probe.initialDelaySeconds ?? 0) + ((probe.successThreshold || 1) - 1) * period,
+        initialDelaySeconds: delay > 0 ? delay + EARLY_SECONDS_MAX : delay,
         periodSeconds: 1,
         successThreshold: 1,
         failureThreshold: (probe.failureThreshold || FAILURES) * period,

@@ -9,6 +9,8 @@ import { play, playRead } from '../testing/play.ts';
 const file = readFileSync(new URL('../../../lab/experiments/98-own-service.yaml', import.meta.url), 'utf8');
 /** Four nodes for pods, in two zones. */
 const small = { manifests: 'app.json', nodes: '5', zones: '2', toleration: '10', reboot: '15s', patience: '90s' };
+/** A zone's nodes are missed up to 15 s apart. With a shorter toleration, a new pod may go to one that is dead too. */
+const forZones = { toleration: '20', patience: '2m' };
 
 function deployment(name, replicas, spec = {}, container = {}) {
   const labels = { app: name };
@@ -111,13 +113,13 @@ test('each workload meets its own worst case, whatever the seed and the other wo
     { ...deployment('db', 1), kind: 'StatefulSet' },
     { ...deployment('agent'), kind: 'DaemonSet' },
   ];
-  const { run, cells, hazards, measured } = await ownService(shared);
+  const { run, cells, hazards, measured } = await ownService(shared, forZones);
   expect(cells).toEqual({
-    single: '0 for 20s | 0 for 1m20s | 0 for 1m20s',
-    pair: '0 for 10s | 0 for 1m10s | 0 for 1m10s',
-    apart: '1 | 1 | 0 for 1m10s',
+    single: '0 for 20s | 0 for 1m30s | 0 for 1m30s',
+    pair: '0 for 10s | 0 for 1m20s | 0 for 1m20s',
+    apart: '1 | 1 | 0 for 1m20s',
     zoned: '1 | 1 | 1, stays at 1',
-    wishful: '1 | 1 | 0 for 1m10s',
+    wishful: '1 | 1 | 0 for 1m20s',
     db: '0 for 10s | 0, not back | 0, not back',
     agent: '4 | 3 | 2',
   });
@@ -132,10 +134,10 @@ test('each workload meets its own worst case, whatever the seed and the other wo
     deployment('large', 3, {}, { resources: { requests: { cpu: '3' } } }),
     deployment('medium', 1, {}, { resources: { requests: { cpu: '3' } } }),
   ];
-  const later = await ownService([...others, ...shared], { bound: '2m' }, 2);
+  const later = await ownService([...others, ...shared], { ...forZones, bound: '2m' }, 2);
   expect(later.run.survey.rows.slice(-run.survey.rows.length)).toEqual(run.survey.rows);
   expect(later.cells).toMatchObject({
-    blocker: '1, blocks it | 0 for 1m10s | 0 for 1m10s',
+    blocker: '1, blocks it | 0 for 1m20s | 0 for 1m20s',
     pinned: '0 for 20s | 0, not back | 0, not back',
     large: '2 | 2 | 1, stays at 2',
   });
@@ -148,8 +150,8 @@ test("no workload waits for the pulls of its neighbours' images", async () => {
   const items = Array.from({ length: 14 }, (_, n) =>
     deployment(`app-${n}`, 1, {}, { image: `shop.example/app-${n}:1` }),
   );
-  const { cells } = await ownService(items);
-  expect([...new Set(Object.values(cells))]).toEqual(['0 for 10s | 0 for 1m10s | 0 for 1m10s']);
+  const { cells } = await ownService(items, forZones);
+  expect([...new Set(Object.values(cells))]).toEqual(['0 for 10s | 0 for 1m20s | 0 for 1m20s']);
 });
 
 test('a disk moves within its zone, and leaves a dead node only six minutes after its pod is gone', async () => {
