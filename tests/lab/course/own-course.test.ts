@@ -116,6 +116,38 @@ test("a link opens on its lesson, which stays text, and leaves the student's fil
   await shows('.course h2', 'Lessons 1 of 17');
 });
 
+test("the texts of a lesson's experiment stay text, on the page and in its report", async () => {
+  const markup = '</script><img src="a.png">';
+  const [from, to] = [`from ${markup}`, `to ${markup}`];
+  const experiment = {
+    title: markup,
+    summary: markup,
+    description: markup,
+    steps: [
+      { load: 'web.yaml', name: from, note: `${markup}.` },
+      { until: { pods: 'app=web', ready: 3 } },
+      { run: `annotate deployment web 'a=${markup}'` },
+      { wait: '2s', name: to },
+    ],
+    expect: [
+      { name: `time ${markup}`, from, to },
+      { name: `curve ${markup}`, measure: 'most', count: { resource: 'pods' }, from, to },
+      { name: `table ${markup}`, measure: 'workloads', from, to },
+    ],
+  };
+  const files = { ...example.files, 'no-scheduler.yaml': JSON.stringify(experiment) };
+  const { page, shows, press, says, predict } = await visit(`#${await partFragment(VERSION, LESSON, files)}`);
+  await predict(1);
+  await says('You predicted right');
+  await shows('.narration', markup);
+  await press('Play the rest');
+  await press('Open the report');
+  const report = page.frameLocator('dialog iframe');
+  await report.getByRole('heading', { name: 'Over time' }).waitFor();
+  expect(await report.locator('h1').textContent()).toContain(markup);
+  expect([await page.locator('img').count(), await report.locator('img').count()]).toEqual([0, 0]);
+});
+
 test("an experiment loads the editor's files, from the editor and from the terminal, and its link holds only those", async () => {
   const { page, shows, press, enter, share } = await visit('');
   await shows('.course h2', 'Lessons');
