@@ -9,7 +9,7 @@ import { readJsonFile } from './json-file.ts';
 
 /**
  * The format of a cluster's folder, recorded in its cluster.json, joined.json, container.json or machines.json; a file without one has format 1.
- * Raise it when an older release would misread the folder, and add a row to the table in docs/operate/upgrading.md.
+ * Raise it when an older release would misread the folder, and change the number in docs/operate/upgrading.md.
  */
 export const FORMAT_VERSION = 1;
 /** That of cluster.json. migrate.ts reads the earlier ones. */
