@@ -12,7 +12,6 @@ import {
   type Shape,
 } from '@wherry/formats';
 import { type ConfigFormat, type FixedField, type FlagField, nested } from './config-format.ts';
-import { shapeOfType } from './field-types.ts';
 import { whyRefused } from './fixed-flags.ts';
 import type { FlagSpec } from './flags.ts';
 
@@ -89,7 +88,6 @@ function decode({ fields, kind }: ConfigFormat, spec: FlagSpec, file: JsonObject
 
 function shapeOf(field: FlagField | FixedField, spec: FlagSpec): Shape {
   if (field.shape !== undefined) return field.shape;
-  if (field.type !== undefined) return shapeOfType(field.type, field.isNullable ?? false);
   if ('always' in field) {
     if (typeof field.always === 'boolean') return 'boolean';
     return typeof field.always === 'number' ? 'int32' : 'string';
@@ -97,9 +95,9 @@ function shapeOf(field: FlagField | FixedField, spec: FlagSpec): Shape {
   if (field.isFloat) return 'float';
   const kind = field.isJoined ? 'string' : (spec[field.flag]?.kind ?? 'string');
   if (kind === 'integer') return 'int32';
-  if (kind === 'duration') return shapeOfType(kind, field.isNullable ?? false);
+  if (kind === 'duration') return 'validDuration';
   if (kind !== 'list') return kind;
-  return field.separator === undefined ? ['string'] : { '*': shapeOfType(field.values ?? 'string') };
+  return field.separator === undefined ? ['string'] : { '*': field.values === 'bool' ? 'boolean' : 'string' };
 }
 
 function isAsAlways({ always }: FixedField, isDuration: boolean, value: Json): boolean {

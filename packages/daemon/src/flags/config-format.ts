@@ -1,17 +1,12 @@
 // How the fields of a daemon's configuration file correspond to its flags.
 import { applyMergePatch, formatDuration, type Gated, type Json, type JsonObject, type Shape } from '@wherry/formats';
-import type { FieldType } from './field-types.ts';
 import type { FlagSpec, FlagValue } from './flags.ts';
 
 interface Field {
   /** By default it follows from the flag's kind, or from `always`. */
   readonly shape?: Shape;
-  /** @deprecated Use `shape`. */
-  readonly type?: FieldType;
   /** 0 or "" is a value. Otherwise it means the default, as Go's zero values do. */
   readonly keepsZero?: true;
-  /** @deprecated Use the shape `nullableDuration`. */
-  readonly isNullable?: true;
 }
 
 /** A field that sets a flag. */
@@ -73,14 +68,14 @@ export interface ConfigFormat {
 
 export const featureGatesField: FlagField = { flag: 'feature-gates', separator: '=', values: 'bool' };
 
-/** Logs are not buffered. kubeadm writes these fields into each configuration. Their released form has `type`. */
+/** Logs are not buffered. kubeadm writes these fields into each configuration. */
 export const fixedLoggingFields: Readonly<Record<string, FixedField>> = {
-  'logging.flushFrequency': { always: 0, type: 'period' },
-  'logging.options.json.infoBufferSize': { always: '0', type: 'quantity' },
+  'logging.flushFrequency': { always: 0, shape: 'period' },
+  'logging.options.json.infoBufferSize': { always: '0', shape: 'quantity' },
   'logging.options.json.splitStream': { always: false },
-  'logging.options.text.infoBufferSize': { always: '0', type: 'quantity' },
+  'logging.options.text.infoBufferSize': { always: '0', shape: 'quantity' },
   'logging.options.text.splitStream': { always: false },
-  'logging.vmodule': { always: null, type: { list: { struct: { filePattern: 'string', verbosity: 'int32' } } } },
+  'logging.vmodule': { always: null, shape: [{ filePattern: 'string', verbosity: 'int32' }] },
 };
 
 /** The flags' values as a configuration file, which is what /configz shows. */

@@ -159,12 +159,12 @@ it("gives the format's rules the gates of both the file and the command line", (
   );
 });
 
-it('reads a format that has the field types of release 0.5.0', () => {
-  const item = { struct: { on: 'bool', share: 'float32', waits: { map: 'duration' } } };
+it('reads a format whose fields have shapes', () => {
+  const item = { on: 'boolean', share: 'float', waits: { '*': 'nullableDuration' } };
   const fields = {
-    items: { always: null, type: { list: item } },
-    wait: { always: '1s', type: 'duration' },
-    period: { flag: 'period', isNullable: true },
+    items: { always: null, shape: [item] },
+    wait: { always: '1s', shape: 'validDuration' },
+    period: { flag: 'period', shape: 'nullableDuration' },
   };
   const own = { ...daemon, configFormat: { ...configFormat, fields } };
   const read = (content) => configure(spec, givenFlags(spec, [file(content)], {}), own, readBytes);
