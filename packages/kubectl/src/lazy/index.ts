@@ -1,22 +1,12 @@
 // `@wherry/kubectl/lazy`: loads the API client, so import it only from a command's lazily loaded implementation.
-import type { ConnectionFlags } from '../command-line/flags.ts';
-import { type NodeContext, withMachine } from '../machine/node-machine.ts';
-import { withSession as openSession, type Session } from '../session/session.ts';
-
 export { readManifests } from '../machine/manifest-files.ts';
+export { lastMs as eventTimeMs } from '../objects/event-times.ts';
 export { type Manifest, mapManifest, parseManifest, scopeOf } from '../objects/manifest-mapping.ts';
 export { parseSelection } from '../objects/selection.ts';
 export { toYaml } from '../printers/printer.ts';
 export { chooseCluster } from '../session/chosen-cluster.ts';
 export { Discovery } from '../session/discovery.ts';
 export { kubeconfigFile } from '../session/resolve-kubeconfig.ts';
-export type { Session } from '../session/session.ts';
+export { type Session, withSession } from '../session/session.ts';
 export { whenReady } from '../session/when-ready.ts';
 export { escapeControls } from '../terminal/escape.ts';
-
-export const withSession = <T>(
-  context: NodeContext,
-  flags: ConnectionFlags & { readonly output?: string },
-  work: (session: Session) => Promise<T>,
-): Promise<T> => openSession(withMachine(context), flags, work);
-export { lastMs as eventTimeMs } from '../objects/event-times.ts';

@@ -2,7 +2,6 @@
 
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Context } from '../command-line/context.ts';
 import type { Machine } from '../command-line/machine.ts';
 import { readFlagFile } from '../command-line/read-file.ts';
 import { goTemplate } from './installed-programs.ts';
@@ -30,8 +29,3 @@ export const nodeMachine: Machine = {
   externalDiff: async (commandLine, comparisons) =>
     (await import('./external-diff.ts')).externalDiff(commandLine, comparisons),
 };
-
-/** The Context that this package exports to Node.js. Without `machine` it is this one. */
-export type NodeContext = Omit<Context, 'machine'> & Partial<Pick<Context, 'machine'>>;
-
-export const withMachine = (context: NodeContext): Context => ({ machine: nodeMachine, ...context });
