@@ -99,8 +99,6 @@ export const descriptors = [
     words: { queue: 'noexec_taint_pod', message: 'TaintEvictionController: timed worker failed' },
   }),
   defineController('service-cidr-controller', startServiceCidrs, {
-    // The alias was its name in Wherry 0.2.
-    aliases: ['service-cidrs-controller'],
     account: 'service-cidrs-controller',
     workers: 5,
     retries: { retriesMax: 15 },

@@ -62,7 +62,7 @@ describe('chosenControllers', () => {
     ['all but one more', ['*', '-job-controller'], descriptors.length - 3],
     ['none that is named both ways', ['tokencleaner', '-token-cleaner-controller'], 0],
     ['one', ['job-controller'], 1],
-    ['by older names', ['job', 'garbagecollector', 'csrsigning', 'attachdetach', 'service-cidrs-controller'], 5],
+    ['by older names', ['job', 'garbagecollector', 'csrsigning', 'attachdetach'], 4],
     ['all but two by older names', ['*', '-nodeipam', '-service-cidr-controller'], descriptors.length - 4],
     ['none', [], 0],
   ])('%s', (_, flagValues, count) => {

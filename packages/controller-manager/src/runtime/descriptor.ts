@@ -14,7 +14,7 @@ export interface ControllerDescriptor<Name extends string = string, Flag extends
   /** Upstream's name in `--controllers`. The log and the health checks use it too. */
   readonly name: Name;
   readonly start: StartController;
-  /** Older names that `--controllers` still accepts. */
+  /** The other names that upstream's `--controllers` accepts. */
   readonly aliases?: readonly string[];
   /**
    * The ServiceAccount in kube-system as which the controller acts with `--use-service-account-credentials`. It needs
