@@ -1,7 +1,6 @@
 // The Kubernetes API's types and the rules that several components share. No I/O.
 
 export { applyDefaults } from './defaults/apply-defaults.ts';
-export * from './deprecated.ts';
 export type * from './generated/types.ts';
 export * from './json-path/json-path.ts';
 export * from './meta/conditions.ts';

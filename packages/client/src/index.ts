@@ -2,7 +2,6 @@ export { type Authorities, callerOf } from './access/caller-of.ts';
 export {
   type Access,
   type AccessAttributes,
-  type Credentials,
   DelegatedAccess,
 } from './access/delegated-access.ts';
 export { authoritiesIn } from './access/published-authorities.ts';

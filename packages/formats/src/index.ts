@@ -5,7 +5,6 @@ export * from './collections/maps.ts';
 export * from './collections/sized-cache.ts';
 export { ScheduleError } from './cron/fields.ts';
 export * from './cron/schedule.ts';
-export * from './deprecated.ts';
 export type { Gate, GatedComponent, UpstreamGate } from './gates/gate.ts';
 export { type GateName, gateTable, removedGates } from './gates/gate-table.ts';
 export * from './gates/gates.ts';

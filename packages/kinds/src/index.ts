@@ -20,7 +20,6 @@ export { compareVersionPriority } from './crd/definition/version-priority.ts';
 export { type CoercionMode, SchemaCoercer } from './crd/schema/pruning-defaulting.ts';
 export { type StructuralSchema, toStructuralSchema } from './crd/schema/structural.ts';
 export { pruningSchema } from './crd/schema/unpruned.ts';
-export * from './deprecated.ts';
 export {
   AUTO_UPDATE,
   mandatoryLevels,

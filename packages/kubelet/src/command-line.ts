@@ -12,8 +12,8 @@ export const kubeletCommandLine: CommandLine<typeof kubeletFlags> = {
   flags: kubeletFlags,
   fixedFlags: fixedKubeletFlags,
   configFormat: kubeletConfigFormat,
-  check: (flags, disabledGates) => {
-    const warnings = checkFlags(flags, disabledGates);
+  check: (flags, gated) => {
+    const warnings = checkFlags(flags, gated);
     checkClientCa(flags);
     return warnings;
   },

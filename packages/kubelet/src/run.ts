@@ -65,11 +65,11 @@ export async function runKubelet(
  * @returns warnings
  * @throws FlagError
  */
-export function checkFlags(flags: Flags, disabledGates?: ReadonlySet<string>): readonly string[] {
+export function checkFlags(flags: Flags, gated: Gated = {}): readonly string[] {
   checkEach(flags);
   const hasFile = Boolean(flags.config || flags['config-dir']);
   const settings = { ...configOf(flags), hasFile, rotatesServerCertificates: flags['rotate-server-certificates'] };
-  const problems = [...configurationProblems(settings, { disabledGates }), ...pullProblems(flags)];
+  const problems = [...configurationProblems(settings, gated), ...pullProblems(flags)];
   if ((flags['tls-cert-file'] === undefined) !== (flags['tls-private-key-file'] === undefined)) {
     problems.push(
       'tlsCertFile (--tls-cert-file) and tlsPrivateKeyFile (--tls-private-key-file) must be given together',

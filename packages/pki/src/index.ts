@@ -19,7 +19,6 @@ export {
   type Pair,
   RENEW_BEFORE_EXPIRY_MS,
 } from './check-certificate.ts';
-export * from './deprecated.ts';
 export { detachedSignature, isDetachedSignature } from './detached-signature.ts';
 export { readIfExists, readPair } from './files.ts';
 export { type KubeconfigOptions, renderKubeconfig, renderMergeableKubeconfig } from './kubeconfig.ts';

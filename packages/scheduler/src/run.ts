@@ -15,7 +15,7 @@ import {
   serveSecurePort,
 } from '@wherry/client';
 import { CONFIG_BYTES_MAX, Health, type Host, type Loaded } from '@wherry/daemon';
-import { gatesOf, messageOf, parseDuration } from '@wherry/formats';
+import { messageOf, parseDuration } from '@wherry/formats';
 import type { ExtenderConfiguration } from './configuration/configuration.ts';
 import { defaultProfile, makeProfile } from './configuration/profiles.ts';
 import type { ReadConfiguration } from './configuration/read.ts';
@@ -137,7 +137,7 @@ async function readSettings(flags: Flags, host: Host, platform: SchedulerPlatfor
   const parser = await platform.loaded(import('./configuration/read.ts'));
   const source = platform.readFile(path, CONFIG_BYTES_MAX);
   try {
-    const read = parser.readConfiguration(source, gatesOf(host));
+    const read = parser.readConfiguration(source, host.gates);
     const warn = fileWarnings(host.logger, path);
     for (const warning of read.warnings) warn(warning);
     const settings = await settingsOf(flags, read, host, platform);
@@ -154,7 +154,7 @@ async function settingsOf(
   host: Host,
   platform: SchedulerPlatform,
 ): Promise<Settings> {
-  const gates = gatesOf(host);
+  const { gates } = host;
   const lengthOf = waitLengths(host);
   const { clientConnection, leaderElection = {}, extenders = [] } = read?.configuration ?? {};
   const hidesFlags = read !== undefined && flags['config-hides-flags'];

@@ -24,8 +24,6 @@ export interface Field {
   readonly omitsZero: boolean;
   /** Whether upstream writes null when the field is not set. Here such a list is empty, and anything else absent. */
   readonly writesNull?: boolean;
-  /** @deprecated It is never set. `gateTable` of `@wherry/formats` has the fields of each feature gate. */
-  readonly isDisabled?: boolean;
 }
 
 export interface ObjectNode {

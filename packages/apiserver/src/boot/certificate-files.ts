@@ -1,15 +1,8 @@
 // The files that upstream's server reads again while it runs. The keys of service accounts are not among them, nor the
 // CAs of the store and of the kubelets. Its clients follow their own credentials.
-import type { Followable, followFiles, Host, PemPair } from '@wherry/daemon';
-import { parseCertificates } from '@wherry/formats';
+import type { CertificateFiles, Host } from '@wherry/daemon';
 import type { Files } from './files.ts';
 import type { ApiserverFlags } from './flags.ts';
-
-/** The part of `CertificateFiles` that is used here. */
-interface Certificates {
-  openKeyPair(purpose: string, certPath: string, keyPath: string): Pick<Followable<PemPair>, 'follow'>;
-  openBundle(purpose: string, path: string): Pick<Followable<string>, 'follow'>;
-}
 
 interface Changes {
   serving(certificate: string, key: string): void;
@@ -25,7 +18,7 @@ interface Changes {
 export function openCertificates(
   flags: ApiserverFlags,
   files: Files,
-  { openBundle, openKeyPair }: Certificates,
+  { openBundle, openKeyPair }: CertificateFiles,
 ): (changes: Changes, host: Host) => void {
   const { proxy, frontProxy } = files;
   const { 'proxy-client-cert-file': proxyCert = '', 'proxy-client-key-file': proxyKey = '' } = flags;
@@ -51,26 +44,5 @@ export function openCertificates(
         changes.authority();
       }, host);
     }
-  };
-}
-
-/** For a platform with the deprecated `followFiles`. Its first look at the files counts as a change. */
-export function followedBy(follow: typeof followFiles): Certificates {
-  return {
-    openKeyPair: (purpose, certPath, keyPath) => ({
-      follow(onChange, host) {
-        const apply = ([cert = '', key = '']: readonly string[]): void => onChange({ cert, key });
-        follow({ purpose, paths: [certPath, keyPath], texts: [], apply }, host);
-      },
-    }),
-    openBundle: (purpose, path) => ({
-      follow(onChange, host) {
-        const apply = ([bundle = '']: readonly string[]): void => {
-          parseCertificates(bundle);
-          onChange(bundle);
-        };
-        follow({ purpose, paths: [path], texts: [], apply }, host);
-      },
-    }),
   };
 }

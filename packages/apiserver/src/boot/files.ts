@@ -82,8 +82,6 @@ async function kubeletOptions(
   const credentials = platform.openCredentials?.(user, '', host) ?? (await readOnce([user], platform.readFile))(user);
   return {
     credentials,
-    certificate: String(await platform.readFile(cert)),
-    key: String(await platform.readFile(key)),
     authority,
     addressTypes: flags['kubelet-preferred-address-types'],
     loopbackPorts: flags['loopback-kubelet-ports'],

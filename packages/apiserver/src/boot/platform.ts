@@ -1,5 +1,5 @@
 import type { ClientCredentials, CredentialFields, CredentialsHost } from '@wherry/client';
-import type { CertificateFiles, Clock, followFiles, Loaded, Profiles } from '@wherry/daemon';
+import type { CertificateFiles, Clock, Loaded, Profiles } from '@wherry/daemon';
 import type { CheckSignature } from '@wherry/formats';
 import type { StoreConnector, StoreTls } from '@wherry/store/client';
 import type { AuditLog, AuditLogOptions } from '../audit/audit-log.ts';
@@ -48,8 +48,6 @@ export interface ApiserverPlatform extends CorePlatform {
   listen(options: ServerOptions): Promise<Listener>;
   /** Absent where certificates are not real, and never change. */
   readonly certificates?: CertificateFiles;
-  /** @deprecated Use `certificates`, which also checks them. */
-  readonly followFiles?: typeof followFiles;
   /** Absent where the server has no process of its own. */
   profiles?(clock: Clock): Profiles;
   openAuditLog(options: AuditLogOptions): Pick<AuditLog, 'write' | 'close'>;

@@ -10,7 +10,7 @@ import {
   Scope,
   tlsPolicyOf,
 } from '@wherry/daemon';
-import { formatHostPort, gatesOf, isIpv6, messageOf, parseIp } from '@wherry/formats';
+import { formatHostPort, isIpv6, messageOf, parseIp } from '@wherry/formats';
 import { UnreadablePluginFile } from '../admission/configuration/admission-file.ts';
 import type { AdmissionOptions } from '../admission/plugins/enabled-plugins.ts';
 import { storageMediaTypes } from '../cache/stored-object.ts';
@@ -28,7 +28,7 @@ import { startAudit } from './audit.ts';
 import { runBackground } from './background.ts';
 import { type BootstrapOptions, bootstrapHooks, ensureAuthenticationConfigMap, systemObjects } from './bootstrap.ts';
 import { bugs } from './bugs.ts';
-import { followedBy, openCertificates } from './certificate-files.ts';
+import { openCertificates } from './certificate-files.ts';
 import type { Encryption } from './encryption.ts';
 import { type Files, readFiles } from './files.ts';
 import type { ApiserverFlags } from './flags.ts';
@@ -182,7 +182,7 @@ async function listen(
   { flags, host, platform }: StartOptions,
   files: Files,
 ): Promise<Listener> {
-  const certificates = platform.certificates ?? (platform.followFiles && followedBy(platform.followFiles));
+  const { certificates } = platform;
   const follow = certificates && openCertificates(flags, files, certificates);
   const handshakeErrors = host.metrics.counter(
     'apiserver_tls_handshake_errors_total',
@@ -318,7 +318,7 @@ function assembleFromFlags(
     transportSecurity: flags['strict-transport-security-directives'].join('; '),
     eventTtlSeconds: Math.ceil(flags['event-ttl'] / 1000),
     isServed: readRuntimeConfig(flags['runtime-config']).isServed,
-    gates: gatesOf(host),
+    gates: host.gates,
     zPages: host.zPages,
     priorityAndFairness: flags['enable-priority-and-fairness'],
     inflight: { readOnly: flags['max-requests-inflight'], mutating: flags['max-mutating-requests-inflight'] },

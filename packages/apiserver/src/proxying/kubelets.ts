@@ -6,10 +6,6 @@ import { genericError } from '../request/generic-error.ts';
 /** How this server connects to kubelets. */
 export interface KubeletOptions {
   readonly credentials: ClientCredentials;
-  /** @deprecated Use `credentials`, which follows the files. The PEM texts at the server's start. */
-  readonly certificate: string;
-  /** @deprecated As `certificate`. */
-  readonly key: string;
   /** Undefined skips verification, upstream's default, since kubelet certificates may be self-signed. */
   readonly authority: string | undefined;
   /** In order of preference. */

@@ -30,7 +30,7 @@ describe('device selectors', () => {
     ['device.driver', 'must evaluate to bool or the unknown type, not string'],
     ['object.x', expect.stringContaining("undeclared reference to 'object'")],
   ])('%s is refused', (source, error) => {
-    expect(compileDeviceSelector(source)).toMatchObject({ error, refusal: error });
+    expect(compileDeviceSelector(source)).toMatchObject({ error });
   });
 
   it('rejects a selector above the cost limit', () => {

@@ -42,8 +42,6 @@ export interface Program {
 /** A compile error, with upstream's message. */
 export interface CompileError {
   readonly error: string;
-  /** @deprecated Use `error`. */
-  readonly refusal: string;
   /**
    * The parser's or checker's issues. Undefined if constant folding failed, which upstream reports as an internal
    * error.
@@ -110,7 +108,7 @@ export class Environment {
 }
 
 export function compileError(error: string, issues?: string): CompileError {
-  return { error, refusal: error, ...(issues !== undefined && { issues }) };
+  return { error, ...(issues !== undefined && { issues }) };
 }
 
 function issuesError(source: string, found: readonly Issue[]): CompileError {

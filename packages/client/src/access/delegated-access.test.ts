@@ -45,7 +45,7 @@ it('allows superusers without a review', async () => {
   expect(transport.requests).toEqual([]);
 });
 
-describe('refuse', () => {
+describe('refuseCaller', () => {
   /** An API server that knows one token and lets only admins in. */
   const delegated = () => {
     const transport = new ScriptedTransport(({ body }) => {
@@ -58,12 +58,18 @@ describe('refuse', () => {
   };
 
   it.each([
-    [{}, 401],
-    [{ token: 'bad' }, 401],
-    [{ token: 'good' }, undefined],
-    [{ certificate: { commonName: 'bob', organizations: [] } }, 403],
-    [{ certificate: { commonName: 'eve', organizations: ['admins'] } }, undefined],
-  ])('answers %j with %s', async (credentials, code) => {
-    expect((await delegated().refuse(credentials, 'get', '/x'))?.code).toBe(code);
+    [undefined, 401],
+    [{ name: 'bob', groups: [] }, 403],
+    [{ name: 'eve', groups: ['admins'] }, undefined],
+  ])('answers %j with %s', async (caller, code) => {
+    expect((await delegated().refuseCaller(caller, 'get', '/x'))?.code).toBe(code);
+  });
+
+  it.each([
+    ['bad', 401],
+    ['good', undefined],
+  ])('answers the user of a %s token with %s', async (token, code) => {
+    const access = delegated();
+    expect((await access.refuseCaller(await access.authenticate(token), 'get', '/x'))?.code).toBe(code);
   });
 });

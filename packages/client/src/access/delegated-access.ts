@@ -6,7 +6,7 @@ import { resources, type SubjectAccessReview, type TokenReview } from '@wherry/a
 import type { Clock } from '@wherry/daemon';
 import { SizedCache, sha256, withoutUndefined } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
-import { authenticated, type Caller } from './request-user.ts';
+import type { Caller } from './request-user.ts';
 
 /** The action to authorize, in the form of a SubjectAccessReview. */
 export type AccessAttributes = Pick<
@@ -20,12 +20,6 @@ export interface Access {
   /** The user of a bearer token; undefined when the token is not valid. */
   authenticate(token: string): Promise<Caller | undefined>;
   permit(caller: Caller, attributes: AccessAttributes): Promise<Permission>;
-}
-
-/** A client certificate that the listener has verified, or a bearer token. */
-export interface Credentials {
-  readonly certificate?: { readonly commonName: string; readonly organizations: readonly string[] };
-  readonly token?: string;
 }
 
 export type Denial = { readonly code: 401 | 403; readonly message: string };
@@ -80,15 +74,6 @@ export class DelegatedAccess implements Access {
     this.#alwaysAllowedGroups = alwaysAllowedGroups;
     this.#callers = new TtlCache(clock);
     this.#permissions = new TtlCache(clock);
-  }
-
-  /** @deprecated Use `callerOf` and `refuseCaller`. */
-  async refuse({ certificate, token }: Credentials, verb: string, path: string): Promise<Denial | undefined> {
-    const byCertificate =
-      certificate && authenticated({ name: certificate.commonName, groups: certificate.organizations });
-    if (byCertificate) return this.refuseCaller(byCertificate, verb, path);
-    const byToken = token === undefined ? undefined : await this.authenticate(token);
-    return this.refuseCaller(byToken, verb, path);
   }
 
   refuseCaller(caller: Caller | undefined, verb: string, path: string): Promise<Denial | undefined> {

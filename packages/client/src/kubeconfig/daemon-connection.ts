@@ -1,6 +1,6 @@
 // Upstream: BuildConfigFromFlags in k8s.io/client-go/tools/clientcmd, and InClusterConfig in k8s.io/client-go/rest.
 import { statSync } from 'node:fs';
-import { type Logger, readText } from '@wherry/daemon';
+import { readText } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { type CredentialsHost, followCredentials } from '../credentials/follow-credentials.ts';
 import type { ServerConnection } from '../transport/undici-transport.ts';
@@ -12,8 +12,6 @@ export interface ConnectionSource {
   /** --master */
   readonly master?: string | undefined;
   readonly environment?: Readonly<Record<string, string | undefined>>;
-  /** @deprecated It has no effect: the kubeconfig's unknown keys go to the host's logger. */
-  readonly logger?: Logger;
 }
 
 /**

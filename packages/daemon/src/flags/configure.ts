@@ -3,10 +3,10 @@ import { isDeepStrictEqual } from 'node:util';
 import { type Gated, messageOf } from '@wherry/formats';
 import { type ReadBytes, readConfigFiles } from './config-files.ts';
 import { type ConfigFormat, configurationOf } from './config-format.ts';
-import { type OwnGates, readFeatureGates } from './feature-gates.ts';
+import { readFeatureGates } from './feature-gates.ts';
 import { FlagError, type FlagSpec, type FlagValues, flagValues, type GivenFlags, parseValue } from './flags.ts';
 
-export interface Configurable extends OwnGates {
+export interface Configurable {
   /** Upstream's component name, for example `kube-scheduler`. */
   readonly name: string;
   /** The format of `--config`, and of `--config-dir` if the daemon has that flag. */
@@ -50,7 +50,7 @@ export function configure<S extends FlagSpec>(
   const files = daemon.configFormat && applyFiles(daemon.configFormat, spec, texts, problems, readBytes);
   const located = (problem: string): string => locate(problem, files?.origins ?? []);
   const items = (texts.get(GATES) ?? []).flatMap((text) => text.split(',')).filter((item) => item !== '');
-  const read = readFeatureGates(daemon.name, items, daemon);
+  const read = readFeatureGates(daemon.name, items);
   texts.set(
     GATES,
     [...read.given].map(([name, value]) => `${name}=${value}`),
@@ -58,7 +58,7 @@ export function configure<S extends FlagSpec>(
   problems.push(...(files?.validate(read) ?? []), ...read.problems);
   const flags = flagValues(spec, { texts, problems: problems.map(located) });
   const warnings = [...(files?.warnings ?? []), ...read.warnings];
-  return { flags, gates: read.gates, disabledGates: read.disabledGates, warnings, locate: located };
+  return { flags, gates: read.gates, warnings, locate: located };
 }
 
 interface AppliedFiles {

@@ -81,26 +81,3 @@ it.each([
   const states = gateStates(daemon, value === undefined ? [] : [`${gate}=${value}`]);
   expect(states.find(({ name }) => name === gate).isOn).toBe(isOn);
 });
-
-it('a daemon that names its own gates, as in 0.5.0, learns which are off and refuses the restricting values', () => {
-  const own = { featureGates: ['WatchList', 'APIResponseCompression'], restrictingGates: { DRAAdminAccess: false } };
-  const { disabledGates, warnings, problems } = readFeatureGates('other', ['WatchList=false'], own);
-  expect({ disabledGates, warnings, problems }).toEqual({
-    disabledGates: new Set(['WatchList']),
-    warnings: [],
-    problems: [],
-  });
-  expect(readFeatureGates('other', ['AllBeta=false'], own).problems).toEqual([
-    expect.stringContaining('feature gate DRAAdminAccess=false, which AllBeta=false sets,'),
-  ]);
-});
-
-it.each([
-  [['WatchList'], 'WatchList', false],
-  [['WatchList'], 'APIResponseCompression', true],
-  [['WatchList'], 'ComponentFlagz', false],
-  [[], 'MaxUnavailableStatefulSet', true],
-  [['MaxUnavailableStatefulSet'], 'MaxUnavailableStatefulSet', false],
-])("with 0.5.0's disabledGates %j, %s is %s", (disabled, gate, isOn) => {
-  expect(isGateOn({ disabledGates: new Set(disabled) }, gate)).toBe(isOn);
-});

@@ -6,7 +6,6 @@ import {
   gateTable,
   hasFeature,
   isGateName,
-  isGateOn,
   isKubernetesGate,
   isOnByDefault,
   obeysGate,
@@ -19,18 +18,9 @@ import { parseBoolean } from './upstream-syntax.ts';
 /** By name, with `AllAlpha` and `AllBeta`, the last value of each gate that was given. */
 type Given = ReadonlyMap<string, boolean>;
 
-/** For a daemon that the table of gates does not know. */
-export interface OwnGates {
-  /** @deprecated Use the table of gates. The gates that the daemon obeys. */
-  readonly featureGates?: readonly string[];
-  /** @deprecated Use the table of gates. By gate, the value that the daemon refuses. */
-  readonly restrictingGates?: Readonly<Record<string, boolean>>;
-}
-
 interface ReadGates {
   readonly given: Given;
   readonly gates: Gates;
-  readonly disabledGates: ReadonlySet<string>;
   readonly warnings: readonly string[];
   readonly problems: readonly string[];
 }
@@ -50,8 +40,7 @@ const NO_EFFECT = 'has no effect: this daemon behaves the same with either value
  * @param daemon its name, such as `kubelet`
  * @param items each `Name=true` or `Name=false`; a later one wins
  */
-export function readFeatureGates(daemon: string, items: readonly string[], own: OwnGates = {}): ReadGates {
-  const isOwn = (name: string): boolean => own.featureGates?.includes(name) === true;
+export function readFeatureGates(daemon: string, items: readonly string[]): ReadGates {
   const problems: string[] = [];
   const given = parseItems(daemon, items, problems);
   const warnings: string[] = [];
@@ -62,7 +51,7 @@ export function readFeatureGates(daemon: string, items: readonly string[], own: 
     } else if (lockedTo === !value) {
       problems.push(`cannot set feature gate ${name} to ${value}, feature is locked to ${lockedTo}`);
     } else {
-      warnings.push(...warningsOf(name, value, isOwn(name) ? undefined : limitedEffect(daemon, name, value)));
+      warnings.push(...warningsOf(name, value, limitedEffect(daemon, name, value)));
     }
   }
   const gates = new Map<GateName, boolean>();
@@ -73,16 +62,13 @@ export function readFeatureGates(daemon: string, items: readonly string[], own: 
       continue;
     }
     gates.set(name, value);
-    const isRefused =
-      own.restrictingGates?.[name] === value || gateTable[name].refusedIn?.some((component) => component === daemon);
+    const isRefused = gateTable[name].refusedIn?.some((component) => component === daemon);
     if (value !== isOnByDefault(name) && isRefused) {
       const source = setter === name ? '' : `, which ${setter}=${value} sets,`;
       problems.push(`feature gate ${name}=${value}${source} ${NOT_IMPLEMENTED}`);
     }
   }
-  const obeyed = gateNames().filter((name) => isOwn(name) || obeysGate(daemon, name));
-  const disabledGates = new Set(obeyed.filter((name) => !isGateOn({ gates }, name)));
-  return { given, gates, disabledGates, warnings, problems };
+  return { given, gates, warnings, problems };
 }
 
 function parseItems(daemon: string, items: readonly string[], problems: string[]): Given {

@@ -1,5 +1,5 @@
 // Reads the flags of this process, and ends it for --help, --version, --check-flags and mistakes.
-import { formatDuration, messageOf, omit } from '@wherry/formats';
+import { formatDuration, type Gated, messageOf, omit } from '@wherry/formats';
 import { failureFlags, type Mitigated, mitigationsOf } from '../faults/mitigations.ts';
 import { readBytes } from '../files/read-file.ts';
 import type { Configurable, Configured } from '../flags/configure.ts';
@@ -23,11 +23,10 @@ export interface CommandLine<S extends FlagSpec> extends Configurable {
   readonly fixedFlags?: FixedFlags;
   /**
    * Checks what the flags' kinds cannot, also for `--check-flags`.
-   * @param disabledGates of the gates that the daemon obeys, those that are off; undefined if all have their defaults
    * @returns warnings
    * @throws Error
    */
-  check?(flags: FlagValues<S>, disabledGates: ReadonlySet<string> | undefined): readonly string[];
+  check?(flags: FlagValues<S>, gated: Gated): readonly string[];
 }
 
 const commonFlags = {
@@ -160,10 +159,10 @@ function flagTexts(
  */
 function checkSettings<S extends FlagSpec>(
   daemon: Pick<CommandLine<S>, 'check'>,
-  { flags, disabledGates, locate = (problem) => problem }: Configured<S>,
+  { flags, gates, locate = (problem) => problem }: Configured<S>,
 ): readonly string[] {
   try {
-    return daemon.check?.(flags, disabledGates) ?? [];
+    return daemon.check?.(flags, { gates }) ?? [];
   } catch (error) {
     throw new FlagError((error instanceof FlagError ? error.problems : [messageOf(error)]).map(locate));
   }

@@ -73,7 +73,7 @@ export function runDaemon<const S extends FlagSpec>(daemon: Daemon<S>): void {
 }
 
 function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void {
-  const { flags, flagTexts, gates, disabledGates, mitigations, warnings = [] } = settings;
+  const { flags, flagTexts, gates, mitigations, warnings = [] } = settings;
   const verbosity = Number(flags['v']);
   const isText = flags['logging-format'] === 'text';
   const level = verbosity >= 4 ? 'debug' : (daemon.logLevel?.(flags) ?? 'info');
@@ -135,7 +135,6 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
     metrics,
     faults,
     gates,
-    disabledGates,
     zPages: isComponent ? new ZPages({ name: daemon.name, flags: flagTexts, gates, version, clock }) : undefined,
     mitigations,
     scope,

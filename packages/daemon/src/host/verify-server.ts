@@ -136,13 +136,6 @@ export class TlsClient {
     };
   }
 
-  /** @deprecated Use `connectorOf`, which also presents the pair of a `certificateSource`. */
-  connector<Target extends { readonly hostname: string; readonly protocol?: string }, Done>(
-    connect: (target: Target, done: Done) => unknown,
-  ): (target: Target, done: Done) => void {
-    return this.connectorOf(() => connect);
-  }
-
   /**
    * Lets a new socket emit `secureConnect` only if its server is trusted, and destroys it otherwise. Node does its own
    * check at the same point, before anything that was written is sent.

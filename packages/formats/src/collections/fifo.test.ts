@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { takerOfOldest } from '../deprecated.ts';
 import { Fifo } from './fifo.ts';
 
 it('shift follows additions and deletions, also after the queue was empty', () => {
@@ -13,9 +12,4 @@ it('shift follows additions and deletions, also after the queue was empty', () =
   queue.clear();
   queue.set('f', 8);
   expect([queue.shift(), queue.shift()]).toEqual([8, undefined]);
-});
-
-it('takerOfOldest still empties a Set in order', () => {
-  const take = takerOfOldest(new Set(['a', 'b']));
-  expect([take(), take(), take()]).toEqual(['a', 'b', undefined]);
 });

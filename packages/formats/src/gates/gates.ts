@@ -11,23 +11,6 @@ export type Gates = ReadonlyMap<GateName, boolean>;
 export interface Gated {
   /** Undefined: every gate has its default. */
   readonly gates?: Gates | undefined;
-  /** @deprecated Use `gates`, which wins. Of the gates that the daemon obeys, those that are off. */
-  readonly disabledGates?: ReadonlySet<string> | undefined;
-}
-
-/** The gates that are set, in either form. */
-export function gatesOf({ gates, disabledGates }: Gated): Gates | undefined {
-  if (gates !== undefined || disabledGates === undefined) {
-    return gates;
-  }
-  // This is the only gate that is off by default, and that such a set could switch on by leaving it out.
-  const values = new Map<GateName, boolean>([['MaxUnavailableStatefulSet', true]]);
-  for (const name of disabledGates) {
-    if (isGateName(name)) {
-      values.set(name, false);
-    }
-  }
-  return values;
 }
 
 export function gateNames(): readonly GateName[] {
@@ -53,7 +36,7 @@ export function isOnByDefault(name: GateName): boolean {
 
 /** The value of a gate. A daemon asks this about the gates that it obeys. */
 export function isGateOn(gated: Gated, name: GateName): boolean {
-  return gatesOf(gated)?.get(name) ?? isOnByDefault(name);
+  return gated.gates?.get(name) ?? isOnByDefault(name);
 }
 
 /** Whether this daemon behaves differently with the two values of a gate. */

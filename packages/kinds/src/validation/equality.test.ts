@@ -1,6 +1,5 @@
 import { emptyValue, facts, resources, resourceTable } from '@wherry/api';
 import { expect, test } from 'vitest';
-import { semanticEqual } from '../deprecated.ts';
 import { schemaOf } from './equality.ts';
 
 const podSpec = schemaOf(resources.pods).field('spec');
@@ -71,10 +70,4 @@ test('differences by path', () => {
     'hostname: "x" -> (none)',
     'nodeSelector.tty: (none) -> ""',
   ]);
-});
-
-test('the deprecated function still compares without a schema', () => {
-  expect(semanticEqual({ cpu: '1' }, { cpu: '1000m' }, 'limits')).toBe(true);
-  expect(semanticEqual({ hostNetwork: false, volumes: [] }, {})).toBe(true);
-  expect(semanticEqual({ affinity: {} }, {})).toBe(false);
 });
