@@ -8,7 +8,7 @@ interface FurtherVersion {
   readonly to: string;
   /** The kinds, and the types that only they use. */
   readonly types: RegExp;
-  /** A release of Wherry exported this version under the plain names, so it keeps them. */
+  /** The types of this version have the names without a version. */
   readonly hasPlainNames?: boolean;
 }
 
@@ -21,7 +21,7 @@ export const furtherVersions: readonly FurtherVersion[] = [
     to: 'v1',
     types: /^(?:MutatingAdmissionPolicy\w*|Mutation|ApplyConfiguration|JSONPatch)$/,
   },
-  // Kubernetes 1.35 has removed the others, which a release of Wherry served.
+  // Kubernetes 1.35 has removed the others. Stored objects may have them.
   {
     group: 'certificates.k8s.io',
     family: 'api.certificates',

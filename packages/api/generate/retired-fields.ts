@@ -1,4 +1,4 @@
-// Fields that Kubernetes has removed or changed, and that a release of Wherry served and stored.
+// Fields that Kubernetes has removed or changed, and that stored objects may have.
 import type { SchemaDocument, Schemas } from './document.ts';
 import type { MessageField, Messages } from './extract-fields.ts';
 

@@ -283,11 +283,12 @@ export class KindTable {
   }
 }
 
-/** The resources that are not stored in their preferred version, so that the release before can read them. */
-const olderStorageVersions: Readonly<Record<string, string>> = {
+/** The resources that are not stored in their preferred version. */
+const storageVersions: Readonly<Record<string, string>> = {
+  // As upstream, which has no v1 of these: NewStorageFactoryConfig in pkg/kubeapiserver.
   'admissionregistration.k8s.io/mutatingadmissionpolicies': 'v1beta1',
   'admissionregistration.k8s.io/mutatingadmissionpolicybindings': 'v1beta1',
-  'certificates.k8s.io/podcertificaterequests': 'v1alpha1',
+  // Only this version has the fields of both.
   'storagemigration.k8s.io/storageversionmigrations': 'v1alpha1',
 };
 
@@ -298,7 +299,7 @@ function isSwitchedOff(id: string, gated: Gated): boolean {
 }
 
 function inStorageVersion(id: string, resource: ServedResource): ServedResource {
-  return { ...resource, version: olderStorageVersions[id] ?? resource.version };
+  return { ...resource, version: storageVersions[id] ?? resource.version };
 }
 
 function byDiscoveryOrder(left: ServedResource, right: ServedResource): number {
