@@ -244,13 +244,11 @@ describe('the store of 2e5bc7a8', () => {
     await cluster.withClient(async (client) => {
       const create = (nodePort) => client.create(resources.services, service(nodePort), { namespace });
       await expect(create(30_080)).rejects.toThrow('port is already allocated');
-      await eventually("the release's API server has lost its lease", async () => {
-        // In the other byte order, the release's record has this port.
-        await create(32_680);
-        await client.delete(resources.services, 'second', { namespace });
-        await wherry('store', 'snapshot', 'save', later);
-        expect(readFileSync(later).includes(`"range":"30000-32767","data":"${data}"`)).toBe(true);
-      });
+      // In the other byte order, the release's record has this port.
+      await create(32_680);
+      await client.delete(resources.services, 'second', { namespace });
+      await wherry('store', 'snapshot', 'save', later);
+      expect(readFileSync(later).includes(`"range":"30000-32767","data":"${data}"`)).toBe(true);
       await expect(create(30_080)).rejects.toThrow('port is already allocated');
     });
   });

@@ -30,13 +30,13 @@ test('other files are neither deleted nor counted', () => {
   expect(expired([...others, 'audit-2026-03-10T00-00-00.000.log'], 1, 1)).toEqual([]);
 });
 
-test('the oldest backups expire, also compressed ones and those of earlier releases', () => {
+test('the oldest backups expire, also compressed ones', () => {
   const names = [
     'audit-2026-03-10T00-00-00.000.log',
     'audit-2026-03-10T00-00-00.000.log.gz',
-    'audit.log.2026-03-08T00-00-00.000Z',
+    'audit-2026-03-08T00-00-00.000.log',
     'audit-2026-03-06T00-00-00.000.log.gz',
-    'audit.log.2026-03-04T00-00-00.000Z',
+    'audit-2026-03-04T00-00-00.000.log',
   ];
   expect(expired(names, 0, 0)).toEqual([]);
   expect(expired(names, 2, 0)).toEqual(names.slice(3));

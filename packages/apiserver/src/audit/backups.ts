@@ -1,4 +1,5 @@
 // The names of rotated audit logs. Upstream: the library lumberjack, backupName and millRunOnce.
+import { timestampOfFormerBackup } from '../storage/migrate.ts';
 
 const DAY_MS = 86_400_000;
 const COMPRESSED = '.gz';
@@ -35,21 +36,19 @@ export function expiredBackups(
 }
 
 function rotationTimeMs(logName: string, name: string): number | undefined {
+  const text = timestampIn(logName, name) ?? timestampOfFormerBackup(logName, name);
+  if (text === undefined || !timestamp.test(text)) return undefined;
+  const timeMs = Date.parse(text.replace(timestamp, '$1T$2:$3:$4Z'));
+  // JavaScript takes February 30 for a day in March.
+  return !Number.isNaN(timeMs) && timestampOf(timeMs) === text ? timeMs : undefined;
+}
+
+function timestampIn(logName: string, name: string): string | undefined {
   const [stem, extension] = splitName(logName);
-  const forms = [
-    [`${stem}-`, extension],
-    [`${stem}-`, extension + COMPRESSED],
-    // Releases up to 0.4 appended the time.
-    [`${logName}.`, 'Z'],
-  ] as const;
-  for (const [prefix, suffix] of forms) {
-    if (!name.startsWith(prefix) || !name.endsWith(suffix)) continue;
-    const text = name.slice(prefix.length, name.length - suffix.length);
-    const timeMs = timestamp.test(text) ? Date.parse(text.replace(timestamp, '$1T$2:$3:$4Z')) : Number.NaN;
-    // JavaScript takes February 30 for a day in March.
-    if (!Number.isNaN(timeMs) && timestampOf(timeMs) === text) return timeMs;
-  }
-  return undefined;
+  const prefix = `${stem}-`;
+  const suffix = [extension + COMPRESSED, extension].find((each) => name.endsWith(each));
+  if (!name.startsWith(prefix) || suffix === undefined) return undefined;
+  return name.slice(prefix.length, name.length - suffix.length);
 }
 
 function timestampOf(timeMs: number): string {

@@ -84,7 +84,7 @@ export class EndpointReconciler {
   async #renew(): Promise<void> {
     const { storage, mediaType } = this.#server.registry;
     const subsets = [{ addresses: [{ ip: this.#address }] }];
-    // Upstream's leases have a generation too. By its absence `sharedByteOrder` knows a server of an earlier release.
+    // Upstream's leases have a generation too.
     const metadata = { generation: 1 };
     const value = writeStored({ kind: 'Endpoints', apiVersion: 'v1', metadata, subsets }, mediaType);
     const options = { ttlSeconds: LEASE_SECONDS };

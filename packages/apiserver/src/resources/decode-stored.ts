@@ -14,6 +14,7 @@ import {
 } from '@wherry/api';
 import { isObject } from '@wherry/formats';
 import { converterBetween, definitionToV1 } from '@wherry/kinds';
+import { migrateObject } from '../storage/migrate.ts';
 
 /**
  * Returns the object itself if it is as an API server writes it, and otherwise a copy in the storage version.
@@ -32,7 +33,8 @@ export function decodeBuiltIn(resource: Resource, stored: ApiObject, lacksDefaul
     throw new Error(`converting (${version}.${kind}) to (${resource.kind}): unknown conversion`);
   const isTyped = stored.apiVersion === storageVersion && object.kind === kind;
   if (!lacksDefaults && isTyped && fitsSchema(node, object) && hasServersMetadata(object)) return object;
-  const defaulted = applyDefaults(group, version, kind, { ...decoded(node, object), apiVersion, kind });
+  const migrated = lacksDefaults ? object : (migrateObject(node, object) as ApiObject);
+  const defaulted = applyDefaults(group, version, kind, { ...decoded(node, migrated), apiVersion, kind });
   return converterBetween({ ...resource, group, version }, resource)?.(defaulted) ?? defaulted;
 }
 

@@ -162,9 +162,8 @@ function writeValue(writer: ReverseWriter, field: Field, value: unknown): void {
       writer.byte(value ? 1 : 0);
       return;
     case 'i':
-      // Earlier releases stored the minimum int64 as the nearest double.
-      if (!isInt64(value) && value !== -(2 ** 63)) throw typeMismatch(field, 'an integer', value);
-      writer.integer(value as number | bigint);
+      if (!isInt64(value)) throw typeMismatch(field, 'an integer', value);
+      writer.integer(value);
       return;
     case 'd':
       if (!isJsonNumber(value)) throw typeMismatch(field, 'a number', value);

@@ -51,19 +51,17 @@ it('a repair restores a port at once, and frees one only if the repair before fo
 
 describe('the record', () => {
   const KEY = '/registry/ranges/servicenodeports';
-  const EARLIER_LEASE = '/registry/masterleases/10.0.0.1';
   const range = '30000-30023';
   const record = (metadata, data, end = '') =>
     JSON.stringify({ kind: 'RangeAllocation', apiVersion: 'v1', metadata, range, data: base64(data) }) + end;
   const base64 = (bytes) => Buffer.from(bytes).toString('base64');
-  const earlier = (data) => record({ creationTimestamp: null }, data);
 
   async function start(values, ownRange = range) {
     const storage = new ClientStorage(createMemoryStore({ clock: systemClock }), systemClock);
     onTestFinished(() => storage.close());
     for (const [key, value] of Object.entries(values)) await storage.create(key, Buffer.from(value));
     const ports = new NodePorts(storage, seededRandom(1), parsePortRange(ownRange));
-    return { storage, ports, stored: async () => String((await storage.get(KEY)).value) };
+    return { ports, stored: async () => String((await storage.get(KEY)).value) };
   }
 
   it('is a big-endian integer without leading zeros', async () => {
@@ -75,26 +73,10 @@ describe('the record', () => {
     expect(await stored()).toBe(record({}, []));
   });
 
-  it.each([
-    ['an earlier release', earlier([2, 0, 0])],
-    ['kube-apiserver before 1.34 with JSON', record({ creationTimestamp: null }, [2], '\n')],
-  ])('of %s keeps its ports, also one whose Service is still being created', async (_, value) => {
-    const { ports, stored } = await start({ [KEY]: value });
+  it('of kube-apiserver before 1.34 with JSON keeps its ports, also one whose Service is still being created', async () => {
+    const { ports, stored } = await start({ [KEY]: record({ creationTimestamp: null }, [2], '\n') });
     expect(await ports.repair([30_010])).toEqual(new Set([30_010]));
     expect(await stored()).toBe(record({}, [4, 2]));
-  });
-
-  it('is little-endian as long as a server of an earlier release has a lease', async () => {
-    const lease = (metadata) => JSON.stringify({ kind: 'Endpoints', apiVersion: 'v1', metadata, subsets: [] });
-    const leases = { [EARLIER_LEASE]: lease({}), '/registry/masterleases/10.0.0.2': lease({ generation: 1 }) };
-    const { storage, ports, stored } = await start(leases);
-    await ports.take(30_001);
-    await ports.repair([30_001]);
-    expect(await stored()).toBe(earlier([2, 0, 0]));
-
-    await storage.delete(EARLIER_LEASE, (await storage.get(EARLIER_LEASE)).revision);
-    expect(await ports.repair([30_001])).toEqual(new Set());
-    expect(await stored()).toBe(record({}, [2]));
   });
 
   it.each(['29990-30100', '30000-30100', '30005-30012'])('of another range keeps the ports in %s', async (ownRange) => {

@@ -5,9 +5,10 @@ import { messageOf } from '@wherry/formats';
 import type { StorageMediaType } from '../../cache/stored-object.ts';
 import { unreadableError } from '../../cache/unreadable-objects.ts';
 import { withStatusErrors } from '../../resources/object-store.ts';
+import { migrateNodePorts } from '../../storage/migrate.ts';
 import type { Storage } from '../../storage/storage.ts';
 import { freeOffset } from './free-offset.ts';
-import { decodeRecord, encodeRecord, type NodePortRecord, sharedByteOrder } from './node-port-record.ts';
+import { decodeRecord, encodeRecord } from './node-port-record.ts';
 import { PortBitmap, type PortRange } from './port-bitmap.ts';
 
 const KEY = '/registry/ranges/servicenodeports';
@@ -76,7 +77,6 @@ export class NodePorts {
   /**
    * Allocates the ports that Services hold, and frees those that no Service held in this repair and the one before: a
    * Service that is being created has its ports before it exists. Upstream: portallocator/controller/repair.go.
-   * It also converts the record of an earlier release, once no server of that release runs.
    * @returns the ports that were not allocated
    */
   async repair(held: Iterable<number>): Promise<ReadonlySet<number>> {
@@ -108,14 +108,10 @@ export class NodePorts {
       const record = existing === undefined ? undefined : this.#read(existing.value);
       const ports = record?.ports ?? new PortBitmap(this.range);
       const { write, result } = change(ports);
-      if (!write && record?.order !== 'littleEndian') {
+      if (!write && !record?.isOutdated) {
         return result;
       }
-      const order = await withStatusErrors(sharedByteOrder(this.#storage));
-      if (!write && order === record?.order) {
-        return result;
-      }
-      const value = encodeRecord({ ports, order }, this.#mediaType);
+      const value = encodeRecord(ports, this.#mediaType);
       const outcome = await withStatusErrors(
         existing === undefined ? this.#storage.create(KEY, value) : this.#storage.update(KEY, value, existing.revision),
       );
@@ -127,9 +123,10 @@ export class NodePorts {
   }
 
   /** @throws StatusError 500 */
-  #read(value: Buffer): NodePortRecord {
+  #read(value: Buffer): { readonly ports: PortBitmap; readonly isOutdated: boolean } {
     try {
-      return decodeRecord(value, this.range);
+      const migrated = migrateNodePorts(value);
+      return { ports: decodeRecord(migrated, this.range), isOutdated: migrated !== value };
     } catch (error) {
       throw unreadableError({ key: KEY, failedStep: 'decoding', problem: messageOf(error) }, 'object');
     }
