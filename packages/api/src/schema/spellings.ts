@@ -21,7 +21,7 @@ export function equalByAmounts(node: SchemaNode | undefined, left: unknown, righ
   return jsonEqual(left, right);
 }
 
-/** A copy without the spellings that upstream keeps, as release 0.5.0 and earlier stored it: `1125m` for `1.125`. */
+/** A copy without the spellings that upstream keeps: `1125m` for `1.125`. */
 export function withoutKeptSpellings(node: SchemaNode | undefined, value: unknown): unknown {
   if (node?.type === 'quantity') {
     const quantity = asQuantity(value);

@@ -7,11 +7,11 @@ import {
   facts,
   type PodTemplateSpec,
   type StatefulSet,
-  withoutKeptSpellings,
 } from '@wherry/api';
 import { byBytes, byNumericValue, nextInt64, parseApiTime, withSortedKeys } from '@wherry/formats';
 import { controllerReference, type Owner } from '../pods/ownership.ts';
-import { canonicalJson, hashedName, safeHash, templateSchema } from '../pods/template-hash.ts';
+import { canonicalJson, hashedName, safeHash } from '../pods/template-hash.ts';
+import { comparable } from './migrate.ts';
 
 /** The default of revisionHistoryLimit. */
 export const HISTORY_LIMIT_DEFAULT = 10;
@@ -70,11 +70,6 @@ export function findCurrentRevision(input: RevisionInput): CurrentRevision {
   if (same === undefined) return { revision: buildRevision(input, number), step: { kind: 'create' } };
   if (same === last) return { revision: same, step: { kind: 'none' } };
   return { revision: { ...same, revision: number }, step: { kind: 'renumber', number } };
-}
-
-/** The API server of release 0.5.0 rewrote `1.125` in a template, but not in its revision. That is no change. */
-function comparable(template: PodTemplateSpec | undefined): string {
-  return canonicalJson(withoutKeptSpellings(templateSchema(), template));
 }
 
 /** The revision's template as the API server would store it today; undefined if it is none. */
