@@ -31,10 +31,9 @@ it('removes only its own addresses, and not a deprecated one of the administrato
   ]);
 });
 
-it("marks a Service's address that an earlier release has added", async () => {
-  const wanted = new Set(['10.96.0.1', 'fd00::1', 'fd00::2', 'fd00::3']);
+it('adds the missing addresses with their mark', async () => {
+  const wanted = new Set(['10.96.0.1', 'fd00::2', 'fd00::3']);
   expect(await commandsOf((addresses) => addresses.hold(wanted))).toEqual([
-    'addr replace fd00::1/128 dev lo metric 8787 preferred_lft 0',
     'addr add fd00::3/128 dev lo metric 8787 preferred_lft 0',
   ]);
 });

@@ -8,14 +8,11 @@ const LABEL = 'lo:wherry';
 const METRIC = 'metric 8787';
 
 const OURS = new RegExp(` inet6? ([^ /]+)/\\d+ (?:scope global ${LABEL}|${METRIC} scope global deprecated)\\b`, 'g');
-/** Releases up to 0.4 set no metric. An administrator's address may look the same, so only a Service can claim one. */
-const UNMARKED = / inet6 ([^ /]+)\/128 scope global deprecated\b/g;
 
 /** Assigns the virtual IPs of Services to the loopback interface, so that their packets are delivered locally. */
 export class LoopbackAddresses {
   readonly #run: RunCommand;
   #held: ReadonlySet<string> = new Set();
-  #unmarked: ReadonlySet<string> = new Set();
 
   constructor(run: RunCommand) {
     this.#run = run;
@@ -42,9 +39,7 @@ export class LoopbackAddresses {
   /** Reads which addresses are assigned, including those of an earlier run. */
   async discover(): Promise<void> {
     const { stdout } = await this.#run(['ip', '-o', 'addr', 'show', 'dev', 'lo']);
-    const matching = (pattern: RegExp) => new Set([...stdout.matchAll(pattern)].map(([, ip = '']) => ip));
-    this.#held = matching(OURS);
-    this.#unmarked = matching(UNMARKED);
+    this.#held = new Set([...stdout.matchAll(OURS)].map(([, ip = '']) => ip));
   }
 
   async removeAll(): Promise<void> {
@@ -58,7 +53,7 @@ export class LoopbackAddresses {
 
   #addition(ip: string): string {
     const { prefix, mark } = addressOptions(ip);
-    return `addr ${this.#unmarked.has(ip) ? 'replace' : 'add'} ${ip}/${prefix} dev lo ${mark}`;
+    return `addr add ${ip}/${prefix} dev lo ${mark}`;
   }
 }
 
