@@ -22,7 +22,7 @@ export const peerFrames = {
   /** A forwarded request and its response, matched by the frame's id. */
   request: 11,
   response: 12,
-  /** Its `response` has the peer's time. Sent only after `ANSWERS_PROBES`, since releases up to 0.3 lack it. */
+  /** Its `response` has the peer's time. */
   probe: 13,
   /** Sent by a joining member instead of `hello`, and answered by `cluster`. */
   describeCluster: 20,
@@ -31,9 +31,6 @@ export const peerFrames = {
 
 /** Raft messages and snapshot chunks are about 1 MiB at most, unless a single entry or value is larger. */
 export const PEER_FRAME_BYTES_MAX = 64 << 20;
-
-/** The second byte of `welcome`. */
-export const ANSWERS_PROBES = 1;
 
 export interface Hello {
   readonly clusterId: number;

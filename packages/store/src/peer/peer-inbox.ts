@@ -7,7 +7,6 @@ import { feedFrames } from '../transport/feed.ts';
 import { ChunkQueue } from './chunk-queue.ts';
 import { readMessage } from './peer-codec.ts';
 import {
-  ANSWERS_PROBES,
   CLUSTER_MISMATCH,
   type Hello,
   PEER_FRAME_BYTES_MAX,
@@ -136,8 +135,8 @@ export class PeerInbox {
         return;
       }
       this.#accepted = true;
-      const welcome = Buffer.from([Number(this.#parts.isEmpty()), ANSWERS_PROBES]);
-      this.#stream.write(peerFrame(peerFrames.welcome, (writer) => writer.bytes(welcome)));
+      const isEmpty = this.#parts.isEmpty();
+      this.#stream.write(peerFrame(peerFrames.welcome, (writer) => writer.u8(Number(isEmpty))));
     });
   }
 

@@ -8,7 +8,6 @@ import type { ByteStream } from '../transport/byte-stream.ts';
 import { feedFrames } from '../transport/feed.ts';
 import { writeMessage } from './peer-codec.ts';
 import {
-  ANSWERS_PROBES,
   CLUSTER_MISMATCH,
   type Hello,
   PEER_FRAME_BYTES_MAX,
@@ -69,7 +68,6 @@ export class PeerLink {
   #socket: ByteStream | undefined;
   readonly #snapshotSockets = new Set<ByteStream>();
   #accepted = false;
-  #answersProbes = false;
   /** Why the last connection ended; undefined if it was only closed. */
   #error: Error | undefined;
   /** Whether it was last logged as active. */
@@ -100,11 +98,10 @@ export class PeerLink {
     return this.#accepted;
   }
 
-  /** Resolves to the peer's time, or to why it does not answer; to undefined for a peer of a release without probes. */
+  /** Resolves to the peer's time, or to why it does not answer; to undefined if only its listed address was tried. */
   async probe(): Promise<number | Error | undefined> {
     const socket = this.#socket;
     if (!this.#accepted || socket === undefined) return this.#failure;
-    if (!this.#answersProbes) return undefined;
     const listed = this.#parts.listed?.() ?? [];
     const isListed = listed.some(({ host, port }) => formatHostPort(host, port) === this.#target);
     if (!isListed && listed[0] !== undefined) return this.#tryAddress(listed[0]);
@@ -274,7 +271,7 @@ export class PeerLink {
     this.#parts.onRejected(rejection);
   }
 
-  #onWelcome([isEmpty, answersProbes]: Buffer): void {
+  #onWelcome([isEmpty]: Buffer): void {
     const refused = this.#parts.refuse(isEmpty === 1);
     if (refused !== undefined) {
       this.#parts.logger.error({ reason: refused.reason }, 'disconnected from a peer that lost its data');
@@ -284,7 +281,6 @@ export class PeerLink {
     this.#timer?.cancel();
     this.#accepted = true;
     this.#failures = 0;
-    this.#answersProbes = answersProbes === ANSWERS_PROBES;
     if (!this.#isActive) this.#parts.logger.info({}, 'peer became active');
     this.#isActive = true;
     this.#parts.onChange(true);

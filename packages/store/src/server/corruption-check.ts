@@ -108,8 +108,7 @@ export class CorruptionChecker {
     const { replica, logger } = this.#parts;
     const { revision, compactRevision } = replica.mvcc;
     const problems: string[] = [];
-    if ((remote.revision ?? 0) > revision)
-      problems.push("revision from follower must be less than or equal to leader's");
+    if (remote.revision > revision) problems.push("revision from follower must be less than or equal to leader's");
     if (remote.compactRevision > compactRevision) {
       problems.push("compact revision from follower must be less than or equal to leader's");
     }

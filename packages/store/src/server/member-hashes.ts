@@ -15,8 +15,8 @@ const HASH_REQUEST = 201;
 const HASHES_MAX = 10;
 
 export interface PeerHash extends KvHash {
-  /** The peer's current revision. Release 0.4 does not send it. */
-  readonly revision?: number;
+  /** The peer's current revision. */
+  readonly revision: number;
 }
 
 export interface PeerAnswer {
