@@ -3,6 +3,7 @@
 import { declareWait, logDifference, logWait, routineClock, type Timer } from '@wherry/daemon';
 import type { StoreConnection } from '../transport/connection.ts';
 import type { EndpointsParts } from './endpoints.ts';
+import { UserTimeout } from './user-timeout.ts';
 
 /** Silence is counted in ticks, not elapsed time, so that a pause of this process is not blamed on the member. */
 const TICK_MS = 1_000;
@@ -44,26 +45,24 @@ export class MemberSilent extends Error {
 }
 
 /**
- * Closes a connection whose member is silent, in two ways:
+ * Closes a connection whose member is silent. One tick drives two checks:
  *
  * - After 30 s without data it pings, and allows 10 s for the answer. That finds a paused member.
- * - It allows the member's kernel 10 s to acknowledge a request. That finds a partition sooner. gRPC sets
- *   TCP_USER_TIMEOUT for this, which Node.js cannot, so the kernel is asked with a new connection.
+ * - `UserTimeout` allows the member's kernel 10 s to acknowledge a request. That finds a partition sooner.
  */
 export class Liveness {
   readonly #parts: EndpointsParts;
   readonly #connection: StoreConnection;
+  readonly #userTimeout: UserTimeout;
   #timer: Timer;
+  /** The connection's `received` at the last tick. */
   #received: number;
   #silentTicks = 0;
-  /** `received` when the last request was sent; undefined once the kernel has answered. */
-  #receivedAtRequest: number | undefined;
-  #unacknowledgedTicks = 0;
-  #probes: AbortController | undefined;
 
   constructor(parts: EndpointsParts, connection: StoreConnection) {
     this.#parts = parts;
     this.#connection = connection;
+    this.#userTimeout = new UserTimeout(parts.connector, connection);
     this.#received = connection.received;
     this.#timer = routineClock(parts.clock).setTimer(TICK_MS, () => this.#tick());
   }
@@ -75,12 +74,12 @@ export class Liveness {
 
   /** A request is about to be sent. */
   sending(): void {
-    this.#receivedAtRequest = this.#connection.received;
+    this.#userTimeout.sending();
   }
 
   stop(): void {
     this.#timer.cancel();
-    this.#acknowledged();
+    this.#userTimeout.acknowledged();
   }
 
   #tick(): void {
@@ -89,7 +88,7 @@ export class Liveness {
     if (received !== this.#received) {
       this.#received = received;
       this.#silentTicks = 0;
-      this.#endProbes();
+      this.#userTimeout.restart();
       return;
     }
     this.#silentTicks++;
@@ -97,40 +96,25 @@ export class Liveness {
     if (this.#silentTicks >= PING_AFTER_TICKS + TIMEOUT_TICKS) {
       this.#logSharedWatch();
       this.#giveUp(PING_FAILED);
-    } else if (this.#receivedAtRequest === received) this.#checkKernel();
+      return;
+    }
+    if (this.#userTimeout.isWaiting) this.#tickUserTimeout();
   }
 
-  #checkKernel(): void {
-    const { probeHost } = this.#parts.connector;
-    if (probeHost === undefined) return;
-    this.#unacknowledgedTicks++;
+  #tickUserTimeout(): void {
+    const ticks = this.#userTimeout.tick();
     // The kernel may close the connection before the last tick.
-    if (this.#unacknowledgedTicks === TIMEOUT_TICKS / 2) this.#logSharedWatch();
-    if (this.#unacknowledgedTicks >= TIMEOUT_TICKS) {
+    if (ticks === TIMEOUT_TICKS / 2) this.#logSharedWatch();
+    if (ticks >= TIMEOUT_TICKS) {
       this.#giveUp('error reading from server: read: connection timed out');
       return;
     }
     // The member logs each probe as a rejected connection, and at the first tick the request may be only just sent.
-    if (this.#unacknowledgedTicks === 1) return;
-    this.#probes ??= new AbortController();
-    void probeHost(this.#connection.endpoint, this.#probes.signal).then((answered) => {
-      if (answered) this.#acknowledged();
-    });
+    if (ticks > 1) this.#userTimeout.probe();
   }
 
   #logSharedWatch(): void {
     if (this.#parts.endpoints.length > 1) logDifference(this.#parts.logger, SHARED_WATCH);
-  }
-
-  #acknowledged(): void {
-    this.#receivedAtRequest = undefined;
-    this.#endProbes();
-  }
-
-  #endProbes(): void {
-    this.#unacknowledgedTicks = 0;
-    this.#probes?.abort();
-    this.#probes = undefined;
   }
 
   #giveUp(reason: string): void {
