@@ -1,3 +1,17 @@
+// The key-value state as the chunks of a snapshot. `wal/snapshot-file.ts` frames them in a file, after the chunk of
+// type 3, which `replica/state-chunks.ts` makes of the cluster state.
+//
+// A chunk begins with a byte for its type. Numbers are protobuf's varints, and `bytes` is a length and that many bytes.
+// Lists marked with * end with the chunk.
+//
+//   head chunk  1, revision, compactRevision, lease*
+//   lease       id, ttlSeconds
+//   keys chunk  2, key*
+//   key         name: bytes, count, and that many versions
+//   version     modRevision, sub, createRevision, version, lease, value: bytes
+//
+// All head chunks come before the keys, and have the same two revisions. `sub` is the place of a change within its
+// revision. A tombstone is a version whose `version` is 0. A key may appear many times, with its versions from old to new.
 import { ByteReader, ByteWriter, MalformedBytes } from '@wherry/formats';
 import type { LeaseId, Revision } from '../schema/messages.ts';
 import type { SlabFiles } from '../slabs/slab.ts';
