@@ -7,6 +7,7 @@ import { LOG_END } from '../wal/log-end.ts';
 import { ForeignData, isSegmentName } from '../wal/recovery.ts';
 import { isSnapshotName, isTemporaryName } from '../wal/snapshot-file.ts';
 import { ETCD_GUARD, isGuarded, isWithoutData } from './etcd-guard.ts';
+import { isFormerName } from './migrate.ts';
 
 /** As in etcd, it has all of a member's files. Without it the data directory is empty, which etcdutl requires. */
 export const MEMBER = 'member';
@@ -23,8 +24,6 @@ export const lockName = /^lock-(\d+)-[0-9a-f]+$/;
 const ETCD_WAL_DRAFT = 'wal.tmp';
 const LOST_AND_FOUND = 'lost+found';
 const NAMES_SHOWN_MAX = 5;
-/** What releases up to 0.3 kept beside `member`. */
-const formerName = /^(LOCK(\.\d+\.stale)?|slabs)$/;
 
 /** The directory has other files of a member, but no segment. */
 export class LogIsMissing extends ForeignData {}
@@ -49,7 +48,7 @@ export async function readContents(dataDir: string, ignoresOthers = false): Prom
   const leftByEtcd = await namesLeftByEtcd(join(dataDir, MEMBER), inMember);
   const inner = inMember.filter((name) => !leftByEtcd.includes(name));
   const unknown = [
-    ...outer.filter((name) => name !== MEMBER && name !== FIXTURES && !formerName.test(name)),
+    ...outer.filter((name) => name !== MEMBER && name !== FIXTURES && !isFormerName(name)),
     ...inner.filter((name) => !isKnownInMember(name)).map((name) => join(MEMBER, name)),
   ];
   const kind = kindOfMember(dataDir, inner);

@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cp, mkdir, mkdtemp, readdir, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, readdir, readFile, rm, stat, symlink } from 'node:fs/promises';
 import { Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { readProcess, seededRandom, silentLogger, systemClock } from '@wherry/daemon';
+import { seededRandom, silentLogger, systemClock } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { lockDirectory } from './data-lock.ts';
 
@@ -105,19 +105,4 @@ test.runIf(process.platform === 'linux')('a symlink does not hold for a zombie',
   const status = () => readFile(`/proc/${child}/status`, 'utf8');
   await expect.poll(status, { timeout: 20_000 }).toMatch(/\(zombie\).*Threads:\t1\n/s);
   await lock();
-});
-
-test.each([
-  ['symlink', symlink],
-  ['file', (text, path) => writeFile(path, text)],
-])('the %s of an earlier release holds while its process runs', async (_, write) => {
-  const path = join(folder, 'LOCK');
-  for (const startTime of [readProcess(process.ppid).startTime, '']) {
-    await write(`${process.ppid} ${startTime}`, path);
-    await expect(lock()).rejects.toThrow(`process ${process.ppid} is using it`);
-    await rm(path);
-  }
-  await write(`${process.ppid} earlier`, path);
-  await lock();
-  expect(await readdir(folder)).toEqual(['member']);
 });

@@ -5,12 +5,13 @@
 // when its process ends. Elsewhere, and on a file system without sockets, it is a symlink that identifies the process.
 // Neither needs a block of a full disk.
 import { once } from 'node:events';
-import { lstat, readdir, readFile, readlink, rm, stat, symlink } from 'node:fs/promises';
+import { lstat, readdir, readlink, rm, stat, symlink } from 'node:fs/promises';
 import { connect, createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { type Clock, type Logger, makeFolders, type Random, readProcess, shortSocketPath } from '@wherry/daemon';
 import { hasCode } from '@wherry/formats';
 import { lockName, MEMBER } from './contents.ts';
+import { removeFormerLock } from './migrate.ts';
 
 const ATTEMPTS_MAX = 8;
 const RETRY_MS_MAX = 50;
@@ -34,7 +35,8 @@ type Release = () => Promise<void>;
 export async function lockDirectory(dataDir: string, parts: LockParts): Promise<Release> {
   const { pid, clock, random } = parts;
   const folder = join(dataDir, MEMBER);
-  await takeOverFormerLock(dataDir, parts);
+  const formerHolder = await removeFormerLock(dataDir, pid, parts.platform);
+  if (formerHolder !== undefined) throw inUse(dataDir, formerHolder);
   await makeFolders(folder, 0o700);
   for (let attempt = 1; ; attempt++) {
     const own = `lock-${pid}-${random.integer(2 ** 48).toString(16)}`;
@@ -147,20 +149,4 @@ async function isListening(path: string): Promise<boolean> {
   } finally {
     socket.destroy();
   }
-}
-
-/** Releases up to 0.3 wrote "<pid> <start time>" to LOCK, as a symlink or a file. On macOS some wrote no time. */
-async function takeOverFormerLock(dataDir: string, { pid, platform }: LockParts): Promise<void> {
-  const path = join(dataDir, 'LOCK');
-  let text: string;
-  try {
-    text = (await lstat(path)).isSymbolicLink() ? await readlink(path) : await readFile(path, 'utf8');
-  } catch (error) {
-    if (hasCode(error, 'ENOENT')) return;
-    throw error;
-  }
-  const [, holder, startTime] = /^(\d+) (.*)$/.exec(text) ?? [];
-  const running = holder === undefined || Number(holder) === pid ? undefined : readProcess(Number(holder), platform);
-  if (running !== undefined && (startTime === running.startTime || startTime === '')) throw inUse(dataDir, holder);
-  await rm(path, { force: true });
 }

@@ -1,8 +1,7 @@
 // etcd does not know the store's files, and would serve an empty cluster beside them. Before it serves, it tests
 // whether it can write to `member`, by creating the file `.touch` there. A directory of that name fails the test.
 //
-// No other name will do. One beside `member` would remain when `member` is moved away for a restore, and release 0.4
-// refuses a directory that has `member/snap` or `member/wal`.
+// A name beside `member` would not do: it would remain when `member` is moved away for a restore.
 // Upstream: etcd, IsDirWriteable in client/pkg/fileutil/fileutil.go.
 import { lstat, mkdir, open, readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -50,7 +50,7 @@ export async function readRestoredDirectory(flags: ClusterFlags): Promise<Restor
   const others = names.filter((name) => name !== 'db' && name !== snapshot);
   if (others.length > 0) throw refusal(dataDir, `member/snap has ${listed(others)}, which etcdutl did not write`);
   // Without a WAL, etcd too takes the members from its flags.
-  const bootstrap = restored === undefined ? bootstrapFromFlags(flags, undefined) : bootstrapFromWal(flags, restored);
+  const bootstrap = restored === undefined ? bootstrapFromFlags(flags) : bootstrapFromWal(flags, restored);
   for (const alarm of alarms) bootstrap.cluster.raise(alarm);
   return { ...bootstrap, mvcc: await database.restore(0) };
 }

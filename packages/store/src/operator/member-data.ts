@@ -33,10 +33,10 @@ export async function readMemberData(
 ): Promise<MemberData | undefined> {
   const disk = await machine.openDataDir(dataDir);
   if (disk === undefined || !(await disk.list()).some(showsData)) return undefined;
-  const rejectOldFormat = () => {
-    throw new ForeignData(`Cannot use ${dataDir}: it was made by an earlier version; start its member once`);
+  const reject = () => {
+    throw new ForeignData(`Cannot use ${dataDir}: it has no cluster state; start its member once`);
   };
-  const recovered = await recoverMember(readOnly(disk), rejectOldFormat, silentLogger);
+  const recovered = await recoverMember(readOnly(disk), reject, silentLogger);
   await recovered.wal.close();
   return applyWholeLog(recovered);
 }

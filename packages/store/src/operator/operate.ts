@@ -122,7 +122,7 @@ async function restore(machine: OperatorMachine, operation: OperationOf<'snapsho
   });
   for (const { name, dataDir } of members) {
     const flags = { name, dataDir, initialCluster, initialClusterToken };
-    const bootstrap = bootstrapFromFlags(flags, undefined);
+    const bootstrap = bootstrapFromFlags(flags);
     await machine.createDataDir(dataDir, (disk) => restoreMember(mvcc, disk, bootstrap));
   }
   const { revision, compactRevision, leases } = mvcc;

@@ -15,7 +15,7 @@ const BOOTSTRAP_MS_MAX = 1_000;
  * @throws Error if the flags contradict each other, or a peer knows that this member has run before
  */
 export async function bootstrapAsEtcd(flags: ClusterFlags, parts: JoiningParts): Promise<Bootstrap> {
-  const bootstrap = bootstrapFromFlags(flags, undefined);
+  const bootstrap = bootstrapFromFlags(flags);
   if (new Set(flags.initialCluster.map(({ peerUrl }) => peerUrl)).size < flags.initialCluster.length) {
     const listed = flags.initialCluster.map(({ name, peerUrl }) => `${name}=${peerUrl}`);
     throw new Error(`initial cluster ${listed.join()} has duplicate url`);
@@ -50,7 +50,7 @@ function checkAdvertised(name: string, listed: string, advertised: readonly stri
  * @throws Error if none answers, or --initial-cluster does not describe their cluster
  */
 export async function joinAsEtcd(flags: ClusterFlags, parts: JoiningParts): Promise<Bootstrap> {
-  const listed = bootstrapFromFlags(flags, undefined).cluster.initialMembers;
+  const listed = bootstrapFromFlags(flags).cluster.initialMembers;
   let problem = 'cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs';
   for (const peerUrl of listed.flatMap(({ name, peerUrls }) => (name === flags.name ? [] : peerUrls))) {
     const response = await fetchCluster(peerUrl, JOIN_MS_MAX, parts);

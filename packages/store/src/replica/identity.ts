@@ -1,7 +1,7 @@
 import { hostWithoutBrackets } from '@wherry/formats';
 import type { NodeId } from '../raft/types.ts';
 import { sha1, sha256 } from '../wal/checksums.ts';
-import { ForeignData, type WalIdentity } from '../wal/recovery.ts';
+import { ForeignData } from '../wal/recovery.ts';
 import { ClusterState, type Member } from './cluster-state.ts';
 import type { Bootstrap } from './recovery.ts';
 
@@ -42,35 +42,35 @@ export function parseInitialCluster(text: string): InitialMember[] {
 }
 
 /**
- * Derives the identity of a member whose directory has no cluster state. IDs are hashes of name and token, so all
- * members compute the same ones and addresses may change. Directories of an earlier version also hashed the peer URL.
- * @param known the directory's owner, if it is not empty
- * @throws Error, ForeignData
+ * Derives the identity of a member of a new cluster. IDs are hashes of name and token, so all
+ * members compute the same ones and addresses may change.
+ * @throws Error
  */
-export function bootstrapFromFlags(flags: ClusterFlags, known: WalIdentity | undefined): Bootstrap {
-  const { name, initialCluster, initialClusterToken: token = INITIAL_CLUSTER_TOKEN } = flags;
+export function bootstrapFromFlags(flags: ClusterFlags): Bootstrap {
+  const token = flags.initialClusterToken ?? INITIAL_CLUSTER_TOKEN;
+  if (flags.startsAsEtcd) return withEtcdIds(flags.initialCluster, ownMember(flags), token);
+  return bootstrapWithIds(flags, (member) => `${member.name} ${token}`);
+}
+
+/**
+ * @param textOf the text whose hash is a member's ID
+ * @throws Error
+ */
+export function bootstrapWithIds(flags: ClusterFlags, textOf: (member: InitialMember) => string): Bootstrap {
+  const { initialCluster, initialClusterToken: token = INITIAL_CLUSTER_TOKEN } = flags;
+  const idOf = (member: InitialMember): NodeId => hash(textOf(member)) as NodeId;
+  const initialMembers = initialCluster.map((member) => toMember(idOf(member), member));
+  const identity = { memberId: idOf(ownMember(flags)), clusterId: deriveClusterId(initialMembers.map(({ id }) => id)) };
+  return { identity, cluster: new ClusterState(token, initialMembers) };
+}
+
+function ownMember({ name, initialCluster }: ClusterFlags): InitialMember {
   const self = initialCluster.find((member) => member.name === name);
   if (self === undefined)
     throw new Error(
       `couldn't find local name "${name}" in the initial cluster configuration: compare --name and --initial-cluster`,
     );
-  if (known === undefined && flags.startsAsEtcd) return withEtcdIds(initialCluster, self, token);
-  const withIds = (idOf: (member: InitialMember) => number): Bootstrap => {
-    const initialMembers = initialCluster.map((member) => toMember(idOf(member) as NodeId, member));
-    const identity = { memberId: idOf(self), clusterId: deriveClusterId(initialMembers.map(({ id }) => id)) };
-    return { identity, cluster: new ClusterState(token, initialMembers) };
-  };
-  if (known === undefined) return withIds((member) => hash(`${member.name} ${token}`));
-  for (const former of [token, INITIAL_CLUSTER_TOKEN]) {
-    const bootstrap = withIds((member) => hash(`${member.name} ${member.peerUrl} ${former}`));
-    const { memberId, clusterId } = bootstrap.identity;
-    if (known.memberId === memberId && known.clusterId === clusterId) return bootstrap;
-  }
-  throw new ForeignData(
-    `Cannot use ${flags.dataDir}: it belongs to member ${known.memberId.toString(16)} of cluster ` +
-      `${known.clusterId.toString(16)}, which these flags do not mean. It was made by an earlier version, for which a ` +
-      'member was its address: start it once more with its former --name, --initial-cluster and --initial-cluster-token',
-  );
+  return self;
 }
 
 /**

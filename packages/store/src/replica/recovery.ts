@@ -36,8 +36,7 @@ export interface Bootstrap {
 /**
  * Loads a member's directory: the newest snapshot, then the WAL after it. It writes nothing before all checks
  * have passed.
- * @param bootstrap called for an empty directory, or with the owner of a directory from an earlier version that stores
- *   no cluster state
+ * @param bootstrap called for an empty directory, or with the owner of a directory that has no cluster state
  * @param files where values go once there are many
  * @param checkOwner throws if the directory is another member's
  * @throws CorruptFile
@@ -95,7 +94,7 @@ export async function recoverMember(
 function reportLogEnd(disk: Disk, { unverified }: Recovered, wal: Wal, logger: Logger): void {
   const file = `${disk.path}/${LOG_END}`;
   if (unverified !== undefined) {
-    // It is missing at the first start after an upgrade.
+    // A start that was killed, or a full disk, leaves none.
     const level = unverified === 'missing' ? 'info' : 'warn';
     logger[level]({ file, problem: unverified }, 'cannot verify where the log ended; going on from its last record');
   }

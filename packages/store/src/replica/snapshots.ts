@@ -37,7 +37,7 @@ export interface State {
 
 export interface ReceivedState {
   readonly mvcc: Mvcc;
-  /** Undefined if the sender runs an earlier version. */
+  /** Undefined if no chunk of the snapshot has it. */
   readonly cluster: ClusterState | undefined;
 }
 

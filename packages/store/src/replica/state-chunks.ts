@@ -26,7 +26,7 @@ export class StateSink {
     else this.#keys.add(chunk);
   }
 
-  /** Undefined in a snapshot of an earlier version. */
+  /** Undefined if no chunk has it. */
   get cluster(): ClusterState | undefined {
     return this.#cluster;
   }

@@ -17,7 +17,7 @@ test.each([
 test("a stand-in's IDs are the first 13 digits of etcd's", () => {
   const initialCluster = [1, 2, 3].map((index) => ({ name: `e${index}`, peerUrl: `https://10.9.0.${index}:2380` }));
   const flags = { name: 'e3', dataDir: '', initialCluster, initialClusterToken: undefined, startsAsEtcd: true };
-  expect(bootstrapFromFlags(flags, undefined).identity).toEqual({
+  expect(bootstrapFromFlags(flags).identity).toEqual({
     memberId: 0xdde39e1b1e4f9,
     clusterId: 0xf6e27a836c751,
   });

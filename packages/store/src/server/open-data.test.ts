@@ -103,7 +103,7 @@ async function start(options?) {
   try {
     const { wal, mvcc, cluster, identity } = await recoverMember(
       data.disk,
-      (known) => bootstrapFromFlags(flags, known),
+      (known) => (known === undefined ? bootstrapFromFlags(flags) : data.migrateLog(known)),
       silentLogger,
       undefined,
       (owner) => checkDirectory(flags, owner),
@@ -174,7 +174,7 @@ describe('a directory that etcdutl restored', () => {
   it('has the members of the flags if its WAL went to --wal-dir', async () => {
     restore('bumped');
     remove('member/wal');
-    expect(await start()).toEqual({ ...bumped, identity: bootstrapFromFlags(flagsOf(), undefined).identity });
+    expect(await start()).toEqual({ ...bumped, identity: bootstrapFromFlags(flagsOf()).identity });
   });
 
   it.each([
@@ -314,7 +314,7 @@ describe('a directory with the store’s data', () => {
   });
 
   it.each([
-    ['of an earlier release', () => undefined],
+    ['without the guard', () => undefined],
     ['in which etcd was killed during its test for write access', () => write('member/.touch')],
   ])('%s is guarded against etcd by a start', async (_, change) => {
     remove('member/.touch');
@@ -322,6 +322,15 @@ describe('a directory with the store’s data', () => {
     expect(await start()).toEqual(bumped);
     expect(isGuarded()).toBe(true);
   });
+
+  it.each([[['LOCK', 'slabs/1', 'slabs/2']], [['slabs/1', 'slabs/2']], [['slabs/2']]])(
+    'is served whole when a killed migration has left %j, which goes',
+    async (paths) => {
+      for (const path of paths) write(path);
+      expect(await start()).toEqual(bumped);
+      expect(['LOCK', 'slabs'].filter((path) => existsSync(at(path)))).toEqual([]);
+    },
+  );
 
   it('is served on a disk that is too full for the guard', async () => {
     remove('member/.touch');

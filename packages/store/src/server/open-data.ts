@@ -1,14 +1,15 @@
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Logger, systemClock, systemRandom } from '@wherry/daemon';
 import { ETCD_SNAP, listed, MEMBER, readContents, SLABS } from '../directory/contents.ts';
 import { waitForDirectory } from '../directory/data-lock.ts';
 import { guardAgainstEtcd } from '../directory/etcd-guard.ts';
+import { migrateClusterState, removeFormerSlabs } from '../directory/migrate.ts';
 import { checkPermissions } from '../directory/permissions.ts';
 import { createSnap, isPurged, keepsSnap } from '../directory/purge-mark.ts';
 import type { ClusterFlags } from '../replica/identity.ts';
 import { type Disk, isDiskFull } from '../wal/disk.ts';
 import { openRealDisk } from '../wal/real-disk.ts';
+import type { WalIdentity } from '../wal/recovery.ts';
 import { RealSlabFiles } from '../wal/slab-files.ts';
 import { withoutSync } from '../wal/without-sync.ts';
 import type { MemberData, StorePlatform } from './platform.ts';
@@ -48,12 +49,12 @@ export async function openData(flags: ClusterFlags, parts: DataParts): Promise<M
       logger.warn(fields, 'etcd was started in this data directory; ignoring its empty files, which can be removed');
     }
     if (unknown.length > 0) logger.warn({ dataDir, files: listed(unknown) }, 'ignoring unknown files');
-    // Releases up to 0.3 had the slabs there.
-    await rm(join(dataDir, SLABS), { recursive: true, force: true });
+    await removeFormerSlabs(dataDir);
     const files = new RealSlabFiles(join(real.path, SLABS), logger, onFatal);
     const disk = skipsSync ? withoutSync(real) : real;
     const endPurge = isPurging ? () => guardUnlessFull(real, true, logger) : undefined;
-    return { disk, files, mayBlock: true, endPurge, close: () => files.close().then(unlock) };
+    const migrateLog = (owner: WalIdentity) => migrateClusterState(flags, owner);
+    return { disk, files, mayBlock: true, endPurge, migrateLog, close: () => files.close().then(unlock) };
   } catch (error) {
     await unlock();
     throw error;

@@ -4,11 +4,13 @@ import type { PeerNetwork } from '../peer/peer-hub.ts';
 import type { Address, ClusterFlags } from '../replica/identity.ts';
 import type { ReplicaParts } from '../replica/options.ts';
 import type { Peers } from '../replica/peers.ts';
+import type { Bootstrap } from '../replica/recovery.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { MemberOperations } from '../service/member-operations.ts';
 import type { Requests } from '../service/requests.ts';
 import type { ByteStream } from '../transport/byte-stream.ts';
 import type { Listener } from '../transport/listen.ts';
+import type { WalIdentity } from '../wal/recovery.ts';
 
 /** What a member needs of its machine. Implemented by `node-platform.ts` and by the simulation. */
 export interface StorePlatform extends Pick<ReplicaParts, 'onFatal'> {
@@ -30,6 +32,8 @@ export interface MemberData extends Pick<ReplicaParts, 'disk' | 'files'> {
   readonly mayBlock: boolean;
   /** Present if the operator has asked that the state be replaced. Call it once that has been attempted. */
   readonly endPurge?: (() => Promise<void>) | undefined;
+  /** Gives the cluster state of a log that has none. Absent in the simulation. */
+  readonly migrateLog?: (owner: WalIdentity) => Bootstrap;
   close(): Promise<void>;
 }
 

@@ -36,14 +36,14 @@ import type { ByteStream } from '../transport/byte-stream.ts';
 import type { Listener } from '../transport/listen.ts';
 import type { Disk } from '../wal/disk.ts';
 import { faultyDisk } from '../wal/faulty-disk.ts';
-import { isSegmentName, type WalIdentity } from '../wal/recovery.ts';
+import { ForeignData, isSegmentName, type WalIdentity } from '../wal/recovery.ts';
 import type { BugParts } from './bugs.ts';
 import { ClientGate } from './client-gate.ts';
 import { CorruptionChecker } from './corruption-check.ts';
 import { FramedSession } from './framed-session.ts';
 import { MemberHashes } from './member-hashes.ts';
 import { type FailureParts, failureParts } from './mitigations.ts';
-import type { RunningMember, StorePlatform } from './platform.ts';
+import type { MemberData, RunningMember, StorePlatform } from './platform.ts';
 import { publishAttributes } from './publish.ts';
 import { handOverLeadership } from './start-and-stop.ts';
 import { addStoreMetrics, measuredDisk } from './store-metrics.ts';
@@ -120,10 +120,8 @@ export interface StoreServer extends RunningMember {
 /** A joining member gets its identity from its peers; the members of a new cluster derive it from their flags. */
 function bootstrap(
   options: StoreServerOptions,
-  known: WalIdentity | undefined,
   { clock, logger, platform }: StoreServerParts,
 ): Bootstrap | Promise<Bootstrap> {
-  if (known !== undefined) return bootstrapFromFlags(options, known);
   const joining: JoiningParts = {
     connect: (address) => platform.peers.connect(address),
     clock,
@@ -132,7 +130,12 @@ function bootstrap(
   };
   if (options.startsAsEtcd)
     return options.joinsExisting ? joinAsEtcd(options, joining) : bootstrapAsEtcd(options, joining);
-  return options.joinsExisting ? bootstrapFromPeers(options, joining) : bootstrapFromFlags(options, known);
+  return options.joinsExisting ? bootstrapFromPeers(options, joining) : bootstrapFromFlags(options);
+}
+
+function migrateLog(data: MemberData, owner: WalIdentity): Bootstrap {
+  if (data.migrateLog === undefined) throw new ForeignData(`Cannot use ${data.disk.path}: it has no cluster state`);
+  return data.migrateLog(owner);
 }
 
 /** Recovers a member, connects it to its peers and serves clients. If a step fails, everything opened is closed. */
@@ -151,7 +154,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     const recover = (): Promise<RecoveredMember> =>
       recoverMember(
         disk,
-        (known) => bootstrap(options, known, parts),
+        (known) => (known === undefined ? bootstrap(options, parts) : migrateLog(data, known)),
         logger,
         files,
         (owner) => checkDirectory(options, owner),

@@ -23,7 +23,7 @@ const FILE_BYTES = CHECKSUM_AT + 4;
 /** The owner of the log, the sequence of its last segment, the position in that, and the index of its last entry. */
 export type LogEnd = Readonly<Record<(typeof fields)[number], number>>;
 
-/** The file is missing in the directories of releases up to 0.5. */
+/** The file is written after the log, so a valid directory may lack it. */
 export async function readLogEnd(disk: Disk): Promise<LogEnd | 'missing' | 'damaged'> {
   if (!(await disk.list()).includes(LOG_END)) return 'missing';
   const file = await disk.open(LOG_END);

@@ -47,7 +47,7 @@ export function encodeRecord(writer: ByteWriter, record: WalRecord, batch: Batch
   writer.u32At(start + 4, crc32c(bytes, start + 8, bytes.length));
 }
 
-/** Configuration entries have their own type, so that logs of earlier versions stay readable. */
+/** Configuration entries have their own type. */
 function typeOf(record: WalRecord): number {
   return record.kind === 'entry' ? types[record.entry.kind ?? 'entry'] : types[record.kind];
 }

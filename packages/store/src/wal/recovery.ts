@@ -44,7 +44,7 @@ export interface Recovered {
   readonly lastIndex: number;
   /** The member that owns the directory; undefined if it is empty. */
   readonly identity: WalIdentity | undefined;
-  /** The initial cluster state; undefined in an empty directory or one from an earlier version. */
+  /** The initial cluster state; undefined if no segment has it. */
   readonly genesis: Buffer | undefined;
   /** The last snapshot installed from a leader. `entries` follow it. */
   readonly installed: { readonly index: LogIndex; readonly term: Term } | undefined;

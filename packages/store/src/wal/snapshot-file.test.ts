@@ -76,7 +76,7 @@ describe('the metadata', () => {
 
   it('of version 1 has only voters', () => {
     const found = decodeMeta('a.snap', encoded(1, 7, 5, 2, 2, 1, 2), undefined);
-    expect(found).toEqual({ version: 1, meta: { ...meta, configuration: votersOnly([1, 2]) } });
+    expect(found.meta).toEqual({ ...meta, configuration: votersOnly([1, 2]) });
   });
 
   it.each([0, 4])('of version %i is refused', (version) => {

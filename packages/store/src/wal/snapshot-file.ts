@@ -1,16 +1,15 @@
 import { ByteReader, ByteWriter, MalformedBytes } from '@wherry/formats';
-import { type LogIndex, type SnapshotMeta, type Term, votersOnly } from '../raft/types.ts';
+import type { LogIndex, SnapshotMeta, Term } from '../raft/types.ts';
 import { crc32 } from './checksums.ts';
-import { readConfiguration, readIds, writeConfiguration } from './configuration-codec.ts';
+import { readConfiguration, writeConfiguration } from './configuration-codec.ts';
 import { crc32c } from './crc32c.ts';
 import { corruptSnapshot, type Disk, type DiskFile } from './disk.ts';
+import { formerSnapshotFormats, type SnapshotFormat } from './migrate.ts';
 import { ForeignData, type WalIdentity } from './recovery.ts';
 
-/**
- * Version 2 added full Raft configurations. Version 3 checksums all chunks but the first with zlib's native CRC32,
- * which saves about a second per GiB. Versions 1 and 2 are still read.
- */
 const FORMAT_VERSION = 3;
+/** zlib's native CRC32 saves about a second per GiB, compared with CRC32C. */
+const FORMAT: SnapshotFormat = { readConfiguration, checksum: crc32 };
 /** Length and checksum. */
 export const CHUNK_HEADER_BYTES = 8;
 export const CHUNK_BYTES_MAX = 64 << 20;
@@ -132,11 +131,12 @@ export function decodeMeta(
   path: string,
   bytes: Buffer,
   identity: Pick<WalIdentity, 'clusterId'> | undefined,
-): { readonly version: number; readonly meta: SnapshotMeta } {
+): { readonly meta: SnapshotMeta; readonly checksum: SnapshotFormat['checksum'] } {
   try {
     const reader = new ByteReader(bytes);
     const version = reader.varint();
-    if (version < 1 || version > FORMAT_VERSION) {
+    const format = version === FORMAT_VERSION ? FORMAT : formerSnapshotFormats.get(version);
+    if (format === undefined) {
       throw new ForeignData(`Cannot read ${path}: format version ${version}, this program knows ${FORMAT_VERSION}`);
     }
     const clusterId = reader.varint();
@@ -147,8 +147,8 @@ export function decodeMeta(
     }
     const index = reader.varint() as LogIndex;
     const term = reader.varint() as Term;
-    const configuration = version === 1 ? votersOnly(readIds(reader)) : readConfiguration(reader);
-    return { version, meta: { index, term, configuration } };
+    const configuration = format.readConfiguration(reader);
+    return { meta: { index, term, configuration }, checksum: format.checksum };
   } catch (error) {
     if (error instanceof MalformedBytes) throw corruptSnapshot(path, CHUNK_HEADER_BYTES, error.message);
     throw error;

@@ -1,5 +1,4 @@
 import type { SnapshotMeta } from '../raft/types.ts';
-import { crc32 } from './checksums.ts';
 import { crc32c } from './crc32c.ts';
 import { type CorruptFile, corruptSnapshot, type Disk, type DiskFile } from './disk.ts';
 import type { WalIdentity } from './recovery.ts';
@@ -30,8 +29,8 @@ export class SnapshotReader implements AsyncIterable<Buffer> {
       const chunks = new ChunkReader(file, await file.size(), path);
       const first = await chunks.next(crc32c);
       if (first === undefined) throw corruptSnapshot(path, 0, 'it is empty');
-      const { version, meta } = decodeMeta(path, first, identity);
-      return new SnapshotReader(meta, chunks, version < 3 ? crc32c : crc32);
+      const { meta, checksum } = decodeMeta(path, first, identity);
+      return new SnapshotReader(meta, chunks, checksum);
     } catch (error) {
       await file.close();
       throw error;

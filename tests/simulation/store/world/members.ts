@@ -32,10 +32,7 @@ export class Members {
     const names = Array.from({ length: founders }, (_, index) => `m${index + 1}`);
     const initialCluster = names.map((name) => ({ name, peerUrl: peerUrlOf(name) }));
     for (const name of names) {
-      const { identity } = bootstrapFromFlags(
-        { name, dataDir: name, initialCluster, initialClusterToken: undefined },
-        undefined,
-      );
+      const { identity } = bootstrapFromFlags({ name, dataDir: name, initialCluster, initialClusterToken: undefined });
       this.#enlist(identity.memberId as NodeId, name, [initialClusterFlag(names)]);
     }
   }

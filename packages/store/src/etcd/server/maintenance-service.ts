@@ -80,7 +80,7 @@ function memberStatus({ cluster, replica }: ServiceParts): GrpcStatusResponse {
   };
 }
 
-/** Downgrades are always refused: no earlier version can read this data directory. */
+/** Downgrades are always refused: no version of etcd can read this data directory. */
 function refusedDowngrade({ action, version }: DowngradeRequest): Refusal {
   if (action === 'cancel') return { refused: 'noDowngrade' };
   return { refused: /^\d+\.\d+(\.\d+)?$/.test(version) ? 'noDowngradeTo' : 'badDowngradeVersion' };
