@@ -1,5 +1,5 @@
 import { type ApiObject, isConflict, isNotFound, statusErrorOf } from '@wherry/api';
-import { withoutUndefined } from '@wherry/formats';
+import { messageOf, withoutUndefined } from '@wherry/formats';
 import { CommandError } from '../../errors/command-error.ts';
 import type { MappedObject } from '../../objects/manifest-mapping.ts';
 import { nameOf, scopeOf } from '../../objects/manifest-mapping.ts';
@@ -36,28 +36,41 @@ export async function applyServerSide(
     fieldManager,
   };
   const send = (force: boolean) => session.client.apply(resource, recorded(object, flags), { ...options, force });
-  try {
-    const applied = await send(flags.forceConflicts === true).catch(async (error: unknown) => {
+  const isForced = flags.forceConflicts === true;
+  const sendTakingOver = async (): Promise<ApiObject> => {
+    try {
+      return await send(isForced);
+    } catch (error) {
       // The server lets only the manager "kubectl" take fields from a client-side apply without a conflict.
-      if (!isConflict(error) || flags.fieldManager !== undefined) throw error;
-      const earlier = clientSideManager(await session.client.get(resource, nameOf(object), scopeOf(namespace)));
-      const causes = statusErrorOf(error)?.status.details?.causes ?? [];
-      const isOnlyWithEarlier = causes.every(({ message }) => message?.startsWith(`conflict with "${earlier}"`));
-      if (causes.length === 0 || !isOnlyWithEarlier) throw error;
+      const mayTakeOver = flags.fieldManager === undefined && (await isConflictWithClientSide(session, mapped, error));
+      if (!mayTakeOver) throw error;
       return send(true);
-    });
-    if (flags.dryRun !== 'none' || subresource !== undefined || clientSideManager(applied) === undefined)
-      return applied;
+    }
+  };
+  try {
+    const applied = await sendTakingOver();
+    const needsMigration =
+      flags.dryRun === 'none' && subresource === undefined && clientSideManager(applied) !== undefined;
+    if (!needsMigration) return applied;
     await migrate(session, mapped, fieldManager);
     // This removes the fields that only the client-side apply had set.
-    return await send(flags.forceConflicts === true);
+    return await send(isForced);
   } catch (error) {
-    throw isConflict(error)
-      ? new CommandError(`${(error as Error).message}\n${conflictHelp}`, { cause: error })
-      : error;
+    if (!isConflict(error)) throw error;
+    throw new CommandError(`${messageOf(error)}\n${conflictHelp}`, { cause: error });
   }
 }
 
+/** Whether the error is a conflict, and all its fields belong to the object's client-side apply. */
+async function isConflictWithClientSide(session: Session, mapped: MappedObject, error: unknown): Promise<boolean> {
+  if (!isConflict(error)) return false;
+  const { resource, namespace, object } = mapped;
+  const manager = clientSideManager(await session.client.get(resource, nameOf(object), scopeOf(namespace)));
+  const causes = statusErrorOf(error)?.status.details?.causes ?? [];
+  return causes.length > 0 && causes.every(({ message }) => message?.startsWith(`conflict with "${manager}"`));
+}
+
+/** Gives the fields of the client-side apply to this manager. */
 async function migrate(session: Session, mapped: MappedObject, toManager: string): Promise<void> {
   const { resource, namespace, object } = mapped;
   const name = object.metadata?.name ?? '';
