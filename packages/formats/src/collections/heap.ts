@@ -1,6 +1,8 @@
 /**
  * A binary heap that can delete any item in O(log n). Equal items come out in no particular order, but the same calls
- * always give the same order. Recorded simulations rely on that order.
+ * always give the same order.
+ *
+ * heap-js searches the array for the item to delete, and the scheduler deletes from three heaps for each pod.
  */
 export class Heap<T extends object> {
   readonly #isBefore: (a: T, b: T) => boolean;
