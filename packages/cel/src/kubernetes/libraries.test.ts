@@ -30,6 +30,7 @@ const answers: readonly (readonly [string, string])[] = [
   ['isIP("::ffff:1.2.3.4")', 'false'],
   ['isIP("fe80::1%eth0")', 'false'],
   ['isIP("1.2.3")', 'false'],
+  ['string(ip("::1.2.3.4"))', '::102:304'],
   ['ip("10.0.0.1") == ip("10.0.0.1")', 'true'],
   ['string(ip("0:0:0:0:0:0:0:1"))', '::1'],
   ['isCIDR("10.0.0.0/33")', 'false'],

@@ -1,17 +1,23 @@
 // Upstream: k8s.io/apiserver/pkg/cel/library/ip.go; k8s.io/apiserver/pkg/cel/library/cidr.go.
-import ipaddr from 'ipaddr.js';
+import {
+  type Cidr,
+  cidrContains,
+  formatIp,
+  type IpBytes,
+  isMapped,
+  networkAddress,
+  parseStrictIp,
+} from '@wherry/formats';
 import { declare, type Overload } from '../functions/declaration.ts';
 import { opaque } from '../types/type.ts';
 import { Failure, OpaqueValue, type Value } from '../values/value.ts';
 
-type Address = ipaddr.IPv4 | ipaddr.IPv6;
-
 class IpValue extends OpaqueValue {
   static readonly type = opaque('net.IP');
   readonly type = IpValue.type;
-  readonly address: Address;
+  readonly address: IpBytes;
 
-  constructor(address: Address) {
+  constructor(address: IpBytes) {
     super();
     this.address = address;
   }
@@ -21,11 +27,11 @@ class IpValue extends OpaqueValue {
   }
 
   override get size(): number {
-    return this.address.toByteArray().length;
+    return this.address.length;
   }
 
   get text(): string {
-    return this.address instanceof ipaddr.IPv6 ? this.address.toRFC5952String() : this.address.toString();
+    return formatIp(this.address);
   }
 }
 
@@ -54,29 +60,26 @@ class CidrValue extends OpaqueValue {
   }
 
   contains({ address }: IpValue): boolean {
-    const network = this.ip.address;
-    if (network instanceof ipaddr.IPv4) return address instanceof ipaddr.IPv4 && address.match(network, this.length);
-    return address instanceof ipaddr.IPv6 && address.match(network, this.length);
+    return cidrContains(this.#cidr, address);
   }
 
   masked(): CidrValue {
-    const bytes = this.ip.address
-      .toByteArray()
-      .map((byte, at) => byte & (0xff00 >> Math.min(8, Math.max(0, this.length - 8 * at))));
-    return new CidrValue(new IpValue(ipaddr.fromByteArray(bytes)), this.length);
+    return new CidrValue(new IpValue(networkAddress(this.#cidr)), this.length);
+  }
+
+  get #cidr(): Cidr {
+    return { address: this.ip.address, prefixLength: this.length };
   }
 }
 
-function parseAddress(text: string): Address | undefined {
-  if (ipaddr.IPv4.isValidFourPartDecimal(text)) return ipaddr.IPv4.parse(text);
-  return text.includes(':') && ipaddr.IPv6.isValid(text) ? ipaddr.IPv6.parse(text) : undefined;
+/** An IPv6 address may have a zone, after the first `%`. */
+function withoutZone(text: string): string {
+  return /^([^%]*:[^%]*)%./s.exec(text)?.[1] ?? text;
 }
-
-const isMapped = (address: Address): boolean => address instanceof ipaddr.IPv6 && address.isIPv4MappedAddress();
 
 function ip(text: string): IpValue | Failure {
   const quoted = JSON.stringify(text);
-  const address = parseAddress(text);
+  const address = parseStrictIp(withoutZone(text));
   if (address === undefined) {
     return new Failure(
       `IP Address ${quoted} parse error during conversion from string: ParseAddr(${quoted}): unable to parse IP`,
@@ -90,9 +93,8 @@ const CIDR_ERROR = 'network address parse error during conversion from string';
 
 function cidr(text: string): CidrValue | Failure {
   const [, host = '', length = ''] = /^([^/%]+)\/(0|[1-9]\d{0,2})$/.exec(text) ?? [];
-  const address = parseAddress(host);
-  if (address === undefined || Number(length) > address.toByteArray().length * 8)
-    return new Failure(`${CIDR_ERROR}: ${CIDR_ERROR}`);
+  const address = parseStrictIp(host);
+  if (address === undefined || Number(length) > address.length * 8) return new Failure(`${CIDR_ERROR}: ${CIDR_ERROR}`);
   if (isMapped(address))
     return new Failure(`${CIDR_ERROR}: IPv4-mapped IPv6 address ${JSON.stringify(text)} is not allowed`);
   return new CidrValue(new IpValue(address), Number(length));
@@ -118,7 +120,7 @@ export const networkFunctions: readonly Overload[] = declare({
     return value instanceof Failure ? value : value.text === text;
   },
   'string(net.IP): string': ({ text }: IpValue) => text,
-  '(net.IP).family(): int': ({ address }: IpValue) => (address instanceof ipaddr.IPv4 ? 4n : 6n),
+  '(net.IP).family(): int': ({ address }: IpValue) => (address.length === 4 ? 4n : 6n),
   '(net.IP).isUnspecified(): bool': isUnspecified,
   '(net.IP).isLoopback(): bool': isLoopback,
   '(net.IP).isLinkLocalMulticast(): bool': isLinkLocalMulticast,

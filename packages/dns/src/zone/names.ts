@@ -1,4 +1,4 @@
-import ipaddr from 'ipaddr.js';
+import { formatIp, parseStrictIp } from '@wherry/formats';
 
 /** A name as its labels, leftmost first, in lower case; the root is empty. */
 export type Labels = readonly string[];
@@ -35,11 +35,9 @@ export function isEncodableName(name: string): boolean {
 
 /** @returns undefined when the text is not an IP address */
 export function parseAddress(text: string): Address | undefined {
-  if (ipaddr.IPv4.isValidFourPartDecimal(text)) return { family: 'A', text: ipaddr.IPv4.parse(text).toString() };
-  if (text.includes(':') && !text.includes('%') && ipaddr.IPv6.isValid(text)) {
-    return { family: 'AAAA', text: ipaddr.IPv6.parse(text).toString() };
-  }
-  return undefined;
+  const bytes = parseStrictIp(text);
+  if (bytes === undefined) return undefined;
+  return { family: bytes.length === 4 ? 'A' : 'AAAA', text: formatIp(bytes) };
 }
 
 /** An address as a label, as used in the names of pods and of endpoints without a hostname. */

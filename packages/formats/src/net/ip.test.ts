@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { canonicalIp, isInCidr, isIpv6, parseCidr, parseIp } from './ip.ts';
+import { canonicalIp, isInCidr, isIpv6, parseCidr, parseIp, parseStrictIp } from './ip.ts';
 import { formatIpNumber, parseIpBlock, parseIpNumber } from './ip-numbers.ts';
 
 test.each([
@@ -20,6 +20,18 @@ test.each(['', '256.0.0.1', '1.2.3', '0x1.2.3.4', '1:2:3:4:5:6:7', '1::2::3', 'f
   '"%s" is not an address',
   (text) => expect(parseIp(text)).toBeUndefined(),
 );
+
+test.each([
+  ['10.0.100.0', true],
+  ['0db8::0001', true],
+  ['00ff::1.2.3.4', true],
+  ['010.0.0.1', false],
+  ['10.0.0.00', false],
+  ['::ffff:1.02.3.4', false],
+])('%s is an address to the strict parser: %s', (text, isAddress) => {
+  expect(parseStrictIp(text)).toEqual(isAddress ? parseIp(text) : undefined);
+  expect(parseIp(text)).toBeDefined();
+});
 
 test.each(['10.0.0.0', '10.0.0.0/33', '10.0.0.0/', '::/129', '10.0.0.0/8/8'])('"%s" is not a CIDR', (text) => {
   expect(parseCidr(text)).toBeUndefined();

@@ -17,6 +17,13 @@ export function parseIp(text: string): IpBytes | undefined {
   return text.includes(':') ? parseIpv6(text) : parseIpv4(text);
 }
 
+/** As Go's net.ParseIP and netip.ParseAddr, it refuses an IPv4 octet with a leading zero. It takes no zone. */
+export function parseStrictIp(text: string): IpBytes | undefined {
+  const lastGroup = text.slice(text.lastIndexOf(':') + 1);
+  const hasLeadingZero = lastGroup.includes('.') && /(?:^|\.)0\d/.test(lastGroup);
+  return hasLeadingZero ? undefined : parseIp(text);
+}
+
 export function parseCidr(text: string): Cidr | undefined {
   const [, start = '', length = ''] = /^([^/]+)\/(\d{1,3})$/.exec(text) ?? [];
   const address = parseIp(start);

@@ -25,3 +25,19 @@ it('separates a node’s own addresses from those of other nodes and the cluster
   });
   expect(knownAddresses('n3', facts).own).toEqual([]);
 });
+
+it.each([
+  '0.0.0.0',
+  '224.0.0.1',
+  '255.255.255.255',
+  '::',
+  '::1',
+  'ff02::1',
+  '::ffff:127.0.0.1',
+  '::ffff:10.96.0.1',
+  '010.0.0.1',
+  '1.2.3',
+])('%s is not an address of a node', (address) => {
+  const facts = { nodes: [node('n1', address)], serverSlices: [], clusterInfo: undefined, ranges: ['10.96.0.0/12'] };
+  expect(knownAddresses('n1', facts).own).toEqual([]);
+});

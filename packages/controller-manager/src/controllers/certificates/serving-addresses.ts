@@ -1,6 +1,5 @@
 import type { ConfigMap, EndpointSlice, Node } from '@wherry/api';
-import { isInCidr } from '@wherry/formats';
-import ipaddr from 'ipaddr.js';
+import { canonicalIp, isInCidr, parseStrictIp } from '@wherry/formats';
 import type { KnownAddresses } from './plan.ts';
 
 export interface AddressFacts {
@@ -14,6 +13,16 @@ export interface AddressFacts {
 }
 
 const hostTypes: readonly string[] = ['InternalIP', 'ExternalIP'];
+/** Unspecified, loopback, multicast and broadcast addresses. */
+const rangesOfNoHost = [
+  '0.0.0.0/8',
+  '127.0.0.0/8',
+  '224.0.0.0/4',
+  '255.255.255.255/32',
+  '::/128',
+  '::1/128',
+  'ff00::/8',
+];
 
 /** The addresses that a node's serving certificate may contain, and those that belong to other hosts. */
 export function knownAddresses(nodeName: string, facts: AddressFacts): KnownAddresses {
@@ -29,10 +38,8 @@ export function knownAddresses(nodeName: string, facts: AddressFacts): KnownAddr
 }
 
 function isHostAddress(address: string, ranges: readonly string[]): boolean {
-  if (!ipaddr.isValid(address)) return false;
-  const parsed = ipaddr.parse(address);
-  if (['loopback', 'unspecified', 'multicast', 'broadcast'].includes(parsed.range())) return false;
-  return !ranges.some((cidr) => isInCidr(address, cidr.trim()));
+  if (parseStrictIp(address) === undefined) return false;
+  return ![...rangesOfNoHost, ...ranges].some((cidr) => isInCidr(canonicalIp(address), cidr.trim()));
 }
 
 function serversOf(clusterInfo: ConfigMap | undefined): readonly string[] {
