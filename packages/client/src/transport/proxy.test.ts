@@ -48,7 +48,7 @@ async function getByAgent(connection: ServerConnection): Promise<string> {
 describe.each([
   ['http', 'CONNECT', '403 Forbidden'],
   ['https', 'CONNECT', '403 Forbidden'],
-  ['socks5', 'SOCKS', 'connection not allowed by ruleset'],
+  ['socks5', 'SOCKS', 'Socks5 proxy rejected connection - NotAllowed'],
 ])('a proxy with the scheme %s', (scheme, method, refusal) => {
   it('carries requests, watches and upgrades, and alone gets its login', async () => {
     const { proxy, target, connection } = await start(scheme);
@@ -91,6 +91,12 @@ it('gives an HTTP proxy the whole URL of a server without TLS', async () => {
   expect(await get(connection)).toContain(`1.1 http://${target}/a`);
   expect(await getByAgent(connection)).toBe('1.1 /a no login');
   expect(proxy.requests).toEqual([`GET http://${target} as ann:p@ss`, `CONNECT ${target} as ann:p@ss`]);
+});
+
+it('refuses a password that is too long for SOCKS', async () => {
+  const { connection } = await start('socks5');
+  const proxyUrl = connection.proxyUrl.replace('p%40ss', 'p'.repeat(256));
+  await expect(get({ ...connection, proxyUrl })).rejects.toThrow('a name or password has more than 255 bytes');
 });
 
 it('reaches a server without TLS through SOCKS', async () => {

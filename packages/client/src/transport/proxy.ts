@@ -50,9 +50,9 @@ export class ProxyDialer {
 
   /** A connection whose bytes the proxy passes to the target. The proxy resolves the target's name. */
   tunnel(target: Address): Promise<Socket> {
-    return this.#dial((socket) =>
-      this.isHttp ? this.#httpConnect(socket, target) : socksConnect(socket, target, this.#credentials),
-    );
+    if (this.isHttp) return this.#dial((socket) => this.#httpConnect(socket, target));
+    const route = { proxy: addressOf(this.#url), target, timeoutMs: this.#options.timeoutMs };
+    return this.#dial((socket) => socksConnect(socket, route, this.#credentials));
   }
 
   async #dial(negotiate: (socket: Socket) => Promise<void>): Promise<Socket> {
