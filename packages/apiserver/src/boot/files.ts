@@ -7,10 +7,10 @@ import {
   readAdmissionFile,
 } from '../admission/configuration/admission-file.ts';
 import type { ProxyCredentials } from '../aggregation/extension-client.ts';
+import type { KeyFile } from '../auth/service-account-tokens.ts';
 import { readTokenFile } from '../auth/token-file.ts';
 import type { UserInfo } from '../auth/user.ts';
 import type { KubeletOptions } from '../proxying/kubelets.ts';
-import { readOnce } from '../webhook-client/credentials.ts';
 import type { ApiserverFlags } from './flags.ts';
 import type { ApiserverPlatform } from './platform.ts';
 
@@ -22,8 +22,8 @@ export interface Files {
   readonly key: string;
   /** Empty without --client-ca-file. */
   clientAuthority: string;
-  readonly signingKey: string;
-  readonly verifyingKeys: readonly string[];
+  readonly signingKey: KeyFile;
+  readonly verifyingKeys: readonly KeyFile[];
   readonly tokenFile: ReadonlyMap<string, UserInfo>;
   readonly admission: AdmissionConfiguration;
   readonly proxy: Replaceable<ProxyCredentials> | undefined;
@@ -37,6 +37,7 @@ export async function readFiles(flags: ApiserverFlags, platform: Reader, host: C
   const { readFile } = platform;
   const { logger } = host;
   const read = async (path: string): Promise<string> => String(await readFile(path));
+  const readKey = async (path: string): Promise<KeyFile> => ({ path, text: await read(path) });
   const readOptional = async (path?: string) => (path === undefined ? undefined : await read(path));
   const readPair = async (certificatePath?: string, keyPath?: string): Promise<ProxyCredentials | undefined> => {
     const [certificate, key] = await Promise.all([readOptional(certificatePath), readOptional(keyPath)]);
@@ -46,8 +47,10 @@ export async function readFiles(flags: ApiserverFlags, platform: Reader, host: C
     read(flags['tls-cert-file']),
     read(flags['tls-private-key-file']),
     flags['client-ca-file'] === '' ? '' : read(flags['client-ca-file']),
-    read(flags['service-account-signing-key-file']).catch(explained('failed to parse service-account-issuer-key-file')),
-    Promise.all(flags['service-account-key-file'].map(read)),
+    readKey(flags['service-account-signing-key-file']).catch(
+      explained('failed to parse service-account-issuer-key-file'),
+    ),
+    Promise.all(flags['service-account-key-file'].map(readKey)),
   ]);
   const kubelet = await kubeletOptions(flags, platform, host);
   const tokenPath = flags['token-auth-file'];
@@ -78,10 +81,8 @@ async function kubeletOptions(
   if (cert === undefined || key === undefined) return undefined;
   const authority = ca === undefined ? undefined : String(await platform.readFile(ca));
   if (authority && platform.certificates) explaining(String(ca), () => parseBundle(authority));
-  const user = { 'client-certificate': cert, 'client-key': key };
-  const credentials = platform.openCredentials?.(user, '', host) ?? (await readOnce([user], platform.readFile))(user);
   return {
-    credentials,
+    credentials: platform.openCredentials({ 'client-certificate': cert, 'client-key': key }, '', host),
     authority,
     addressTypes: flags['kubelet-preferred-address-types'],
     loopbackPorts: flags['loopback-kubelet-ports'],
@@ -100,12 +101,11 @@ async function admissionConfiguration(
   const path = flags['admission-control-config-file'];
   if (!path) return defaultConfiguration;
   const { 'enable-admission-plugins': enable, 'disable-admission-plugins': disable } = flags;
-  const openCredentials = platform.openCredentials?.bind(platform);
   return readAdmissionFile(path, {
     enable,
     disable,
     readFile: platform.readFile,
-    openCredentials: openCredentials && ((user, folder) => openCredentials(user, folder, host)),
+    openCredentials: (user, folder) => platform.openCredentials(user, folder, host),
     logger: host.logger,
   });
 }

@@ -38,10 +38,7 @@ export function nodePlatform({ faults }: Pick<Host, 'faults'>): ApiserverPlatfor
     certificates: certificateFiles,
     profiles: nodeProfiles,
     openAuditLog: (options) => new AuditLog(options),
-    tokenKeys(signingKey, verifyingKeys, [signingPath = '', ...verifyingPaths] = []) {
-      const verifying = verifyingKeys.map((text, index) => ({ path: verifyingPaths[index] ?? '', text }));
-      return pemTokenKeys({ path: signingPath, text: signingKey }, verifying);
-    },
+    tokenKeys: pemTokenKeys,
     load: {
       encryption: () => import('./encryption.ts'),
       authentication: () => import('./authentication.ts'),

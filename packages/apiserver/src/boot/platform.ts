@@ -3,7 +3,7 @@ import type { CertificateFiles, Clock, Loaded, Profiles } from '@wherry/daemon';
 import type { CheckSignature } from '@wherry/formats';
 import type { StoreConnector, StoreTls } from '@wherry/store/client';
 import type { AuditLog, AuditLogOptions } from '../audit/audit-log.ts';
-import type { TokenKeys } from '../auth/service-account-tokens.ts';
+import type { KeyFile, TokenKeys } from '../auth/service-account-tokens.ts';
 import type { Compression } from '../cache/packed-events.ts';
 import type { HandlerOptions } from '../handler/call.ts';
 import type { Outbound } from '../proxying/outbound.ts';
@@ -38,24 +38,18 @@ export interface Listener {
 /** What the API server needs of the machine. `main.ts` passes that of Node.js, and the simulation its own. */
 export interface ApiserverPlatform extends CorePlatform {
   readFile(path: string): Promise<Buffer>;
-  /**
-   * Without it, the server reads the files of its clients' credentials once, with `readFile`.
-   * @param folder that of relative paths
-   */
-  openCredentials?(user: CredentialFields, folder: string, host: CredentialsHost): ClientCredentials;
+  /** @param folder that of relative paths */
+  openCredentials(user: CredentialFields, folder: string, host: CredentialsHost): ClientCredentials;
   /** @param caPath for errors */
-  storeConnector(tls: StoreTls, caPath?: string): StoreConnector;
+  storeConnector(tls: StoreTls, caPath: string | undefined): StoreConnector;
   listen(options: ServerOptions): Promise<Listener>;
   /** Absent where certificates are not real, and never change. */
   readonly certificates?: CertificateFiles;
   /** Absent where the server has no process of its own. */
   profiles?(clock: Clock): Profiles;
   openAuditLog(options: AuditLogOptions): Pick<AuditLog, 'write' | 'close'>;
-  /**
-   * From the texts of --service-account-signing-key-file and --service-account-key-file.
-   * @param paths of those files in the same order, for errors
-   */
-  tokenKeys(signingKey: string, verifyingKeys: readonly string[], paths?: readonly string[]): TokenKeys;
+  /** From --service-account-signing-key-file and --service-account-key-file. */
+  tokenKeys(signingKey: KeyFile, verifyingKeys: readonly KeyFile[]): TokenKeys;
   /** The code that only some flags need. */
   readonly load: {
     encryption(): Promise<typeof import('./encryption.ts')>;

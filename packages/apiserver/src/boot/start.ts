@@ -284,10 +284,7 @@ function assembleFromFlags(
     ...prepared,
     bugs: bugParts(bugs, flags.bug, host.faults),
     tokens: {
-      keys: platform.tokenKeys(files.signingKey, files.verifyingKeys, [
-        flags['service-account-signing-key-file'],
-        ...flags['service-account-key-file'],
-      ]),
+      keys: platform.tokenKeys(files.signingKey, files.verifyingKeys),
       issuers: [issuer, ...formerIssuers],
       audiences: flags['api-audiences'] ?? flags['service-account-issuer'],
       extendExpiration: flags['service-account-extend-token-expiration'],

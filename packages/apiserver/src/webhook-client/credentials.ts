@@ -5,7 +5,6 @@ import {
   type CredentialFields,
   decodeKubeconfig,
   type KubeconfigUser,
-  readCredentials,
   type Source,
   tokenOf,
   type Warn,
@@ -61,28 +60,6 @@ export function readUsers(path: string, source: Source, open: OpenCredentials, w
   const fallback = currentUser ? byHost.get(currentUser) : undefined;
   if (fallback !== undefined && !byHost.has('*')) byHost.set('*', fallback);
   return byHost;
-}
-
-/** The users of a kubeconfig. `readUsers` gives the warnings. */
-export function usersOf(source: Source): readonly KubeconfigUser[] {
-  const { users = [] } = decodeKubeconfig(source, () => undefined);
-  return users.map(({ user = {} }) => user);
-}
-
-/** Reads the files of `users` now. A file that cannot be read is an error when its user is opened. */
-export async function readOnce(
-  users: readonly CredentialFields[],
-  readFile: (path: string) => Promise<Buffer>,
-): Promise<OpenCredentials> {
-  const named = users.flatMap((user) => [user['client-certificate'], user['client-key'], user.tokenFile]);
-  const paths = named.filter((path) => path !== undefined);
-  const results = await Promise.allSettled(paths.map((path) => readFile(path)));
-  return (user) =>
-    readCredentials(user, (path) => {
-      const result = results[paths.indexOf(path)];
-      if (result?.status !== 'fulfilled') throw result?.reason;
-      return String(result.value);
-    });
 }
 
 function supported(user: KubeconfigUser): KubeconfigUser {

@@ -103,7 +103,7 @@ function platformOf(host: SimulatedHost): ApiserverPlatform {
       },
       close: () => undefined,
     }),
-    tokenKeys,
+    tokenKeys: ({ text }) => tokenKeys(text),
     load: {
       encryption: refused('encryption at rest'),
       authentication: refused('JWT issuers or token webhook'),

@@ -1,4 +1,5 @@
 // The outcomes of mistaken files are compared with the official server's in tests/oracles/files.
+import { readCredentials } from '@wherry/client';
 import { expect, it } from 'vitest';
 import { defaultConfiguration, readAdmissionFile } from './admission-file.ts';
 
@@ -11,6 +12,8 @@ async function read(text: string, others: Record<string, string> = {}, enable: s
   const configuration = await readAdmissionFile('/etc/admission.yaml', {
     enable,
     disable: [],
+    openCredentials: (user, folder) =>
+      readCredentials(user, (path) => files[folder + path] ?? expect.unreachable(`no ${folder}${path}`)),
     readFile: async (path) => (path in files ? Buffer.from(files[path]) : Promise.reject(new Error(`no ${path}`))),
     logger: { warn: ({ configFile }, problem) => warnings.push(`${configFile}: ${problem}`) },
   });
@@ -45,7 +48,7 @@ it('gives the credentials of a kubeconfig only to the type of webhooks that name
   expect(configuration.credentials.validating.size).toBe(0);
 });
 
-it("reads a user's token file once if the platform follows no credentials, and warns of a missing one", async () => {
+it("reads a user's token file beside the kubeconfig, and warns of a missing one", async () => {
   const part =
     '{ apiVersion: apiserver.config.k8s.io/v1, kind: WebhookAdmissionConfiguration, kubeConfigFile: /etc/hooks }';
   const { configuration, warnings } = await read(

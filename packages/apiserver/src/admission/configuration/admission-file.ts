@@ -10,7 +10,7 @@ import {
 } from '@wherry/client';
 import type { Logger } from '@wherry/daemon';
 import { explained, explaining, isObject, messageOf, WrongKindError } from '@wherry/formats';
-import { type CredentialsByHost, readOnce, readUsers, usersOf } from '../../webhook-client/credentials.ts';
+import { type CredentialsByHost, readUsers } from '../../webhook-client/credentials.ts';
 import type { PodSecurityOptions } from '../pod-security/plugin.ts';
 import { defaultPolicy } from '../pod-security/policy.ts';
 import type { LimitedResource } from '../quota/charge.ts';
@@ -52,8 +52,8 @@ export interface AdmissionFileOptions {
   readonly enable: readonly string[];
   readonly disable: readonly string[];
   readFile(path: string): Promise<Buffer>;
-  /** Without it the users' files are read once. `folder` is that of relative paths. */
-  readonly openCredentials: ((user: CredentialFields, folder: string) => ClientCredentials) | undefined;
+  /** @param folder that of relative paths */
+  openCredentials(user: CredentialFields, folder: string): ClientCredentials;
   readonly logger: Pick<Logger, 'warn'>;
 }
 
@@ -174,14 +174,10 @@ function withPart(
 }
 
 function readKubeconfig(path: string, options: AdmissionFileOptions): Promise<CredentialsByHost> {
-  const { openCredentials, readFile, logger } = options;
-  return within(`error loading config file "${path}" of kubeConfigFile`, async () => {
-    const source = await readFile(path);
-    const open = openCredentials
-      ? (user: CredentialFields) => openCredentials(user, beside(path, ''))
-      : await readOnce(usersOf(source), (name) => readFile(beside(path, name)));
-    return readUsers(path, source, open, fileWarnings(logger, path));
-  });
+  const open = (user: CredentialFields) => options.openCredentials(user, beside(path, ''));
+  return within(`error loading config file "${path}" of kubeConfigFile`, async () =>
+    readUsers(path, await options.readFile(path), open, fileWarnings(options.logger, path)),
+  );
 }
 
 /** Resolves a path that a file contains against that file's folder. */
