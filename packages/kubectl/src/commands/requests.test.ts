@@ -69,7 +69,6 @@ async function run(line: string): Promise<typeof requests> {
   requests = [];
   printed = '';
   errors = '';
-  // Without `machine`, as a program for 0.1 builds it.
   const context = {
     home: folder,
     environment: { KUBECONFIG: join(folder, 'kubeconfig') },
@@ -83,6 +82,7 @@ async function run(line: string): Promise<typeof requests> {
       },
     },
     clock: systemClock,
+    machine: kubectl.nodeMachine,
     signal: new AbortController().signal,
   } as unknown as kubectl.Context;
   const program = new Command().exitOverride();
