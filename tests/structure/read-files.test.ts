@@ -26,7 +26,7 @@ const exceptions = {
     'kubelet/src/volumes/mount/mounts.ts',
   ],
   "the files of a pod's volume": ['kubelet/src/volumes/pod-volumes.ts'],
-  "the store's data, which has checks of its own": ['store/src/directory/data-lock.ts', 'store/src/wal/real-disk.ts'],
+  "the store's data, which has checks of its own": ['store/src/directory/migrate.ts', 'store/src/wal/real-disk.ts'],
 };
 
 it('reads every file of a daemon through readBytes, which has a limit and names the file', () => {
