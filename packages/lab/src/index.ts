@@ -12,7 +12,6 @@ export { isFlood } from './clients/loop.ts';
 export type { ContainerRuns, DaemonLog, ExperimentCluster } from './cluster/experiment-cluster.ts';
 export type { ClusterInternals, DaemonProcess, InternalsObserver, StoreWrite } from './cluster/internals.ts';
 export type { DaemonState, LabCluster, Member } from './cluster/lab-cluster.ts';
-export * from './deprecated.ts';
 export type { Drill, DrillScript, DrillSign, DrillSize, DrillStep } from './drills/drill.ts';
 export { readDrill } from './drills/read-drill.ts';
 export { drillOfSeed } from './drills/seed.ts';

@@ -25,8 +25,6 @@ export interface ConsoleCluster {
   /** The command that starts it, if not plain `wherry up`. */
   readonly upCommand?: string;
   readonly name: string;
-  /** @deprecated It is never called: the Monitor takes a client. */
-  connection?(): unknown;
   /** Those of the machine that the daemons share with the console. */
   readonly cpus?: Cpus;
   /** With it, the console keeps less history, and never asks the store for an older revision. */
