@@ -1,11 +1,10 @@
 import { readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
-import { BadExperiment, type Drill, readDrill } from '@wherry/lab';
+import { BadExperiment, type Drill, drillOfSeed, readDrill } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { readLabFile } from '../host/lab-file.ts';
 import type { MachineCluster } from '../machines/machine-cluster.ts';
-import { randomDrill } from './random.ts';
 
 export const RANDOM = 'random';
 
@@ -29,7 +28,7 @@ export const isDrillName = (context: Root, word: string): boolean =>
 
 /** The name of a built-in drill or the absolute path of a file, for the argument of `start`. */
 export function sourceOf(context: Root, word: string, seed: number): string {
-  if (word === RANDOM) return randomDrill(drillNames(context), seed) ?? word;
+  if (word === RANDOM) return drillOfSeed(drillNames(context), seed) ?? word;
   return isFileName(word) ? resolve(word) : word;
 }
 

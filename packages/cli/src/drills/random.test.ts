@@ -15,15 +15,6 @@ function chosenNames(choice: Partial<RandomChoice>): ReadonlySet<string> {
   return new Set(seeds.map((seed) => sourceOf(context, 'random', seed)));
 }
 
-test('a seed of release 0.4.0 means the drill that it meant there', () => {
-  expect([0, 1, 2, 999_999].map((seed) => sourceOf(context, 'random', seed))).toEqual([
-    'lost-after-audit',
-    'api-comes-and-goes',
-    'one-of-three',
-    'node-not-ready',
-  ]);
-});
-
 test('the first five drills have one control plane and need no second image, and later ones are any', () => {
   const small = drills.filter(({ size }) => size.controlPlanes === 1 && !size.upgradable);
   expect(chosenNames({ startedCount: 4 })).toEqual(new Set(small.map(({ name }) => name)));
@@ -46,7 +37,8 @@ test('the last drill does not come again, unless its seed is given or no other f
   const easy = drills.filter(({ difficulty }) => difficulty === 'easy').map(({ name }) => name);
   const [last, ...others] = easy;
   expect(chosenNames({ difficulty: 'easy', last })).toEqual(new Set(others));
-  expect(chosenNames({ seed: 999_999, last })).toEqual(new Set([last]));
+  const seedOfLast = Array.from({ length: 1000 }, (_, each) => sourceOf(context, 'random', each)).indexOf(last);
+  expect(chosenNames({ seed: seedOfLast, last })).toEqual(new Set([last]));
   const onlyOneEasy = drills.map((drill) => (drill.name === last ? drill : { ...drill, difficulty: 'hard' }));
   const seed = seedForRandom(onlyOneEasy, { ...beginner, difficulty: 'easy', last }, seededRandom(1));
   expect(sourceOf(context, 'random', seed)).toBe(last);

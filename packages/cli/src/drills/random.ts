@@ -7,9 +7,6 @@ import { type Drill, drillOfSeed } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { readJsonFile } from '../state/json-file.ts';
 
-/** Release 0.4.0 chose its seeds below this number, and they still mean one of the drills that it had. */
-const FIRST_NEW_SEED = 1_000_000;
-const RELEASED_DRILLS = 24;
 const SEEDS = 1_000_000;
 /** Until the student has started this many drills, `random` chooses the cluster that starts fastest. */
 const SMALL_DRILLS_FIRST = 5;
@@ -22,10 +19,6 @@ export interface RandomChoice {
   /** The name of the drill that was started last. */
   readonly last?: string | undefined;
 }
-
-/** @param names those of all built-in drills, in the order of their files */
-export const randomDrill = (names: readonly string[], seed: number): string | undefined =>
-  drillOfSeed(seed < FIRST_NEW_SEED ? names.slice(0, RELEASED_DRILLS) : names, seed);
 
 /**
  * A seed whose drill fits the choice. A given seed is kept if its drill has the difficulty. Without one, the last drill
@@ -43,9 +36,9 @@ export function seedForRandom(drills: readonly Drill[], choice: RandomChoice, ra
 
   const names = drills.map(({ name }) => name);
   const source = choice.seed === undefined ? random : seededRandom(choice.seed);
-  const draw = (): number => FIRST_NEW_SEED + source.integer(SEEDS);
+  const draw = (): number => source.integer(SEEDS);
   let seed = choice.seed ?? draw();
-  while (!fitting.some(({ name }) => name === randomDrill(names, seed))) seed = draw();
+  while (!fitting.some(({ name }) => name === drillOfSeed(names, seed))) seed = draw();
   return seed;
 }
 
