@@ -19,7 +19,7 @@ afterAll(() => machine.remove());
 
 test('unplug: a node is silent while its containers run on', async () => {
   const before = await containers();
-  await begin('unplug', 'node-1');
+  await begin('disconnect-node', 'node-1');
   await nodeIsReady('Unknown');
   expect(await containers()).toBe(before);
   await endAll();
@@ -36,7 +36,7 @@ test('one pod is paused, unplugged and slowed, and then is as before', async () 
   const state = () => machine.run('sh', '-c', script);
   const before = await state();
   await begin('pause', 'pods/default/witness');
-  await begin('unplug', 'pods/default/witness');
+  await begin('disconnect-node', 'pods/default/witness');
   await begin('slow-cpu', 'pods/default/witness', '--percent', '5');
   await eventually('it has all three', async () => expect(await state()).toMatch(/T\n.*drop\n5000\b/));
   await endAll();
@@ -51,7 +51,7 @@ test('engine-dies goes as expected, and the engine has no container twice', asyn
 });
 
 test('kill-node: nothing runs until the fault ends, also on a node that was unplugged before', async () => {
-  const [cable = ''] = (await begin('unplug', 'node-1')).split(':');
+  const [cable = ''] = (await begin('disconnect-node', 'node-1')).split(':');
   await begin('kill-node', 'node-1');
   expect(await containers()).toBe('');
   await machine.wherry('fault', 'clear', cable);
@@ -61,7 +61,7 @@ test('kill-node: nothing runs until the fault ends, also on a node that was unpl
 
 test('a disconnected node stays so across its reboot and up, and a killed one stays down', async () => {
   const linksDown = async () => (await machine.run('ip', '-o', 'link')).match(/veth.* master br-.* state DOWN/g) ?? [];
-  await begin('unplug', 'node-1');
+  await begin('disconnect-node', 'node-1');
   const [power = ''] = (await begin('kill-node', 'node-1')).split(':');
   await expect(machine.wherry('node', 'start', 'node-1')).rejects.toThrow(`stays down until fault ${power} ends`);
   await machine.wherry('up');

@@ -89,7 +89,7 @@ export function DaemonActions({ daemon, node }: { daemon: DaemonView; node?: str
   const linkActions = (
     <>
       <div>
-        {button(`Cut${suffix} link`, 'cut', [name, peer], {})}
+        {button(`Cut${suffix} link`, 'partition', [name, peer], {})}
         {button(`Slow${suffix} link`, 'delay', [name, peer], { delay })}
         {kind === 'store' && button('Slow disk', 'slow-disk', [name], { delay })}
         {injectable && <Choice label="link to" options={peers} value={peer} set={setPeer} />}
@@ -116,7 +116,7 @@ export function DaemonActions({ daemon, node }: { daemon: DaemonView; node?: str
         <>
           <div>
             {node === undefined ? button('Kill', 'kill', [name]) : button('Kill node', 'kill-node', [node])}
-            {node !== undefined && button('Disconnect', 'unplug', [node])}
+            {node !== undefined && button('Disconnect', 'disconnect-node', [node])}
             {button(`Pause${suffix}`, 'pause', [name])}
             <Choice label="for" options={durations} value={duration} set={setDuration} />
           </div>
@@ -125,7 +125,7 @@ export function DaemonActions({ daemon, node }: { daemon: DaemonView; node?: str
           ) : (
             <div>
               {node === undefined && button('Kill machine', 'kill-node', [machine])}
-              {node === undefined && button('Disconnect machine', 'unplug', [machine])}
+              {node === undefined && button('Disconnect machine', 'disconnect-node', [machine])}
               {button('Pause machine', 'pause', [machine])}
             </div>
           )}
@@ -168,7 +168,7 @@ function PodActions({ pod: { key, name }, node }: { pod: Item; node: Item | unde
       {isReal ? (
         <div>
           {button('Pause', 'pause')}
-          {button('Disconnect', 'unplug')}
+          {button('Disconnect', 'disconnect-node')}
           {button('Slow', 'slow-cpu', { percent: cpu.replace(' %', '') })}
           {noSlowCpu === undefined && <Choice label="CPU" options={cpuShares} value={cpu} set={setCpu} />}
           <Choice label="for" options={durations} value={duration} set={setDuration} />

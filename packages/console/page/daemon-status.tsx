@@ -27,9 +27,9 @@ export function FaultTags({ target }: { target: string }) {
   if (faults.length === 0) return null;
   return (
     <span class="tags">
-      {faults.map(({ id, kind, name = kind }) => (
+      {faults.map(({ id, kind }) => (
         <span key={id} class="tag">
-          {name}
+          {kind}
         </span>
       ))}
     </span>

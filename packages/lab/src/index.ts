@@ -43,20 +43,18 @@ export { isClientFault } from './faults/client-faults.ts';
 export { type FaultFlags, parseFaultFlags } from './faults/flags.ts';
 export { describeHits, HITS_NOT_KNOWN, sumHits, unitOfHits } from './faults/hits.ts';
 export { isLimit, isLimitStep, type LimitStep, rejectSecondLimit } from './faults/limits.ts';
+export { migrateFault, migrateFaultName } from './faults/migrate.ts';
 export { beginLoss, endLoss, listLoss, lostPackets } from './faults/packet-loss.ts';
 export { type FaultStep, killsEngine, type PodStep, planFault } from './faults/plan.ts';
 export { planInCompose, planOnHost, planOnMachines } from './faults/plan-external.ts';
 export { type FaultRecord, type Faults, stepsOf } from './faults/record.ts';
 export {
+  allFaultNames,
   checkRequest,
   describeFaultKinds,
   type FaultName,
   type FaultRequest,
-  faultCalled,
   faultNames,
-  isFaultName,
-  standardFaultName,
-  standardFaultNames,
   targetedPod,
 } from './faults/request.ts';
 export { type Journal, type JournalEntry, withJournal } from './guest/journal.ts';

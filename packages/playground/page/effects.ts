@@ -30,7 +30,7 @@ export function LeavePast({ on }: { on: number }) {
 export function FollowFaults() {
   const newest = usePage().view.faults.at(-1);
   useEffect(() => {
-    const name = newest?.name ?? newest?.kind;
+    const name = newest?.kind;
     const tag = [...document.querySelectorAll('.map.overview .tag')].find(({ textContent }) => textContent === name);
     tag?.closest('.card')?.scrollIntoView({ block: 'nearest' });
   }, [newest?.id]);

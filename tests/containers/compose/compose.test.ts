@@ -72,7 +72,7 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
         return stores.filter((_, index) => all[index]?.includes(`\netcd_server_${metric} 1`));
       };
       const [old] = await whose('is_leader');
-      await begin('cut', 'store-leader', 'store-followers');
+      await begin('partition', 'store-leader', 'store-followers');
       await eventually('only the others have a leader', async () =>
         expect(await whose('has_leader')).toEqual(stores.filter((store) => store !== old)),
       );
@@ -81,7 +81,7 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
     });
 
     it('partitions in one direction', async () => {
-      await begin('cut', 'worker-2', 'worker-3', '--one-way');
+      await begin('partition', 'worker-2', 'worker-3', '--one-way');
       expect(await arriving('worker-2', 'worker-3')).toBe(0);
       expect(await arriving('worker-3', 'worker-2')).toBe(PINGS);
       await endAll();
@@ -89,8 +89,8 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
     });
 
     it('drops some packets, and unplugs; each fault ends alone', async () => {
-      await begin('drop', 'worker-2', 'worker-3', '--percent', '50');
-      const [cable = ''] = (await begin('unplug', 'worker-3')).split(':');
+      await begin('packet-loss', 'worker-2', 'worker-3', '--percent', '50');
+      const [cable = ''] = (await begin('disconnect-node', 'worker-3')).split(':');
       expect(await arriving('worker-2', 'worker-3')).toBe(0);
       expect(await arriving('worker-3', 'worker-1')).toBe(0);
       await cluster.fault('clear', cable);

@@ -235,9 +235,9 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
     it('partitions one direction, and drops some packets in the other', async () => {
       const here = cluster.host(1);
       const other = cluster.host(2);
-      await begin('cut', 'host', other.place.address, '--one-way');
+      await begin('partition', 'host', other.place.address, '--one-way');
       expect([await arriving(here, other), await arriving(other, here)]).toEqual([0, PINGS]);
-      await begin('drop', other.place.address, 'host', '--one-way', '--percent', '50');
+      await begin('packet-loss', other.place.address, 'host', '--one-way', '--percent', '50');
       expect([0, PINGS]).not.toContain(await arriving(other, here));
       await endAll();
       expect([await arriving(here, other), await arriving(other, here)]).toEqual([PINGS, PINGS]);
@@ -247,13 +247,13 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
       const here = cluster.host(1);
       const { ipv6 } = cluster.host(2).place;
       const ping = () => here.run('busybox', 'ping', '-c1', '-W1', ipv6);
-      await begin('cut', 'host', '192.0.2.1');
+      await begin('partition', 'host', '192.0.2.1');
       const keeper = await eventually('the fault keeper runs', () => here.keeperPid());
       process.kill(keeper, 'SIGSTOP');
       try {
         // On a busy machine it may be over before it was seen.
         await eventually('the cut bites', async () => {
-          await here.fault('add', 'cut', 'host', ipv6, '--for', '3s');
+          await here.fault('add', 'partition', 'host', ipv6, '--for', '3s');
           await expect(ping()).rejects.toThrow();
         });
         await eventually('the kernel has ended it', ping);

@@ -155,7 +155,7 @@ test('a cut separates two machines and their pods, and ends also while one is pa
   const pod = await cluster.wherry('get pods -l app=echo -o jsonpath={.items[0].status.podIP}');
   const ping = async (target: string) =>
     (await cluster.attempt(`node shell ${FIRST} -- ping -c 1 -W 2 ${target}`)).code;
-  const [cut] = (await cluster.wherry('fault add cut node-1 apiserver --for 10m')).split(':');
+  const [cut] = (await cluster.wherry('fault add partition node-1 apiserver --for 10m')).split(':');
   expect([await ping('node-1'), await ping(pod)]).toEqual([1, 1]);
   await cluster.wherry('fault add pause node-1 --for 10m');
   expect(await stateOf('node-1')).toBe('paused');

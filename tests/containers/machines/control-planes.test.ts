@@ -60,13 +60,16 @@ async function expectWhole() {
 
 const bootId = () => cluster.on(FIRST, 'cat /proc/sys/kernel/random/boot_id');
 
-test.each(['kill-node store-leader', 'cut store-leader store-followers'])('writes go on during %s', async (fault) => {
-  await cluster.wherry(`fault add ${fault} --for 10m`);
-  await write(fault.split(' ')[0]);
-  expect((await cluster.status()).healthy).toBe(false);
-  await cluster.wherry('fault clear --all');
-  await expectWhole();
-});
+test.each(['kill-node store-leader', 'partition store-leader store-followers'])(
+  'writes go on during %s',
+  async (fault) => {
+    await cluster.wherry(`fault add ${fault} --for 10m`);
+    await write(fault.split(' ')[0]);
+    expect((await cluster.status()).healthy).toBe(false);
+    await cluster.wherry('fault clear --all');
+    await expectWhole();
+  },
+);
 
 test('they survive down and up', async () => {
   const before = await bootId();

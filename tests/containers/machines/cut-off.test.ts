@@ -22,7 +22,7 @@ test('a control plane machine that is cut off from the other two fails as a whol
   // Each line begins with its time.
   const managerLogs = `${MANAGER_LOGS} | awk '$1 > "${healthyAt}"'`;
 
-  await cluster.wherry('fault add cut controller-manager-leader store --for 20m');
+  await cluster.wherry('fault add partition controller-manager-leader store --for 20m');
   const prints = (script, text) => async () => expect(await cluster.on(machine, script)).toContain(text);
   await eventually('its API server is not ready', prints(READYZ, '[-]etcd failed'), SLOW);
   await eventually('its controller-manager exits', prints(managerLogs, 'leaderelection lost'), SLOW);

@@ -57,7 +57,9 @@ export const session: readonly (readonly [line: string, code?: number])[] = [
   ['get pods -w', 130],
   ['status && daemon list && daemon logs scheduler --tail 2 && store status && store hashkv'],
   ['store snapshot save backup.db && store member list'],
-  ['fault kinds && fault add cut store-leader store-followers --for 10s && fault list && sleep 5 && fault clear --all'],
+  [
+    'fault kinds && fault add partition store-leader store-followers --for 10s && fault list && sleep 5 && fault clear --all',
+  ],
   // The new controller-manager waits for the Lease of the old one to expire.
   ['down && up --kube-apiserver-arg event-ttl=2h && sleep 25 && get leases -A'],
   ['uncordon node-2; run site --image nginx --port 80 --expose; sleep 5; curl -i site; logs site; attach site', 130],

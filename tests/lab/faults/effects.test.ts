@@ -74,7 +74,7 @@ test.each([
   await eventually('writes are quick again', async () => expect(await tookMs(write)).toBeLessThan(DELAY_MS));
 });
 
-test.each([['cut'], ['drop', '--percent', '100']])(
+test.each([['partition'], ['packet-loss', '--percent', '100']])(
   '%s: nothing is written until the link is whole',
   async (...words) => {
     const id = await begin(...words, 'apiserver', 'store');
@@ -91,7 +91,7 @@ test.each([['cut'], ['drop', '--percent', '100']])(
 
 test('one-way cut: the store accepts a write, and its response is delayed', async () => {
   const log = cluster.path('data');
-  const id = await begin('cut', 'store', 'apiserver', '--one-way');
+  const id = await begin('partition', 'store', 'apiserver', '--one-way');
   const answered = vi.fn();
   const written = client
     .create(resources.configmaps, { metadata: { name: 'unanswered', namespace } })
@@ -208,7 +208,7 @@ test('move: a store comes back with all that it had, at another address', async 
   const { metadata } = await write();
   const address = async () => /https:\S+/.exec(await cluster.wherryOk(['store', 'member', 'list', ...named]))?.[0];
   const before = await address();
-  const id = await begin('move', 'store');
+  const id = await begin('change-address', 'store');
   expect(await stateOf('store-1')).toBe('gone');
   await end(id);
   await eventually('it answers again', async () => {

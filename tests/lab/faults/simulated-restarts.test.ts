@@ -1,4 +1,4 @@
-import { faultNames, standardFaultName } from '@wherry/lab';
+import { faultNames } from '@wherry/lab';
 import { SimulatedCluster } from '@wherry/simulation';
 import { runCommand } from '@wherry/simulation/lab';
 import { beforeAll, expect, test } from 'vitest';
@@ -26,7 +26,7 @@ beforeAll(() => cluster.run(cluster.up()));
 test('the table has every kind of fault that a daemon can have', () => {
   const kinds = Object.keys(faultNames).filter((kind) => kind !== 'slow-cpu');
   const tested = rounds.flat().map(({ fault }) => fault.split(' ')[0]);
-  expect(new Set(tested)).toEqual(new Set(kinds.map(standardFaultName)));
+  expect(new Set(tested)).toEqual(new Set(kinds));
 });
 
 test.each(rounds.map((rows, index) => [index + 1, rows]))('round %i: each fault outlasts each restart', (_, rows) =>

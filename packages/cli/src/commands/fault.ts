@@ -67,15 +67,15 @@ Targets:
   node-1                            a node: its kubelet and proxy
   store-leader, store-followers     by current role; store-follower picks one follower; also for
                                     schedulers and controller-managers
-  pods/default/web                  one pod on a real node, for pause, unplug and slow-cpu
+  pods/default/web                  one pod on a real node, for pause, disconnect-node and slow-cpu
   user/jane, agent/my-operator      one client of the API, by its user or by a part of its User-Agent
   serviceaccount/default/web        the same, by namespace and ServiceAccount
   a,b                               several targets
-  docker                            as the second target of cut, delay and drop: a kubelet's engine; for kill: the
-                                    engine itself, if wherry started it
+  docker                            as the second target of partition, delay and packet-loss: a kubelet's engine;
+                                    for kill: the engine itself, if wherry started it
   control-plane-2, control-plane    after "up --kubeadm": a machine, or all control planes
   worker-1, balancer                with --compose: a service
-  host, 192.0.2.12                  with --host: the two ends of cut and drop
+  host, 192.0.2.12                  with --host: the two ends of partition and packet-loss
 
 Examples:
   wherry fault add pause scheduler-leader --for 20s

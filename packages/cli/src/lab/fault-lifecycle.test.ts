@@ -133,7 +133,7 @@ async function interruptedWithNft() {
   await writeFile(join(home, 'nft'), `#!/bin/sh\necho "$1" >> ${home}/scripts\n`, { mode: 0o755 });
   await writeFile(join(home, 'keepers'), '');
   const loss = { fault: 'abc' };
-  const request = { kind: 'cut', targets: ['a', 'b'], forMs: 1000 };
+  const request = { kind: 'partition', targets: ['a', 'b'], forMs: 1000 };
   const steps = [{ step: { act: 'lose', member: 'a', loss } }];
   await writeFault(layout, { id: 'abc', request, owner: 'a test', startedAt: 0, endsAt: 1000, steps });
   return { ...context, userId: 0, environment: { ...context.environment, PATH: home }, signal: AbortSignal.abort() };

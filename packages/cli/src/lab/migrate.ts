@@ -1,5 +1,5 @@
 // Turns the saved runs and studies of earlier releases into today's. Up to 0.7.0, a command without `--failures` meant `mitigated`.
-import type { RunResult, Study, TimelineEvent } from '@wherry/lab';
+import { migrateFaultName, type Outage, type RunResult, type Study, type TimelineEvent } from '@wherry/lab';
 
 const hasOption = (command: string, name: string): boolean => new RegExp(` --${name}[ =]`).test(command);
 
@@ -13,7 +13,11 @@ function asMitigated(command: string): string {
 }
 
 export function migrateRun(run: RunResult): RunResult {
-  return { ...withMode(run), events: run.events.map(withFields) };
+  return { ...withMode(run), events: run.events.map(withFields), outages: run.outages.map(migrateOutage) };
+}
+
+function migrateOutage(outage: Outage): Outage {
+  return outage.kind === undefined ? outage : { ...outage, kind: migrateFaultName(outage.kind) };
 }
 
 /** Who has made a plan or a request, and how that was answered, stood only in the event's text. */

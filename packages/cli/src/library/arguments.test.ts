@@ -52,8 +52,8 @@ test.each([
 ])('%j is refused', (options, message) => expect(() => startRequest(options, '/p')).toThrow(message));
 
 test('numbers are milliseconds where a fault takes a duration', () => {
-  expect(faultArgs('drop', ['a', 'b'], { percent: 5, oneWay: true, for: 1500 }).join(' ')).toBe(
-    'fault add --percent=5 --one-way --for=1500ms -- drop a b',
+  expect(faultArgs('packet-loss', ['a', 'b'], { percent: 5, oneWay: true, for: 1500 }).join(' ')).toBe(
+    'fault add --percent=5 --one-way --for=1500ms -- packet-loss a b',
   );
   expect(faultArgs('clock', 'a', { skew: '-1h', oneWay: false }).join(' ')).toBe(
     'fault add --skew=-1h --for=1h -- clock a',
@@ -63,6 +63,6 @@ test('numbers are milliseconds where a fault takes a duration', () => {
 
 test('the declared kinds of faults are those of the lab', async () => {
   const types = await readFile(new URL('types.ts', import.meta.url), 'utf8');
-  const declared = /type FaultKind =([^;]+);/.exec(types)?.[1].match(/[a-z-]+/g);
+  const declared = /type FaultKind =([^;]+);/.exec(types)?.[1].match(/(?<=')[a-z-]+(?=')/g);
   expect(declared).toEqual(Object.keys(faultNames));
 });

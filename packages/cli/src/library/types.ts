@@ -132,14 +132,14 @@ export interface CheckResult {
 /** `wherry fault kinds` explains each. */
 export type FaultKind =
   | 'kill'
-  | 'move'
+  | 'change-address'
   | 'pause'
   | 'kill-node'
   | 'power-loss'
-  | 'unplug'
-  | 'cut'
+  | 'disconnect-node'
+  | 'partition'
   | 'delay'
-  | 'drop'
+  | 'packet-loss'
   | 'slow-cpu'
   | 'limit-cpu'
   | 'limit-memory'
@@ -157,7 +157,11 @@ export type FaultKind =
   | 'lose-response'
   | 'refuse-requests'
   | 'delay-requests'
-  | 'cut-off';
+  | 'cut-off'
+  | FormerFaultKind;
+
+/** Other names of `partition`, `packet-loss`, `disconnect-node` and `change-address`. */
+type FormerFaultKind = 'cut' | 'drop' | 'unplug' | 'move';
 
 /** Milliseconds, or a duration such as `'200ms'` or `'1m30s'`. */
 export type Duration = number | string;
@@ -172,7 +176,7 @@ export interface FaultOptions {
   readonly delay?: Duration | undefined;
   /** For `delay`: the maximum random delay to add. */
   readonly jitter?: Duration | undefined;
-  /** For `drop`: the percentage of packets to drop, 0 to 100. For `slow-cpu` and `limit-cpu`: that of one core, 1 to 100. */
+  /** For `packet-loss`: the percentage of packets to drop, 0 to 100. For `slow-cpu` and `limit-cpu`: that of one core, 1 to 100. */
   readonly percent?: number | undefined;
   /** For `limit-memory`: `'400Mi'`, or `'+100Mi'` for that much more than the daemon uses. */
   readonly memory?: string | undefined;
@@ -180,7 +184,7 @@ export interface FaultOptions {
   readonly skew?: Duration | undefined;
   /** For `clock`: the speed, 0.01 to 100. */
   readonly rate?: number | undefined;
-  /** For `cut`, `delay` and `drop`: affect only traffic from the first target to the second. */
+  /** For `partition`, `delay` and `packet-loss`: affect only traffic from the first target to the second. */
   readonly oneWay?: boolean | undefined;
   /** For `corrupt-field`, for example `deployments/default/web:spec.replicas=9`. */
   readonly field?: string | undefined;

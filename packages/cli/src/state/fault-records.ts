@@ -4,7 +4,7 @@ import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { faultStepId, renameDurably, talliesFolder, writeAtomically } from '@wherry/daemon';
 import type { Shape } from '@wherry/formats';
-import type { FaultRecord } from '@wherry/lab';
+import { type FaultRecord, migrateFault } from '@wherry/lab';
 import { ENDED_FAULTS_MAX } from '@wherry/presets';
 import { type ProcessIdentity, stateOf } from '../host/process-identity.ts';
 import { jsonNamesIn, visibleNamesIn } from './folder-contents.ts';
@@ -73,12 +73,17 @@ export async function removeFaultRecords(site: Site): Promise<void> {
 
 const recordShape: Shape = { id: 'string', request: { targets: ['string'] }, endsAt: 'float', steps: [{ step: {} }] };
 
+function readRecord(path: string): StoredFault | 'missing' | 'damaged' {
+  const stored = readJsonFile<StoredFault>(path, recordShape);
+  return typeof stored === 'string' ? stored : migrateFault(stored);
+}
+
 function readRecords(site: Site) {
   const ids = visibleNamesIn(faultsFolder(site)).flatMap((name) => /^(.+)\.(?:json|ending)$/.exec(name)?.[1] ?? []);
   return [...new Set(ids)].map((id) => {
-    const inForce = readJsonFile<StoredFault>(recordFile(site, id), recordShape);
+    const inForce = readRecord(recordFile(site, id));
     if (inForce !== 'missing') return { id, record: inForce };
-    const ending = readJsonFile<StoredFault>(endingFile(site, id), recordShape);
+    const ending = readRecord(endingFile(site, id));
     return { id, record: typeof ending === 'string' ? ending : { ...ending, isEnding: true as const } };
   });
 }
@@ -102,7 +107,7 @@ export function faultsInForce(site: Site, nowMs: number): readonly StoredFault[]
 
 function readEnded(site: Site): readonly StoredFault[] {
   const ids = jsonNamesIn(endedFolder(site));
-  return oldestFirst(ids.map((id) => readJsonFile<StoredFault>(endedFile(site, id), recordShape)));
+  return oldestFirst(ids.map((id) => readRecord(endedFile(site, id))));
 }
 
 /** Also those that have ended, oldest first. */

@@ -75,13 +75,13 @@ const ofClient = [SCHEDULER, ['slow balancer scheduler-1']];
 const cases = {
   kill: ['scheduler-1', ['down balancer scheduler-1']],
   pause: ['scheduler-1', ['down balancer scheduler-1']],
-  move: ['store-2', ['down store-1 store-2']],
+  'change-address': ['store-2', ['down store-1 store-2']],
   'power-loss': ['store-2', ['down store-1 store-2']],
   'kill-node': ['node-1', ['down balancer nodes//node-1']],
-  unplug: ['node-1', ['cut balancer nodes//node-1', 'cut nodes//node-1 services/default/a']],
-  cut: [['scheduler-1', 'apiserver'], ['cut balancer scheduler-1']],
+  'disconnect-node': ['node-1', ['cut balancer nodes//node-1', 'cut nodes//node-1 services/default/a']],
+  partition: [['scheduler-1', 'apiserver'], ['cut balancer scheduler-1']],
   delay: [['store-1', 'store-2'], ['slow store-1 store-2']],
-  drop: [['apiserver-1', 'store-1'], ['slow apiserver-1 store-1']],
+  'packet-loss': [['apiserver-1', 'store-1'], ['slow apiserver-1 store-1']],
   'limit-cpu': ofServer,
   'limit-memory': ofServer,
   'slow-disk': ofMember,
@@ -109,24 +109,24 @@ test.each(Object.keys(faultNames).filter((kind) => kind !== 'slow-cpu'))('%s', (
 
 test("the link of one of upstream's programs is cut too", () => {
   const official = members.map((member, group) => ({ ...member, group }));
-  expect(changed('cut', ['store-1', 'store-2'], official)).toEqual(['cut store-1 store-2']);
+  expect(changed('partition', ['store-1', 'store-2'], official)).toEqual(['cut store-1 store-2']);
 });
 
 test('a disconnected machine keeps only the wires between its own daemons', () => {
   const machine = members.map((member) =>
     ['store-1', 'apiserver-1'].includes(member.name) ? { ...member, machine: 'm' } : member,
   );
-  expect(changed('unplug', ['m'], machine)).toEqual(['cut apiserver-1 balancer', 'cut store-1 store-2']);
+  expect(changed('disconnect-node', ['m'], machine)).toEqual(['cut apiserver-1 balancer', 'cut store-1 store-2']);
 });
 
 test.each([
-  ['cut', ['store-1', 'store'], true],
+  ['partition', ['store-1', 'store'], true],
   ['partition', ['store-2', 'store-1'], true],
-  ['cut', ['store-1', 'store,apiserver'], false],
-  ['cut', ['scheduler-1', 'apiserver'], false],
+  ['partition', ['store-1', 'store,apiserver'], false],
+  ['partition', ['scheduler-1', 'apiserver'], false],
   ['delay', ['store-1', 'store'], false],
 ])('while store-1 is cut from the other members, %s %j is there already: %s', (kind, targets, isThere) => {
-  const request = { kind: 'cut', targets: ['store-1', 'store'], forMs: 1_000 };
+  const request = { kind: 'partition', targets: ['store-1', 'store'], forMs: 1_000 };
   const steps = planFault(request, members, '').map((step) => ({ step }));
   const view = faultView({ id: 'f', owner: 'test', endsAt: 1_000, request, steps }, members);
   expect(existingPartition({ kind, targets }, [view], members)).toBe(isThere ? view : undefined);

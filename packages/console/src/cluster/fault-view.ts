@@ -1,4 +1,4 @@
-import { describeFault, type FaultRecord, type FaultStep, type Member, standardFaultName } from '@wherry/lab';
+import { describeFault, type FaultRecord, type FaultStep, type Member } from '@wherry/lab';
 import type { DaemonView, FaultOrder, FaultView } from '../view/view.ts';
 
 /** @param daemons all of the cluster, to name the far ends of links */
@@ -23,7 +23,6 @@ export function faultView(fault: FaultRecord, daemons: readonly Pick<Member, 'na
   return {
     id,
     kind: request.kind,
-    name: standardFaultName(request.kind),
     text: describeFault(request),
     owner,
     beganAtMs: endsAtMs - request.forMs,
@@ -40,7 +39,7 @@ export function existingPartition(
   faults: readonly FaultView[],
   daemons: readonly Pick<DaemonView, 'name' | 'kind'>[],
 ): FaultView | undefined {
-  if (standardFaultName(kind) !== 'partition') return undefined;
+  if (kind !== 'partition') return undefined;
   const [near = [], far = []] = targets.map((target) => {
     const words = target.split(',');
     return daemons
@@ -51,7 +50,7 @@ export function existingPartition(
   if (wanted.length === 0) return undefined;
   return faults.find((fault) => {
     const cut = fault.links.flatMap(([from, to]) => [`${from} ${to}`, `${to} ${from}`]);
-    return fault.kind === 'cut' && !fault.oneWay && wanted.every((link) => cut.includes(link));
+    return fault.kind === 'partition' && !fault.oneWay && wanted.every((link) => cut.includes(link));
   });
 }
 

@@ -16,7 +16,7 @@ test.each([
   ['whose clock is behind', { nowMs: 900_000, heardMs: 895_000 }, false],
   ['that the console cannot see', { nowMs: 900_000, stale: true }, false],
   ['whose kubelet has just been killed', { nowMs: 101_000, ...kubelet('gone') }, true],
-  ['that has just been disconnected', { nowMs: 101_000, faults: [{ kind: 'unplug', targets: ['a'] }] }, true],
+  ['that has just been disconnected', { nowMs: 101_000, faults: [{ kind: 'disconnect-node', targets: ['a'] }] }, true],
 ])('a node %s', (_, { heardMs, ...view }, expected) => {
   const heard = new Map(heardMs && [[lease.item.key, heardMs]]);
   const heartbeats = heartbeatsOf({ nodes: [{ name: 'a' }] }, new Map([[lease.item.key, lease]]), heard);

@@ -67,7 +67,7 @@ export function reachesApi(
   { daemons, faults }: Pick<View, 'daemons' | 'faults'>,
   hasOutage: boolean,
 ): boolean {
-  const cutLinks = faults.flatMap(({ kind, links }) => (kind === 'cut' ? links : []));
+  const cutLinks = faults.flatMap(({ kind, links }) => (kind === 'partition' ? links : []));
   const isCutFrom = ({ name }: DaemonView) => cutLinks.some((link) => link.includes(daemon) && link.includes(name));
   const servers = daemons.filter(({ kind, state }) => kind === 'apiserver' && state === 'running');
   if (hasOutage && !servers.some(({ healthy }) => healthy)) return false;

@@ -9,7 +9,7 @@ export function isSilent({ daemons, faults, heartbeats, nowMs, stale }: View, na
   if (kubelet?.state === 'gone' || kubelet?.state === 'paused') {
     return true;
   }
-  if (faults.some(({ kind, targets }) => kind === 'unplug' && targets.includes(name))) {
+  if (faults.some(({ kind, targets }) => kind === 'disconnect-node' && targets.includes(name))) {
     return true;
   }
   const heartbeat = heartbeats?.[name];

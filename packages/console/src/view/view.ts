@@ -157,8 +157,6 @@ export interface LoadHistory {
 export interface FaultView {
   readonly id: string;
   readonly kind: string;
-  /** What the page calls it, such as `partition` for the kind `cut`. */
-  readonly name?: string;
   readonly text: string;
   readonly owner: string;
   readonly beganAtMs: number;

@@ -69,7 +69,7 @@ export function wiresOf(view: View): readonly Wire[] {
       add(key, node, own.some(isBusy) ? 'active' : 'idle');
   }
   for (const { kind, links, targets } of faults) {
-    if (kind === 'unplug') {
+    if (kind === 'disconnect-node') {
       const onMachines = daemons.filter(({ machine = '' }) => targets.includes(machine));
       const ends = [...targets.map((node) => `nodes//${node}`), ...onMachines.map(place)];
       for (const { from, to } of wires.values()) {
@@ -86,7 +86,7 @@ export function wiresOf(view: View): readonly Wire[] {
       // A fault between two of kubeadm's machines names all their daemons, of which only the store's members talk.
       const isUnused = from.machine && to.machine && [from, to].some((each) => each.kind !== 'store');
       if (isUnused && from.node === undefined && to.node === undefined) continue;
-      add(place(from), place(to), kind === 'cut' ? 'cut' : 'slow');
+      add(place(from), place(to), kind === 'partition' ? 'cut' : 'slow');
     }
   }
   return [...wires.values()];

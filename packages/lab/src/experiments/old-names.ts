@@ -1,5 +1,3 @@
-import { faultAliases } from '../faults/request.ts';
-
 /** What earlier releases called the keys and values of experiment files, by the title of their schema. They keep working. */
 export const oldNames: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   experiment: { learn: 'description', forgets: 'allowDataLoss' },
@@ -16,7 +14,7 @@ export const oldNames: Readonly<Record<string, Readonly<Record<string, string>>>
   expectation: { what: 'name' },
   measure: { pause: 'writeGap' },
   'traffic state': { answered: 'succeeding' },
-  fault: Object.fromEntries(Object.entries(faultAliases).map(([name, kind]) => [kind, name])),
+  fault: { cut: 'partition', drop: 'packet-loss', unplug: 'disconnect-node', move: 'change-address' },
 };
 
 /** The first release ignored these on a step that has no use for them. They still are in its files, which all have `learn`. */

@@ -2,7 +2,7 @@ import type { ApiObject } from '@wherry/api';
 import { messageOf, parseDuration, withoutUndefined } from '@wherry/formats';
 import type { ClientOptions } from '../faults/client-faults.ts';
 import { FAULT_MS_MAX } from '../faults/flags.ts';
-import { checkRequest, type FaultRequest, faultCalled } from '../faults/request.ts';
+import { checkRequest, type FaultRequest, isFaultName } from '../faults/request.ts';
 import {
   CHOSEN_NODES,
   type Condition,
@@ -166,13 +166,12 @@ function nodeChoiceOf({ target, selector, count, worst }: RawStep): { readonly n
   return {};
 }
 
-function parseFault(step: RawStep, name: string): FaultRequest {
+function parseFault(step: RawStep, kind: string): FaultRequest {
   const { target = [], delay, jitter, percent, skew, rate, oneWay, field, memory } = step;
   const { resource, verb, status, times, after, expire } = step;
-  const fault = faultCalled(name);
-  if (fault === undefined) throw new Error(`there is no fault "${name}"`);
+  if (!isFaultName(kind)) throw new Error(`there is no fault "${kind}"`);
   const request: FaultRequest = {
-    ...fault,
+    kind,
     targets: typeof target === 'string' ? [target] : target,
     // Every fault ends with the run, or with a `stop` step.
     forMs: step.for === undefined ? FAULT_MS_MAX : durationMs(String(step.for)),

@@ -3,7 +3,7 @@ import { invariantIds } from '../checks/invariants.ts';
 import { methods, patterns } from '../clients/request.ts';
 import { FACT_PATTERN } from '../facts/names.ts';
 import { REQUESTS_MAX } from '../faults/client-faults.ts';
-import { standardFaultNames } from '../faults/request.ts';
+import { allFaultNames } from '../faults/request.ts';
 import { CHOSEN_NODES, daemonFlagKeys, stepPhases } from './experiment.ts';
 import {
   flag,
@@ -72,7 +72,7 @@ const simpleSteps = [
   stepKind({ wait: { oneOf: [duration, listOf(duration, 2, 2)] } }),
   stepKind(
     {
-      fault: { title: 'fault', enum: standardFaultNames },
+      fault: { title: 'fault', enum: allFaultNames },
       target: { oneOf: [text, listOf(text, 1, 2)] },
     },
     {

@@ -120,8 +120,13 @@ describe('a back-off, and a fault that ends within it', () => {
     ['one of three members', 'api', fault('kill', ['store-1'], 0, 6_000), notBlamed],
     ['one frozen member, on which requests hang', 'api', fault('pause', ['store-1'], 0, 6_000), blamed],
     ['another daemon', 'api', fault('kill', ['scheduler-1'], 0, 6_000), notBlamed],
-    ['its own link', 'api', fault('cut', [], 0, 6_000, sides([MANAGER], ['apiserver-1'])), blamed],
-    ['the link of another', 'api', fault('cut', [], 0, 6_000, sides(['scheduler-1'], ['apiserver-1'])), notBlamed],
+    ['its own link', 'api', fault('partition', [], 0, 6_000, sides([MANAGER], ['apiserver-1'])), blamed],
+    [
+      'the link of another',
+      'api',
+      fault('partition', [], 0, 6_000, sides(['scheduler-1'], ['apiserver-1'])),
+      notBlamed,
+    ],
     [
       'its own requests',
       'api',
@@ -137,7 +142,7 @@ describe('a back-off, and a fault that ends within it', () => {
     [
       'the link of another, while it awaits the network',
       'network',
-      fault('cut', [], 0, 6_000, sides(['scheduler-1'], ['apiserver-1'])),
+      fault('partition', [], 0, 6_000, sides(['scheduler-1'], ['apiserver-1'])),
       notBlamed,
     ],
     ['a clock', 'api', fault('clock', ['apiserver-1'], 0, 6_000), notBlamed],
@@ -152,7 +157,7 @@ describe('a back-off, and a fault that ends within it', () => {
     [
       'its link, while it awaits the network',
       'network',
-      fault('cut', [], 0, 6_000, sides([MANAGER], ['apiserver-1'])),
+      fault('partition', [], 0, 6_000, sides([MANAGER], ['apiserver-1'])),
       blamed,
     ],
   ])('a fault of %s', (_, awaits, outage, parts) => {

@@ -10,8 +10,8 @@ export interface Need {
 }
 
 /** The clients of a daemon that has one of these faults get an error, and turn to another of its kind. */
-const ENDS_CONNECTIONS = ['kill', 'down', 'stop', 'move', 'failing-disk', 'torn-write'];
-const DROPS_PACKETS = ['cut', 'drop', 'unplug', 'kill-node', 'power-loss'];
+const ENDS_CONNECTIONS = ['kill', 'down', 'stop', 'change-address', 'failing-disk', 'torn-write'];
+const DROPS_PACKETS = ['partition', 'packet-loss', 'disconnect-node', 'kill-node', 'power-loss'];
 const HOLDS_NOTHING = ['clock', 'corrupt-field', 'corrupt-disk', 'limit-memory'];
 
 const kindOf = (lane: string): string => lane.replace(/-\d+$/, '');

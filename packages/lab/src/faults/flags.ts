@@ -1,6 +1,7 @@
 import { didYouMean, parseDuration } from '@wherry/formats';
 import { REQUESTS_MAX } from './client-faults.ts';
-import { checkRequest, type FaultRequest, faultCalled, standardFaultNames } from './request.ts';
+import { migrateFaultName } from './migrate.ts';
+import { allFaultNames, checkRequest, type FaultRequest, isFaultName } from './request.ts';
 
 /** The flags of `fault add`, not yet parsed. */
 export interface FaultFlags {
@@ -24,16 +25,16 @@ export interface FaultFlags {
 export const FAULT_MS_MAX = 3_600_000;
 
 /** @throws Error for an unknown kind or invalid flags */
-export function parseFaultFlags(kind: string, targets: readonly string[], flags: FaultFlags): FaultRequest {
-  const fault = faultCalled(kind);
-  if (fault === undefined) {
-    const advice = didYouMean(kind, standardFaultNames) ?? `: there are ${standardFaultNames.join(', ')}`;
+export function parseFaultFlags(name: string, targets: readonly string[], flags: FaultFlags): FaultRequest {
+  const kind = migrateFaultName(name);
+  if (!isFaultName(kind)) {
+    const advice = didYouMean(kind, allFaultNames) ?? `: there are ${allFaultNames.join(', ')}`;
     throw new Error(`There is no fault "${kind}"${advice}`);
   }
   const forMs = parseDurationFlag('--for', flags.for);
   if (forMs <= 0 || forMs > FAULT_MS_MAX) throw new Error('--for must be more than 0 and at most 1h');
   const request: FaultRequest = {
-    ...fault,
+    kind,
     targets,
     forMs,
     ...(flags.delay === undefined ? {} : { delayMs: parseDurationFlag('--delay', flags.delay) }),

@@ -22,7 +22,7 @@ test('hits are told with their unit', () => {
 });
 
 test.each([
-  [{ kind: 'cut', targets: ['a', 'b'], oneWay: true }, 'traffic from a to b'],
+  [{ kind: 'partition', targets: ['a', 'b'], oneWay: true }, 'traffic from a to b'],
   [
     { kind: 'lag-watch', targets: ['agent/a'], resource: 'pods' },
     'a watch of a client whose User-Agent contains "a" for pods',

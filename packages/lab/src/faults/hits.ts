@@ -7,14 +7,14 @@ import { type FaultName, type FaultRequest, readField, targetedPod } from './req
 
 const units: Readonly<Record<FaultName, string>> = {
   kill: 'daemon',
-  move: 'daemon',
+  'change-address': 'daemon',
   pause: 'daemon',
   'kill-node': 'node',
   'power-loss': 'machine',
-  unplug: 'node',
-  cut: 'packet',
+  'disconnect-node': 'node',
+  partition: 'packet',
   delay: 'message',
-  drop: 'packet',
+  'packet-loss': 'packet',
   'slow-cpu': 'pod',
   'limit-cpu': 'daemon',
   'limit-memory': 'daemon',
@@ -82,10 +82,10 @@ export function lookedFor(request: FaultRequest): string {
   const [first = '', second = ''] = request.targets;
   const link = oneWay ? `from ${first} to ${second}` : `between ${first} and ${second}`;
   switch (kind) {
-    case 'cut':
+    case 'partition':
     case 'delay':
       return `traffic ${link}`;
-    case 'drop':
+    case 'packet-loss':
       return `packets ${link}, to drop ${percent} % of them`;
     case 'slow-disk':
     case 'failing-disk':

@@ -109,5 +109,5 @@ export function engineLinkSteps(
 
 function linkEffect({ kind, delayMs = 0, jitterMs = 0, percent = 0 }: FaultRequest) {
   if (kind === 'delay') return { effect: 'delay', delayMs, jitterMs } as const;
-  return kind === 'drop' ? ({ effect: 'drop', percent } as const) : ({ effect: 'cut' } as const);
+  return kind === 'packet-loss' ? ({ effect: 'drop', percent } as const) : ({ effect: 'cut' } as const);
 }

@@ -19,7 +19,7 @@ const onHost = (asked: Asked) => planOnHost({ forMs: 1000, ...asked }, members, 
 const lose = (member: string, loss: object) => ({ act: 'lose', member, loss: { fault: 'f', ...loss } });
 
 test('containers drop packets on ingress', () => {
-  expect(inCompose({ kind: 'drop', targets: ['store-leader', 'store'], percent: 5 })).toEqual([
+  expect(inCompose({ kind: 'packet-loss', targets: ['store-leader', 'store'], percent: 5 })).toEqual([
     lose('store-1', { from: ['store-2'], percent: 5 }),
     lose('store-2', { from: ['store-1'], percent: 5 }),
   ]);
@@ -30,7 +30,7 @@ test.each([
   ['apiserver-1', 'worker-1', ['apiserver-1']],
   ['apiserver', 'balancer', ['apiserver-1', 'apiserver-2']],
 ])('the balancer counts among all API servers: %s to %s', (first, second, from) => {
-  expect(inCompose({ kind: 'cut', targets: [first, second], oneWay: true })).toEqual([lose(second, { from })]);
+  expect(inCompose({ kind: 'partition', targets: [first, second], oneWay: true })).toEqual([lose(second, { from })]);
 });
 
 test('kill-node kills the worker’s container', () => {
@@ -42,7 +42,7 @@ test.each([
   [['192.0.2.1', 'host'], true, { from: ['192.0.2.1'] }],
   [['192.0.2.1', 'host'], false, { from: ['192.0.2.1'], to: ['192.0.2.1'] }],
 ])('a host drops both directions itself: %j, one way: %s', (targets, oneWay, loss) => {
-  expect(onHost({ kind: 'cut', targets, oneWay })).toEqual([lose('host', loss)]);
+  expect(onHost({ kind: 'partition', targets, oneWay })).toEqual([lose('host', loss)]);
 });
 
 test.each([
@@ -52,11 +52,15 @@ test.each([
     'Cannot inject a fault "delay" in docker-compose',
   ],
   [{ kind: 'kill-node', targets: ['store'] }, inCompose, '"store" is not a node'],
-  [{ kind: 'cut', targets: ['store', 'store-1'] }, inCompose, '"store-1" has no running daemon other than "store"'],
-  [{ kind: 'unplug', targets: ['host'] }, onHost, 'only kill, pause, partition and packet-loss'],
-  [{ kind: 'cut', targets: ['192.0.2.1', '192.0.2.2'] }, onHost, 'one must be "host"'],
   [
-    { kind: 'cut', targets: ['host', '::1; flush ruleset'] },
+    { kind: 'partition', targets: ['store', 'store-1'] },
+    inCompose,
+    '"store-1" has no running daemon other than "store"',
+  ],
+  [{ kind: 'disconnect-node', targets: ['host'] }, onHost, 'only kill, pause, partition and packet-loss'],
+  [{ kind: 'partition', targets: ['192.0.2.1', '192.0.2.2'] }, onHost, 'one must be "host"'],
+  [
+    { kind: 'partition', targets: ['host', '::1; flush ruleset'] },
     onHost,
     'the other a comma-separated list of IP addresses',
   ],

@@ -2,7 +2,7 @@ import type { Member } from '../cluster/lab-cluster.ts';
 import { withBalancer } from './links.ts';
 import type { PacketLoss } from './packet-loss.ts';
 import type { FaultStep } from './plan.ts';
-import { checkRequest, type FaultRequest, standardFaultName } from './request.ts';
+import { checkRequest, type FaultRequest } from './request.ts';
 import { running, select } from './select.ts';
 
 /** The target name for the machine that the command runs on. */
@@ -28,10 +28,10 @@ export function planInCompose(request: FaultRequest, members: readonly Member[],
       if (found.some(({ node }) => node === undefined)) throw new Error(`"${first}" is not a node`);
       return found.map(({ name }) => ({ act: 'kill', member: name }));
     }
-    case 'unplug':
+    case 'disconnect-node':
       return running(members, first).map(({ name }) => lossStep(request, name, { fault, device: 'eth0' }));
-    case 'cut':
-    case 'drop':
+    case 'partition':
+    case 'packet-loss':
       return betweenContainers(request, members, fault);
     default:
       throw unsupportedFault(
@@ -54,12 +54,12 @@ export function planOnHost(request: FaultRequest, members: readonly Member[], fa
     case 'kill':
     case 'pause':
       return running(members, first).map(({ name }) => ({ act: kind, member: name }));
-    case 'cut':
-    case 'drop': {
+    case 'partition':
+    case 'packet-loss': {
       const others = (first === HOST ? second : first).split(',');
       if (!targets.includes(HOST) || !others.every((other) => ipAddress.test(other))) {
         throw new Error(
-          `Cannot inject a fault "${standardFaultName(kind)}" between "${first}" and "${second}": one must be "${HOST}", the other a comma-separated list of IP addresses`,
+          `Cannot inject a fault "${kind}" between "${first}" and "${second}": one must be "${HOST}", the other a comma-separated list of IP addresses`,
         );
       }
       const oneDirection = first === HOST ? { to: others } : { from: others };
@@ -100,15 +100,15 @@ export function planOnMachines(
     }
     case 'kill-node':
       return machinesOf(running(members, first)).map(({ name }) => ({ act: 'kill', member: name }));
-    case 'unplug':
+    case 'disconnect-node':
       return machinesOf(running(members, first)).map(({ name }) => lossStep(request, name, { fault, device: 'eth0' }));
-    case 'cut':
-    case 'drop': {
+    case 'partition':
+    case 'packet-loss': {
       const senders = machinesOf(running(members, first));
       const receivers = machinesOf(select(members, second)).filter((machine) => !senders.includes(machine));
       if (receivers.length === 0)
         throw new Error(
-          `Cannot inject a fault "${standardFaultName(kind)}" between "${first}" and "${second}": they must be on different machines that run`,
+          `Cannot inject a fault "${kind}" between "${first}" and "${second}": they must be on different machines that run`,
         );
       // Among several control planes, the balancer would lead around a cut of them all. So it is on their side.
       const servers = machines.filter((machine) => machine.kind === 'control-plane');
@@ -161,5 +161,5 @@ function lossStep({ percent }: FaultRequest, member: string, loss: PacketLoss): 
 
 const unsupportedFault = ({ kind }: FaultRequest, where: string, possible: string): Error =>
   new Error(
-    `Cannot inject a fault "${standardFaultName(kind)}" ${where}: only ${possible} are supported. The others need a cluster of "wherry up --enable-fault-injection"`,
+    `Cannot inject a fault "${kind}" ${where}: only ${possible} are supported. The others need a cluster of "wherry up --enable-fault-injection"`,
   );

@@ -33,20 +33,20 @@ test.each([
   ['pause a', ['pause a']],
   ['kill a,store', ['kill a', 'kill etcd-b']],
   ['kill-node store-leader', ['kill a']],
-  ['unplug etcd-b', ['b drops eth0']],
-  ['cut store-leader store-followers', ['b drops a', 'a drops b']],
-  ['cut a control-plane', ['b drops a', 'a drops b']],
-  ['cut w control-plane', ['a drops w', 'b drops w', 'lb drops w', 'w drops a,b,lb']],
+  ['disconnect-node etcd-b', ['b drops eth0']],
+  ['partition store-leader store-followers', ['b drops a', 'a drops b']],
+  ['partition a control-plane', ['b drops a', 'a drops b']],
+  ['partition w control-plane', ['a drops w', 'b drops w', 'lb drops w', 'w drops a,b,lb']],
 ])('%s', (line, steps) => {
   expect(plan(line)).toEqual(steps);
 });
 
 test('a cut from the only control plane leaves the published ports alone', () => {
-  expect(plan('cut w b', { oneWay: true }, machines.slice(1))).toEqual(['b drops w']);
+  expect(plan('partition w b', { oneWay: true }, machines.slice(1))).toEqual(['b drops w']);
 });
 
 test.each([
-  ['cut etcd-a proxy-a', {}, 'must be on different machines'],
+  ['partition etcd-a proxy-a', {}, 'must be on different machines'],
   ['kill proxy', {}, 'pause it instead'],
   ['delay a b', { delayMs: 1 }, 'Cannot inject a fault "delay" on machines'],
 ])('%s is refused', (line, more, message) => {

@@ -37,7 +37,7 @@ test('processes are found by name, kind, node and role', () => {
 
 test('a cut concerns the connections that either side has opened', () => {
   const link = { kind: 'link', effect: 'cut' };
-  expect(plan({ kind: 'cut', targets: ['store-leader', 'store'] })).toEqual([
+  expect(plan({ kind: 'partition', targets: ['store-leader', 'store'] })).toEqual([
     // store-3 is stopped, and may start during the fault.
     {
       act: 'inject',
@@ -63,27 +63,27 @@ test('a one-way cut affects outgoing traffic of the first target and incoming tr
 });
 
 test('a node is unplugged once, and its kubelet can lose its engine', () => {
-  expect(plan({ kind: 'unplug', targets: ['node-1'] })).toEqual([{ act: 'unplug', node: 'node-1' }]);
-  expect(plan({ kind: 'cut', targets: ['kubelet-node-1', 'docker'] })).toMatchObject([
+  expect(plan({ kind: 'disconnect-node', targets: ['node-1'] })).toEqual([{ act: 'unplug', node: 'node-1' }]);
+  expect(plan({ kind: 'partition', targets: ['kubelet-node-1', 'docker'] })).toMatchObject([
     { act: 'inject', member: 'kubelet-node-1', fault: { peers: ['/run/other.sock'] } },
   ]);
 });
 
 test.each([
-  [{ kind: 'cut', targets: ['store-1'] }, 'needs two targets, from and to, not 1'],
+  [{ kind: 'partition', targets: ['store-1'] }, 'needs two targets, from and to, not 1'],
   [{ kind: 'slow-disk', targets: ['store-1'] }, 'needs --delay'],
   [{ kind: 'pause', targets: ['store-1'], percent: 5 }, 'takes no --percent'],
   [{ kind: 'clock', targets: ['store-1'] }, 'needs --skew or --rate'],
   [{ kind: 'pause', targets: ['store-3'] }, '"store-3" does not run'],
   [{ kind: 'pause', targets: ['store-9'] }, 'There is no "store-9" in this cluster: it has store-1, '],
   [{ kind: 'pause', targets: ['proxy-leader'] }, 'no proxy says that it leads'],
-  [{ kind: 'unplug', targets: ['store-1'] }, '"store-1" is not a node'],
-  [{ kind: 'cut', targets: ['store-1', 'store-1'] }, '"store-1" has no links within itself'],
+  [{ kind: 'disconnect-node', targets: ['store-1'] }, '"store-1" is not a node'],
+  [{ kind: 'partition', targets: ['store-1', 'store-1'] }, '"store-1" has no links within itself'],
   [{ kind: 'kill-node', targets: ['hollow-node-1'] }, 'it has 0 hollow nodes'],
-  [{ kind: 'cut', targets: ['scheduler', 'store'] }, 'have no connection'],
-  [{ kind: 'cut', targets: ['kubelet', 'proxy'] }, 'have no connection'],
-  [{ kind: 'cut', targets: ['store', 'docker'] }, 'no kubelet that runs its pods on Docker'],
-  [{ kind: 'drop', targets: ['store', 'apiserver'], percent: 0 }, '--percent of more than 0'],
+  [{ kind: 'partition', targets: ['scheduler', 'store'] }, 'have no connection'],
+  [{ kind: 'partition', targets: ['kubelet', 'proxy'] }, 'have no connection'],
+  [{ kind: 'partition', targets: ['store', 'docker'] }, 'no kubelet that runs its pods on Docker'],
+  [{ kind: 'packet-loss', targets: ['store', 'apiserver'], percent: 0 }, '--percent of more than 0'],
   [{ kind: 'delay', targets: ['store', 'apiserver'], delayMs: 5, jitterMs: -5 }, '--jitter of at least 0'],
   [{ kind: 'slow-disk', targets: ['store'], delayMs: -1 }, '--delay of more than 0'],
   [{ kind: 'lag-watch', targets: ['agent/a'], delayMs: 0 }, '--delay of more than 0'],
@@ -94,8 +94,10 @@ test.each([
 });
 
 test('only members of the store can move', () => {
-  expect(plan({ kind: 'move', targets: ['store-followers'] })).toEqual([{ act: 'move', member: 'store-1' }]);
-  expect(() => plan({ kind: 'move', targets: ['scheduler'] })).toThrow('"scheduler" is not a member of the store');
+  expect(plan({ kind: 'change-address', targets: ['store-followers'] })).toEqual([{ act: 'move', member: 'store-1' }]);
+  expect(() => plan({ kind: 'change-address', targets: ['scheduler'] })).toThrow(
+    '"scheduler" is not a member of the store',
+  );
 });
 
 test.each([
@@ -142,7 +144,7 @@ test('each client of a list gets the fault once', () => {
 test('behind a balancer, a client can be cut from all API servers but not from one', () => {
   const balancer = member('balancer', 'balancer', { unbreakablePeers: ['apiserver'] });
   const all = [...members, member('apiserver-2', 'apiserver'), balancer];
-  const cut = (...targets) => planFault({ kind: 'cut', targets, forMs: 1 }, all, '');
+  const cut = (...targets) => planFault({ kind: 'partition', targets, forMs: 1 }, all, '');
   expect(cut('scheduler', 'apiserver')[0].fault.peers).toContain('balancer:1');
   expect(cut('apiserver', 'scheduler').at(-1).fault.peers).toContain('balancer:1');
   expect(() => cut('scheduler', 'apiserver-2')).toThrow('have no connection');

@@ -54,17 +54,17 @@ export function planFault(
       return running(members, first).map(({ name, machine, node = machine }) =>
         node === undefined ? { act: 'powerOff', member: name } : { act: 'killNode', node },
       );
-    case 'move': {
+    case 'change-address': {
       const found = running(members, first);
       if (found.some(({ kind }) => kind !== 'store')) throw new Error(`"${first}" is not a member of the store`);
       return found.map(({ name }) => ({ act: 'move', member: name }));
     }
     case 'kill-node':
-    case 'unplug':
-      return nodeSteps(members, first, request.kind === 'unplug' ? 'unplug' : 'killNode');
-    case 'cut':
+    case 'disconnect-node':
+      return nodeSteps(members, first, request.kind === 'disconnect-node' ? 'unplug' : 'killNode');
+    case 'partition':
     case 'delay':
-    case 'drop':
+    case 'packet-loss':
       return second === DOCKER ? engineLinkSteps(request, members, engineSocket) : linkSteps(request, members, id);
     case 'slow-cpu':
       throw new Error('A fault "slow-cpu" is made on a pod: a daemon takes "limit-cpu"');

@@ -1,12 +1,9 @@
-import { ownValue } from '@wherry/formats';
 import { type ClientOptions, clientFaultsOf } from './client-faults.ts';
 import { readMemory } from './limits.ts';
 
 /** A fault as given to `wherry fault add`, or in a step of an experiment. */
 export interface FaultRequest extends ClientOptions {
   readonly kind: FaultName;
-  /** The standard name, if the fault was requested by it. Output has that name in any case. */
-  readonly alias?: string;
   /** Names of daemons, kinds, nodes or leaders (see `select`), a pod (see `targetedPod`), or a client of the API. */
   readonly targets: readonly string[];
   readonly forMs: number;
@@ -37,22 +34,22 @@ interface FaultDescription {
 /** Every fault, in the order of `wherry fault kinds`. */
 export const faultNames = {
   kill: { what: 'kills a daemon or the Docker engine, and restarts it when the fault ends', targets: 1 },
-  move: { what: 'kills a store member, and restarts it at a new address when the fault ends', targets: 1 },
+  'change-address': { what: 'kills a store member, and restarts it at a new address when the fault ends', targets: 1 },
   pause: { what: 'freezes a daemon or a pod; its connections stay open', targets: 1 },
   'kill-node': { what: "kills a node's kubelet, proxy and containers, like a power failure", targets: 1 },
   'power-loss': {
     what: "in a simulation: switches off a daemon's machine, so its peers hear nothing and unsynced data is lost",
     targets: 1,
   },
-  unplug: { what: 'disconnects a node or a pod from the network; its containers keep running', targets: 1 },
-  cut: { what: 'silently drops all traffic between daemons', targets: 2, takes: ['oneWay'] },
+  'disconnect-node': { what: 'disconnects a node or a pod from the network; its containers keep running', targets: 1 },
+  partition: { what: 'silently drops all traffic between daemons', targets: 2, takes: ['oneWay'] },
   delay: {
     what: 'delays traffic between daemons',
     targets: 2,
     needs: ['delayMs'],
     takes: ['jitterMs', 'oneWay'],
   },
-  drop: {
+  'packet-loss': {
     what: 'drops some packets between daemons, which TCP retransmits',
     targets: 2,
     needs: ['percent'],
@@ -120,32 +117,13 @@ export type FaultName = keyof typeof faultNames;
 
 export const isFaultName = (text: string): text is FaultName => Object.hasOwn(faultNames, text);
 
-/** The standard names of faults whose kind, in records and in `-o json`, is a shorter word. */
-export const faultAliases = {
-  partition: 'cut',
-  'packet-loss': 'drop',
-  'disconnect-node': 'unplug',
-  'change-address': 'move',
-} as const satisfies Readonly<Record<string, FaultName>>;
-
-/** What all output for people calls a fault. */
-export const standardFaultName = (kind: string): string =>
-  Object.entries(faultAliases).find(([, each]) => each === kind)?.[0] ?? kind;
-
-export const standardFaultNames: readonly string[] = Object.keys(faultNames).map(standardFaultName);
+export const allFaultNames: readonly string[] = Object.keys(faultNames);
 
 /** The rows of `wherry fault kinds`. */
 export const describeFaultKinds = (): readonly (readonly [kind: string, what: string])[] =>
-  Object.entries(faultNames).map(([kind, { what }]) => [standardFaultName(kind), what]);
+  Object.entries(faultNames).map(([kind, { what }]) => [kind, what]);
 
-/** Finds a fault by either of its names. */
-export function faultCalled(name: string): Pick<FaultRequest, 'kind' | 'alias'> | undefined {
-  if (isFaultName(name)) return { kind: name };
-  const kind = ownValue<FaultName>(faultAliases, name);
-  return kind === undefined ? undefined : { kind, alias: name };
-}
-
-const podFaults: readonly FaultName[] = ['pause', 'unplug', 'slow-cpu'];
+const podFaults: readonly FaultName[] = ['pause', 'disconnect-node', 'slow-cpu'];
 
 /** The pod of a target such as `pods/default/web`, or in an experiment `pods/default/{{pod}}`; undefined for any other target. */
 export function targetedPod({ targets: [target = ''] }: FaultRequest): { namespace: string; name: string } | undefined {
@@ -182,7 +160,7 @@ function parseValue(value: string): unknown {
  * @throws Error when a target or option is missing, or does not apply to the fault
  */
 export function checkRequest(request: FaultRequest, spell = (flag: string) => flag): void {
-  const fault = standardFaultName(request.kind);
+  const fault = request.kind;
   const description: FaultDescription = faultNames[request.kind];
   const count = request.targets.length;
   if (count !== description.targets) {
@@ -203,9 +181,7 @@ export function checkRequest(request: FaultRequest, spell = (flag: string) => fl
   if (clientFaultsOf(request).length > 0) return;
   const hasPod = request.targets.some((target) => /(^|,)pods?\//.test(target));
   if (hasPod && !podFaults.includes(request.kind))
-    throw new Error(
-      `A fault "${fault}" cannot be made on a pod: only ${podFaults.map(standardFaultName).join(', ')} can`,
-    );
+    throw new Error(`A fault "${fault}" cannot be made on a pod: only ${podFaults.join(', ')} can`);
   if ((hasPod || request.kind === 'slow-cpu') && targetedPod(request) === undefined)
     throw new Error(`Cannot read "${request.targets[0]}": want one pod, such as pods/default/web`);
   if (request.memory !== undefined) readMemory(request.memory);
@@ -213,7 +189,14 @@ export function checkRequest(request: FaultRequest, spell = (flag: string) => fl
 }
 
 /** These do their harm at once, so an experiment may give them no duration. */
-const instantFaults: readonly FaultName[] = ['kill', 'move', 'kill-node', 'power-loss', 'drop-watches', 'corrupt-disk'];
+const instantFaults: readonly FaultName[] = [
+  'kill',
+  'change-address',
+  'kill-node',
+  'power-loss',
+  'drop-watches',
+  'corrupt-disk',
+];
 
 /** @returns what the fault needs in order to have an effect; undefined if it has that */
 function missingAmount(request: FaultRequest, spell: (flag: string) => string): string | undefined {
@@ -222,7 +205,7 @@ function missingAmount(request: FaultRequest, spell: (flag: string) => string): 
     return `a ${spell('--for')} of more than 0`;
   if (jitterMs < 0) return `a ${spell('--jitter')} of at least 0`;
   if (delayMs !== undefined && (delayMs < 0 || delayMs + jitterMs === 0)) return `a ${spell('--delay')} of more than 0`;
-  if (kind === 'drop' && percent === 0) return `a ${spell('--percent')} of more than 0`;
+  if (kind === 'packet-loss' && percent === 0) return `a ${spell('--percent')} of more than 0`;
   if ((kind === 'slow-cpu' || kind === 'limit-cpu') && percent < 1) return `a ${spell('--percent')} of at least 1`;
   if (kind === 'clock' && skewMs === 0 && rate === 1)
     return `${spell('--skew')} or ${spell('--rate')}, with a value that changes the clock`;

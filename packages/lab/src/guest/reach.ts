@@ -52,9 +52,9 @@ const commandEffects: readonly (readonly [command: RegExp, what: string, isUndon
 
 /** What remains of a fault after its end. */
 const faultRemains: Partial<Readonly<Record<FaultName, string>>> = {
-  move: 'the member keeps its new address',
+  'change-address': 'the member keeps its new address',
   'kill-node': 'your pods restart, and may be evicted',
-  unplug: 'your pods may be evicted',
+  'disconnect-node': 'your pods may be evicted',
   'corrupt-disk': "the member's data stays damaged",
   'corrupt-field': 'the object keeps the wrong value',
 };

@@ -6,7 +6,6 @@ import type { Clock, Timer } from '@wherry/daemon';
 import type { Finding, InvariantId } from '../checks/invariants.ts';
 import type { StoredHistory } from '../checks/watch-gaps.ts';
 import type { ClusterInternals, DaemonProcess, StoreWrite } from '../cluster/internals.ts';
-import { standardFaultName } from '../faults/request.ts';
 import { type Disturbance, judgeContainers } from './container-rules.ts';
 import { Deadlines } from './deadlines.ts';
 import type { Duty, Moment } from './duties/duty.ts';
@@ -98,7 +97,7 @@ export class ModelChecker {
   /** What remains to be done now, and what should have been done by now. */
   progress(): { readonly outstanding: readonly string[]; readonly overdue: readonly string[] } {
     if (this.#isFull) return { outstanding: [], overdue: [FULL] };
-    const faults = this.#faultsOfControlPlane().map(({ kind }) => `the fault ${standardFaultName(kind)} is in effect`);
+    const faults = this.#faultsOfControlPlane().map(({ kind }) => `the fault ${kind} is in effect`);
     const duties = this.#openDuties().map(({ text }) => text);
     return { outstanding: [...faults, ...duties], overdue: duties.filter((text) => this.#duties.overdue.has(text)) };
   }

@@ -1,7 +1,7 @@
 import { formatDuration } from '@wherry/formats';
 import type { ApiLoadRequest } from '../clients/request.ts';
 import { CHOSEN_NODES, type Condition, type NodeChoice, type Step, timeFor } from '../experiments/experiment.ts';
-import { type FaultRequest, standardFaultName } from '../faults/request.ts';
+import type { FaultRequest } from '../faults/request.ts';
 
 /** A one-line description of a step, for the terminal and the report. */
 export function describeStep(step: Step): string {
@@ -117,7 +117,7 @@ export function describeFault({ kind, targets, ...rest }: FaultRequest): string 
     after === undefined ? '' : ` after ${after} ${after === 1 ? 'write' : 'writes'}`,
     expire === true ? ', then 410' : '',
   ];
-  return `${standardFaultName(kind)} ${targets.join(oneWay === true ? ' → ' : ' ')}${details.join('')}`;
+  return `${kind} ${targets.join(oneWay === true ? ' → ' : ' ')}${details.join('')}`;
 }
 
 function describeCondition(condition: Condition): string {

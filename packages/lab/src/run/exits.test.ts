@@ -29,7 +29,7 @@ test.each([
   ['a restart by a command', 'rr--r', { steps: [up] }, []],
   ['a restart by a rotation of the CA', 'rr--r', { steps: [{ ...up, what: 'wherry pki rotate-ca' }] }, []],
   ['an exit during that command', 'rr--r', { steps: [up], events: [logged] }, [[2000, 4000]]],
-  ['an exit during a partition', 'rr--', { outages: [outage('cut', 0, 9000)] }, [[2000, undefined]]],
+  ['an exit during a partition', 'rr--', { outages: [outage('partition', 0, 9000)] }, [[2000, undefined]]],
   ['an exit before a killed daemon is ready', 'r--r--', { outages: [outage('kill', 500, 9000)] }, [[4000, undefined]]],
 ])('%s', (_, states, causes, expected) => {
   const exits = ownExits(absencesOf(states), { outages: [], steps: [], events: [], ...causes });

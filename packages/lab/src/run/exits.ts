@@ -8,7 +8,7 @@ import type { Outage, StepResult } from './result.ts';
 export const LAST_LINES_MS = 1_000;
 
 /** The faults and commands that end a process from outside. A store member whose disk fails exits by itself. */
-const endingKinds = ['kill', 'stop', 'down', 'move', 'kill-node', 'power-loss'];
+const endingKinds = ['kill', 'stop', 'down', 'change-address', 'kill-node', 'power-loss'];
 /** The commands that stop daemons and start them again. */
 const restartingCommand = /^wherry (up|pki rotate-ca|certs|store (snapshot restore|recover))\b/;
 /** Longer than it takes to kill a daemon, or to stop it with SIGTERM. */

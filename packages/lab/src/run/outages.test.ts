@@ -11,12 +11,12 @@ const members = [
 ];
 
 test.each([
-  [{ kind: 'cut', targets: ['store-leader', 'store'] }, { sides: [['store-2'], ['store-1', 'store-3']] }],
+  [{ kind: 'partition', targets: ['store-leader', 'store'] }, { sides: [['store-2'], ['store-1', 'store-3']] }],
   [
-    { kind: 'cut', targets: ['store-1', 'store-3'], oneWay: true },
+    { kind: 'partition', targets: ['store-1', 'store-3'], oneWay: true },
     { sides: [['store-1'], ['store-3']], oneWay: true },
   ],
-  [{ kind: 'cut', targets: ['kubelet', 'docker'] }, { sides: [['kubelet-node-1'], ['docker']] }],
+  [{ kind: 'partition', targets: ['kubelet', 'docker'] }, { sides: [['kubelet-node-1'], ['docker']] }],
   [{ kind: 'kill-node', targets: ['node-1'] }, { members: ['kubelet-node-1'] }],
   [{ kind: 'kill', targets: ['docker'] }, { members: ['docker'] }],
 ])('the outage of %j', (fault, wanted) => {
@@ -41,6 +41,6 @@ test.each([
 });
 
 test('an outage has the standard name of its fault, and the short kind', () => {
-  const request = { kind: 'cut', targets: ['store-1', 'store-3'], forMs: 1 };
-  expect(faultOutage(request, [], members, 0)).toMatchObject({ what: 'partition store-1 store-3', kind: 'cut' });
+  const request = { kind: 'partition', targets: ['store-1', 'store-3'], forMs: 1 };
+  expect(faultOutage(request, [], members, 0)).toMatchObject({ what: 'partition store-1 store-3', kind: 'partition' });
 });

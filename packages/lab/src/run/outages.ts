@@ -76,4 +76,4 @@ export function commandOutages(steps: readonly StepResult[], members: readonly M
 
 /** Whether the outage ends its daemons' processes before they can log it. A paused or partitioned daemon keeps its role. */
 export const endsProcess = ({ kind = '' }: Outage): boolean =>
-  ['kill', 'down', 'move', 'kill-node', 'power-loss', 'failing-disk', 'torn-write'].includes(kind);
+  ['kill', 'down', 'change-address', 'kill-node', 'power-loss', 'failing-disk', 'torn-write'].includes(kind);

@@ -89,7 +89,7 @@ test.each([
   [
     'is cut off, and notices later',
     [logs('b', 50, 'leader in term 3'), logs('a', 60, 'follower in term 2')],
-    hits('cut'),
+    hits('partition'),
     60,
   ],
   ['is paused, and notices later', [logs('b', 50, 'became leader'), logs('a', 91, 'starting anew')], hits('pause'), 91],

@@ -1,5 +1,4 @@
 import { isLimit } from '../faults/limits.ts';
-import { standardFaultName } from '../faults/request.ts';
 import type { Outage } from '../run/result.ts';
 
 /** An outage as one lane shows it. */
@@ -19,10 +18,10 @@ const states: Readonly<Record<string, string>> = {
   kill: 'killed',
   down: 'not running',
   pause: 'frozen',
-  move: 'killed, to return at a new address',
+  'change-address': 'killed, to return at a new address',
   'kill-node': 'killed with its node',
   'power-loss': 'without power',
-  unplug: 'disconnected with its node',
+  'disconnect-node': 'disconnected with its node',
 };
 
 export const listed = (names: readonly string[]): string =>
@@ -33,7 +32,7 @@ export function bandsOf(outage: Outage): readonly Band[] {
   if (isLimit(kind)) return members.map((lane) => ({ lane, label: what, isLimit: true, fromMs, toMs }));
   if (sides === undefined) return members.map((lane) => ({ lane, label: states[kind] ?? what, fromMs, toMs }));
   const [first, second] = sides;
-  const effect = (verb: string) => (kind === 'cut' ? `cannot ${verb}` : `${standardFaultName(kind)} on the link with`);
+  const effect = (verb: string) => (kind === 'partition' ? `cannot ${verb}` : `${kind} on the link with`);
   const [sends, receives] = oneWay ? [effect('send to'), effect('hear')] : [effect('reach'), effect('reach')];
   return [
     ...first.map((lane) => ({ lane, label: `side A: ${sends} ${listed(second)}`, side: 'A' as const, fromMs, toMs })),
@@ -50,8 +49,8 @@ export function bandsOf(outage: Outage): readonly Band[] {
 /** The fault in a sentence, with the daemons that it hit. */
 export function describeOutage({ what, kind = '', members, sides, oneWay }: Outage): string {
   if (members.length === 0 && sides === undefined) return `Fault “${what}” begins.`;
-  if (kind === 'kill-node' || kind === 'unplug') {
-    const state = kind === 'unplug' ? 'is disconnected from the network' : 'loses power';
+  if (kind === 'kill-node' || kind === 'disconnect-node') {
+    const state = kind === 'disconnect-node' ? 'is disconnected from the network' : 'loses power';
     return `${what.slice(what.indexOf(' ') + 1)} ${state}, and with it ${listed(members)}.`;
   }
   if (sides === undefined) {
@@ -62,7 +61,7 @@ export function describeOutage({ what, kind = '', members, sides, oneWay }: Outa
     return `${listed(members)} ${isOne ? `is ${state}` : `are ${state.replace('its', 'their')}`} (${what}).`;
   }
   const [first, second] = sides.map(listed);
-  if (kind !== 'cut') return `Fault “${what}” begins between ${first} and ${second}.`;
+  if (kind !== 'partition') return `Fault “${what}” begins between ${first} and ${second}.`;
   return oneWay
     ? `A one-way partition stops all traffic from ${first} to ${second}.`
     : `A partition separates ${first} from ${second}.`;

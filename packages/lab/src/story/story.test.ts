@@ -43,7 +43,7 @@ test('a partitioned Raft leader', () => {
   const sides = [['store-1'], ['store-2', 'store-3']];
   expect(
     told({
-      outages: [outage('cut', sides.flat(), 1000, 8000, { sides })],
+      outages: [outage('partition', sides.flat(), 1000, 8000, { sides })],
       steps: [{ what: 'end "cut"', startedMs: 7900, endedMs: 8001 }],
       events: [
         logs(0, 'store-1', 'leader', 'leader in term 1'),
@@ -66,7 +66,7 @@ test('a partitioned Raft leader', () => {
     'detection 2500 store-1: Steps down as the Raft leader, and is a follower in term 1.',
     'recovery 2600 writes: Writes are acknowledged again.',
     'recovery 7950 store-1: Follows the leader of term 2.',
-    'recovery 8000 store-1: The fault “cut it” ends, having lasted 7s.',
+    'recovery 8000 store-1: The fault “partition it” ends, having lasted 7s.',
   ]);
 });
 
@@ -254,8 +254,11 @@ test('without an outage, the story starts at the action that the first measureme
 });
 
 test.each([
-  [{ kind: 'cut', sides: [['a'], ['b']] }, ['a side A: cannot reach b', 'b side B: cannot reach a']],
-  [{ kind: 'cut', sides: [['a'], ['b']], oneWay: true }, ['a side A: cannot send to b', 'b side B: cannot hear a']],
+  [{ kind: 'partition', sides: [['a'], ['b']] }, ['a side A: cannot reach b', 'b side B: cannot reach a']],
+  [
+    { kind: 'partition', sides: [['a'], ['b']], oneWay: true },
+    ['a side A: cannot send to b', 'b side B: cannot hear a'],
+  ],
   [{ kind: 'pause', members: ['a'] }, ['a frozen']],
   [{ what: 'from an old record', members: ['a'] }, ['a from an old record']],
 ])('the bands of %j', (given, wanted) => {
@@ -317,7 +320,7 @@ test('the wait for the last answers after a run is no outage', () => {
 test('a gap in the writes is not blamed on a fault that no write passes', () => {
   const writes = { acknowledgedMs: [...every(100, 0, 3000), ...every(100, 6000, 10_000)], failedMs: [] };
   const felt = (fault) => told({ writes, outages: [fault] }, 'impact').join();
-  const cut = (...sides) => outage('cut', sides.flat(), 1000, 8000, { sides });
+  const cut = (...sides) => outage('partition', sides.flat(), 1000, 8000, { sides });
   expect(felt(outage('pause', ['scheduler-1']))).toBe('');
   expect(felt(cut(['scheduler-1'], ['apiserver-1']))).toBe('');
   expect(felt(cut(['store-1'], ['apiserver-1']))).toContain('no write for 3.1s');

@@ -165,7 +165,7 @@ describe('on three store members', () => {
   it('breaks a pod, and refuses what it cannot do', async () => {
     const { cluster, monitor, get, post } = shared;
     const fault = { targets: ['pods/default/web'], for: '1m' };
-    await post('fault', { ...fault, kind: 'unplug' });
+    await post('fault', { ...fault, kind: 'disconnect-node' });
     await cluster.advance(4_000);
     expect(monitor.news.text).toBe('Requests to default/web fail');
     await post('undo', { id: (await get('view')).faults[0].id });
@@ -256,7 +256,7 @@ it('refuses to cut a link twice, and does not call the exit of a daemon a fault'
   expect(story).toMatch(/^outage: scheduler-1 is not running/);
   expect(story).not.toMatch(/fault/);
 
-  const cut = { kind: 'cut', targets: ['scheduler-1', 'apiserver'], for: '10m' };
+  const cut = { kind: 'partition', targets: ['scheduler-1', 'apiserver'], for: '10m' };
   await post('fault', cut);
   await expect(post('fault', cut)).rejects.toThrow('That link is cut already');
   expect(cluster.faults.active.size).toBe(1);

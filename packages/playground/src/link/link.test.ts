@@ -63,6 +63,13 @@ test.each([
   expect(recording.mode).toEqual(meant);
 });
 
+test("an earlier link's clicks get today's names of faults", async () => {
+  const click = (kind) => [0, { kind: 'console', path: 'fault', body: { kind, targets: ['a'] } }];
+  const stored = { ...start, actions: ['cut', 'unplug', 'kill'].map(click) };
+  const { actions } = await fromLink(packed(JSON.stringify(stored)), '2');
+  expect(actions).toEqual(['partition', 'disconnect-node', 'kill'].map(click));
+});
+
 test('a run beyond the limits gives no link', async () => {
   const actions = [[0, command(randomBytes(30_000).toString('base64'))]];
   await expect(toFragment({ ...start, actions })).rejects.toThrow('at most 32,000 characters');

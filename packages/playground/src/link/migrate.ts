@@ -1,17 +1,32 @@
-// Turns the links of earlier releases into today's. Up to 0.7.0, a user's own file was mitigated unless it named a mode.
-import type { Recording } from '../protocol/recording.ts';
+// Turns the links of earlier releases into today's.
+import type { Action, Recording } from '../protocol/recording.ts';
 
-/** @param recording as a link holds it. Today's links all have `mode.failures`. */
-export function migrateRecording(recording: Recording): Recording {
-  const { mode, scene } = recording;
+/** Up to 0.7.0, the console's buttons sent these kinds. */
+const formerFaultNames: ReadonlyMap<unknown, string> = new Map([
+  ['cut', 'partition'],
+  ['unplug', 'disconnect-node'],
+]);
+
+export function migrateRecording(stored: Recording): Recording {
+  const actions = stored.actions.map(([atUs, action]) => [atUs, migrateAction(action)] as const);
+  return { ...stored, mode: modeOf(stored), actions };
+}
+
+/** Up to 0.7.0, a user's own file was mitigated unless it named a mode. Today's links all have `mode.failures`. */
+function modeOf({ mode, scene }: Recording): Recording['mode'] {
   const hasOwnFile = 'text' in scene;
-  // A link of 0.2 has no mode, and was always mitigated. But the steps of what is built in need the mode of its file.
+  // A link of 0.2 was always mitigated. But the steps of what is built in need the mode of its file.
   if (mode === undefined) {
     const isBuiltIn = scene.kind !== 'application' && !hasOwnFile;
-    return { ...recording, mode: isBuiltIn ? {} : { failures: 'mitigated' } };
+    return isBuiltIn ? {} : { failures: 'mitigated' };
   }
-  if (hasOwnFile && mode.failures === undefined) {
-    return { ...recording, mode: { ...mode, defaultFailures: 'mitigated' } };
+  return hasOwnFile && mode.failures === undefined ? { ...mode, defaultFailures: 'mitigated' } : mode;
+}
+
+function migrateAction(action: Action): Action {
+  if (action.kind !== 'console' || action.path !== 'fault' || !('kind' in action.body)) {
+    return action;
   }
-  return recording;
+  const kind = formerFaultNames.get(action.body.kind);
+  return kind === undefined ? action : { ...action, body: { ...action.body, kind } };
 }

@@ -1,6 +1,6 @@
 // The user's changes as the steps of an experiment, with the waits between them.
 import { formatDuration, messageOf, omit, withoutUndefined } from '@wherry/formats';
-import { type FaultRequest, standardFaultName, unitOfHits } from '@wherry/lab';
+import { type FaultRequest, unitOfHits } from '@wherry/lab';
 import type { ChangingCommand } from '@wherry/simulation/lab';
 import type { Change, Entry } from './draft.ts';
 import { savedCommands } from './saved-command.ts';
@@ -117,7 +117,7 @@ class StepWriter {
     return [
       ...conditions.map((until) => ({ until, within: PATIENCE })),
       ...lookUps,
-      { fault: standardFaultName(request.kind), target, name: `fault-${id}`, ...optionsOf(request), ...mayMiss },
+      { fault: request.kind, target, name: `fault-${id}`, ...optionsOf(request), ...mayMiss },
     ];
   }
 }
@@ -130,7 +130,7 @@ function conditionFor(target: string): readonly object[] {
 
 /** As a step names them: `delayMs: 500` is `delay: 500ms`. */
 function optionsOf(request: FaultRequest): Step {
-  const options = Object.entries(withoutUndefined(omit(request, 'kind', 'alias', 'targets')));
+  const options = Object.entries(withoutUndefined(omit(request, 'kind', 'targets')));
   return Object.fromEntries(
     options.map(([key, value]) =>
       key.endsWith('Ms') ? [key.slice(0, -2), formatDuration(Number(value))] : [key, value],

@@ -12,7 +12,6 @@ import {
   perform,
   planFault,
   rejectSecondLimit,
-  standardFaultName,
   stepsOf,
   sumHits,
   targetedPod,
@@ -135,8 +134,7 @@ export class SimulatedFaults implements Faults {
     if (target === undefined) return undefined;
     checkRequest(request);
     const [pod = ''] = request.targets;
-    const refusal = (reason: string) =>
-      new Error(`Cannot inject the fault "${standardFaultName(request.kind)}" on ${pod}: ${reason}`);
+    const refusal = (reason: string) => new Error(`Cannot inject the fault "${request.kind}" on ${pod}: ${reason}`);
     const uid = this.#cluster.nodes.uidOf(`${target.namespace}/${target.name}`);
     if (uid === undefined) throw refusal('it must be running, on a node that is not hollow');
     // Ending one of two such faults would end both.

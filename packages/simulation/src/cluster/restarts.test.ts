@@ -27,7 +27,7 @@ describe('a daemon that exits by itself', () => {
   });
 
   it('is still cut off after its restart, until the fault ends', async () => {
-    const cut = { kind: 'cut', targets: ['scheduler', 'apiserver'], forMs: 600_000 };
+    const cut = { kind: 'partition', targets: ['scheduler', 'apiserver'], forMs: 600_000 };
     const { cluster } = await crashedScheduler('upstream', (cluster) => cluster.run(cluster.faults.begin(cut)));
     const leadsAfter = async (ms) => {
       await cluster.advance(ms);

@@ -25,7 +25,7 @@ Targets:
   store, apiserver                all daemons of a kind
   node-1                          a node: its kubelet and proxy
   store-leader, store-followers   by current role; store-follower picks one; also for schedulers and controller-managers
-  pods/default/web                one pod, for pause and unplug
+  pods/default/web                one pod, for pause and disconnect-node
   user/jane, agent/my-operator    one client of the API, by its user or by a part of its User-Agent
   serviceaccount/default/web      the same, by namespace and ServiceAccount
   a,b                             several targets

@@ -56,7 +56,7 @@ test('the end of one fault undoes no other', async () => {
   ];
   const paused = await begin('pause', 'proxy');
   const killed = await begin('kill', 'kubelet');
-  const unplugged = await begin('unplug', 'node-1');
+  const unplugged = await begin('disconnect-node', 'node-1');
   const nodeKills = [await begin('kill-node', 'node-1'), await begin('kill-node', 'node-1')];
   await end(nodeKills[0]);
   expect(state()).toEqual(['gone', 'gone', false]);

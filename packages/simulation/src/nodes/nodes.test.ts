@@ -157,7 +157,7 @@ it('passes requests through wherry/client, which fails while the pod behind it i
   await run('back', 'node-2');
   await expose('back');
   const ip = await run('front', 'node-1', { image: 'wherry/client:1', args: ['http://back'] });
-  for (const kind of ['pause', 'unplug']) {
+  for (const kind of ['pause', 'disconnect-node']) {
     await cluster.faults.begin({ kind, targets: ['pods/default/back'], forMs: 2_500 });
     expect(await get(`http://${ip}:8080`), kind).toMatch('502 The operation was aborted');
     await cluster.advance(1_000);

@@ -1,6 +1,6 @@
 import { resourceTable } from '@wherry/api';
 import { describeCommands } from '@wherry/kubectl/portable';
-import { standardFaultNames } from '@wherry/lab';
+import { allFaultNames } from '@wherry/lab';
 import { realCommands } from '../commands/names.ts';
 import { filters } from '../sh/filters.ts';
 import { commandTree, PROGRAM_NAMES } from './command-tree.ts';
@@ -126,7 +126,7 @@ const types = (current: string): readonly string[] =>
 function otherArguments(typed: Typed, known: KnownNames): readonly string[] {
   const { path, args, namespace, current } = typed;
   if (['cordon', 'uncordon', 'drain'].includes(path)) return known.names('nodes', '');
-  if (path === 'fault add') return args.length === 0 ? standardFaultNames : faultTargets(current, known);
+  if (path === 'fault add') return args.length === 0 ? allFaultNames : faultTargets(current, known);
   if (args.length > 0) return [];
   if (['logs', 'exec', 'attach', 'top pod'].includes(path))
     return current.includes('/') ? objects(typed, known) : known.names('pods', namespace);

@@ -231,7 +231,7 @@ it.each([
   ['apply -f ', ['web.yaml']],
   ['drain ', ['node-1']],
   ['fault add kill-', ['kill-node']],
-  ['fault add cut store-1 store-f', ['store-follower', 'store-followers']],
+  ['fault add partition store-1 store-f', ['store-follower', 'store-followers']],
   ['fault add pause pods/s', ['pods/shop/cart']],
   ['daemon kill k', ['kubelet-node-1']],
   ['get pods | g', ['grep']],

@@ -1,5 +1,5 @@
 import { Failure } from '@wherry/kubectl/failure';
-import { allSteps, type Experiment, type FaultRequest, isClientFault, standardFaultName } from '@wherry/lab';
+import { allSteps, type Experiment, type FaultRequest, isClientFault } from '@wherry/lab';
 import type { Context } from '../../context/context.ts';
 import { componentOfKind, type OfficialComponent, officialComponents } from '../../state/official.ts';
 
@@ -7,10 +7,10 @@ type Host = Pick<Context, 'userId' | 'platform'>;
 
 const fromOutside: readonly FaultRequest['kind'][] = [
   'kill',
-  'move',
+  'change-address',
   'pause',
   'kill-node',
-  'unplug',
+  'disconnect-node',
   'limit-cpu',
   'limit-memory',
 ];
@@ -36,8 +36,8 @@ export function checkOfficialFault(
     );
   }
   if (component === undefined || fromOutside.includes(kind)) return;
-  const refusal = `Cannot inject the fault "${standardFaultName(kind)}" on the official ${officialComponents[component].program}`;
-  if (kind !== 'cut' && kind !== 'drop') {
+  const refusal = `Cannot inject the fault "${kind}" on the official ${officialComponents[component].program}`;
+  if (kind !== 'partition' && kind !== 'packet-loss') {
     throw new Failure(
       `${refusal}: only Wherry's daemons can inject it, and from outside there are kill, pause, partition, packet-loss, limit-cpu and limit-memory`,
     );

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Pod, resources } from '@wherry/api';
 import { describeError, Failure } from '@wherry/kubectl/failure';
-import { beginLoss, endLoss, type FaultRequest, type PodStep, standardFaultName } from '@wherry/lab';
+import { beginLoss, endLoss, type FaultRequest, type PodStep } from '@wherry/lab';
 import type { Context } from '../../context/context.ts';
 import { signalProcess } from '../../host/process-identity.ts';
 import { withAdminClient } from '../../lifecycle/wait.ts';
@@ -23,8 +23,7 @@ export async function planOnPod(
   { namespace, name }: { readonly namespace: string; readonly name: string },
   id: string,
 ): Promise<PodStep> {
-  const refusal = (reason: string) =>
-    new Failure(`Cannot inject the fault "${standardFaultName(kind)}" on ${pod}: ${reason}`);
+  const refusal = (reason: string) => new Failure(`Cannot inject the fault "${kind}" on ${pod}: ${reason}`);
   const { metadata, spec }: Pod = await withAdminClient(layout, (client) =>
     client.get(resources.pods, name, { namespace, signal: AbortSignal.timeout(REQUEST_MS_MAX) }),
   ).catch((error: unknown) => {
