@@ -99,14 +99,14 @@ function Experiments() {
   const isRunning = run !== undefined && run.verdict === undefined;
   const fits = ({ lacks, needsOwnCluster }: ExperimentView) => lacks.length === 0 && needsOwnCluster !== true;
   const entry = (experiment: ExperimentView) => {
-    const { name, title, learn, lacks, needsOwnCluster } = experiment;
+    const { name, title, description, lacks, needsOwnCluster } = experiment;
     const here = fits(experiment);
     return (
       <details key={name} name="experiment">
         <summary>
           {title} <span class="soft">{name}</span>
         </summary>
-        <p>{learn}</p>
+        <p>{description}</p>
         {needsOwnCluster && <p class="soft">It reaches beyond objects of its own, so it leaves this cluster alone.</p>}
         {lacks.length > 0 && (
           <p class="soft">

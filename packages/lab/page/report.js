@@ -102,9 +102,9 @@ function story() {
 const differs = 'This run violated an invariant, so the text below does not describe it.';
 const isViolated = run.invariants.some(({ problems }) => problems.length > 0);
 const lesson = () => [
-  ...(run.learn === '' ? [] : [make('h2', {}, isViolated ? 'What a correct cluster does' : 'What it teaches')]),
-  ...(run.learn !== '' && isViolated ? [make('p', { class: 'bad' }, differs)] : []),
-  ...run.learn.split(/\n\s*\n/).map((text) => make('p', {}, text)),
+  ...(run.description === '' ? [] : [make('h2', {}, isViolated ? 'What a correct cluster does' : 'What it teaches')]),
+  ...(run.description !== '' && isViolated ? [make('p', { class: 'bad' }, differs)] : []),
+  ...run.description.split(/\n\s*\n/).map((text) => make('p', {}, text)),
 ];
 
 const sourceLink = (href) => (/^https?:\/\//.test(href ?? '') ? make('a', { href }, 'source') : undefined);

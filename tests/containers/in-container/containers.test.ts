@@ -174,7 +174,7 @@ describe('a member of group docker', () => {
   test('the lab runs an experiment from a file on real nodes, and its report is outside', async () => {
     const experiment = {
       title: 'A pod runs',
-      learn: 'Nothing fails.',
+      description: 'Nothing fails.',
       cluster: { nodes: 1 },
       steps: [
         { run: 'run one --image wherry/echo:1', as: 'asked' },

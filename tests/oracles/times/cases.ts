@@ -37,12 +37,12 @@ export function readCase(name: string): TimesCase {
 /** @throws Error if the experiment is mitigated, or its description does not end with its command */
 export function caseOf(file: string, text: string): TimesCase {
   const name = basename(file, '.yaml');
-  const { learn, cluster } = readExperiment(name, text, true);
+  const { description, cluster } = readExperiment(name, text, true);
   if (cluster.failures === 'mitigated' || cluster.mitigations !== undefined) {
     throw new Error(`The experiment ${name} must have no mitigation`);
   }
   const start = `wherry lab run ${name}.yaml `;
-  const command = learn.split('\n').at(-1) ?? '';
+  const command = description.split('\n').at(-1) ?? '';
   if (!command.startsWith(start)) {
     throw new Error(`The description of ${name} must end with a line such as "${start}--official all --set a=1,2"`);
   }

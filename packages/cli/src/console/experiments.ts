@@ -13,10 +13,10 @@ export function listExperiments(context: Context, layout: ClusterLayout): Consol
   return () => {
     all ??= allExperiments(context).map((each) => ({ ...each, ...(reachesBeyond(each) && { needsOwnCluster: true }) }));
     const config = requireConfig(layout);
-    return all.map(({ name, title, learn, cluster, needsOwnCluster }) =>
+    return all.map(({ name, title, description, cluster, needsOwnCluster }) =>
       needsOwnCluster
-        ? { name, title, learn, lacks: [], needsOwnCluster }
-        : { name, title, learn, lacks: missingFlags(config, cluster) },
+        ? { name, title, description, lacks: [], needsOwnCluster }
+        : { name, title, description, lacks: missingFlags(config, cluster) },
     );
   };
 }

@@ -32,7 +32,12 @@ function machineConsole(cluster: MachineCluster, client: ApiClient): ConsoleClus
   const { clock } = context;
   const site = machineSite(cluster);
   const lacks = ['virtual nodes'];
-  const experiments = allExperiments(context).map(({ name, title, learn }) => ({ name, title, learn, lacks }));
+  const experiments = allExperiments(context).map(({ name, title, description }) => ({
+    name,
+    title,
+    description,
+    lacks,
+  }));
   let sample: readonly MachineStatus[] = [];
   let balancer: readonly DaemonView[] = [];
   let onEventsRead: ((untilMs: number) => void) | undefined;

@@ -61,13 +61,13 @@ export async function show(context: Context, name: string, output: 'yaml' | unde
     return;
   }
   await requireManifests(context, experiment);
-  const { title, learn, incident, parameters, steps, expect } = experiment;
+  const { title, description, incident, parameters, steps, expect } = experiment;
   const { out } = context.terminal;
   const read = incident?.read === undefined ? '' : `What was read of it: ${incident.read.trim()}\n`;
   const origin =
     incident && `The real incident: ${incident.where}, ${incident.source}\n${read}${incident.differences.trim()}`;
   const defaults = parameters && `Parameters, which --set changes: ${describeValues(parameters)}`;
-  out([title, learn, origin, defaults, 'Steps:'].filter(Boolean).join('\n\n'));
+  out([title, description, origin, defaults, 'Steps:'].filter(Boolean).join('\n\n'));
   for (const line of steps.flatMap(stepLines)) out(`  ${line}`);
   if (expect.length > 0) out('\nExpected or measured, and what upstream says:');
   for (const each of withMeasured(context.root, name, expect))

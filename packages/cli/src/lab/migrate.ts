@@ -12,7 +12,14 @@ function asMitigated(command: string): string {
   return command.replace(/ lab run /, ' lab run --failures mitigated ');
 }
 
-export function migrateRun(run: RunResult): RunResult {
+/** A run as any release has saved it. */
+export interface StoredRun extends Omit<RunResult, 'description'> {
+  readonly description?: string;
+  readonly learn?: string;
+}
+
+export function migrateRun({ learn = '', ...stored }: StoredRun): RunResult {
+  const run = { description: learn, ...stored };
   return { ...withMode(run), events: run.events.map(withFields), outages: run.outages.map(migrateOutage) };
 }
 

@@ -3,7 +3,7 @@ import { storyText } from './print-story.ts';
 
 const result = {
   summary: 'It broke, because of the cause.',
-  learn: 'A lesson\nin two lines.',
+  description: 'A lesson\nin two lines.',
   seed: 1,
   simulated: true,
   held: true,

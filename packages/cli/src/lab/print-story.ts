@@ -88,9 +88,9 @@ function whereTimeWent({ expectations }: RunResult, width: number): readonly str
   return times.length + doubts.length === 0 ? [] : ['Where the time went', ...times, ...doubts];
 }
 
-function teaching({ learn, held }: RunResult, width: number): readonly string[] {
-  if (learn === '') return [];
-  const paragraphs = learn.split(/\n\s*\n/).map((text) => wrapAfter('  ', text.replaceAll('\n', ' '), width));
+function teaching({ description, held }: RunResult, width: number): readonly string[] {
+  if (description === '') return [];
+  const paragraphs = description.split(/\n\s*\n/).map((text) => wrapAfter('  ', text.replaceAll('\n', ' '), width));
   return [held ? 'What it teaches' : 'What the experiment expects', paragraphs.join('\n\n')];
 }
 

@@ -9,7 +9,7 @@ import { type GivenValues, type PageAssets, type RunResult, renderReport, type S
 import type { Context } from '../context/context.ts';
 import { noteWriter, writerOf } from '../host/folder-writer.ts';
 import { namesIn, visibleNamesIn } from '../state/folder-contents.ts';
-import { migrateRun, migrateStudy } from './migrate.ts';
+import { migrateRun, migrateStudy, type StoredRun } from './migrate.ts';
 
 /** Cannot collide with a cluster's folder, because cluster names have no dot. */
 const runsFolder = (context: Context): string => join(context.home, '.lab');
@@ -208,7 +208,7 @@ export function findSaved(context: Context, name: string | undefined): Saved {
 }
 
 /** @throws Failure if the record is damaged */
-export const readRun = (saved: Saved): RunResult => migrateRun(readRecord(saved, 'steps', 'events') as RunResult);
+export const readRun = (saved: Saved): RunResult => migrateRun(readRecord(saved, 'steps', 'events') as StoredRun);
 
 /** @throws Failure if the record is damaged */
 export const readStudy = (saved: Saved): Study => migrateStudy(readRecord(saved, 'runs') as Study);

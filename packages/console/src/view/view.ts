@@ -258,7 +258,7 @@ export interface ProbeView {
 export interface ExperimentView {
   readonly name: string;
   readonly title: string;
-  readonly learn: string;
+  readonly description: string;
   /** The flags of `wherry up` that this cluster lacks for it. */
   readonly lacks: readonly string[];
   /** It reaches beyond objects of its own, and this cluster is its user's. */

@@ -294,7 +294,7 @@ export interface Experiment {
   /** What broke and why, in a run that passes. */
   readonly summary?: string;
   /** What it teaches, in a few plain sentences. */
-  readonly learn: string;
+  readonly description: string;
   readonly incident?: Incident;
   readonly cluster: ClusterSize & ClusterFailures & DaemonFlags & NodeTraits;
   readonly steps: readonly Step[];

@@ -120,7 +120,7 @@ test('a byte order mark changes nothing', () => {
 });
 
 test('a title and steps are enough', () => {
-  expect(readExperiment('mine', 'title: T\nsteps: [wait: 1s]')).toMatchObject({ learn: '', expect: [] });
+  expect(readExperiment('mine', 'title: T\nsteps: [wait: 1s]')).toMatchObject({ description: '', expect: [] });
 });
 
 const filesIn = (folder) =>

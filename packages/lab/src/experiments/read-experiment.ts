@@ -51,7 +51,7 @@ export function readExperiment(
     title,
     ...(Object.keys(parameters).length > 0 && { parameters }),
     ...(hasOtherValues && { hasOtherValues }),
-    learn: description.trim(),
+    description: description.trim(),
     cluster: withNodeSize({ ...defaultClusterSize, nodes, ...content.cluster }),
     steps: parsed,
     ...withoutUndefined({ summary: summary?.trim(), incident, allowDataLoss, expectViolations }),

@@ -72,7 +72,7 @@ export function combine(parts: Parts): RunResult {
   return {
     ...pick(room, 'experiment', 'parameters', 'profile', 'seed', 'command', 'node', 'server', 'startedMs'),
     ...pick(room, 'simulated', 'failures', 'mitigations'),
-    ...pick(own, 'title', 'learn'),
+    ...pick(own, 'title', 'description'),
     endedMs: room.startedMs + all.reduce((sum, { startedMs, endedMs }) => sum + endedMs - startedMs, 0),
     survey,
     assumptions: assumptionsOf({ ...parts, graceMs: countsGrace(room) ? GRACE_MS : undefined }),

@@ -72,7 +72,7 @@ export function experimentFor(part: Part, own: OwnService, variant: Variant, pre
   return {
     name,
     title,
-    learn: '',
+    description: '',
     cluster,
     ...(parameters && { parameters }),
     steps: steps.map(complete),

@@ -5,13 +5,13 @@ import { escapeHtml, type PageAssets, page } from './html-page.ts';
 import { changesHtml, workloadsHtml } from './render-study.ts';
 
 export function renderSurvey(result: RunResult, { css }: PageAssets): string {
-  const { title, learn, command, reports = [] } = result;
+  const { title, description, command, reports = [] } = result;
   const links = reports.map((each) => `<li><a href="${escapeHtml(each.file)}">${escapeHtml(each.title)}</a></li>`);
   const body = [
     `<h1>${escapeHtml(title)}</h1>`,
     ...runWorkloadTables(result).map(workloadsHtml),
     `<h2>Its runs, each with its story and timeline</h2><ol>${links.join('')}</ol>`,
-    `<h2>How it works</h2>${learn
+    `<h2>How it works</h2>${description
       .split('\n\n')
       .map((text) => `<p>${escapeHtml(text)}</p>`)
       .join('')}`,

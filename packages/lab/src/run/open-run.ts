@@ -12,7 +12,7 @@ export interface OpenRunSite {
 const experiment: Experiment = {
   name: 'start-cluster',
   title: 'A test with startCluster',
-  learn: '',
+  description: '',
   cluster: defaultClusterSize,
   steps: [],
   expect: [],

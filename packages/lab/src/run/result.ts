@@ -21,7 +21,7 @@ export interface RunResult extends ClusterFailures {
   readonly manifests?: readonly Manifest[];
   /** The experiment's own. It describes only a run that has passed. */
   readonly summary?: string;
-  readonly learn: string;
+  readonly description: string;
   readonly incident?: Incident;
   readonly profile: 'upstream' | 'fast';
   /** Seed of the random waits. */

@@ -291,7 +291,7 @@ class Run {
 
   async #result(startedMs: number, server: string): Promise<RunResult> {
     const { profile, seed, command, node, clock } = this.#options;
-    const { name, title, summary, learn, incident, parameters } = this.#experiment;
+    const { name, title, summary, description, incident, parameters } = this.#experiment;
     const { writer, watchers } = this.#checker;
     const endedMs = clock.now();
     const observations = this.#observations.all;
@@ -343,7 +343,7 @@ class Run {
       ...(visits.length === 0 ? {} : { traffic }),
     };
     const held = this.#steps.every(({ problem }) => problem === undefined) && outcome.held;
-    const run = { experiment: name, title, learn, profile, seed, command, node, server, startedMs, endedMs };
+    const run = { experiment: name, title, description, profile, seed, command, node, server, startedMs, endedMs };
     const lanes = members.map((member) => member.name);
     const inRun = ({ atMs }: { readonly atMs: number }) => atMs <= endedMs;
     const own = watchers.pods.events

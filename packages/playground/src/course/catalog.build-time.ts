@@ -6,9 +6,9 @@ import { builtInExperiment, experimentNames } from './experiments.ts';
 export { sources } from './files.build-time.ts';
 
 const experiments = experimentNames.map(builtInExperiment).map((experiment) => {
-  const { name, title, learn, cluster } = experiment;
+  const { name, title, description, cluster } = experiment;
   const needsFiles = manifestPaths(experiment.steps).length > 0 ? 'it applies files of your machine' : undefined;
-  return { name, title, learn, cluster, whyNot: whyNotSimulated(experiment) ?? needsFiles };
+  return { name, title, description, cluster, whyNot: whyNotSimulated(experiment) ?? needsFiles };
 });
 
 export const text = JSON.stringify(experiments);

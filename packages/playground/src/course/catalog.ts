@@ -3,7 +3,7 @@ import { text } from '#built/course/catalog';
 export interface ExperimentEntry {
   readonly name: string;
   readonly title: string;
-  readonly learn: string;
+  readonly description: string;
   readonly cluster: Readonly<
     Record<'stores' | 'apiservers' | 'schedulers' | 'controllerManagers' | 'nodes' | 'hollowNodes', number>
   >;

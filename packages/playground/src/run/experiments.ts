@@ -39,10 +39,10 @@ export class Experiments implements Pick<ConsoleCluster, 'experiments' | 'runExp
 
   readonly experiments = (): readonly ExperimentView[] => {
     const others = experimentCatalog.filter(({ name, whyNot }) => whyNot === undefined && name !== this.#ofScene?.name);
-    return [...(this.#ofScene ? [this.#ofScene] : []), ...others].map(({ name, title, learn, cluster }) => ({
+    return [...(this.#ofScene ? [this.#ofScene] : []), ...others].map(({ name, title, description, cluster }) => ({
       name,
       title,
-      learn,
+      description,
       lacks: missingFlags(this.#cluster.settings, cluster),
     }));
   };
