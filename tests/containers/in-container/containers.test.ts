@@ -177,9 +177,9 @@ describe('a member of group docker', () => {
       description: 'Nothing fails.',
       cluster: { nodes: 1 },
       steps: [
-        { run: 'run one --image wherry/echo:1', as: 'asked' },
-        { until: { pods: 'run=one', ready: 1 }, within: '120s', as: 'ready' },
-        { run: 'exec one -- /bin/node -p 6*7', says: '42' },
+        { run: 'run one --image wherry/echo:1', name: 'asked' },
+        { until: { pods: 'run=one', ready: 1 }, within: '120s', name: 'ready' },
+        { run: 'exec one -- /bin/node -p 6*7', matches: '42' },
       ],
       expect: [
         {

@@ -44,7 +44,7 @@ export class Gauges {
   }
 
   /** Call it at each named step. */
-  async readAt({ as: step, kind }: Step): Promise<void> {
+  async readAt({ name: step, kind }: Step): Promise<void> {
     const concerned = this.#expect.filter(({ from, to }) => from === step || to === step);
     const metrics = concerned.filter(({ metric }) => metric !== undefined);
     for (const daemon of new Set(metrics.map((each) => each.daemon ?? DEFAULT_DAEMON))) {

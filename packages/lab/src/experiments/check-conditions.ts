@@ -28,7 +28,7 @@ export function mayCreateNode(steps: readonly Step[], name: string): boolean {
   const creates = (step: Step): boolean =>
     step.kind === 'apply'
       ? step.objects.some(({ kind, metadata }) => kind === 'Node' && metadata?.name === name)
-      : step.kind === 'clients' && step.request.pattern === 'heartbeat' && name.startsWith(`${step.as}-`);
+      : step.kind === 'clients' && step.request.pattern === 'heartbeat' && name.startsWith(`${step.name}-`);
   const isLikeOwn = didYouMean(name.replace(/\d+$/, '1'), ['node-1', 'hollow-node-1']) !== undefined;
   return isSaved(name) || steps.some(creates) || (readsFiles(steps) && !isLikeOwn);
 }

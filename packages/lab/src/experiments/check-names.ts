@@ -68,7 +68,7 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
     if (name !== undefined && !known.includes(name)) throw errorAt(path, `${missing} "${name}"${suggest(name, known)}`);
   };
   const namesOf = (...kinds: readonly Step['kind'][]) =>
-    steps.flatMap(({ kind, as }) => (kinds.length === 0 || kinds.includes(kind) ? (as ?? []) : []));
+    steps.flatMap(({ kind, name }) => (kinds.length === 0 || kinds.includes(kind) ? (name ?? []) : []));
   const mayGrow = !isSized || changesCluster(steps);
   const { topology, stores } = experiment.cluster;
   const grown = { ...anyCluster, ...(topology && { topology, stores }) };
@@ -215,12 +215,12 @@ export const isCustomApiVersion = (apiVersion: string): boolean =>
 
 /** Whether one named step is sure to complete before another. Steps in different branches have no order. */
 function comesBefore(steps: readonly Step[], first: string, second: string): boolean {
-  const indexOf = (name: string) => steps.findLastIndex((step) => allSteps([step]).some(({ as }) => as === name));
+  const indexOf = (name: string) => steps.findLastIndex((step) => allSteps([step]).some((each) => each.name === name));
   const at = indexOf(first);
   const otherAt = indexOf(second);
   const step = steps[at];
   if (at !== otherAt || step?.kind !== 'parallel') return at >= 0 && at < otherAt;
   // A parallel step completes after all the steps in its branches.
-  if (step.as === second && first !== second) return true;
+  if (step.name === second && first !== second) return true;
   return step.branches.some((branch) => comesBefore(branch, first, second));
 }

@@ -53,7 +53,7 @@ export function checkReferences(experiment: Experiment, errorAt: ErrorAt): void 
   ];
   for (const { period, path } of periods) {
     for (const end of ['from', 'to'] as const) {
-      const count = all.filter(({ as }) => as !== undefined && as === period[end]).length;
+      const count = all.filter(({ name }) => name !== undefined && name === period[end]).length;
       if (count > 1) {
         throw errorAt([...path, end], `${count} steps have the name "${period[end]}": give each a name of its own`);
       }
@@ -120,7 +120,7 @@ function leftPlaceholder(step: Step, saved: readonly string[]): string | undefin
 function nameProblem({ step, before, beside }: PlacedStep, all: readonly Step[]): string | undefined {
   const require = (name: string, kinds: readonly Step['kind'][] | undefined, which: string) => {
     const namesOf = (steps: readonly Step[]) =>
-      steps.flatMap(({ kind, as }) => (kinds?.includes(kind) === false ? [] : (as ?? [])));
+      steps.flatMap((each) => (kinds?.includes(each.kind) === false ? [] : (each.name ?? [])));
     if (!namesOf(all).includes(name)) {
       return `no ${which} has the name "${name}"${suggest(name, namesOf(all))}`;
     }
@@ -128,18 +128,18 @@ function nameProblem({ step, before, beside }: PlacedStep, all: readonly Step[])
   };
   const lastAbout = (name: string | undefined) =>
     before.findLast((each) =>
-      each.kind === 'stop' ? each.step === name : each.as === name && stoppable.includes(each.kind),
+      each.kind === 'stop' ? each.step === name : each.name === name && stoppable.includes(each.kind),
     );
 
   if (step.kind === 'stop') {
-    const isOver = lastAbout(step.step)?.kind === 'stop' && !beside.some(({ as }) => as === step.step);
+    const isOver = lastAbout(step.step)?.kind === 'stop' && !beside.some(({ name }) => name === step.step);
     return isOver ? `"${step.step}" is stopped twice` : require(step.step, stoppable, 'fault, clients or traffic step');
   }
-  if (stoppable.includes(step.kind) && step.as !== undefined) {
-    const earlier = lastAbout(step.as);
-    const isStopped = all.some((each) => each.kind === 'stop' && each.step === step.as);
+  if (stoppable.includes(step.kind) && step.name !== undefined) {
+    const earlier = lastAbout(step.name);
+    const isStopped = all.some((each) => each.kind === 'stop' && each.step === step.name);
     const isTaken = earlier !== undefined && earlier.kind !== 'stop' && (isStopped || step.kind !== 'fault');
-    return isTaken ? `an earlier step that is not stopped yet has the name "${step.as}"` : undefined;
+    return isTaken ? `an earlier step that is not stopped yet has the name "${step.name}"` : undefined;
   }
   const condition = 'condition' in step ? step.condition : {};
   if ('traffic' in condition) {

@@ -158,8 +158,8 @@ export interface PreparedLoad {
 }
 
 interface AnyStep {
-  /** The step's `name` in the file. It names the step's moment, for use in expectations. */
-  readonly as?: string;
+  /** It names the step's moment, for use in expectations. */
+  readonly name?: string;
   readonly note?: string;
   readonly phase?: StepPhase;
   /** If it fails, the run goes on and can pass. */

@@ -60,7 +60,7 @@ export interface RawStep extends ClientOptions, RawClients, NodeChoice {
  */
 export function parseSteps(steps: readonly RawStep[], path: Path, errorAt: ErrorAt): readonly Step[] {
   const parse = (step: RawStep, at: Path): Step => {
-    const common = withoutUndefined({ as: step.name, note: step.note, phase: step.phase, optional: step.optional });
+    const common = withoutUndefined({ name: step.name, note: step.note, phase: step.phase, optional: step.optional });
     const branches = step.parallel?.map((branch, index) =>
       Array.isArray(branch)
         ? branch.map((each, position) => parse(each, [...at, 'parallel', index, position]))

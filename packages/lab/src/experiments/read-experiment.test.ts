@@ -43,7 +43,7 @@ test('a file is parsed into an experiment, with defaults', () => {
   expect(steps).toEqual([
     { kind: 'wait', fromMs: 1000, toMs: 2000 },
     {
-      as: 'slow',
+      name: 'slow',
       kind: 'fault',
       request: { kind: 'delay', targets: ['apiserver', 'store'], forMs: 30_000, delayMs: 200 },
     },
@@ -53,8 +53,13 @@ test('a file is parsed into an experiment, with defaults', () => {
       objects: [1, 2].map((n) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: `one-${n}` } })),
     },
     { kind: 'run', command: `label cm one-1 note="b c" ''`, fails: false, matches: '(.*)labeled', saveAs: 'what' },
-    { as: 'many', kind: 'clients', request: { clients: 9, path: '/version', slowRead: false } },
-    { as: 'written', kind: 'until', condition: { writes: 'acknowledged' }, withinMs: { upstream: 60_000, fast: 5000 } },
+    { name: 'many', kind: 'clients', request: { clients: 9, path: '/version', slowRead: false } },
+    {
+      name: 'written',
+      kind: 'until',
+      condition: { writes: 'acknowledged' },
+      withinMs: { upstream: 60_000, fast: 5000 },
+    },
   ]);
   expect(expectations).toMatchObject([{ measure: 'time', atMost: 2000 }]);
 });

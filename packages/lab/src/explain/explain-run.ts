@@ -33,7 +33,7 @@ export function explainRun(played: PlayedRun): RunResult {
     return chain;
   };
   const chainOf = ({ fromMs, toMs, step: name }: MeasuredPeriod): Chain => {
-    const step = steps.findLast((each) => name !== undefined && each.step.as === name);
+    const step = steps.findLast((each) => name !== undefined && each.step.name === name);
     // The writers pause between two writes, so a short gap has no other cause.
     if (step === undefined && toMs - fromMs <= AT_ONCE_MS) {
       const parts = [{ ms: Math.round(toMs - fromMs), reason: ownReasons.nextWrite, setting: NO_SETTING }];

@@ -143,7 +143,7 @@ test('members that start together have each waited for their own start', () => {
 test('a condition has not waited for the end of the fault that follows it', () => {
   const steps = [
     step({ kind: 'until', condition: { run: 'store status' } }, 0, 7_005),
-    step({ kind: 'stop', as: 'to' }, 7_005, 7_005, { momentMs: 7_005 }),
+    step({ kind: 'stop', name: 'to' }, 7_005, 7_005, { momentMs: 7_005 }),
     step({ kind: 'wait' }, 7_005, 9_000),
   ];
   const events = [wait('timeout', 'timeout', 0, 7_000, { lane: 'store-1' })];

@@ -20,7 +20,7 @@ const until = (condition, startedMs, endedMs, result) => step({ kind: 'until', c
 /** The parts from 0 to `toMs`, which is the moment of the last step. */
 function partsUntil(toMs, steps, events = [], circumstances = {}) {
   const last = steps.at(-1);
-  const named = steps.with(-1, { ...last, step: { ...last.step, as: 'to' } });
+  const named = steps.with(-1, { ...last, step: { ...last.step, name: 'to' } });
   return partsIn(explainedPeriods(events, [{ fromMs: 0, toMs, step: 'to' }], { ...circumstances, steps: named }));
 }
 
@@ -34,8 +34,8 @@ describe('a condition leads to the daemon that has made it true:', () => {
   const ofPod = { object: 'pods/default/a' };
   const rules = (lane, controller, atMs) => by(lane, plan(atMs, controller, 'default/web', [], [], []));
   const traffic = [
-    step({ kind: 'traffic', as: 'other', service: 'default/other' }, 0, 0),
-    step({ kind: 'traffic', as: 'load', service: 'default/web' }, 0, 0),
+    step({ kind: 'traffic', name: 'other', service: 'default/other' }, 0, 0),
+    step({ kind: 'traffic', name: 'load', service: 'default/web' }, 0, 0),
   ];
   const exit = (daemon, kind, atMs) => ({ daemon, kind, atMs });
 
@@ -233,7 +233,7 @@ describe('the time of an earlier step', () => {
     ['wait', 'wait'],
     ['assert', 'for'],
   ])('of the kind %s is set by its field %s', (kind, setting) => {
-    const steps = [step({ kind }, 0, 10_000), step({ kind: 'stop', as: 'to' }, 10_000, 10_900)];
+    const steps = [step({ kind }, 0, 10_000), step({ kind: 'stop', name: 'to' }, 10_000, 10_900)];
     const { expectations } = explainedPeriods([], [{ fromMs: 0, toMs: 10_000, step: 'to' }], { steps });
     expect(expectations[0].parts).toEqual([{ ms: 10_000, reason: ownReasons.wait, setting }]);
   });

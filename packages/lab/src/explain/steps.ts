@@ -212,7 +212,7 @@ export class Steps {
 
   /** A proxy's change of the Service's rules. By chance, the last failure may come some requests before that. */
   #trafficPoint(name: string, atMs: number): Point {
-    const { step } = this.#run.steps.find((played) => played.step.as === name) ?? {};
+    const { step } = this.#run.steps.find((played) => played.step.name === name) ?? {};
     const plans = step?.kind === 'traffic' ? this.#writes.plansOf(step.service) : [];
     const plan = nearest(
       plans.filter(({ controller }) => controller === 'proxy'),

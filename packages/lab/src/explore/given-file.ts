@@ -72,7 +72,7 @@ function mayBreakBefore({ steps, expect, allowDataLoss }: Experiment, index: num
   const earlier = steps
     .slice(0, index)
     .flatMap((step) => (step.kind === 'parallel' ? [step, ...step.branches.flat()] : step));
-  const hasPassed = (name: string | undefined) => earlier.some(({ as }) => as !== undefined && as === name);
+  const hasPassed = (name: string | undefined) => earlier.some((step) => name !== undefined && step.name === name);
   const isStopped = (name: string | undefined) => earlier.some((step) => step.kind === 'stop' && step.step === name);
   const periods = [
     ...expect.filter(({ measure }) => measure === 'time' || measure === 'writeGap'),
@@ -80,7 +80,7 @@ function mayBreakBefore({ steps, expect, allowDataLoss }: Experiment, index: num
   ];
   return (
     !periods.some(({ from, to }) => hasPassed(from) && !hasPassed(to)) &&
-    !earlier.some((step) => step.kind === 'fault' && !isStopped(step.as)) &&
+    !earlier.some((step) => step.kind === 'fault' && !isStopped(step.name)) &&
     !earlier.some((step) => step.kind === 'run' && /^(daemon|down|store)\b/.test(step.command))
   );
 }

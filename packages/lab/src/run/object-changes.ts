@@ -104,7 +104,7 @@ export class ObjectChanges {
 }
 
 function datedResources(step: Step): readonly string[] {
-  const isDated = step.kind === 'until' && (step.as ?? step.phase) !== undefined;
+  const isDated = step.kind === 'until' && (step.name ?? step.phase) !== undefined;
   return isDated ? (objectQuery(step.condition)?.resources ?? []) : [];
 }
 

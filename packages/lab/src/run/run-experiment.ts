@@ -455,8 +455,8 @@ class Run {
   }
 
   #recordStep(result: StepResult, step?: Step): void {
-    const isOrigin = step?.as !== undefined && step.as === this.#experiment.expect[0]?.from;
-    const recorded = { ...result, ...(step?.as !== undefined && { name: step.as }), ...(isOrigin && { isOrigin }) };
+    const isOrigin = step?.name !== undefined && step.name === this.#experiment.expect[0]?.from;
+    const recorded = { ...result, ...(step?.name !== undefined && { name: step.name }), ...(isOrigin && { isOrigin }) };
     this.#steps.push(recorded);
     this.#runner.faultLog.afterCommand(result, step?.optional === true);
     if (step !== undefined) this.#played.push({ step, result });

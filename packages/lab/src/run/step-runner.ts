@@ -165,10 +165,10 @@ export class StepRunner {
       try {
         const resolved = await this.#resolve(step);
         if ('condition' in resolved) played = resolved;
-        if (step.as !== undefined && step.kind === 'fault') await onMoment?.(step);
+        if (step.name !== undefined && step.kind === 'fault') await onMoment?.(step);
         momentMs = await reportWaits(describeStep(step), this.#perform(resolved, attempt), this.#options);
-        if (step.as !== undefined) this.#noteMoment(step.as, step, momentMs ?? clock.now(), overMs);
-        if (step.as !== undefined && step.kind !== 'fault') await onMoment?.(step);
+        if (step.name !== undefined) this.#noteMoment(step.name, step, momentMs ?? clock.now(), overMs);
+        if (step.name !== undefined && step.kind !== 'fault') await onMoment?.(step);
       } catch (error) {
         signal.throwIfAborted();
         problem = await this.#withObstacles(messageOf(error), played, attempt);
@@ -210,9 +210,9 @@ export class StepRunner {
       onStep(result, step);
       return result;
     }
-    const name = step.as ?? DRAIN_NAME;
+    const name = step.name ?? DRAIN_NAME;
     for (const [index, node] of nodes.entries()) {
-      const { drain, wait, uncordon } = drainSteps({ ...step, as: name }, node, index === 0, profile);
+      const { drain, wait, uncordon } = drainSteps({ ...step, name }, node, index === 0, profile);
       this.moments.delete(name);
       const failed = await this.#runInOrder([drain], signal);
       const isDrained = this.moments.has(name);
@@ -278,7 +278,7 @@ export class StepRunner {
   async #perform(step: Step, attempt: Attempt): Promise<number | undefined> {
     const { clock, client, cluster, profile, pace } = this.#options;
     const { startedMs, signal } = attempt;
-    const name = step.as ?? '';
+    const name = step.name ?? '';
     switch (step.kind) {
       case 'wait':
         await clock.sleep(Math.max(0, step.fromMs - FULL_RATE_MS), signal);
@@ -357,9 +357,9 @@ export class StepRunner {
   }
 
   /** @returns when the condition became true; undefined if no event tells */
-  async #until({ condition, withinMs, as }: Step & { kind: 'until' }, attempt: Attempt): Promise<number | undefined> {
+  async #until({ condition, withinMs, name }: Step & { kind: 'until' }, attempt: Attempt): Promise<number | undefined> {
     const { clock, profile, pace, record } = this.#options;
-    const isMeasured = as !== undefined;
+    const isMeasured = name !== undefined;
     let missedMs: number | undefined;
     const check = async (): Promise<true | string> => {
       const checkedMs = clock.now();
@@ -420,7 +420,7 @@ export class StepRunner {
     return chooseNodes(names, choice, random);
   }
 
-  async #beginFault(request: FaultRequest, { as: name, optional }: Step): Promise<number> {
+  async #beginFault(request: FaultRequest, { name, optional }: Step): Promise<number> {
     const { cluster, clock, faults } = this.#options;
     const members = await cluster.members();
     this.members = members;

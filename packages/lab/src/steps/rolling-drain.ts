@@ -6,7 +6,7 @@ import { type Step, timeFor } from '../experiments/experiment.ts';
  * @param isFirst the first drain has the step's note
  */
 export function drainSteps(
-  { as, phase, note, optional, forMs, withinMs, isUnlimited }: Step & { kind: 'drain' },
+  { name, phase, note, optional, forMs, withinMs, isUnlimited }: Step & { kind: 'drain' },
   node: string,
   isFirst: boolean,
   profile: 'upstream' | 'fast',
@@ -17,7 +17,7 @@ export function drainSteps(
   const told = phase && { phase, note: `${(isFirst && note) || ''} ${node} is drained.`.trim() };
   const awayMs = timeFor(forMs, profile);
   return {
-    drain: { kind: 'run', command, fails: false, ...(as && { as }), ...(optional && { optional }), ...told },
+    drain: { kind: 'run', command, fails: false, ...(name && { name }), ...(optional && { optional }), ...told },
     wait: { kind: 'wait', fromMs: awayMs, toMs: awayMs },
     uncordon: { kind: 'run', command: `uncordon ${node}`, fails: false },
   };

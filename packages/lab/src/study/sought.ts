@@ -41,7 +41,7 @@ export function parseSought(text: string, { steps, expect }: Pick<Experiment, 's
     }
     return { kind: 'expectation', name, index };
   }
-  const hasStep = allSteps(steps).some((step) => step.as === name || describeStep(step) === name);
+  const hasStep = allSteps(steps).some((step) => step.name === name || describeStep(step) === name);
   if (hasStep && kind !== 'expectation') {
     return { kind: 'step', name };
   }
@@ -51,7 +51,7 @@ export function parseSought(text: string, { steps, expect }: Pick<Experiment, 's
   if (isFact) {
     throw new BadStudy(`Only a step can see "${name}": give --find the name of a step that waits for it`);
   }
-  const names = [...allSteps(steps).flatMap(({ as }) => as ?? []), ...expect.map(({ what }) => what)];
+  const names = [...allSteps(steps).flatMap((step) => step.name ?? []), ...expect.map(({ what }) => what)];
   const advice = suggest(name, [...names, 'failed', ...commonFacts]).replace('there are:', 'for example:');
   throw new BadStudy(
     `--find is ${quoted(text)}, must be a fact, the name of a step or an expectation, or "failed"${advice}`,

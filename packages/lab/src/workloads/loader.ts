@@ -21,7 +21,7 @@ export class Loader {
   }
 
   isActive(name: string): boolean {
-    return this.#isLoaded && this.#latest?.as === name;
+    return this.#isLoaded && this.#latest?.name === name;
   }
 
   /** The same manifests are read only once, so they may come from a pipe. */

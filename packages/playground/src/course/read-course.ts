@@ -73,7 +73,7 @@ function readPart(file: string, folder: Folder, named: NamedFiles): Part {
 
   const { run, result, ...written } = readLesson(file, named.read(file), named.namesFor(file));
   const { experiment, text } = experimentOf(file, run, named);
-  const hasResult = experiment.steps.some(({ as, phase }) => as === result?.name || phase === result?.name);
+  const hasResult = experiment.steps.some(({ name, phase }) => name === result?.name || phase === result?.name);
   if (result !== undefined && !hasResult) {
     throw mistakeAt(file, result.line, `no step of ${run.name} has the name or the phase "${result.name}"`);
   }

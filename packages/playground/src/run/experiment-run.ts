@@ -127,7 +127,7 @@ export class ExperimentRun {
 
   #announce(step: Step): void {
     if (step.phase === 'cleanup') this.#change({ isCleaningUp: true, caption: 'The rest is clean-up.' });
-    if (step.as === RESULT_STEP)
+    if (step.name === RESULT_STEP)
       this.#cluster.world.clock.setTimer(RESULT_MS / 2, () => this.#change({ hasResult: true }));
     this.#tell(sentenceBefore(step));
   }

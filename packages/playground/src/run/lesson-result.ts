@@ -16,10 +16,10 @@ export function withResult(experiment: Experiment, result: string | undefined): 
   const { steps } = experiment;
   const cleanUpIndex = steps.findIndex(({ phase }) => phase === 'cleanup');
   const proper = cleanUpIndex === -1 ? steps : steps.slice(0, cleanUpIndex);
-  const index = proper.findLastIndex(({ as, phase }) => result === undefined || as === result || phase === result);
+  const index = proper.findLastIndex(({ name, phase }) => result === undefined || name === result || phase === result);
   if (index === -1 && result !== undefined) {
     throw new Error(`The experiment "${experiment.name}" has no step with the name or the phase "${result}".`);
   }
-  const rest: Step = { kind: 'wait', fromMs: RESULT_MS, toMs: RESULT_MS, as: RESULT_STEP };
+  const rest: Step = { kind: 'wait', fromMs: RESULT_MS, toMs: RESULT_MS, name: RESULT_STEP };
   return { ...experiment, steps: steps.toSpliced(index + 1, 0, rest) };
 }
