@@ -71,8 +71,8 @@ export function whyNotOfficial(experiment: Experiment, flag = controlPlane(exper
 export function recordOf(experiment: Experiment, summary: Summary): MeasuredRun {
   const { profile, failures = 'upstream', official, simulated, host, facts, expectations, invariants } = summary;
   if (facts === undefined) throw new Error(`The run of ${experiment.name} has no facts`);
-  const figures = expectations.flatMap(({ what, observedMs, observed = observedMs }) =>
-    observed === undefined ? [] : [[what, observed]],
+  const figures = expectations.flatMap(({ name, observedMs, observed = observedMs }) =>
+    observed === undefined ? [] : [[name, observed]],
   );
   return {
     experiment: experiment.name,

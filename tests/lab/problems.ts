@@ -10,7 +10,7 @@ export function problemsOf({
   return [
     ...(endsBroken ? ['the API takes no write at the end'] : []),
     ...steps.flatMap(({ what, problem }) => (problem === undefined ? [] : `${what}: ${problem}`)),
-    ...expectations.flatMap((each) => (each.held ? [] : `${each.what}: ${describeObserved(each)} (${each.wanted})`)),
+    ...expectations.flatMap((each) => (each.held ? [] : `${each.name}: ${describeObserved(each)} (${each.wanted})`)),
     ...invariants.filter((each) => !isAsExpected(each)).map(({ id, problems }) => `${id}: ${problems.join('; ')}`),
   ];
 }

@@ -56,6 +56,8 @@ describe.each([
     writeFileSync(path, file);
     const { run } = JSON.parse(await lab('run', path, '--simulate', '--seed', '1', '-o', 'json'));
     expect(await lab('compare', saved[0].name, run)).toContain('scheduler exited');
+    const { expectations } = JSON.parse(await lab('compare', saved[0].name, run, '-o', 'json'));
+    expect(expectations).toMatchObject([{ what: 'exit', observedMs: [expect.any(Number), expect.any(Number)] }]);
   });
 });
 

@@ -138,7 +138,7 @@ function expectations() {
     make(
       'tr',
       {},
-      make('td', {}, each.what),
+      make('td', {}, each.name),
       make('td', { class: 'figure', 'data-name': 'Here' }, figure(each)),
       make('td', { 'data-name': 'Expected' }, each.wanted || 'only measured'),
       make('td', { 'data-name': 'Upstream' }, ...upstreamFigures(each)),
@@ -163,7 +163,7 @@ function whereTimeWent() {
   const reasons = [...new Set(times.flatMap(({ parts }) => parts.flatMap(({ reason }) => reason ?? [])))];
   const shade = ({ reason }) =>
     reason === undefined ? { class: 'unexplained' } : { class: `shade-${reasons.indexOf(reason) % PART_SHADES}` };
-  const figures = times.map(({ what, observedMs, parts, shownParts }) => {
+  const figures = times.map(({ name, observedMs, parts, shownParts }) => {
     const longestMs = Math.max(...shownParts.map(({ ms }) => ms));
     const segments = parts.map((part) => make('i', { ...shade(part), style: `flex-grow: ${part.ms}` }));
     const rows = shownParts.map((part) =>
@@ -172,7 +172,7 @@ function whereTimeWent() {
     return make(
       'figure',
       { class: 'parts' },
-      make('figcaption', {}, `${what}: `, make('strong', {}, time(observedMs))),
+      make('figcaption', {}, `${name}: `, make('strong', {}, time(observedMs))),
       make('div', { class: 'bar', 'aria-hidden': 'true' }, ...segments),
       make('ol', {}, ...rows),
     );

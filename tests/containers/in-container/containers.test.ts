@@ -183,7 +183,7 @@ describe('a member of group docker', () => {
       ],
       expect: [
         {
-          what: 'start',
+          name: 'start',
           from: 'asked',
           to: 'ready',
           atMost: '120s',

@@ -77,7 +77,7 @@ async function compare(timesCase: TimesCase): Promise<void> {
         process.exitCode = 1;
       }
       if (flags.parts) {
-        const measured = results[0]?.expectations.find(({ what }) => what === comparison.measurement);
+        const measured = results[0]?.expectations.find(({ name }) => name === comparison.measurement);
         console.log(
           partLines(measured?.parts ?? [])
             .map((line) => `      ${line}`)

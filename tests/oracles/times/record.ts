@@ -29,7 +29,7 @@ export function timesOf({ expectations }: Pick<RunResult, 'expectations'>): Time
     ({ measure }) => measure !== 'errorRate' && measure !== 'value' && measure !== 'increase',
   );
   return Object.fromEntries(
-    times.map(({ what, observedMs }) => [what, observedMs === undefined ? null : Math.round(observedMs)]),
+    times.map(({ name, observedMs }) => [name, observedMs === undefined ? null : Math.round(observedMs)]),
   );
 }
 

@@ -71,7 +71,7 @@ export async function show(context: Context, name: string, output: 'yaml' | unde
   for (const line of steps.flatMap(stepLines)) out(`  ${line}`);
   if (expect.length > 0) out('\nExpected or measured, and what upstream says:');
   for (const each of withMeasured(context.root, name, expect))
-    out(`  ${[each.what, upstreamText(each)].filter(Boolean).join(': ')}`);
+    out(`  ${[each.name, upstreamText(each)].filter(Boolean).join(': ')}`);
   const runs = officialRuns(context.root, name);
   if (runs.length === 0) return;
   const programs = describePrograms(runs[0]?.official ?? {});
@@ -107,9 +107,14 @@ export function results(context: Context): void {
     const { name, title } = experiment;
     const run = runs.findLast((each) => each.experiment === name && hasDefaults(each, experiment));
     return (run === undefined ? [] : withMeasured(context.root, name, run.expectations)).map((each, index) => {
-      const { what, held } = each;
+      const { held } = each;
       const observed = describeObserved(each);
-      return [index === 0 ? title : '', what, `${observed}${held ? '' : ' ✗'} (${run?.profile})`, upstreamText(each)];
+      return [
+        index === 0 ? title : '',
+        each.name,
+        `${observed}${held ? '' : ' ✗'} (${run?.profile})`,
+        upstreamText(each),
+      ];
     });
   });
   const header = ['Experiment', 'What', 'Here (profile)', 'Upstream'];

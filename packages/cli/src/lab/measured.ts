@@ -82,15 +82,15 @@ function withoutNotes(step: Step): object {
 export function currentFacts({ expect }: Experiment, { facts, figures, profile }: MeasuredRun): Facts {
   const expectations = { ...facts.expectations };
   for (const expectation of expect) {
-    const figure = figures[expectation.what];
-    if (figure !== undefined) expectations[expectation.what] = isWithinBounds(expectation, profile, figure);
+    const figure = figures[expectation.name];
+    if (figure !== undefined) expectations[expectation.name] = isWithinBounds(expectation, profile, figure);
   }
   return { ...facts, expectations };
 }
 
 /** The median of what an expectation measured in these runs; undefined if none got that far. */
-export function medianFigure(runs: readonly MeasuredRun[], what: string): number | undefined {
-  return medianOf(runs.flatMap(({ figures }) => figures[what] ?? []));
+export function medianFigure(runs: readonly MeasuredRun[], name: string): number | undefined {
+  return medianOf(runs.flatMap(({ figures }) => figures[name] ?? []));
 }
 
 /** What was observed in any of these runs, and in how many of them if not in all. */
@@ -102,7 +102,7 @@ export function observedIn(runs: readonly MeasuredRun[]): readonly string[] {
 }
 
 /** Adds the times that the official programs took. */
-export function withMeasured<T extends Pick<Expectation, 'what' | 'measure'>>(
+export function withMeasured<T extends Pick<Expectation, 'name' | 'measure'>>(
   root: string,
   experiment: string,
   expectations: readonly T[],
@@ -112,8 +112,8 @@ export function withMeasured<T extends Pick<Expectation, 'what' | 'measure'>>(
   if (first === undefined) return expectations;
   const programs = describePrograms(first.official ?? {});
   return expectations.map((expectation) => {
-    const { what, measure = 'time' } = expectation;
-    const observedMs = isTime(measure) ? medianFigure(runs, what) : undefined;
+    const { name, measure = 'time' } = expectation;
+    const observedMs = isTime(measure) ? medianFigure(runs, name) : undefined;
     if (observedMs === undefined) return expectation;
     return { ...expectation, measured: { observedMs, profile: first.profile, programs } };
   });

@@ -1,6 +1,8 @@
 // Turns the saved runs and studies of earlier releases into today's. Up to 0.7.0, a command without `--failures` meant `mitigated`.
 import { migrateFaultName, type Outage, type RunResult, type Study, type TimelineEvent } from '@wherry/lab';
 
+type ExpectationResult = RunResult['expectations'][number];
+
 const hasOption = (command: string, name: string): boolean => new RegExp(` --${name}[ =]`).test(command);
 
 /** A command that names a cluster takes the mode from that cluster. */
@@ -13,14 +15,24 @@ function asMitigated(command: string): string {
 }
 
 /** A run as any release has saved it. */
-export interface StoredRun extends Omit<RunResult, 'description'> {
+export interface StoredRun extends Omit<RunResult, 'description' | 'expectations'> {
   readonly description?: string;
   readonly learn?: string;
+  readonly expectations: readonly StoredExpectation[];
+}
+
+interface StoredExpectation extends Omit<ExpectationResult, 'name'> {
+  readonly name?: string;
+  readonly what?: string;
 }
 
 export function migrateRun({ learn = '', ...stored }: StoredRun): RunResult {
-  const run = { description: learn, ...stored };
+  const run = { description: learn, ...stored, expectations: stored.expectations.map(migrateExpectation) };
   return { ...withMode(run), events: run.events.map(withFields), outages: run.outages.map(migrateOutage) };
+}
+
+function migrateExpectation({ what = '', ...stored }: StoredExpectation): ExpectationResult {
+  return { name: what, ...stored };
 }
 
 function migrateOutage(outage: Outage): Outage {

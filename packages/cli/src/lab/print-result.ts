@@ -48,12 +48,12 @@ export function invariantLines(invariant: RunResult['invariants'][number]): read
 }
 
 export function expectationLine(expectation: RunResult['expectations'][number]): string {
-  const { what, wanted, held } = expectation;
+  const { name, wanted, held } = expectation;
   const upstream = upstreamText(expectation);
   if (isMeasurement(expectation)) {
-    return `• ${what}: ${describeObserved(expectation)}${upstream && ` (upstream: ${upstream})`}`;
+    return `• ${name}: ${describeObserved(expectation)}${upstream && ` (upstream: ${upstream})`}`;
   }
-  return `${held ? '✓' : '✗'} ${what}: ${describeObserved(expectation)} (${wanted}${upstream && `; upstream: ${upstream}`})`;
+  return `${held ? '✓' : '✗'} ${name}: ${describeObserved(expectation)} (${wanted}${upstream && `; upstream: ${upstream}`})`;
 }
 
 /** @param listsSteps false if they were printed as they ended */

@@ -80,9 +80,9 @@ function happenings({ setup, episodes, untold }: ReturnType<typeof tellStory>, w
 
 function whereTimeWent({ expectations }: RunResult, width: number): readonly string[] {
   const times = expectations.flatMap((each) => {
-    const { what, parts = [] } = each;
+    const { name, parts = [] } = each;
     if (parts.every(({ reason }) => reason === undefined)) return [];
-    return [wrapAfter('  ', `${what}: ${describeObserved(each)}`, width), ...partLines(parts, width)];
+    return [wrapAfter('  ', `${name}: ${describeObserved(each)}`, width), ...partLines(parts, width)];
   });
   const doubts = differenceLines(expectations).map((line) => wrapAfter('  ', `${UNLIKE_KUBERNETES} ${line}`, width));
   return times.length + doubts.length === 0 ? [] : ['Where the time went', ...times, ...doubts];

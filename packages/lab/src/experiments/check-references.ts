@@ -61,7 +61,7 @@ export function checkReferences(experiment: Experiment, errorAt: ErrorAt): void 
   }
   const early = [
     { value: cluster, path: ['cluster'] },
-    ...expect.map((each, index) => ({ value: omit(each, 'what', 'upstream'), path: ['expect', index] })),
+    ...expect.map((each, index) => ({ value: omit(each, 'name', 'upstream'), path: ['expect', index] })),
   ];
   for (const { value, path } of early) {
     const [placeholder] = PLACEHOLDER.exec(JSON.stringify(value)) ?? [];

@@ -238,7 +238,7 @@ export interface CountQuery {
 
 /** What is measured between two named steps. Without a bound it is a measurement, which cannot fail. */
 export interface Expectation extends Partial<MetricQuery> {
-  readonly what: string;
+  readonly name: string;
   /** May be absent for a `value`, which is read at `to`. */
   readonly from?: string;
   readonly to: string;

@@ -29,7 +29,7 @@ test('without values, a file has its defaults', () => {
     title: 'Away for 10s',
     parameters: { outage: '10s', stores: 1, surge: '25%' },
     cluster: { stores: 1 },
-    expect: [{ what: 'pause', measure: 'time' }],
+    expect: [{ name: 'pause', measure: 'time' }],
   });
 });
 
@@ -119,7 +119,7 @@ test.each([
 test('with other values, what assumes the defaults does not fail the run', () => {
   const { steps, expect: expectations } = readExperiment('a', assuming, true, { grace: '4s' });
   expect(steps).toMatchObject([{}, { branches: [[{ optional: true, withinMs: 5_000 }]] }, { withinMs: 900_000 }]);
-  expect(expectations).toEqual([{ what: 'pause', from: 'killed', to: 'written', measure: 'time' }]);
+  expect(expectations).toEqual([{ name: 'pause', from: 'killed', to: 'written', measure: 'time' }]);
   const unmarked = readExperiment('a', assuming.replace('\nassumesDefaults: true', ''), true, { grace: '4s' });
   expect([unmarked.expect[0].atMost, unmarked.steps[2].withinMs]).toEqual([60_000, 5_000]);
 });

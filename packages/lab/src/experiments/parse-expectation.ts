@@ -5,8 +5,7 @@ import type { ErrorAt, Path } from './read-file.ts';
 type Bound = string | number | { readonly upstream: string; readonly fast: string };
 
 /** An expectation as written in a file. */
-export interface RawExpectation extends Omit<Expectation, 'what' | 'measure' | 'atLeast' | 'atMost' | 'everyMs'> {
-  readonly name: string;
+export interface RawExpectation extends Omit<Expectation, 'measure' | 'atLeast' | 'atMost' | 'everyMs'> {
   readonly every?: string;
   readonly measure?: Expectation['measure'];
   readonly atLeast?: Bound;
@@ -46,7 +45,7 @@ export const measureNames = Object.keys(measures);
 /** @throws BadExperiment */
 export function parseExpectation(raw: RawExpectation, path: Path, errorAt: ErrorAt): Expectation {
   const hasSource = raw.metric !== undefined || raw.count !== undefined;
-  const { name: what, atLeast, atMost, every: _, measure = hasSource ? 'value' : 'time', ...rest } = raw;
+  const { name, atLeast, atMost, every: _, measure = hasSource ? 'value' : 'time', ...rest } = raw;
   const { like, read } = measures[measure];
   const keys: readonly string[] = measures[measure].keys;
   const stray = ['of', 'percentile', 'level', ...sourceKeys].find((key) => key in raw && !keys.includes(key));
@@ -79,7 +78,7 @@ export function parseExpectation(raw: RawExpectation, path: Path, errorAt: Error
     (['upstream', 'fast'] as const).some((each) => timeFor(least ?? -Infinity, each) > timeFor(most ?? Infinity, each))
   )
     throw errorAt([...path, 'atLeast'], '"atLeast" is more than "atMost"');
-  return { what, ...rest, measure, ...withoutUndefined({ atLeast: least, atMost: most, everyMs }) };
+  return { name, ...rest, measure, ...withoutUndefined({ atLeast: least, atMost: most, everyMs }) };
 }
 
 function samplePeriodMs({ every, metric }: RawExpectation, measure: Expectation['measure']): number | undefined {

@@ -77,5 +77,5 @@ export async function playTrial({ head, lines }: Plan, seed: number, play: Play)
 function missedExpectations({ expectations = [] }: RunResult): readonly Violation[] {
   return expectations
     .filter(({ held }) => !held)
-    .map((each) => ({ invariant: 'expectation', problem: `${each.what}: ${describeObserved(each)} (${each.wanted})` }));
+    .map((each) => ({ invariant: 'expectation', problem: `${each.name}: ${describeObserved(each)} (${each.wanted})` }));
 }

@@ -8,8 +8,8 @@ const record = { startedMs: 1000, endedMs: 9000, steps: [], expectations: [], ev
 test('steps are named by their text, and what was not reached is left out', () => {
   const steps = [{ what: 'check' }, { what: 'wait 2s' }, { what: 'check', problem: 'no' }];
   const expectations = [
-    { what: 'late', observedMs: 5, held: false },
-    { what: 'never', held: false },
+    { name: 'late', observedMs: 5, held: false },
+    { name: 'never', held: false },
   ];
   expect(factsOf({ ...record, steps, expectations })).toEqual({
     steps: { check: true, 'check (2)': false },

@@ -38,7 +38,7 @@ interface FactsRecord extends Happenings {
   readonly gaps?: readonly Gap[];
   readonly steps: readonly { readonly what: string; readonly problem?: string; readonly ignoredProblem?: string }[];
   readonly expectations: readonly {
-    readonly what: string;
+    readonly name: string;
     readonly held: boolean;
     readonly observedMs?: number;
     readonly observed?: number;
@@ -50,7 +50,7 @@ export function factsOf(record: FactsRecord): Facts {
   const { startedMs, endedMs } = record;
   const steps = record.steps.filter(({ what }) => !what.startsWith('wait '));
   const verdicts = steps.map(({ what, problem, ignoredProblem }) => ({
-    what,
+    name: what,
     held: (problem ?? ignoredProblem) === undefined,
   }));
   const measured = record.expectations.filter(
@@ -102,12 +102,12 @@ function listOfPods({ request, atMs }: TimelineEvent): readonly Observation[] {
 }
 
 /** The second of two equal texts gets ` (2)`. */
-function numberRepeats(all: readonly { readonly what: string; readonly held: boolean }[]): Record<string, boolean> {
+function numberRepeats(all: readonly { readonly name: string; readonly held: boolean }[]): Record<string, boolean> {
   const counts = new Map<string, number>();
-  const entries = all.map(({ what, held }) => {
-    const count = (counts.get(what) ?? 0) + 1;
-    counts.set(what, count);
-    return [count === 1 ? what : `${what} (${count})`, held] as const;
+  const entries = all.map(({ name, held }) => {
+    const count = (counts.get(name) ?? 0) + 1;
+    counts.set(name, count);
+    return [count === 1 ? name : `${name} (${count})`, held] as const;
   });
   return Object.fromEntries(entries);
 }

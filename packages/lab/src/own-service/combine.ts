@@ -39,7 +39,7 @@ const GRACE_MS = 50_000;
 
 /** @throws NoAnswer if the run has not measured them */
 export function workloadsOf({ expectations }: PartResult, name: string): readonly WorkloadResult[] {
-  const { workloads, problem = 'the run did not get that far' } = expectations.find(({ what }) => what === name) ?? {};
+  const { workloads, problem = 'the run did not get that far' } = expectations.find((each) => each.name === name) ?? {};
   if (workloads === undefined) {
     throw new NoAnswer(`"${name}" is not known: ${problem}`);
   }
@@ -51,7 +51,7 @@ export function combine(parts: Parts): RunResult {
   const { boundMs, zones } = own.settings;
   const all = [room, ...runs.map(({ result }) => result)];
   const rows = rowsOf(parts);
-  const expectations = own.expect.map(({ what }) => expectationOf(what, rows, all, own));
+  const expectations = own.expect.map(({ name }) => expectationOf(name, rows, all, own));
   const findings = [
     ...findingsOfRoom(rows, zones > 1 ? workloadsOf(room, WITHOUT_A_ZONE) : [], workloadsOf(room, WITH_ALL_NODES)),
     ...findingsOfManifests(plan.objects),
@@ -145,14 +145,14 @@ function withoutChance(result: WorkloadResult, hasGrace: boolean, patienceMs: nu
 
 /** The worst that a run has measured under this name. */
 function expectationOf(
-  what: string,
+  name: string,
   rows: readonly SurveyRow[],
   all: readonly PartResult[],
   { settings: { boundMs, patienceMs } }: OwnService,
 ): ExpectationResult {
-  const bare = { what, wanted: '', upstream: '', source: '', held: true };
+  const bare = { name, wanted: '', upstream: '', source: '', held: true };
   const notWithin = { absence: { kind: 'not-within', ms: patienceMs } } as const;
-  const fault = surveyFaults.find((each) => longestOf(each) === what);
+  const fault = surveyFaults.find((each) => longestOf(each) === name);
   if (fault !== undefined) {
     const workloads = rows.map((row) => row[fault]);
     const isOver = workloads.every(({ wanted, after }) => wanted === 0 || after > 0);
@@ -165,12 +165,12 @@ function expectationOf(
   }
   // The wait for the pods also ends when no more of them can come.
   const isUnmet =
-    surveyFaults.some((each) => what === `${each}: pods are back` && rows.some((row) => isShort(row[each]))) ||
-    (what === 'all pods are ready at first' && rows.some(({ drain }) => drain.before < drain.wanted));
+    surveyFaults.some((each) => name === `${each}: pods are back` && rows.some((row) => isShort(row[each]))) ||
+    (name === 'all pods are ready at first' && rows.some(({ drain }) => drain.before < drain.wanted));
   if (isUnmet) {
     return { ...bare, measure: 'time', ...notWithin };
   }
-  const measured = all.flatMap(({ expectations }) => expectations.filter((each) => each.what === what));
+  const measured = all.flatMap(({ expectations }) => expectations.filter((each) => each.name === name));
   const sizeOf = ({ observedMs, observed, absence }: ExpectationResult) =>
     observedMs ?? observed ?? (absence?.kind === 'not-within' ? Number.MAX_VALUE : -1);
   return measured.toSorted((a, b) => sizeOf(b) - sizeOf(a))[0] ?? { ...bare, absence: { kind: 'not-measurable' } };

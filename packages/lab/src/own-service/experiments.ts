@@ -52,7 +52,7 @@ export function asOwnService(file: Experiment, given: GivenValues): OwnService {
   return {
     ...bare,
     steps: parts.flatMap((part) => part.steps),
-    expect: expect.filter(({ what }) => what !== WITHOUT_A_ZONE && what !== WITH_ALL_NODES),
+    expect: expect.filter(({ name }) => name !== WITHOUT_A_ZONE && name !== WITH_ALL_NODES),
   };
 }
 

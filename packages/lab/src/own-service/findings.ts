@@ -62,7 +62,7 @@ export function findingsOfManifests(objects: readonly ApiObject[]): readonly str
 }
 
 export function findingsOfRequests(expectations: readonly ExpectationResult[]): readonly string[] {
-  const find = (name: string) => expectations.find(({ what }) => what === name);
+  const find = (name: string) => expectations.find((each) => each.name === name);
   const events = { death: 'the death of its worst node', drain: 'the start of the drain' };
   return Object.entries(events).flatMap(([fault, event]) => {
     const end = find(`${fault}: errors end`);

@@ -4,7 +4,7 @@ import { runCurveFigures, studyCurveFigures } from './curve-plot.ts';
 const curve = (...values) => ({ of: 'pods', from: '<b>', points: values.map((value, index) => [10 * index, value]) });
 
 test('a count is a staircase on an axis of whole numbers, and measurements of one curve share it', () => {
-  const figures = runCurveFigures(['least', '<i>'].map((what) => ({ what, curve: curve(2, 1, null, 2) })));
+  const figures = runCurveFigures(['least', '<i>'].map((name) => ({ name, curve: curve(2, 1, null, 2) })));
   const [{ title, plot }] = figures;
   expect([figures.length, title, plot.yAxis.label]).toEqual([1, 'least · <i>', 'pods']);
   expect(plot.yAxis.ticks.map(({ label }) => label)).toEqual(['0', '1', '2']);

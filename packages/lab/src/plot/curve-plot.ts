@@ -48,12 +48,12 @@ export function valueLabel(of: string): string {
 
 export function runCurveFigures(expectations: readonly ExpectationResult[]): readonly CurveFigure[] {
   return figuresOf(
-    expectations.flatMap(({ what, curve }) => {
+    expectations.flatMap(({ name, curve }) => {
       if (curve === undefined) {
         return [];
       }
       const curves = [{ label: '', colour: 0, side: 0, points: curve.points }];
-      return { name: what, of: curve.of, from: curve.from, curves };
+      return { name, of: curve.of, from: curve.from, curves };
     }),
   );
 }

@@ -17,7 +17,7 @@ test('an old record and an official run are aligned at their faults', () => {
     killedAt(1000, {
       verdict: 'inconclusive',
       official: { etcd: '3.4.23' },
-      expectations: [{ what: 'gap', wanted: '', observedMs: 5, held: true }],
+      expectations: [{ name: 'gap', wanted: '', observedMs: 5, held: true }],
       invariants: [{ what: 'safe', verdict: 'held', problems: [] }],
     }),
   ]);

@@ -82,17 +82,19 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
       ...(simulated && { simulated }),
     };
   });
-  const told = rows(named.map(({ result }) => result.expectations)).filter(([, both]) =>
+  const allExpectations = named.map(({ result }) => result.expectations);
+  const told = rows(allExpectations, 'name').filter(([, both]) =>
     both.some((each) => each !== undefined && isWorthTelling(each)),
   );
-  const expectations = told.map(([{ what, wanted }, both]) => ({
-    what,
+  const expectations = told.map(([{ name, wanted }, both]) => ({
+    what: name,
     wanted,
     observedMs: both.map((each) => each?.observedMs ?? null),
     observed: both.map((each) => (each === undefined ? null : describeObserved(each))),
     held: both.map((each) => each?.held ?? null),
   }));
-  const invariants = rows(named.map(({ result }) => result.invariants)).map(([{ id, what }, both]) => ({
+  const allInvariants = named.map(({ result }) => result.invariants);
+  const invariants = rows(allInvariants, 'what').map(([{ id, what }, both]) => ({
     ...(id !== undefined && { id }),
     what,
     verdicts: both.map((each) => (each === undefined ? null : verdictOf(each))),
@@ -126,12 +128,12 @@ export function controlPlaneOf(result: RunResult): string {
   return describeMode(command.includes(' --kubeconfig ') ? `Kubernetes ${server}` : programs, result);
 }
 
-/** For each `what` of either run: its first entry, and each run's. */
-function rows<T extends { readonly what: string }>(runs: readonly (readonly T[])[]) {
+/** For each value of the key in either run: its first entry, and each run's. */
+function rows<T>(runs: readonly (readonly T[])[], key: keyof T) {
   const all = runs.flat();
   return all
-    .filter((entry) => all.find(({ what }) => what === entry.what) === entry)
-    .map((entry) => [entry, runs.map((run) => run.find(({ what }) => what === entry.what))] as const);
+    .filter((entry) => all.find((each) => each[key] === entry[key]) === entry)
+    .map((entry) => [entry, runs.map((run) => run.find((each) => each[key] === entry[key]))] as const);
 }
 
 /** Old records have no verdict. */

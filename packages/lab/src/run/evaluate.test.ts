@@ -3,7 +3,7 @@ import type { Expectation } from '../experiments/experiment.ts';
 import { describeObserved, evaluateRun, type Observations, runVerdict } from './evaluate.ts';
 
 const expected: Expectation = {
-  what: 'a time',
+  name: 'a time',
   from: 'killed',
   to: 'back',
   measure: 'time',

@@ -83,14 +83,14 @@ function checkExpectation(
   moments: ReadonlyMap<string, number>,
   observed: Observations,
 ): ExpectationResult {
-  const { what, to, from = to, measure, upstream = '', source = '' } = expectation;
+  const { name, to, from = to, measure, upstream = '', source = '' } = expectation;
   const least = expectation.atLeast === undefined ? undefined : timeFor(expectation.atLeast, profile);
   const most = expectation.atMost === undefined ? undefined : timeFor(expectation.atMost, profile);
   const wanted = [
     least === undefined ? [] : `at least ${formatMeasured(measure, least)}`,
     most === undefined ? [] : `at most ${formatMeasured(measure, most)}`,
   ].flat();
-  const description = { what, measure, wanted: wanted.join(', '), upstream, source };
+  const description = { name, measure, wanted: wanted.join(', '), upstream, source };
   const fromMs = moments.get(from);
   const toMs = moments.get(to);
   // A measurement has no bound to miss, even if its value never comes.

@@ -266,7 +266,7 @@ export type Absence =
   | { readonly kind: 'not-measurable' };
 
 export interface ExpectationResult {
-  readonly what: string;
+  readonly name: string;
   /** Absent in old records. */
   readonly measure?: Expectation['measure'];
   /** A time or a latency. Absent if one of the two steps never completed. */

@@ -24,7 +24,7 @@ const record = (more) => ({
 const answer = (more) => answerOf(record(more), tellStory(record(more)));
 const killed = { what: 'kill store-leader', kind: 'kill', members: ['store-2'], fromMs: 1000, toMs: 31_000 };
 const refusing = { ...killed, what: 'refuse-requests ann', kind: 'refuse-requests', clients: 'ann' };
-const time = (what, observedMs, more = {}) => ({ what, measure: 'time', observedMs, wanted: '', held: true, ...more });
+const time = (name, observedMs, more = {}) => ({ name, measure: 'time', observedMs, wanted: '', held: true, ...more });
 const effect = (text, more = {}) => ({ kind: 'no-pod', text, fromMs: 2000, toMs: 50_000, ...more });
 const changes = [
   step('apply a', 1000, { isChange: true }),
@@ -62,7 +62,7 @@ test.each([
 test('a failed step has its reason beside it, and a value that it kept from coming is not told', () => {
   const obstacles = [{ workload: 'Pod default/a', why: 'is Pending' }];
   const steps = [step('until ready', 1000, { problem: 'not within 1s: 0 are\nPod default/a: is Pending', obstacles })];
-  const never = { what: 'later', wanted: 'at most 1s', absence: { kind: 'not-reached' }, held: false };
+  const never = { name: 'later', wanted: 'at most 1s', absence: { kind: 'not-reached' }, held: false };
   expect(answer({ held: false, steps, expectations: [never], bugs: ['b'] })).toEqual([
     'Failed: “until ready”: not within 1s: 0 are; Pod default/a: is Pending. It ran with the bug b.',
   ]);
@@ -80,12 +80,12 @@ test('five lines have every measured time, also beside many effects, and nothing
   const effects = Array.from({ length: 9 }, (_, index) => effect(`Effect ${index} ${'x'.repeat(100)}.`));
   const parts = [{ ms: 9000, reason: 'it waited' }];
   const times = Array.from({ length: 12 }, (_, index) => time(`the time number ${index} of this run`, 9000, { parts }));
-  const without = { what: 'no value', wanted: '', absence: { kind: 'not-reached' }, held: true };
+  const without = { name: 'no value', wanted: '', absence: { kind: 'not-reached' }, held: true };
   const steps = [step('until ready', 1000, { problem: 'no' })];
   const lines = answer({ held: false, outages: [killed], steps, effects, expectations: [...times, without] });
   expect(lines.map((line) => line.split(':')[0])).toEqual(['Fault', 'Failed', 'Effect', 'Measured', 'Largest wait']);
   expect(lines[2]).toMatch(/^Effect: Effect 0 x+\. \(and 8 more\)$/);
-  expect(times.filter(({ what }) => !lines[3].includes(`${what}: 9s`))).toEqual([]);
+  expect(times.filter(({ name }) => !lines[3].includes(`${name}: 9s`))).toEqual([]);
   expect(lines.join()).not.toContain('no value');
 });
 

@@ -46,7 +46,7 @@ function failureOf(run: RunResult): string | undefined {
   const sentences = [
     ...violated.slice(0, 1).map(({ what, problems }) => `It is not true that ${what}: ${inOneLine(problems[0])}`),
     ...failed.filter((step) => step === first || step.isUnhitFault).map(describeFailedStep),
-    ...missed.map((each) => `“${each.what}” was ${describeObserved(each)}, and should be ${each.wanted}`),
+    ...missed.map((each) => `“${each.name}” was ${describeObserved(each)}, and should be ${each.wanted}`),
     ...spared.map(({ what }) => `The experiment expects a violation of “${what}”, and there was none`),
     ...(switchedOn.length === 0 ? [] : [`It ran with ${enumerated(switchedOn)}`]),
   ];
@@ -102,7 +102,7 @@ function effectLines(sentences: readonly string[], linesMax: number): readonly s
 function measuredValues({ expectations }: RunResult): readonly string[] {
   const shown = expectations.filter((each) => hasValue(each) && (each.held || !isMeasured(each)));
   const rank = ({ measure = 'time' }: ExpectationResult) => (isTime(measure) ? 0 : 1);
-  return shown.toSorted((a, b) => rank(a) - rank(b)).map((each) => `${each.what}: ${describeObserved(each)}`);
+  return shown.toSorted((a, b) => rank(a) - rank(b)).map((each) => `${each.name}: ${describeObserved(each)}`);
 }
 
 /** Fills lines in order. The last one that is allowed takes all the rest. */

@@ -19,10 +19,10 @@ interface Candidate extends TimePart {
 
 /** The experiment's own waits do not count, because its author knows them. */
 export function largestWaitOf(run: RunResult): string | undefined {
-  const measured = run.expectations.flatMap(({ what, parts = [] }) => {
+  const measured = run.expectations.flatMap(({ name, parts = [] }) => {
     const foreign = parts.filter(({ reason = '' }) => !OWN_REASONS.includes(reason));
     const alike = Map.groupBy(foreign, ({ reason, setting, daemon }) => `${reason} ${setting} ${daemon}`);
-    return [...alike.values()].map((same): Candidate => ({ ...sumOf(same), of: what }));
+    return [...alike.values()].map((same): Candidate => ({ ...sumOf(same), of: name }));
   });
   const hasTimes = run.expectations.some(({ parts }) => parts !== undefined);
   const [largest] = (hasTimes ? measured : decidingTimers(run)).toSorted((a, b) => b.ms - a.ms);

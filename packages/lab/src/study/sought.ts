@@ -34,9 +34,9 @@ export function parseSought(text: string, { steps, expect }: Pick<Experiment, 's
     }
     return { kind: 'fact', name };
   }
-  const index = expect.findIndex(({ what }) => what === name);
+  const index = expect.findIndex((each) => each.name === name);
   if (index !== -1 && kind !== 'step') {
-    if (index !== expect.findLastIndex(({ what }) => what === name)) {
+    if (index !== expect.findLastIndex((each) => each.name === name)) {
       throw new BadStudy(`--find is ${quoted(text)}, and several expectations have that name: give each its own`);
     }
     return { kind: 'expectation', name, index };
@@ -51,7 +51,7 @@ export function parseSought(text: string, { steps, expect }: Pick<Experiment, 's
   if (isFact) {
     throw new BadStudy(`Only a step can see "${name}": give --find the name of a step that waits for it`);
   }
-  const names = [...allSteps(steps).flatMap((step) => step.name ?? []), ...expect.map(({ what }) => what)];
+  const names = [...allSteps(steps).flatMap((step) => step.name ?? []), ...expect.map((each) => each.name)];
   const advice = suggest(name, [...names, 'failed', ...commonFacts]).replace('there are:', 'for example:');
   throw new BadStudy(
     `--find is ${quoted(text)}, must be a fact, the name of a step or an expectation, or "failed"${advice}`,

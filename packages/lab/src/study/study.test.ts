@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { measurementsOf, outcomeOf } from './study.ts';
 
 test('times are in seconds, a rate of errors is in percent, and a count has no unit', () => {
-  const expectations = ['time', 'errorRate', 'count'].map((measure) => ({ what: measure, measure }));
+  const expectations = ['time', 'errorRate', 'count'].map((measure) => ({ name: measure, measure }));
   expect(measurementsOf({ expect: expectations }).map(({ unit }) => unit)).toEqual(['s', '%', '']);
 });
 
@@ -15,8 +15,8 @@ test('an outcome has only the fields of which its run has something', () => {
 });
 
 const holds = { id: 'holds', problems: [] };
-const met = { what: 'start', held: true };
-const missed = { what: 'exit', held: false, observedMs: 9_000, wanted: 'at most 5s' };
+const met = { name: 'start', held: true };
+const missed = { name: 'exit', held: false, observedMs: 9_000, wanted: 'at most 5s' };
 
 test.each([
   [

@@ -120,10 +120,10 @@ const PROBLEM_CHARACTERS_MAX = 2_000;
 /** A name that a parameter or an earlier expectation has too gets a number, as in `outage (2)`. */
 export function measurementsOf({ expect, parameters = {} }: Pick<Experiment, 'expect' | 'parameters'>): Measurement[] {
   const taken = new Set([...Object.keys(parameters), 'seed', 'verdict']);
-  return expect.map(({ what, measure, from, to, count, metric }) => {
-    let name = what;
+  return expect.map(({ name: given, measure, from, to, count, metric }) => {
+    let name = given;
     for (let number = 2; taken.has(name); number++) {
-      name = `${what} (${number})`;
+      name = `${given} (${number})`;
     }
     taken.add(name);
     return { name, unit: unitOf(measure), to, ...withoutUndefined({ from, of: count?.resource ?? metric }) };
@@ -194,7 +194,7 @@ function firstProblem({ steps, expectations, invariants }: RunSummary): string {
   const missed = expectations.find(({ held }) => !held);
   if (missed !== undefined) {
     const gaveUp = steps.find(({ obstacles }) => obstacles !== undefined)?.ignoredProblem;
-    return [`${missed.what}: ${describeObserved(missed)} (${missed.wanted})`, gaveUp].filter(Boolean).join('\n');
+    return [`${missed.name}: ${describeObserved(missed)} (${missed.wanted})`, gaveUp].filter(Boolean).join('\n');
   }
   return 'the violation that the experiment expects did not occur';
 }

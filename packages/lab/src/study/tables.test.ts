@@ -76,7 +76,7 @@ test.each([
 });
 
 test('no two columns have one name', () => {
-  const expectations = ['outage', 'seed', 'x', 'x'].map((what) => ({ what, measure: 'errorRate' }));
+  const expectations = ['outage', 'seed', 'x', 'x'].map((name) => ({ name, measure: 'errorRate' }));
   const names = measurementsOf({ expect: expectations, parameters: { outage: 1 } }).map(({ name }) => name);
   expect(names).toEqual(['outage (2)', 'seed (2)', 'x', 'x (2)']);
   const [row] = studyRows(studyOf([studyRun({ command: 'mine' }, 1)]), 'name');

@@ -13,8 +13,8 @@ const web = {
 };
 
 test('a run has a table only if it has measured workloads', () => {
-  expect(runWorkloadTables({ expectations: [{ what: 'exit' }] })).toEqual([]);
-  const tables = runWorkloadTables({ expectations: [{ what: 'drain', workloads: [web] }], assumptions: ['one'] });
+  expect(runWorkloadTables({ expectations: [{ name: 'exit' }] })).toEqual([]);
+  const tables = runWorkloadTables({ expectations: [{ name: 'drain', workloads: [web] }], assumptions: ['one'] });
   expect(tables).toMatchObject([{ headings: ['workload', 'pods', 'drain'], assumptions: ['one'] }]);
 });
 

@@ -26,7 +26,7 @@ export interface WorkloadChanges {
 
 /** One if the run has measured workloads, and otherwise none. */
 export function runWorkloadTables({ expectations, assumptions = [], survey }: RunResult): readonly WorkloadTable[] {
-  const columns = expectations.map(({ what, workloads }) => ({ name: what, runs: workloads ? [workloads] : [] }));
+  const columns = expectations.map(({ name, workloads }) => ({ name, runs: workloads ? [workloads] : [] }));
   const table = survey === undefined ? harmTable(columns) : surveyTable(survey);
   return table === undefined ? [] : [{ ...table, assumptions }];
 }

@@ -48,7 +48,7 @@ export interface ExperimentStatus {
     /** One list for each group of overlapping faults. */
     readonly episodes: readonly (readonly StoryLine[])[];
     readonly expectations: readonly {
-      readonly what: string;
+      readonly name: string;
       readonly observed: string;
       /** Where a time went, as the lines of a table. */
       readonly parts?: readonly string[];

@@ -59,7 +59,7 @@ async function playLesson(student: Student): Promise<string> {
   const lines = [
     `its experiment ${verdict === 'failed' ? 'fails' : verdict}`,
     ...steps.flatMap(({ what, problem }) => (problem === undefined ? [] : `${what}: ${problem}`)),
-    ...expectations.flatMap(({ what, observed, held }) => (held ? [] : `${what}: ${observed}`)),
+    ...expectations.flatMap(({ name, observed, held }) => (held ? [] : `${name}: ${observed}`)),
     ...violations.map((what) => `violated: ${what}`),
   ];
   throw new Error(lines.join('\n'));

@@ -123,8 +123,8 @@ const outcomeLines = ({ answer = [], episodes, expectations, violations }: Outco
     ),
   ]),
   '',
-  ...expectations.flatMap(({ what, observed, held, parts = [] }) => [
-    `${held ? 'ok    ' : 'FAILED'}  ${what}: ${observed}`,
+  ...expectations.flatMap(({ name, observed, held, parts = [] }) => [
+    `${held ? 'ok    ' : 'FAILED'}  ${name}: ${observed}`,
     ...parts,
   ]),
   ...violations.map((what) => `VIOLATED  ${what}`),

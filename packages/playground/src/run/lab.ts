@@ -49,8 +49,8 @@ export function outcomeOf(result: RunResult): NonNullable<ExperimentStatus['outc
       })),
     ),
     expectations: result.expectations.filter(isWorthTelling).map((each) => {
-      const { what, upstream, held } = each;
-      return { what, observed: describeObserved(each), parts: partLines(each.parts ?? []), upstream, held };
+      const { name, upstream, held } = each;
+      return { name, observed: describeObserved(each), parts: partLines(each.parts ?? []), upstream, held };
     }),
     violations: result.invariants.filter(({ verdict }) => verdict === 'violated').map(({ what }) => what),
   };

@@ -42,7 +42,7 @@ test('a pause in the slow election keeps the pace, and the lesson stops at its r
   await player.play();
   await until(({ experiment }) => experiment.outcome !== undefined);
   expect(player.status).toMatchObject({ speed: 1, experiment: { outcome: { verdict: 'passed' } } });
-  const gap = player.status.experiment.outcome.expectations.find(({ what }) => what.includes('acknowledged write'));
+  const gap = player.status.experiment.outcome.expectations.find(({ name }) => name.includes('acknowledged write'));
   expect(told.at(-1).text).toMatch(/^Writes succeed again/);
   expect(Math.abs(told.at(-1).afterMs / 1000 - Number.parseFloat(gap.observed))).toBeLessThan(0.2);
 }, 180_000);

@@ -96,7 +96,7 @@ async function ownService(items, values = {}, seed = 1) {
     hazards: hazards.join('\n'),
     assumptions: assumptions.join('\n'),
     cells: Object.fromEntries(rows.map(([workload, , , ...cells]) => [workload.split('/')[1], cells.join(' | ')])),
-    measured: (name) => run.expectations.find(({ what }) => what === name),
+    measured: (name) => run.expectations.find((each) => each.name === name),
   };
 }
 

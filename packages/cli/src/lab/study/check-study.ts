@@ -92,7 +92,7 @@ export async function checkStudy(context: Context, given: string, flags: RunFlag
 
   const written = writtenNames(file.text);
   const expect = first.expect.map((each, index) =>
-    differsIn.has(`name ${index}`) ? { ...each, what: written.expectations[index] ?? each.what } : each,
+    differsIn.has(`name ${index}`) ? { ...each, name: written.expectations[index] ?? each.name } : each,
   );
   const { find } = flags;
   const sought = find === undefined ? undefined : orFailure(() => parseSought(find, { ...first, expect }));
@@ -212,7 +212,7 @@ async function checkCombinations(
 
 /** What a study states once, although a parameter can change it. */
 function traitsOf({ title, cluster, expect }: Experiment): Readonly<Record<string, unknown>> {
-  const names = Object.fromEntries(expect.map(({ what }, index) => [`name ${index}`, what]));
+  const names = Object.fromEntries(expect.map(({ name }, index) => [`name ${index}`, name]));
   return { title, cluster, mode: failureOptions(cluster), ...names };
 }
 
