@@ -1,4 +1,4 @@
-import { oldNames } from './old-names.ts';
+import { oldNames } from './migrate.ts';
 
 /** The part of JSON Schema that the lab's files need. */
 export interface Schema {

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { readDocuments } from '@wherry/client';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
-import { oldNames } from './old-names.ts';
+import { oldNames } from './migrate.ts';
 import { readExperiment } from './read-experiment.ts';
 import { experimentSchema } from './schema.ts';
 

@@ -2,7 +2,7 @@ import { readDocuments, readYaml, yamlProblem } from '@wherry/client';
 import { isObject, suggest } from '@wherry/formats';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { renamed, type Schema } from './file-schema.ts';
-import { keysOfAnyOldStep } from './old-names.ts';
+import { keysOfAnyOldStep } from './migrate.ts';
 import { scalarOf } from './parameters.ts';
 import { lineOf } from './yaml-line.ts';
 
