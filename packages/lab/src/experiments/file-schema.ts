@@ -1,8 +1,6 @@
-import { oldNames } from './migrate.ts';
-
 /** The part of JSON Schema that the lab's files need. */
 export interface Schema {
-  /** What messages call it, and its row in `oldNames`. */
+  /** What messages and `migrate.ts` call it. */
   readonly title?: string;
   /** Completes "must be ..." in messages. */
   readonly description?: string;
@@ -49,30 +47,6 @@ export const number = (minimum: number, maximum: number): Schema => ({
 export const matching = (pattern: string, description: string): Schema => ({ type: 'string', pattern, description });
 export const text: Schema = { type: 'string', minLength: 1, description: 'text' };
 export const flag: Schema = { type: 'boolean', description: 'true or false' };
-
-/** The old and the present name of each renamed key or value of a schema. */
-export function renamed({ title = '', properties = {}, enum: values = [] }: Schema): readonly [string, string][] {
-  return Object.entries(oldNames[title] ?? {}).filter(([, name]) => name in properties || values.includes(name));
-}
-
-/** The schema for editors, which also accepts the old names. */
-export function withOldNames(schema: Schema): Schema {
-  const { properties, required = [], items, oneOf, enum: values } = schema;
-  const pairs = renamed(schema);
-  if (values !== undefined) return { ...schema, enum: [...values, ...pairs.map(([old]) => old)] };
-  if (oneOf !== undefined) return { ...schema, oneOf: oneOf.map(withOldNames) };
-  if (items !== undefined) return { ...schema, items: withOldNames(items) };
-  if (properties === undefined) return schema;
-  const present = Object.fromEntries(Object.entries(properties).map(([key, each]) => [key, withOldNames(each)]));
-  const past = pairs.map(([old, name]) => [old, { ...present[name], deprecated: true, description: `now "${name}"` }]);
-  const either = pairs.filter(([, name]) => required.includes(name));
-  return {
-    ...schema,
-    properties: { ...present, ...Object.fromEntries(past) },
-    required: required.filter((key) => !either.some(([, name]) => name === key)),
-    ...(either.length > 0 && { allOf: either.map((keys) => ({ oneOf: keys.map((key) => ({ required: [key] })) })) }),
-  };
-}
 
 const withPlaceholder: Schema = { type: 'string', pattern: '\\{\\{.+\\}\\}' };
 

@@ -10,9 +10,9 @@ import { asLiteralPattern, protectInObject, SubstitutionLimit } from './substitu
 const PLACEHOLDER = new RegExp(`\\{\\{ *(${PARAMETER_NAME}) *\\}\\}`, 'g');
 const ONLY_PLACEHOLDER = new RegExp(`^${PLACEHOLDER.source}$`);
 
-/** The keys of regular expressions, and of text for people. Both include the old names. */
-const patternKeys = ['matches', 'says', 'event'];
-const proseKeys = ['title', 'summary', 'description', 'learn', 'note', 'upstream', 'where', 'read', 'differences'];
+/** The keys of regular expressions, and of text for people. */
+const patternKeys = ['matches', 'event'];
+const proseKeys = ['title', 'summary', 'description', 'note', 'upstream', 'where', 'read', 'differences'];
 
 /** @param before the text in front of the placeholder, as the file has it */
 type Escape = (value: string, before: string) => string;
@@ -163,7 +163,7 @@ function savedNames(steps: unknown): readonly string[] {
   if (!isObject(steps)) {
     return [];
   }
-  const name = steps['saveAs'] ?? steps['remember'];
+  const name = steps['saveAs'];
   return typeof name === 'string' ? [name] : savedNames(steps['parallel']);
 }
 

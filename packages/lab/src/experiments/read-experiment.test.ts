@@ -2,8 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { readDocuments } from '@wherry/client';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
-import { oldNames } from './migrate.ts';
-import { readExperiment } from './read-experiment.ts';
+import { formerKeys } from './migrate.ts';
+import { readExperiment, writtenNames } from './read-experiment.ts';
 import { experimentSchema } from './schema.ts';
 
 const whole = `
@@ -77,7 +77,7 @@ test.each([
   ['Something.', 'Note: this', 'line 3: bad indentation of a mapping entry; put text that contains ": " in quotes'],
   ['run: label', 'run: kubectl label', 'line 15: "run" takes a command without'],
   ['times: 2', 'wait: 2s', 'line 14: "apply" and "wait" cannot be in one step: make two'],
-  ['name: slow', 'name: slow\n    as: slow', 'line 12: "name" is given twice, once by its old name'],
+  ['name: slow', 'name: slow\n    as: slow', 'line 12: this step has no key "as"'],
   ['matches: (.*)labeled', 'matches: (labeled', 'line 15: Invalid regular expression'],
   ['{ writes: ack', '{ write: ack', 'line 19: there is no condition "write"; did you mean "writes"?'],
   ['{ writes: acknowledged }', '{ pods: app=web }', 'line 19: this condition needs "ready"'],
@@ -134,15 +134,14 @@ const filesIn = (folder) =>
   );
 const released = filesIn('../../testdata/first-release/').map((text) => text.replace('padding: 900', 'padding: 1'));
 
-test('the schema for editors accepts files with old and with present names, and no misspelt key', () => {
+test('the schema for editors accepts the built-in files, and no misspelt key', () => {
   const validate = new Ajv2020().compile(experimentSchema);
-  for (const text of [...released, ...filesIn('../../experiments/')])
-    expect(validate(readDocuments(text)[0]), text).toBe(true);
+  for (const text of filesIn('../../experiments/')) expect(validate(readDocuments(text)[0]), text).toBe(true);
   expect(validate(readDocuments(whole.replace('times:', 'tiems:'))[0])).toBe(false);
 });
 
 test('files of the first release mean what they mean with the present names', () => {
-  const { step, condition, expectation, experiment } = oldNames;
+  const { step, condition, expectation, experiment } = formerKeys;
   const keys = Object.entries({ ...step, ...condition, ...expectation, ...experiment });
   for (const [old] of keys) expect(released.join('')).toContain(`${old}:`);
   for (const text of released) {
@@ -154,6 +153,22 @@ test('files of the first release mean what they mean with the present names', ()
     expect(present).not.toBe(text);
     expect(readExperiment('old', text)).toEqual(readExperiment('old', present));
   }
+});
+
+test('former names are read in branches, in patterns with parameters, and in the value of a parameter', () => {
+  const file = `title: a
+parameters: { kind: cut, text: a.b }
+steps:
+  - parallel:
+      - { fault: '{{kind}}', target: [apiserver, store], as: first }
+      - [{ run: get pods, says: '{{text}}', remember: pod }, { run: 'get pod {{pod}}', as: last }]
+  - { wait: 1s, as: end }
+expect: [{ what: 'gap of {{kind}}', from: first, to: end }]`;
+  expect(readExperiment('a', file).steps[0].branches).toMatchObject([
+    [{ name: 'first', request: { kind: 'partition' } }],
+    [{ matches: 'a\\.b', saveAs: 'pod' }, { name: 'last' }],
+  ]);
+  expect(writtenNames(file).expectations).toEqual(['gap of {{kind}}']);
 });
 
 test('a key that a step has no use for is ignored in a file of the first release, and refused in others', () => {

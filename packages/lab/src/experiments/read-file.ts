@@ -1,8 +1,8 @@
 import { readDocuments, readYaml, yamlProblem } from '@wherry/client';
 import { isObject, suggest } from '@wherry/formats';
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import { renamed, type Schema } from './file-schema.ts';
-import { keysOfAnyOldStep } from './migrate.ts';
+import type { Schema } from './file-schema.ts';
+import { migrateKeys, migrateValue } from './migrate.ts';
 import { scalarOf } from './parameters.ts';
 import { lineOf } from './yaml-line.ts';
 
@@ -28,7 +28,7 @@ export class UntypedValue {
 }
 
 /**
- * Parses a YAML file, checks it against a schema, and replaces old names by the present ones.
+ * Parses a YAML file, migrates it, and checks it against a schema.
  * @param prepare changes the parsed document before it is checked
  * @returns the content, and a maker of errors with line numbers for further checks
  * @throws BadExperiment for the first mistake
@@ -57,27 +57,20 @@ export function readFile<T>(
   // YAML would keep the last one, and so drop a step whose successor lacks its dash.
   const [, line, key] = /line (\d+): key (.*) already set/.exec(readYaml(text).repeatedKeys ?? '') ?? [];
   if (key !== undefined) throw new BadExperiment(`${name}: line ${line}: ${key} is given twice; is a "- " missing?`);
-  const ignoredStepKeys = isObject(documents[0]) && 'learn' in documents[0] ? keysOfAnyOldStep : [];
-  const document = prepare(documents[0], errorAt);
-  return { content: check(schema, document, [], { errorAt, ignoredStepKeys }) as T, errorAt };
+  const document = prepare(migrateKeys(schema, documents[0]), errorAt);
+  return { content: check(schema, document, [], errorAt) as T, errorAt };
 }
 
-interface Reading {
-  readonly errorAt: ErrorAt;
-  readonly ignoredStepKeys: readonly string[];
-}
-
-function check(schema: Schema, value: unknown, path: Path, reading: Reading): unknown {
-  if (value instanceof UntypedValue) return check(schema, typedFor(schema, value.text), path, reading);
-  const { errorAt } = reading;
+function check(schema: Schema, value: unknown, path: Path, errorAt: ErrorAt): unknown {
+  if (value instanceof UntypedValue) return check(schema, typedFor(schema, value.text), path, errorAt);
   const { oneOf, properties, items, enum: values } = schema;
-  if (oneOf !== undefined) return check(choose(oneOf, value, path, errorAt), value, path, reading);
+  if (oneOf !== undefined) return check(choose(oneOf, value, path, errorAt), value, path, errorAt);
   const key = path.findLast((part) => typeof part === 'string');
   const subject = key === undefined ? 'the file' : typeof path.at(-1) === 'number' ? `an item of "${key}"` : `"${key}"`;
   const mustBe = (wanted: string) => errorAt(path, `${subject} must be ${wanted}, not ${describe(value)}`);
   if (properties !== undefined) {
     if (!isObject(value)) throw mustBe(`a mapping, such as { ${Object.keys(properties)[0]}: ... }`);
-    return checkMapping(schema, value, path, reading);
+    return checkMapping(schema, value, path, errorAt);
   }
   if (items !== undefined) {
     const least = Number(schema['minItems']);
@@ -85,10 +78,10 @@ function check(schema: Schema, value: unknown, path: Path, reading: Reading): un
     if (!Array.isArray(value)) throw mustBe('a list, with "- " before each item');
     if (value.length < least || value.length > most)
       throw mustBe(`a list of ${least === most ? least : `${least} to ${most}`} items`);
-    return value.map((item, index) => check(items, item, [...path, index], reading));
+    return value.map((item, index) => check(items, item, [...path, index], errorAt));
   }
   if (values !== undefined) {
-    const present = renamed(schema).find(([old]) => old === value)?.[1] ?? value;
+    const present = migrateValue(schema, value);
     if (values.includes(present)) return present;
     if (typeof value !== 'string' || typeof values[0] !== 'string') throw mustBe(`one of ${values.join(', ')}`);
     throw errorAt(path, `${subject} cannot be ${describe(value)}${suggest(value, values.map(String))}`);
@@ -105,19 +98,14 @@ function typedFor(schema: Schema, text: string): unknown {
   return (schema.oneOf ?? [schema]).some(takesScalar) ? scalar : text;
 }
 
-function checkMapping(schema: Schema, value: Record<string, unknown>, path: Path, reading: Reading): unknown {
-  const { errorAt, ignoredStepKeys } = reading;
+function checkMapping(schema: Schema, value: Record<string, unknown>, path: Path, errorAt: ErrorAt): unknown {
   const { title, properties = {}, required = [] } = schema;
-  const names = new Map(renamed(schema));
   const result = new Map<string, unknown>();
   for (const [key, item] of Object.entries(value)) {
-    const name = names.get(key) ?? key;
-    const itemSchema = Object.hasOwn(properties, name) ? properties[name] : undefined;
-    if (itemSchema === undefined && title === 'step' && ignoredStepKeys.includes(key)) continue;
+    const itemSchema = Object.hasOwn(properties, key) ? properties[key] : undefined;
     if (itemSchema === undefined && schema['additionalProperties'] === false)
       throw errorAt([...path, key], `this ${title} has no key "${key}"${suggest(key, Object.keys(properties))}`);
-    if (result.has(name)) throw errorAt([...path, key], `"${name}" is given twice, once by its old name`);
-    result.set(name, itemSchema === undefined ? item : check(itemSchema, item, [...path, key], reading));
+    result.set(key, itemSchema === undefined ? item : check(itemSchema, item, [...path, key], errorAt));
   }
   const missing = required.find((key) => !result.has(key));
   if (missing !== undefined) throw errorAt(path, `this ${title} needs "${missing}"`);
@@ -130,19 +118,16 @@ function choose(alternatives: readonly Schema[], value: unknown, path: Path, err
   const fitting = alternatives.filter((each) => each.type === type);
   if (fitting.length <= 1 || !isObject(value)) return fitting[0] ?? alternatives[0] ?? {};
   const kindOf = ({ properties = {} }: Schema) => Object.keys(properties)[0] ?? '';
-  const presentName = (each: Schema, key: string) => new Map(renamed(each)).get(key) ?? key;
   const keys = Object.keys(value);
   const [first, second] = keys.flatMap((key) =>
-    fitting.filter((each) => kindOf(each) === presentName(each, key)).map((schema) => ({ key, schema })),
+    fitting.filter((each) => kindOf(each) === key).map((schema) => ({ key, schema })),
   );
   const title = fitting[0]?.title;
   if (first !== undefined && second === undefined) return first.schema;
   if (second !== undefined)
     throw errorAt([...path, second.key], `"${first?.key}" and "${second.key}" cannot be in one ${title}: make two`);
   const kinds = fitting.map(kindOf);
-  const unknown = keys.find((key) =>
-    fitting.every((each) => !Object.hasOwn(each.properties ?? {}, presentName(each, key))),
-  );
+  const unknown = keys.find((key) => fitting.every((each) => !Object.hasOwn(each.properties ?? {}, key)));
   if (unknown === undefined) throw errorAt(path, `this ${title} needs one of ${kinds.join(', ')}`);
   throw errorAt([...path, unknown], `there is no ${title} "${unknown}"${suggest(unknown, kinds)}`);
 }

@@ -5,18 +5,7 @@ import { FACT_PATTERN } from '../facts/names.ts';
 import { REQUESTS_MAX } from '../faults/client-faults.ts';
 import { allFaultNames } from '../faults/request.ts';
 import { CHOSEN_NODES, daemonFlagKeys, stepPhases } from './experiment.ts';
-import {
-  flag,
-  integer,
-  listOf,
-  matching,
-  number,
-  type Schema,
-  shape,
-  text,
-  withOldNames,
-  withPlaceholders,
-} from './file-schema.ts';
+import { flag, integer, listOf, matching, number, type Schema, shape, text, withPlaceholders } from './file-schema.ts';
 import { PARAMETER_NAME, PARAMETERS_MAX } from './parameters.ts';
 import { measureNames } from './parse-expectation.ts';
 
@@ -227,6 +216,6 @@ export const experimentFile = shape(
 /** The JSON Schema of an experiment file. `wherry lab schema` prints it for editors. */
 export const experimentSchema = {
   $schema: 'https://json-schema.org/draft/2020-12/schema',
-  ...withPlaceholders(withOldNames(experimentFile)),
+  ...withPlaceholders(experimentFile),
   title: 'An experiment of the failure lab',
 };
