@@ -84,7 +84,7 @@ export function recordOf(experiment: Experiment, summary: Summary): MeasuredRun 
     ...(host && { cores: host.cores, load: host.load }),
     facts,
     figures: Object.fromEntries(figures),
-    violated: invariants.flatMap(({ id = '', verdict }) => (verdict === 'violated' ? id : [])),
+    violated: invariants.flatMap(({ id, verdict }) => (verdict === 'violated' ? id : [])),
   };
 }
 

@@ -155,7 +155,7 @@ function paintCut(view, { fromMs, toMs }, top, bottom) {
  * Groups requests by time. The buckets count from the run's start, so that they stay the same while one drags.
  * @returns one point per bucket in view, with its rate and its slowest request
  */
-function buckets({ left, right, x, timeAt }, run, times, tookMs = []) {
+function buckets({ left, right, x, timeAt }, run, times, tookMs) {
   const points = [];
   for (let fromMs = run.startedMs; x(fromMs) <= right + BUCKET; ) {
     const toMs = Math.max(fromMs + BUCKET_MS_MIN, timeAt(x(fromMs) + BUCKET));

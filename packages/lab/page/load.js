@@ -14,7 +14,7 @@ const loadCharts = [
   { title: 'memory', shades: { memory: '--side' }, scale: megabytes },
 ];
 
-const isLimit = ({ kind = '' }) => kind.startsWith('limit-');
+const isLimit = ({ kind }) => kind.startsWith('limit-');
 
 function loadRows({ curves = [] }) {
   return [...new Set(curves.map(({ of }) => of))].flatMap((of) =>

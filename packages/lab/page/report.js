@@ -24,7 +24,7 @@ function answerLine(line) {
 }
 
 function head() {
-  const outcome = run.verdict ?? (run.held ? 'passed' : 'failed');
+  const outcome = run.verdict;
   const expected = run.invariants.filter(
     ({ problems, isViolationExpected }) => isViolationExpected && problems.length > 0,
   );
@@ -184,7 +184,7 @@ function whereTimeWent() {
 /** The longest timers that have decided a step of the story, and are no part of a measured time. */
 function otherTimers(measured) {
   const lengthMs = ({ fromMs, toMs }) => toMs - fromMs;
-  const others = (run.timers ?? [])
+  const others = run.timers
     .filter((timer) => timer.hasDecided && !measured.includes(timer.reason) && lengthMs(timer) >= 1000)
     .filter(({ toMs }) => toMs > run.originMs && toMs <= run.main.toMs)
     .sort((a, b) => lengthMs(b) - lengthMs(a));
@@ -234,7 +234,7 @@ function costs() {
 }
 
 function faultHits() {
-  const items = (run.faults ?? []).map(({ what, hitsText }) => make('li', {}, `${what}: ${hitsText}`));
+  const items = run.faults.map(({ what, hitsText }) => make('li', {}, `${what}: ${hitsText}`));
   return items.length === 0 ? [] : [make('h2', {}, 'What each fault hit'), make('ul', {}, ...items)];
 }
 
@@ -248,8 +248,7 @@ function observedFacts() {
 }
 
 function invariants() {
-  const items = run.invariants.map(({ id, what, problems, unchecked, verdict: recorded }) => {
-    const outcome = recorded ?? (problems.length > 0 ? 'violated' : unchecked === undefined ? 'held' : 'not-checked');
+  const items = run.invariants.map(({ id, what, problems, unchecked, verdict: outcome }) => {
     const found = problems.slice(0, 20).map((text) => make('li', {}, text));
     return make(
       'li',
@@ -259,7 +258,7 @@ function invariants() {
         'div',
         {},
         `${what} `,
-        id && make('code', { class: 'soft' }, id),
+        make('code', { class: 'soft' }, id),
         unchecked && make('div', { class: 'soft small' }, unchecked),
         found.length === 0 ? undefined : make('ul', { class: 'bad small' }, ...found),
       ),

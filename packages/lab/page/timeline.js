@@ -220,7 +220,7 @@ class Timeline {
       const what = lane === 'writes' ? 'API writes' : 'App requests';
       const rates = { ...row, name: `${what}: ok, failed`, curve: 'rates' };
       const latency = { ...row, name: `${what}: latency`, curve: 'latency', statements: [], timerLines: [] };
-      return run[lane].tookMs === undefined ? [rates] : [rates, latency];
+      return run[lane].tookMs.length < run[lane].acknowledgedMs.length ? [rates] : [rates, latency];
     });
     const rows = [...paint.loadRows(run), ...ofLanes];
     let y = AXIS;

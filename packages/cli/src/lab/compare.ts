@@ -59,7 +59,7 @@ export async function compareSavedRuns(
   const shown = facts.filter((row) => !isVerdict(row) || row.values.includes(false));
   const answers = shown.map(({ fact, values }) => [fact, ...values.map(yesOrNo)]);
   out(`\n${table(['FACT', ...sides], answers)}`);
-  const verdicts = invariants.map(({ id, what, verdicts }) => [id ?? what, ...verdicts.map((each) => each ?? '-')]);
+  const verdicts = invariants.map(({ id, verdicts }) => [id, ...verdicts.map((each) => each ?? '-')]);
   out(`\n${table(['INVARIANT', ...sides], verdicts)}`);
   const story = timeline.map(({ sinceOriginMs, side, lane, text }) => [
     formatDuration(sinceOriginMs),

@@ -112,7 +112,7 @@ export function withMeasured<T extends Pick<Expectation, 'name' | 'measure'>>(
   if (first === undefined) return expectations;
   const programs = describePrograms(first.official ?? {});
   return expectations.map((expectation) => {
-    const { name, measure = 'time' } = expectation;
+    const { name, measure } = expectation;
     const observedMs = isTime(measure) ? medianFigure(runs, name) : undefined;
     if (observedMs === undefined) return expectation;
     return { ...expectation, measured: { observedMs, profile: first.profile, programs } };

@@ -1,8 +1,6 @@
 // Turns the saved runs and studies of earlier releases into today's. Up to 0.7.0, a command without `--failures` meant `mitigated`.
 import { migrateFaultName, type Outage, type RunResult, type Study, type TimelineEvent } from '@wherry/lab';
 
-type ExpectationResult = RunResult['expectations'][number];
-
 const hasOption = (command: string, name: string): boolean => new RegExp(` --${name}[ =]`).test(command);
 
 /** A command that names a cluster takes the mode from that cluster. */
@@ -14,29 +12,68 @@ function asMitigated(command: string): string {
   return command.replace(/ lab run /, ' lab run --failures mitigated ');
 }
 
-/** A run as any release has saved it. */
-export interface StoredRun extends Omit<RunResult, 'description' | 'expectations'> {
-  readonly description?: string;
+/** A part of a record, of which some release has not saved these members. */
+type Lacking<T, Key extends keyof T> = Omit<T, Key> & Partial<Pick<T, Key>>;
+
+type Expectation = RunResult['expectations'][number];
+type Invariant = RunResult['invariants'][number];
+type Outcomes = RunResult['writes'];
+type StoredExpectation = Lacking<Expectation, 'name' | 'measure'> & { readonly what?: string };
+type StoredInvariant = Lacking<Invariant, 'id' | 'verdict'>;
+type StoredOutcomes = Lacking<Outcomes, 'tookMs' | 'failedAfterMs'>;
+
+interface StoredParts {
+  /** Up to 0.7.0, the name of `description`. */
   readonly learn?: string;
   readonly expectations: readonly StoredExpectation[];
+  readonly invariants: readonly StoredInvariant[];
+  readonly outages: readonly Lacking<Outage, 'kind'>[];
+  readonly writes: StoredOutcomes;
+  readonly traffic?: StoredOutcomes;
 }
 
-interface StoredExpectation extends Omit<ExpectationResult, 'name'> {
-  readonly name?: string;
-  readonly what?: string;
+type LaterMember = 'description' | 'verdict' | 'effects' | 'faults' | 'timers' | 'observations' | 'exits';
+
+/** A run as any release has saved it. */
+export type StoredRun = Lacking<Omit<RunResult, keyof StoredParts>, LaterMember> & StoredParts;
+
+export function migrateRun({ learn = '', traffic, ...stored }: StoredRun): RunResult {
+  return withMode({
+    description: learn,
+    verdict: stored.held ? 'passed' : 'failed',
+    effects: [],
+    faults: [],
+    timers: [],
+    observations: [],
+    exits: [],
+    ...stored,
+    expectations: stored.expectations.map(migrateExpectation),
+    invariants: stored.invariants.map(migrateInvariant),
+    outages: stored.outages.map(migrateOutage),
+    writes: migrateOutcomes(stored.writes),
+    ...(traffic && { traffic: migrateOutcomes(traffic) }),
+    events: stored.events.map(withFields),
+  });
 }
 
-export function migrateRun({ learn = '', ...stored }: StoredRun): RunResult {
-  const run = { description: learn, ...stored, expectations: stored.expectations.map(migrateExpectation) };
-  return { ...withMode(run), events: run.events.map(withFields), outages: run.outages.map(migrateOutage) };
+/** Up to 0.7.0, its name was `what`. */
+function migrateExpectation({ what = '', ...stored }: StoredExpectation): Expectation {
+  return { name: what, measure: 'time', ...stored };
 }
 
-function migrateExpectation({ what = '', ...stored }: StoredExpectation): ExpectationResult {
-  return { name: what, ...stored };
+/** The first release knew an invariant only by its text. */
+function migrateInvariant(stored: StoredInvariant): Invariant {
+  const { what, problems, unchecked } = stored;
+  const withoutProblems = unchecked === undefined ? 'held' : 'not-checked';
+  return { id: what, verdict: problems.length > 0 ? 'violated' : withoutProblems, ...stored };
 }
 
-function migrateOutage(outage: Outage): Outage {
-  return outage.kind === undefined ? outage : { ...outage, kind: migrateFaultName(outage.kind) };
+function migrateOutage({ kind = 'unknown', ...stored }: Lacking<Outage, 'kind'>): Outage {
+  return { ...stored, kind: migrateFaultName(kind) };
+}
+
+function migrateOutcomes(stored: StoredOutcomes): Outcomes {
+  return { tookMs: [], failedAfterMs: [], ...stored };
 }
 
 /** Who has made a plan or a request, and how that was answered, stood only in the event's text. */

@@ -58,14 +58,14 @@ export function expectationLine(expectation: RunResult['expectations'][number]):
 
 /** @param listsSteps false if they were printed as they ended */
 export function printResult({ terminal }: Context, result: RunResult, listsSteps: boolean): void {
-  const { steps, expectations, effects = [], invariants, facts, host, verdict, simulated, seed, trace } = result;
+  const { steps, expectations, effects, invariants, facts, host, verdict, simulated, seed, trace } = result;
   const answer = answerOf(result, tellStory(result));
   const parts = [
     answer,
     effects.filter(({ text }) => !answer.some((line) => line.includes(text))).map(({ text }) => `  ${text}`),
     listsSteps ? steps.map(stepLine) : [],
     [
-      ...(result.faults ?? []).map((fault) => `• hits of the fault ${fault.what}: ${describeHits(fault)}`),
+      ...result.faults.map((fault) => `• hits of the fault ${fault.what}: ${describeHits(fault)}`),
       ...expectations.filter(isWorthTelling).flatMap((each) => [expectationLine(each), ...partLines(each.parts ?? [])]),
       ...differenceLines(expectations).map((line) => `${UNLIKE_KUBERNETES} ${line}`),
       ...invariants.flatMap(invariantLines),

@@ -25,7 +25,8 @@ function save(name: string, files: Record<string, string>): void {
 }
 
 test('stray files, empty folders and damaged records hide no run', () => {
-  save('good-20260101-120000', { 'run.json': '{"steps":[],"events":[],"seed":7,"command":"wherry lab run a"}' });
+  const lists = { steps: [], expectations: [], invariants: [], outages: [], events: [] };
+  save('good-20260101-120000', { 'run.json': JSON.stringify({ ...lists, seed: 7, command: 'wherry lab run a' }) });
   save('damaged-20260101-110000', { 'run.json': '{"ste' });
   save('other-20260101-113000', { 'run.json': 'null' });
   save('partial-20260101-114000', { 'run.json': '{"steps":[],"command":"wherry lab run a"}' });

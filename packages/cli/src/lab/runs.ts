@@ -207,8 +207,10 @@ export function findSaved(context: Context, name: string | undefined): Saved {
   throw new Failure(`There is no run "${name}"${didYouMean(name ?? '', names) ?? latest}`);
 }
 
+const RUN_LISTS = ['steps', 'expectations', 'invariants', 'outages', 'events'];
+
 /** @throws Failure if the record is damaged */
-export const readRun = (saved: Saved): RunResult => migrateRun(readRecord(saved, 'steps', 'events') as StoredRun);
+export const readRun = (saved: Saved): RunResult => migrateRun(readRecord(saved, ...RUN_LISTS) as StoredRun);
 
 /** @throws Failure if the record is damaged */
 export const readStudy = (saved: Saved): Study => migrateStudy(readRecord(saved, 'runs') as Study);

@@ -51,7 +51,7 @@ export function withEffects(run: PlayedRun): RunResult {
 
 function workloadFindings({ workloads, main }: OwnObjects, { outages, steps }: RunResult): readonly Finding[] {
   const faultsMs = [
-    ...outages.filter(({ kind = '' }) => !isLimit(kind)).map(({ fromMs }) => fromMs),
+    ...outages.filter(({ kind }) => !isLimit(kind)).map(({ fromMs }) => fromMs),
     ...steps.filter(({ phase }) => phase === 'fault').map(({ startedMs }) => startedMs),
   ].filter((atMs) => isWithin(main, atMs));
   const brokenMs = faultsMs.length === 0 ? main.fromMs : Math.min(...faultsMs);

@@ -81,7 +81,7 @@ function timersOf(waits: readonly RecordedWait[], onChains: ReadonlySet<Recorded
 }
 
 /** A timer that has not run out when its process ends counts as cancelled then. */
-function endedWithProcess(wait: RecordedWait, { outages, exits = [] }: RunResult): RecordedWait {
+function endedWithProcess(wait: RecordedWait, { outages, exits }: RunResult): RecordedWait {
   const { lane, toMs, loggedMs = toMs, cancelledMs } = wait;
   const kills = outages.filter((each) => endsProcess(each) && each.members.includes(lane));
   const endsMs = [

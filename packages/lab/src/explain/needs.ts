@@ -26,7 +26,7 @@ export class Needs {
     this.#lanes = lanes;
     // A hollow node has no daemon of its own.
     this.#outages = outages
-      .filter(({ kind = '' }) => !HOLDS_NOTHING.includes(kind))
+      .filter(({ kind }) => !HOLDS_NOTHING.includes(kind))
       .map((outage) => {
         const kubelets = (outage.nodes ?? []).flatMap((node) => this.#kubeletOf(node));
         return { ...outage, members: [...outage.members, ...kubelets] };
@@ -73,7 +73,7 @@ export class Needs {
   /** The faults that hit the daemons themselves, their providers, or a link between these. */
   hindering(need: Need): readonly Outage[] {
     const involved = [...need.lanes, ...this.providers(need)];
-    return this.#outages.filter(({ kind = '', members, sides, clients, nodes }) => {
+    return this.#outages.filter(({ kind, members, sides, clients, nodes }) => {
       if (need.awaits === 'node' && nodes !== undefined && !overlap(members, this.ofKinds('apiserver', 'store'))) {
         return nodes.includes(need.key ?? '');
       }
@@ -89,7 +89,7 @@ export class Needs {
 
   /** Of those, the faults whose end can have ended the wait: the others of a kind stand in for one that was killed. */
   blocking(need: Need): readonly Outage[] {
-    return this.hindering(need).filter(({ kind = '', members, toMs }) => {
+    return this.hindering(need).filter(({ kind, members, toMs }) => {
       const isOwn = overlap(members, need.lanes) || members.includes('docker');
       return isOwn || !ENDS_CONNECTIONS.includes(kind) || members.some((name) => !this.isSpare(name, toMs - 1));
     });
@@ -111,7 +111,7 @@ export class Needs {
   /** Whether the other daemons of its kind could do its work at that time. Those of the store need a quorum. */
   isSpare(lane: string, atMs: number): boolean {
     const down = this.#outages
-      .filter(({ kind = '', fromMs, toMs }) => ENDS_CONNECTIONS.includes(kind) && fromMs <= atMs && atMs < toMs)
+      .filter(({ kind, fromMs, toMs }) => ENDS_CONNECTIONS.includes(kind) && fromMs <= atMs && atMs < toMs)
       .flatMap(({ members }) => members);
     const all = this.ofKinds(kindOf(lane));
     const others = all.filter((name) => name !== lane && !down.includes(name));

@@ -110,7 +110,7 @@ function failedWrites({ result: { writes } }: PlayedRun, logged: readonly Record
     ({ lane, kind }) => /^(store|apiserver|balancer)/.test(lane) && (kind === 'timeout' || kind === 'silence'),
   );
   return writes.failedMs.flatMap((toMs, index) => {
-    const ms = writes.failedAfterMs?.[index] ?? 0;
+    const ms = writes.failedAfterMs[index] ?? 0;
     if (ms <= AT_ONCE_MS || timeouts.some((wait) => Math.abs(wait.toMs - toMs) <= AT_ONCE_MS)) {
       return [];
     }

@@ -222,7 +222,7 @@ export class Steps {
   }
 
   #factPoint(fact: string, atMs: number): Point {
-    const { events, exits = [] } = this.#run.result;
+    const { events, exits } = this.#run.result;
     const exit = exits.find((each) => fact.startsWith(`${each.kind} `) && [each.atMs, each.restartedMs].includes(atMs));
     if (exit !== undefined) {
       return { atMs, lanes: [exit.daemon] };

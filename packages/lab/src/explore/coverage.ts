@@ -74,7 +74,7 @@ export class Coverage {
     for (const [name, isOfKind] of Object.entries(events)) {
       count(this.exercised.events, name, deeds.filter(isOfKind).length);
     }
-    for (const { id = '', verdict, judged } of result.invariants) {
+    for (const { id, verdict, judged } of result.invariants) {
       if (judged === undefined) count(checks, id, Number(verdict !== 'not-checked'));
       for (const [name, cases] of Object.entries(judged ?? {})) count(checks, name, cases);
     }

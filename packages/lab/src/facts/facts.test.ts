@@ -3,7 +3,7 @@ import { parseLogEvent } from '../record/log-event.ts';
 import { agreement } from './compare-facts.ts';
 import { factsOf } from './facts.ts';
 
-const record = { startedMs: 1000, endedMs: 9000, steps: [], expectations: [], events: [] };
+const record = { startedMs: 1000, endedMs: 9000, steps: [], expectations: [], events: [], observations: [], exits: [] };
 
 test('steps are named by their text, and what was not reached is left out', () => {
   const steps = [{ what: 'check' }, { what: 'wait 2s' }, { what: 'check', problem: 'no' }];

@@ -27,8 +27,8 @@ export interface Exit {
 
 /** The parts of a run's record that tell what happened. */
 interface Happenings {
-  readonly observations?: readonly Observation[];
-  readonly exits?: readonly Exit[];
+  readonly observations: readonly Observation[];
+  readonly exits: readonly Exit[];
   readonly events: readonly TimelineEvent[];
 }
 
@@ -57,7 +57,7 @@ export function factsOf(record: FactsRecord): Facts {
     ({ observedMs, observed, problem }) => (observedMs ?? observed ?? problem) !== undefined,
   );
   // Whether a restart falls within a run depends on when the run ends, so only conditions can ask for one.
-  const exits = record.exits?.map(({ restartedMs: _, ...exit }) => exit) ?? [];
+  const exits = record.exits.map(({ restartedMs: _, ...exit }) => exit);
   const observed = allObservations({ ...record, exits }).filter(({ atMs }) => atMs >= startedMs && atMs <= endedMs);
   const incomplete = (['requests', 'exits'] as const).filter((part) => lacks(record.gaps ?? [], part));
   return {
@@ -77,7 +77,7 @@ export function wasObserved(fact: string, { observed, incomplete = [] }: Facts):
 }
 
 /** What the lab's clients saw, who exited, and who listed again. A fact may come several times. */
-export function allObservations({ observations = [], exits = [], events }: Happenings): readonly Observation[] {
+export function allObservations({ observations, exits, events }: Happenings): readonly Observation[] {
   const ofExits: Observation[] = [];
   for (const { kind, atMs, restartedMs, isOutOfMemory } of exits) {
     ofExits.push({ fact: exited(kind), atMs });

@@ -15,7 +15,7 @@ export interface LimitStep {
 
 const MEMORY_BYTES_MIN = 1 << 20;
 
-export const isLimit = (kind: string | undefined): boolean => kind === 'limit-cpu' || kind === 'limit-memory';
+export const isLimit = (kind: string): boolean => kind === 'limit-cpu' || kind === 'limit-memory';
 
 /**
  * Parses `400Mi`, or `+100Mi` for that much more than a daemon uses.

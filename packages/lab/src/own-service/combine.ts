@@ -88,7 +88,12 @@ export function combine(parts: Parts): RunResult {
         .toString('hex')
         .slice(0, room.trace.length),
     }),
-    writes: { acknowledgedMs: [], failedMs: [] },
+    writes: { acknowledgedMs: [], failedMs: [], tookMs: [], failedAfterMs: [] },
+    effects: [],
+    faults: [],
+    timers: [],
+    observations: [],
+    exits: [],
     outages: [],
     spans: [],
     lanes: [],
@@ -96,7 +101,7 @@ export function combine(parts: Parts): RunResult {
   };
 }
 
-function verdictOf(held: boolean, boundMs: number | undefined): NonNullable<RunResult['verdict']> {
+function verdictOf(held: boolean, boundMs: number | undefined): RunResult['verdict'] {
   if (!held) {
     return 'failed';
   }
@@ -173,5 +178,11 @@ function expectationOf(
   const measured = all.flatMap(({ expectations }) => expectations.filter((each) => each.name === name));
   const sizeOf = ({ observedMs, observed, absence }: ExpectationResult) =>
     observedMs ?? observed ?? (absence?.kind === 'not-within' ? Number.MAX_VALUE : -1);
-  return measured.toSorted((a, b) => sizeOf(b) - sizeOf(a))[0] ?? { ...bare, absence: { kind: 'not-measurable' } };
+  return (
+    measured.toSorted((a, b) => sizeOf(b) - sizeOf(a))[0] ?? {
+      ...bare,
+      measure: 'time',
+      absence: { kind: 'not-measurable' },
+    }
+  );
 }

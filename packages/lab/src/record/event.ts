@@ -33,7 +33,6 @@ export interface TimelineEvent {
   readonly details?: readonly string[];
   /** Set when the daemon logged it as an error rather than a warning. */
   readonly isError?: true;
-  /** Absent in old records, like the three fields below. */
   readonly becomes?: DaemonChange;
   /** Whose plan it is, and about what. */
   readonly controller?: string;

@@ -11,9 +11,13 @@ const killedAt = (fromMs, more) => ({
   },
 });
 
-test('an old record and an official run are aligned at their faults', () => {
+test('a failed run and an official one are aligned at their faults', () => {
   const { runs, expectations, invariants, timeline } = compareRuns([
-    killedAt(3000, { held: false, expectations: [], invariants: [{ what: 'safe', problems: ['lost'] }] }),
+    killedAt(3000, {
+      verdict: 'failed',
+      expectations: [],
+      invariants: [{ what: 'safe', verdict: 'violated', problems: ['lost'] }],
+    }),
     killedAt(1000, {
       verdict: 'inconclusive',
       official: { etcd: '3.4.23' },

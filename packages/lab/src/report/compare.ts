@@ -19,7 +19,7 @@ export interface Comparison {
     'experiment' | 'profile' | 'host' | 'simulated' | 'failures' | 'mitigations'
   > & {
     readonly run: string;
-    readonly verdict: NonNullable<RunResult['verdict']>;
+    readonly verdict: RunResult['verdict'];
     readonly official: NonNullable<RunResult['official']>;
     readonly bugs: readonly string[];
     /** What its record lacks, as sentences. */
@@ -38,7 +38,7 @@ export interface Comparison {
     readonly held: readonly (boolean | null)[];
   }[];
   readonly invariants: readonly (Pick<InvariantResult, 'id' | 'what'> & {
-    readonly verdicts: readonly (NonNullable<InvariantResult['verdict']> | null)[];
+    readonly verdicts: readonly (InvariantResult['verdict'] | null)[];
   })[];
   readonly facts: readonly FactRow[];
   /** The statements of both stories in the order of time. `side` is the index of the run. */
@@ -57,7 +57,7 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
   });
   const [{ result: first }, { result: second }] = named;
   const runs = stories.map(({ name, result, originMs }) => {
-    const { experiment, profile, host, official = {}, bugs = [], held, simulated, failures, mitigations } = result;
+    const { experiment, profile, host, official = {}, bugs = [], verdict, simulated, failures, mitigations } = result;
     const settings = [
       first.experiment !== second.experiment && experiment,
       controlPlaneOf(result),
@@ -65,7 +65,6 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
       first.seed !== second.seed && `seed ${result.seed}`,
     ];
     const controlPlane = settings.filter(Boolean).join(', ');
-    const verdict = result.verdict ?? (held ? 'passed' : 'failed');
     return {
       run: name,
       experiment,
@@ -95,9 +94,9 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
   }));
   const allInvariants = named.map(({ result }) => result.invariants);
   const invariants = rows(allInvariants, 'what').map(([{ id, what }, both]) => ({
-    ...(id !== undefined && { id }),
+    id,
     what,
-    verdicts: both.map((each) => (each === undefined ? null : verdictOf(each))),
+    verdicts: both.map((each) => each?.verdict ?? null),
   }));
   const timeline = stories.flatMap(({ episodes, originMs }, side) =>
     episodes
@@ -135,10 +134,6 @@ function rows<T>(runs: readonly (readonly T[])[], key: keyof T) {
     .filter((entry) => all.find((each) => each[key] === entry[key]) === entry)
     .map((entry) => [entry, runs.map((run) => run.find((each) => each[key] === entry[key]))] as const);
 }
-
-/** Old records have no verdict. */
-const verdictOf = ({ verdict, problems, unchecked }: InvariantResult) =>
-  verdict ?? (problems.length > 0 ? 'violated' : unchecked === undefined ? 'held' : 'not-checked');
 
 /** For example `etcd 3.4.23, kube-apiserver and kube-scheduler 1.34.3`; the whole control plane is `Kubernetes`. */
 export function describePrograms(official: NonNullable<RunResult['official']>): string {

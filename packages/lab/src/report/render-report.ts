@@ -56,7 +56,7 @@ function shown(result: RunResult): object {
     })),
     workloadsHtml: runWorkloadTables(result).map(workloadsHtml).join(''),
     curvesHtml: curvesHtml(runCurveFigures(result.expectations)),
-    faults: result.faults?.map((fault) => ({ ...fault, hitsText: describeHits(fault) })),
+    faults: result.faults.map((fault) => ({ ...fault, hitsText: describeHits(fault) })),
     votes: votesOf(result.events),
     answer: answerOf(result, story),
     caveat: overloadCaveat(result),

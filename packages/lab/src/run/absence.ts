@@ -22,7 +22,7 @@ export function absenceOf(
     : { kind: 'not-measurable' };
 }
 
-/** @param absence undefined in old records, which do not tell the kinds apart */
+/** @param absence undefined if the reason is not known */
 export function describeAbsence(absence: Absence | undefined): string {
   switch (absence?.kind) {
     case 'not-within':

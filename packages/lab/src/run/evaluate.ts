@@ -68,7 +68,7 @@ export function isAsExpected({ problems, isViolationExpected }: InvariantResult)
 export function runVerdict(
   { held, steps, expectations, invariants }: Pick<RunResult, 'held' | 'steps' | 'expectations' | 'invariants'>,
   host: HostLoad | undefined,
-): NonNullable<RunResult['verdict']> {
+): RunResult['verdict'] {
   if (held) return 'passed';
   const missedOnlyTimes =
     steps.every(({ problem }) => problem === undefined) &&
@@ -244,7 +244,7 @@ export function formatMeasured(measure: Expectation['measure'], value: number): 
 
 /** What was observed, with its unit, or why nothing was. */
 export function describeObserved({
-  measure = 'time',
+  measure,
   observedMs,
   observed = observedMs,
   absence,

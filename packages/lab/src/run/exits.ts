@@ -23,7 +23,7 @@ interface Causes {
 
 /** The absences that were logged as an exit, or that no fault and no command explains. */
 export function ownExits(absences: readonly Absence[], { outages, steps, events }: Causes): readonly Exit[] {
-  const endings = outages.filter(({ kind = '' }) => endingKinds.includes(kind));
+  const endings = outages.filter(({ kind }) => endingKinds.includes(kind));
   // An outage lasts until its daemon is ready again. It ends only one process, and the next may exit before that.
   const firstIn = (outage: Outage, name: string) =>
     absences.find(

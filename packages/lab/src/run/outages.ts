@@ -75,5 +75,5 @@ export function commandOutages(steps: readonly StepResult[], members: readonly M
 }
 
 /** Whether the outage ends its daemons' processes before they can log it. A paused or partitioned daemon keeps its role. */
-export const endsProcess = ({ kind = '' }: Outage): boolean =>
+export const endsProcess = ({ kind }: Outage): boolean =>
   ['kill', 'down', 'change-address', 'kill-node', 'power-loss', 'failing-disk', 'torn-write'].includes(kind);

@@ -53,7 +53,7 @@ test('a full record keeps the first events of all daemons, and says that it lack
 
 test('a fact that a record cannot show is not known, in a comparison and in a condition', async () => {
   const { gaps } = await recorded([]);
-  const empty = { startedMs: 0, endedMs: 9, steps: [], expectations: [], events: [] };
+  const empty = { startedMs: 0, endedMs: 9, steps: [], expectations: [], events: [], observations: [], exits: [] };
   const observations = ['scheduler listed again', 'a write hung'].map((fact) => ({ fact, atMs: 1 }));
   const rows = factRows([factsOf({ ...empty, gaps }), factsOf({ ...empty, observations })]);
   expect(rows).toContainEqual({ fact: 'scheduler listed again', values: [null, true] });

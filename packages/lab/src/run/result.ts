@@ -16,7 +16,7 @@ export interface RunResult extends ClusterFailures {
   readonly title: string;
   /** The value of each parameter, if the experiment has any. */
   readonly parameters?: ParameterValues;
-  /** The text of the experiment's file, and the manifests that its steps apply. Absent in old records. */
+  /** The text of the experiment's file, and the manifests that its steps apply. Absent if it was not played from a file. */
   readonly file?: string;
   readonly manifests?: readonly Manifest[];
   /** The experiment's own. It describes only a run that has passed. */
@@ -43,8 +43,8 @@ export interface RunResult extends ClusterFailures {
   readonly steps: readonly StepResult[];
   readonly expectations: readonly ExpectationResult[];
   readonly invariants: readonly InvariantResult[];
-  /** What it did to the user's objects and clients, the gravest first. Absent in old records. */
-  readonly effects?: readonly Effect[];
+  /** What it did to the user's objects and clients, the gravest first. */
+  readonly effects: readonly Effect[];
   readonly writes: Outcomes;
   /** Requests to an application, if the experiment has a `traffic` step. */
   readonly traffic?: Outcomes;
@@ -54,19 +54,19 @@ export interface RunResult extends ClusterFailures {
   readonly costs?: { readonly measuredOn: string; readonly rows: readonly (readonly string[])[] };
   /** Which daemons were affected by a fault, and when. */
   readonly outages: readonly Outage[];
-  /** Each fault that was in force, whoever began it. Absent in old records. */
-  readonly faults?: readonly FaultResult[];
+  /** Each fault that was in force, whoever began it. */
+  readonly faults: readonly FaultResult[];
   /** Periods of leadership, and states of nodes and pods. */
   readonly spans: readonly Span[];
-  /** The waits that decided a time or a step of the story, and those that counted down. Absent in old records. */
-  readonly timers?: readonly Timer[];
+  /** The waits that decided a time or a step of the story, and those that counted down. */
+  readonly timers: readonly Timer[];
   /** Every daemon of the cluster. */
   readonly lanes: readonly string[];
   readonly events: readonly TimelineEvent[];
-  /** What the lab's clients saw. Absent in old records, like `exits` and `facts`. */
-  readonly observations?: readonly Observation[];
-  readonly exits?: readonly Exit[];
-  /** Derived from the rest of the record by `factsOf`. */
+  /** What the lab's clients saw. */
+  readonly observations: readonly Observation[];
+  readonly exits: readonly Exit[];
+  /** Derived from the rest of the record by `factsOf`. Absent if none of them is known. */
   readonly facts?: Facts;
   /** The description of the failed step, if it has kept the run from doing all that the experiment does. */
   readonly endedAt?: string;
@@ -76,11 +76,8 @@ export interface RunResult extends ClusterFailures {
   readonly endsBroken?: true;
   /** Whether all steps, expectations and invariants passed. */
   readonly held: boolean;
-  /**
-   * `inconclusive`: only times missed their bounds, and the host was overloaded. `measured`: `own-service` had no bound.
-   * Absent in old records, like `host`.
-   */
-  readonly verdict?: 'passed' | 'failed' | 'inconclusive' | 'measured';
+  /** `inconclusive`: only times missed their bounds, and the host was overloaded. `measured`: `own-service` had no bound. */
+  readonly verdict: 'passed' | 'failed' | 'inconclusive' | 'measured';
   readonly host?: HostLoad;
   /** The run was on virtual time, so its times are not measurements. */
   readonly simulated?: true;
@@ -102,10 +99,10 @@ export interface Manifest {
 interface Outcomes {
   readonly acknowledgedMs: readonly number[];
   readonly failedMs: readonly number[];
-  /** How long each acknowledged request took, in the order of `acknowledgedMs`. Absent in old records. */
-  readonly tookMs?: readonly number[];
-  /** How long each failed request took, in the order of `failedMs`. Absent in old records. */
-  readonly failedAfterMs?: readonly number[];
+  /** How long each acknowledged request took, in the order of `acknowledgedMs`. Empty if that is not known. */
+  readonly tookMs: readonly number[];
+  /** How long each failed request took, in the order of `failedMs`. Empty if that is not known. */
+  readonly failedAfterMs: readonly number[];
 }
 
 export interface Curve {
@@ -128,7 +125,7 @@ export function stepMs({ what, startedMs, endedMs, momentMs }: StepResult): numb
 
 export interface StepResult {
   readonly what: string;
-  /** The step's `name` in the file. Absent in old records. */
+  /** The step's `name` in the file. */
   readonly name?: string;
   readonly note?: string;
   /** Where the experiment puts it in the story. */
@@ -145,7 +142,7 @@ export interface StepResult {
   readonly obstacles?: readonly Obstacle[];
   /** The end of what the step's last command printed. */
   readonly output?: string;
-  /** It changes objects or adds load. Absent in old records. */
+  /** It changes objects or adds load. */
   readonly isChange?: true;
   /** Set on the step from which the first expectation is measured. */
   readonly isOrigin?: true;
@@ -190,11 +187,11 @@ export interface Effect {
 
 export interface Outage {
   readonly what: string;
-  /** The name of a fault, `stop` for `wherry down`, or `down` if the cause is unknown. Absent in old records. */
-  readonly kind?: string;
+  /** The name of a fault, `stop` for `wherry down`, `down` for an end whose cause is unknown, or `unknown`. */
+  readonly kind: string;
   /** Names of daemons. */
   readonly members: readonly string[];
-  /** The nodes that have lost their power or their network. Absent in old records. */
+  /** The nodes that have lost their power or their network. */
   readonly nodes?: readonly string[];
   /** For a network fault, the daemons at each end. With `oneWay`, only traffic from the first to the second suffers. */
   readonly sides?: readonly [readonly string[], readonly string[]];
@@ -226,7 +223,7 @@ export interface Timer {
   readonly setting?: string;
   /** The object, node, resource or `clients` step that it is about. */
   readonly subject?: string;
-  /** Within its daemon, the controller, or the resource of the watch. Absent in old records. */
+  /** Within its daemon, the controller, or the resource of the watch. */
   readonly controller?: string;
   readonly watches?: string;
   readonly fromMs: number;
@@ -249,7 +246,7 @@ export interface TimePart {
   readonly object?: string;
   /** For a wait of one of a pod's containers, its name. */
   readonly container?: string;
-  /** Who waited. Absent for the waits of the experiment and its clients, and in old records. */
+  /** Who waited. Absent for the waits of the experiment and its clients. */
   readonly daemon?: string;
   /** Within that daemon, the controller, or the resource of the watch. */
   readonly controller?: string;
@@ -267,11 +264,10 @@ export type Absence =
 
 export interface ExpectationResult {
   readonly name: string;
-  /** Absent in old records. */
-  readonly measure?: Expectation['measure'];
+  readonly measure: Expectation['measure'];
   /** A time or a latency. Absent if one of the two steps never completed. */
   readonly observedMs?: number;
-  /** Where a time or a gap between writes went, in order. Absent in old records. */
+  /** Where a time or a gap between writes went, in order. */
   readonly parts?: readonly TimePart[];
   /** The ids of upstream's waits whose condition it met, and that Wherry lacks. Absent if there is none. */
   readonly differences?: readonly string[];
@@ -281,7 +277,7 @@ export interface ExpectationResult {
   readonly curve?: ValueCurve;
   /** For the measure `workloads`: what the period did to each. */
   readonly workloads?: readonly WorkloadResult[];
-  /** Set if there is no value. Absent in old records. */
+  /** Set if there is no value. */
   readonly absence?: Absence;
   /** Why nothing was measured although both steps completed. */
   readonly problem?: string;
@@ -296,9 +292,9 @@ export interface ExpectationResult {
 }
 
 export interface InvariantResult {
-  /** For example `no-lost-write`. Absent in old records, like `verdict`. */
-  readonly id?: string;
-  readonly verdict?: 'held' | 'violated' | 'not-checked';
+  /** For example `no-lost-write`. */
+  readonly id: string;
+  readonly verdict: 'held' | 'violated' | 'not-checked';
   readonly what: string;
   readonly problems: readonly string[];
   /** Why this run could not check the invariant. */

@@ -289,7 +289,7 @@ class Run {
     return { fromMs, toMs, revisionGoesBack: allowDataLoss.revisionGoesBack };
   }
 
-  async #result(startedMs: number, server: string): Promise<RunResult> {
+  async #result(startedMs: number, server: string): Promise<Omit<RunResult, 'faults' | 'verdict'>> {
     const { profile, seed, command, node, clock } = this.#options;
     const { name, title, summary, description, incident, parameters } = this.#experiment;
     const { writer, watchers } = this.#checker;
@@ -365,6 +365,9 @@ class Run {
       ...load,
       outages,
       spans,
+      // `playExperiment` works these two out from the rest.
+      timers: [],
+      effects: [],
       lanes,
       events,
       observations,

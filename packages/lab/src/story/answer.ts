@@ -71,7 +71,7 @@ function inOneLine(text = ''): string {
 
 /** The user's objects come first, then the experiment's own notes and the control plane, and last what was not harmed. */
 function effectsOf(run: RunResult, { episodes }: Story): readonly string[] {
-  const { effects = [], exits = [], endsBroken } = run;
+  const { effects, exits, endsBroken } = run;
   const { harms = [], spared = [] } = Object.groupBy(effects, ({ kind }) => (kind === 'none' ? 'spared' : 'harms'));
   const felt = episodes
     .flatMap(({ statements }) => statements)
@@ -101,7 +101,7 @@ function effectLines(sentences: readonly string[], linesMax: number): readonly s
 /** Times first. One that has missed its bound is among the failures. */
 function measuredValues({ expectations }: RunResult): readonly string[] {
   const shown = expectations.filter((each) => hasValue(each) && (each.held || !isMeasured(each)));
-  const rank = ({ measure = 'time' }: ExpectationResult) => (isTime(measure) ? 0 : 1);
+  const rank = ({ measure }: ExpectationResult) => (isTime(measure) ? 0 : 1);
   return shown.toSorted((a, b) => rank(a) - rank(b)).map((each) => `${each.name}: ${describeObserved(each)}`);
 }
 
@@ -130,7 +130,7 @@ function checksNotMade({ invariants, endsBroken, lanes }: RunResult): readonly s
     'ordered-watch',
     ...(lanes.includes('store-2') ? ['same-history'] : []),
   ];
-  const unmade = invariants.filter(({ id = '', verdict }) => verdict === 'not-checked' && ids.includes(id));
+  const unmade = invariants.filter(({ id, verdict }) => verdict === 'not-checked' && ids.includes(id));
   const whether = enumerated(unmade.map(({ what }) => `whether ${what}`));
   return unmade.length === 0 ? [] : [`Not known: ${whether}, because the cluster has ended broken.`];
 }

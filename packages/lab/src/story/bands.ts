@@ -28,7 +28,7 @@ export const listed = (names: readonly string[]): string =>
   names.length <= NAMED_MAX ? names.join(', ') : `${names.slice(0, 2).join(', ')} and ${names.length - 2} more`;
 
 export function bandsOf(outage: Outage): readonly Band[] {
-  const { what, kind = '', members, sides, oneWay, fromMs, toMs } = outage;
+  const { what, kind, members, sides, oneWay, fromMs, toMs } = outage;
   if (isLimit(kind)) return members.map((lane) => ({ lane, label: what, isLimit: true, fromMs, toMs }));
   if (sides === undefined) return members.map((lane) => ({ lane, label: states[kind] ?? what, fromMs, toMs }));
   const [first, second] = sides;
@@ -47,7 +47,7 @@ export function bandsOf(outage: Outage): readonly Band[] {
 }
 
 /** The fault in a sentence, with the daemons that it hit. */
-export function describeOutage({ what, kind = '', members, sides, oneWay }: Outage): string {
+export function describeOutage({ what, kind, members, sides, oneWay }: Outage): string {
   if (members.length === 0 && sides === undefined) return `Fault “${what}” begins.`;
   if (kind === 'kill-node' || kind === 'disconnect-node') {
     const state = kind === 'disconnect-node' ? 'is disconnected from the network' : 'loses power';

@@ -42,9 +42,9 @@ export function largestWaitOf(run: RunResult): string | undefined {
 /** Those within the gravest effect, if there is one. Others belong to something that has gone well. */
 function decidingTimers(run: RunResult): readonly Candidate[] {
   const { fromMs: sinceMs, toMs: untilMs } =
-    run.effects?.find(({ kind, fromMs, toMs }) => kind !== 'none' && kind !== 'refusal' && toMs > fromMs) ??
+    run.effects.find(({ kind, fromMs, toMs }) => kind !== 'none' && kind !== 'refusal' && toMs > fromMs) ??
     mainPeriod(run);
-  const timers = (run.timers ?? []).filter(
+  const timers = run.timers.filter(
     ({ hasDecided, reason, fromMs, toMs }) =>
       hasDecided && !OWN_REASONS.includes(reason) && toMs > sinceMs && fromMs < untilMs,
   );

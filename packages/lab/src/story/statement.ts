@@ -3,14 +3,16 @@ import type { Phase } from '../experiments/experiment.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import type { RunResult } from '../run/result.ts';
 
+type RequestTimes = Pick<RunResult['writes'], 'acknowledgedMs' | 'failedMs'>;
+
 /** What a story is told from. An experiment's result has it. */
 export interface StoryRecord
-  extends Pick<
-    RunResult,
-    'startedMs' | 'endedMs' | 'steps' | 'invariants' | 'outages' | 'spans' | 'events' | 'traffic' | 'effects'
-  > {
+  extends Pick<RunResult, 'startedMs' | 'endedMs' | 'steps' | 'invariants' | 'outages' | 'spans' | 'events'> {
+  readonly traffic?: RequestTimes;
+  /** Absent outside an experiment. */
+  readonly effects?: RunResult['effects'];
   /** Absent if nothing was written to measure the API. */
-  readonly writes?: RunResult['writes'];
+  readonly writes?: RequestTimes;
   /** Every daemon of the cluster. */
   readonly lanes?: RunResult['lanes'];
   /** The times in which consistent reads failed, if they were tried. The first was sent at `fromMs`, and failed at `failedMs`. */

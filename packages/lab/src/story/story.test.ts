@@ -29,6 +29,10 @@ const record = (more) => ({
   invariants: [],
   events: [],
   spans: [],
+  effects: [],
+  faults: [],
+  timers: [],
+  exits: [],
   outages: [outage('kill', ['store-1'])],
   writes: { acknowledgedMs: every(100, 0, 10_000), failedMs: [] },
   ...more,
@@ -260,7 +264,7 @@ test.each([
     ['a side A: cannot send to b', 'b side B: cannot hear a'],
   ],
   [{ kind: 'pause', members: ['a'] }, ['a frozen']],
-  [{ what: 'from an old record', members: ['a'] }, ['a from an old record']],
+  [{ what: 'something', kind: 'unknown', members: ['a'] }, ['a something']],
 ])('the bands of %j', (given, wanted) => {
   expect(bandsOf(given).map(({ lane, label }) => `${lane} ${label}`)).toEqual(wanted);
 });

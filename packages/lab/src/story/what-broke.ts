@@ -24,7 +24,7 @@ function faultLine(run: RunResult): string | undefined {
   const during = run.outages.filter(
     ({ fromMs, toMs }) => fromMs < main.toMs - 1 && (toMs > main.fromMs || fromMs >= main.fromMs),
   );
-  const { faults = [], limits = [] } = Object.groupBy(during, ({ kind = '' }) => (isLimit(kind) ? 'limits' : 'faults'));
+  const { faults = [], limits = [] } = Object.groupBy(during, ({ kind }) => (isLimit(kind) ? 'limits' : 'faults'));
   const isOutage = ({ startedMs, endedMs }: StepResult) =>
     during.some(({ fromMs }) => fromMs >= startedMs && fromMs <= endedMs);
   const marked = run.steps.filter((step) => step.phase === 'fault' && step.problem === undefined && !isOutage(step));
@@ -43,7 +43,7 @@ function faultLine(run: RunResult): string | undefined {
 
 /** The changes that had done the gravest harm before any fault began. A rollout that ends is no harm. */
 function earlierCauses(run: RunResult, faultsMs: readonly number[]): readonly StepResult[] {
-  const [gravest] = run.effects ?? [];
+  const [gravest] = run.effects;
   if (faultsMs.length === 0 || gravest === undefined || gravest.kind === 'rollout' || !gravest.isLinked) {
     return [];
   }
@@ -96,7 +96,7 @@ function describeFault(outage: Outage, run: RunResult): string {
   // The run itself ends the faults that its steps have left.
   const overMs = lastStepEndMs(run);
   const duration = `for ${roughly(Math.min(toMs, Math.max(fromMs, overMs)) - fromMs)}${toMs > overMs ? ', until the end' : ''}`;
-  const result = run.faults?.find((each) => each.what === what && each.fromMs === fromMs);
+  const result = run.faults.find((each) => each.what === what && each.fromMs === fromMs);
   return `${what}${isNamed ? '' : ` (${targets})`} ${duration}${result === undefined ? '' : hitsClause(result)}`;
 }
 

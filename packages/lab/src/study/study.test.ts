@@ -8,15 +8,20 @@ test('times are in seconds, a rate of errors is in percent, and a count has no u
 
 test('an outcome has only the fields of which its run has something', () => {
   const plain = { verdict: 'passed', measured: [1], absences: [null], parts: [null], facts: [] };
-  expect(outcomeOf({ held: true, expectations: [{ observed: 1 }] })).toStrictEqual(plain);
+  expect(outcomeOf({ held: true, verdict: 'passed', expectations: [{ observed: 1 }] })).toStrictEqual(plain);
   const more = { assumptions: ['All pods start at once.'], endedAt: 'apply', trace: 'abc' };
-  const outcome = outcomeOf({ held: true, expectations: [{ observed: 1, curve: 'c', workloads: ['w'] }], ...more });
+  const outcome = outcomeOf({
+    held: true,
+    verdict: 'passed',
+    expectations: [{ observed: 1, curve: 'c', workloads: ['w'] }],
+    ...more,
+  });
   expect(outcome).toStrictEqual({ ...plain, ...more, curves: ['c'], workloads: [['w']] });
 });
 
 const holds = { id: 'holds', problems: [] };
 const met = { name: 'start', held: true };
-const missed = { name: 'exit', held: false, observedMs: 9_000, wanted: 'at most 5s' };
+const missed = { name: 'exit', measure: 'time', held: false, observedMs: 9_000, wanted: 'at most 5s' };
 
 test.each([
   [

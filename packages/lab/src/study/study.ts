@@ -30,7 +30,7 @@ export interface Study {
   readonly seeds: readonly number[];
   readonly measurements: readonly Measurement[];
   readonly sought?: Sought;
-  /** Absent in old records, and for a cluster whose programs the lab does not know. */
+  /** Absent for a cluster whose programs the lab does not know. */
   readonly basis?: Basis;
   /** The finished runs, in the order of their values, and then of their seeds. */
   readonly runs: readonly StudyRun[];
@@ -51,7 +51,7 @@ export interface Measurement {
   /** No other column of the study has it. */
   readonly name: string;
   readonly unit: 's' | '%' | '';
-  /** The names of its steps. Absent in old records; the value of a metric has no `from`. */
+  /** The names of its steps. Absent if they are not known; the value of a metric has no `from`. */
   readonly from?: string;
   readonly to?: string;
   /** The resource that it counts, or its metric. */
@@ -63,12 +63,12 @@ export interface StudyRun {
   readonly values: ParameterValues;
   readonly seed: number;
   /** `crashed`: the run ended without a result. */
-  readonly verdict: NonNullable<RunResult['verdict']> | 'crashed';
+  readonly verdict: RunResult['verdict'] | 'crashed';
   /** Why it crashed, or its first failed check. */
   readonly problem?: string;
   /** One for each of the study's measurements, in its unit; null if the value never came. */
   readonly measured: readonly (number | null)[];
-  /** For each null among them, why. Absent in old records, like `parts`. */
+  /** For each null among them, why. Absent if that is not known, like `parts`. */
   readonly absences?: readonly (Absence | null)[];
   /** For each time among them, where it went, with each reason once. */
   readonly parts?: readonly (readonly TimePart[] | null)[];
@@ -140,7 +140,7 @@ function unitOf(measure: Expectation['measure']): Measurement['unit'] {
 type Outcome = Omit<StudyRun, 'values' | 'seed' | 'found' | 'run' | 'command'>;
 
 export function outcomeOf(result: RunSummary): Outcome {
-  const { expectations, facts, trace, endedAt, held, verdict = held ? 'passed' : 'failed' } = result;
+  const { expectations, facts, trace, endedAt, held, verdict } = result;
   const measured = expectations.map(({ observedMs, observed }) =>
     observedMs === undefined ? (observed ?? null) : observedMs / 1000,
   );

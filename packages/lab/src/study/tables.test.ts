@@ -85,7 +85,13 @@ test('no two columns have one name', () => {
 
 test('times become seconds, and a failed run keeps its first problem', () => {
   const expectations = [{ observedMs: 1500 }, { observed: 0 }, {}];
-  const result = { held: false, expectations, invariants: [], steps: [{ what: 'until x', problem: 'not in time' }] };
+  const result = {
+    held: false,
+    verdict: 'failed',
+    expectations,
+    invariants: [],
+    steps: [{ what: 'until x', problem: 'not in time' }],
+  };
   expect(outcomeOf(result)).toMatchObject({
     verdict: 'failed',
     measured: [1.5, 0, null],

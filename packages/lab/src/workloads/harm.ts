@@ -21,7 +21,7 @@ export interface WorkloadResult {
   readonly withoutAnyMs: number;
   /** Why it lost all its pods, or a pod could not come back. */
   readonly causes: readonly string[];
-  /** Why it lacks pods at the end, or what it did to a drain. Absent in old records, like the next two. */
+  /** Why it lacks pods at the end, or what it did to a drain. */
   readonly setback?: Setback;
   /** For how long its dead node was not missed: until the taint from which the first of its pods was evicted. */
   readonly unnoticedMs?: number;

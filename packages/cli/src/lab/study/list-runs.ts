@@ -30,7 +30,7 @@ function describe(saved: Saved): Listed {
   const { name, kind, page: report } = saved;
   if (kind === 'run') {
     const run = readRun(saved);
-    const { experiment, command, held, verdict = held ? 'passed' : 'failed' } = run;
+    const { experiment, command, verdict } = run;
     return { name, kind, experiment, result: verdict, mode: controlPlaneOf(run), command, report };
   }
   const { experiment, runs, isComplete, mode, command } = readStudy(saved);
