@@ -1,4 +1,5 @@
-import type { Action, Recording, Scene } from '../protocol/recording.ts';
+import type { Action, Scene } from '../protocol/recording.ts';
+import type { StoredRecording } from './migrate.ts';
 
 export const ACTIONS_MAX = 10_000;
 /** A replay takes real time too. */
@@ -48,10 +49,10 @@ const isOneOf = (kinds: Readonly<Record<string, (value: Fields) => boolean>>, va
  * @param refusal the first half of the error's message
  * @throws Error unless the value is a recording within the limits
  */
-export function checkRecording(value: object, refusal: string): Recording {
+export function checkRecording(value: object, refusal: string): StoredRecording {
   const problem = problemOf(value as Fields);
   if (problem !== undefined) throw new Error(`${refusal}: ${problem}.`);
-  return value as Recording;
+  return value as StoredRecording;
 }
 
 function problemOf({ version, seed, scene, mode = {}, actions: list, untilUs }: Fields): string | undefined {

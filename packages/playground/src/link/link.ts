@@ -86,7 +86,7 @@ function fromHandWritten(values: URLSearchParams, version: string): Recording | 
     ...(values.has('mitigation') && { mitigation: values.getAll('mitigation') }),
   };
   const recording = newRecording(version, scene, Number(values.get('seed') ?? DEFAULT_SEED));
-  return checkRecording({ ...recording, mode }, REFUSAL);
+  return migrateRecording(checkRecording({ ...recording, mode }, REFUSAL));
 }
 
 const writtenScene = (kind: 'experiment' | 'challenge' | 'course', name: string): Scene =>

@@ -7,13 +7,18 @@ const formerFaultNames: ReadonlyMap<unknown, string> = new Map([
   ['unplug', 'disconnect-node'],
 ]);
 
-export function migrateRecording(stored: Recording): Recording {
+/** A link of 0.2 has no mode. */
+export interface StoredRecording extends Omit<Recording, 'mode'> {
+  readonly mode?: Recording['mode'];
+}
+
+export function migrateRecording(stored: StoredRecording): Recording {
   const actions = stored.actions.map(([atUs, action]) => [atUs, migrateAction(action)] as const);
   return { ...stored, mode: modeOf(stored), actions };
 }
 
 /** Up to 0.7.0, a user's own file was mitigated unless it named a mode. Today's links all have `mode.failures`. */
-function modeOf({ mode, scene }: Recording): Recording['mode'] {
+function modeOf({ mode, scene }: StoredRecording): Recording['mode'] {
   const hasOwnFile = 'text' in scene;
   // A link of 0.2 was always mitigated. But the steps of what is built in need the mode of its file.
   if (mode === undefined) {

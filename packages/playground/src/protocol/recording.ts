@@ -9,7 +9,7 @@ export type Scene =
   | { readonly kind: 'application' }
   /**
    * The cluster that an experiment needs. `text` is its file, unless it is built in. With `asLesson`, an experiment
-   * that has a lesson is set up before the run begins. Links of 0.3 lack it. `files` are those that its steps name.
+   * that has a lesson is set up before the run begins. `files` are those that its steps name.
    */
   | {
       readonly kind: 'experiment';
@@ -52,7 +52,7 @@ export interface Recording {
   readonly seed: number;
   readonly scene: Scene;
   /** As the options of `lab run`, it changes how the scene's cluster fails. */
-  readonly mode?: Mode | undefined;
+  readonly mode: Mode;
   /** In order of time; after a step back, some are later than `untilUs`. Times are whole microseconds since the cluster's creation. */
   readonly actions: readonly (readonly [atUs: number, action: Action])[];
   /** Where a replay ends. */

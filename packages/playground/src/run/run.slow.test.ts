@@ -88,7 +88,7 @@ test("a lesson's pods exist before it runs, its fault is slow, and its link repl
   expect(again.run.cluster.world.trace.hash).toBe(run.cluster.world.trace.hash);
 }, 180_000);
 
-test('a link of 0.3 to a lesson begins without its set-up, as it did', async () => {
+test('without `asLesson`, the experiment of a lesson begins without its set-up', async () => {
   const { run } = await start(newRecording('1', { kind: 'experiment', name: 'pod-deleted' }));
   expect(await podsOf(run)).toEqual([]);
 });

@@ -70,7 +70,7 @@ export class Run {
     this.#actions = [...recording.actions];
     this.#host = host;
     this.scene = scene;
-    const { defaultFailures, ...changes } = recording.mode ?? {};
+    const { defaultFailures, ...changes } = recording.mode;
     const { failures, mitigations } = changeFailures({ failures: defaultFailures, ...scene.settings }, changes);
     this.failures = withoutUndefined({ failures: failures === 'upstream' ? undefined : failures, mitigations });
     // A link names its mode, so that it does not depend on the default.
