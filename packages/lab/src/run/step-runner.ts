@@ -12,13 +12,13 @@ import type { Faults } from '../faults/record.ts';
 import type { FaultRequest } from '../faults/request.ts';
 import { FULL_RATE_MS, type Pace } from '../load/pace.ts';
 import { Traffic } from '../load/traffic.ts';
+import { type Attempt, runAndMatch, runCommand, withObstacles } from '../steps/attempt.ts';
+import { createCertificate } from '../steps/certificate.ts';
 import { daemonsNamed } from '../steps/check-cluster.ts';
-import { splitArguments, withSavedValues } from '../steps/command-line.ts';
+import { withSavedValues } from '../steps/command-line.ts';
 import { type ConditionContext, checkCondition } from '../steps/conditions.ts';
-import { concernOf, excerptOf, hasGivenUp } from '../steps/giving-up.ts';
 import { chooseNodes, nameOfNode, nodesMatching } from '../steps/nodes.ts';
 import { applyAll, findObject } from '../steps/objects.ts';
-import { describeObstacles, findObstacles, type Obstacle } from '../steps/obstacles.ts';
 import { planSteps } from '../steps/plan-steps.ts';
 import { pollMs, pollMsMin, pollUntil } from '../steps/polling.ts';
 import { reportWaits, type WaitOptions } from '../steps/report-waits.ts';
@@ -32,12 +32,10 @@ import { NAMESPACE } from './invariant-checker.ts';
 import { needsApi, RestartedDaemons } from './restarted-daemons.ts';
 import type { Outage, StepResult } from './result.ts';
 
-const OUTPUT_CHARACTERS_MAX = 4_000;
 /** For a rolling drain without a name. */
 const DRAIN_NAME = 'rolling drain';
 const LIST_MS_MAX = 10_000;
-/** Short, because the next step waits for it, also while the API is down. */
-const OBSTACLES_MS_MAX = 2_000;
+const VISIT_MS_MAX = 2_000;
 /** How long the requests to a loaded application may take to succeed. */
 const FIRST_ANSWERS_MS_MAX = 20_000;
 const kindsWithLeader = ['store', 'scheduler', 'controller-manager'];
@@ -69,17 +67,6 @@ export interface StepOptions
   readonly onClients?: (name: string, load: ApiLoad) => void;
   /** Called as each step completes or fails. */
   readonly onStep: (result: StepResult, step: Step) => void;
-}
-
-/** One step while it runs. */
-interface Attempt {
-  readonly startedMs: number;
-  /** When the step before was over. That is earlier than `startedMs` if a poll saw it late, or `stop` waited. */
-  readonly sinceMs: number;
-  readonly signal: AbortSignal;
-  /** What its latest command printed. */
-  output?: string | undefined;
-  obstacles?: readonly Obstacle[];
 }
 
 /** Runs steps against a cluster. Faults, clients and traffic that they start go on until a `stop` step or `stopAll`. */
@@ -171,7 +158,7 @@ export class StepRunner {
         if (step.name !== undefined && step.kind !== 'fault') await onMoment?.(step);
       } catch (error) {
         signal.throwIfAborted();
-        problem = await this.#withObstacles(messageOf(error), played, attempt);
+        problem = await withObstacles(messageOf(error), played, attempt, { ...this.#options, labNamespace: NAMESPACE });
       }
       overMs = momentMs === undefined || step.kind === 'fault' ? clock.now() : Math.max(overMs, momentMs);
       // A fault may have run out long before its `stop`.
@@ -229,7 +216,7 @@ export class StepRunner {
     try {
       const entry = this.loader.entryFor(service);
       const visit = await cluster.reach(entry ?? service, client);
-      const isAnswered = async () => (await withTimeout(clock, OBSTACLES_MS_MAX, visit)) !== undefined;
+      const isAnswered = async () => (await withTimeout(clock, VISIT_MS_MAX, visit)) !== undefined;
       const endMs = clock.now() + FIRST_ANSWERS_MS_MAX;
       while (entry !== undefined && !(await isAnswered())) {
         if (clock.now() > endMs) throw new Error('even before a fault, the Service does not answer "GET /" with 200');
@@ -248,24 +235,6 @@ export class StepRunner {
   #lostNodes(): ReadonlySet<string> {
     const nowMs = this.#options.clock.now();
     return new Set([...this.outages.values()].flatMap(({ nodes = [], toMs }) => (toMs > nowMs ? nodes : [])));
-  }
-
-  async #withObstacles(problem: string, step: Step, attempt: Attempt): Promise<string> {
-    const { client, clock } = this.#options;
-    try {
-      // A drain gives up at once on a pod with two budgets.
-      const isDrain = step.kind === 'run' && !step.fails && step.command.startsWith('drain ');
-      const isConcerned = isDrain || hasGivenUp(problem) ? concernOf(step, NAMESPACE) : undefined;
-      if (isConcerned === undefined) return problem;
-      const obstacles = await withTimeout(clock, OBSTACLES_MS_MAX, (signal) =>
-        findObstacles(client, isConcerned, signal),
-      );
-      if (obstacles.length === 0) return problem;
-      attempt.obstacles = obstacles;
-      return `${problem}\n${describeObstacles(obstacles)}`;
-    } catch (error) {
-      return `${problem}\nThe API did not tell which pods are not ready: ${messageOf(error)}`;
-    }
   }
 
   #noteMoment(name: string, { kind }: Step, momentMs: number, previousOverMs: number): void {
@@ -312,23 +281,11 @@ export class StepRunner {
       case 'apply':
         await applyAll(client, step, clock, signal);
         break;
-      case 'certificate': {
-        const [namespace = '', service = ''] = step.service.split('/');
-        const { cert, key, ca } = await cluster.certificate(`${service}.${namespace}.svc`);
-        const data = { 'tls.crt': btoa(cert), 'tls.key': btoa(key) };
-        const secret = {
-          apiVersion: 'v1',
-          kind: 'Secret',
-          metadata: { name: service, namespace },
-          type: 'kubernetes.io/tls',
-          data,
-        };
-        await applyAll(client, { kind: 'apply', objects: [secret], fails: false }, clock, signal);
-        this.variables.set(step.saveAs, btoa(ca));
+      case 'certificate':
+        this.variables.set(step.saveAs, await createCertificate(step.service, this.#options, signal));
         break;
-      }
       case 'run':
-        await this.#runAndMatch(step, attempt);
+        await runAndMatch(step, cluster, attempt, this.variables);
         break;
       case 'clients':
         await this.#startClients(name, step.request);
@@ -448,25 +405,12 @@ export class StepRunner {
     return endedMs ?? undefined;
   }
 
-  async #runAndMatch({ command, fails, matches, saveAs }: Step & { kind: 'run' }, attempt: Attempt): Promise<void> {
-    const { code, output } = await this.#command(splitArguments(command), attempt);
-    if ((code !== 0) !== fails) throw new Error(`the command exited with code ${code}: ${excerptOf(output)}`);
-    const found = matches === undefined ? [output.trim()] : new RegExp(matches, 'm').exec(output);
-    if (found === null) throw new Error(`unexpected output: ${excerptOf(output)}`);
-    if (saveAs !== undefined) this.variables.set(saveAs, found[1] ?? found[0] ?? '');
-  }
-
-  async #command(words: readonly string[], attempt: Attempt): ReturnType<ExperimentCluster['command']> {
-    const result = await this.#options.cluster.command(words);
-    attempt.output = result.output.trimEnd().slice(-OUTPUT_CHARACTERS_MAX) || undefined;
-    return result;
-  }
-
   #check(condition: Condition, attempt: Attempt): Promise<true | string> {
     return checkCondition(condition, attempt.sinceMs, this.#context(attempt));
   }
 
   #context(attempt: Attempt): ConditionContext {
+    const { cluster } = this.#options;
     const { application } = this.loader;
     return {
       ...this.#options,
@@ -475,7 +419,7 @@ export class StepRunner {
       noTraffic: this.noTraffic,
       ...(application && { checkWorkloads: (goal, signal) => application.check(goal, this.#lostNodes(), signal) }),
       afterMs: this.afterMs,
-      cluster: { members: () => this.#options.cluster.members(), command: (words) => this.#command(words, attempt) },
+      cluster: { members: () => cluster.members(), command: (words) => runCommand(words, cluster, attempt) },
       ledBefore: this.#ledBefore,
     };
   }
