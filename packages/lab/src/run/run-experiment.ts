@@ -196,7 +196,7 @@ class Run {
       await this.#options.outside?.run((step) => this.#recordStep(step));
       await during('end the faults', this.#runner.stopAll());
       this.#endsBroken = hasLoad && !(await during('wait for a write after the last step', this.#takesWritesAgain()));
-      const { faults, failed } = await this.#runner.faultLog.judge(clock.now());
+      const { faults, failed } = await this.#runner.activities.faultLog.judge(clock.now());
       for (const step of failed) this.#recordStep(step);
       await clock.sleep(AFTERWARDS_MS, this.#options.signal);
       ended.abort();
@@ -234,12 +234,14 @@ class Run {
     const { steps } = this.#experiment;
     if (!hasLimits(steps) && !allSteps(steps).some(({ kind }) => kind === 'clients')) return undefined;
     const { clock } = this.#options;
-    return new CurveSampler({ clock, clients: this.#runner.clients, daemons: () => this.#limitedDaemons() });
+    return new CurveSampler({ clock, clients: this.#runner.activities.clients, daemons: () => this.#limitedDaemons() });
   }
 
   /** The daemons that have, or have had, a limit. */
   #limitedDaemons(): readonly DaemonState[] {
-    const names = [...this.#runner.outages.values()].flatMap(({ kind, members }) => (isLimit(kind) ? members : []));
+    const names = [...this.#runner.activities.outages.values()].flatMap(({ kind, members }) =>
+      isLimit(kind) ? members : [],
+    );
     if (names.length === 0) return [];
     const daemons = this.#options.cluster.daemons?.() ?? [];
     return daemons.filter(({ name }) => names.includes(name));
@@ -266,8 +268,11 @@ class Run {
   }
 
   #outages(): readonly Outage[] {
-    const members = this.#runner.members ?? this.#members;
-    return [...this.#runner.outages.values(), ...commandOutages(this.#steps, members, this.#options.clock.now())];
+    const members = this.#runner.activities.members ?? this.#members;
+    return [
+      ...this.#runner.activities.outages.values(),
+      ...commandOutages(this.#steps, members, this.#options.clock.now()),
+    ];
   }
 
   #exits(events: readonly TimelineEvent[]): readonly Exit[] {
@@ -300,8 +305,8 @@ class Run {
     const events = await this.#recorder.stop(this.#steps.map(stepEvent), hasWritten);
     const { gaps } = this.#recorder;
     const exits = this.#exits(events);
-    const visits = [...this.#runner.traffic.values()].flatMap((traffic) => traffic.visits);
-    const members = this.#runner.members ?? this.#members;
+    const visits = [...this.#runner.activities.traffic.values()].flatMap((traffic) => traffic.visits);
+    const members = this.#runner.activities.members ?? this.#members;
     const outcome = evaluateRun(this.#experiment, profile, this.#runner.moments, {
       steps: this.#steps,
       afterMs: this.#runner.afterMs,
@@ -309,7 +314,7 @@ class Run {
       requests: (step) => this.#requestsOf(step),
       scrape: (daemon, step) => this.#gauges.scrapeAt(daemon, step),
       series: (expectation) => this.#gauges.seriesOf(expectation),
-      noTraffic: this.#runner.noTraffic,
+      noTraffic: this.#runner.activities.noTraffic,
       workloads: (fromMs, toMs) => this.#harmIn(fromMs, toMs),
       listed: (expectation) => this.#gauges.listedFor(expectation),
       invariants: await this.#checker.invariants({
@@ -391,7 +396,8 @@ class Run {
   }
 
   #playedRun(result: RunResult): PlayedRun {
-    const { moments, afterMs, clients } = this.#runner;
+    const { moments, afterMs } = this.#runner;
+    const { clients } = this.#runner.activities;
     const periods = this.#experiment.expect.map((expectation, index) => {
       const ms = result.expectations[index]?.observedMs;
       const toMs = moments.get(expectation.to);
@@ -451,17 +457,17 @@ class Run {
         ...acknowledgedMs.map((atMs, index) => ({ atMs, tookMs: tookMs[index] })),
         ...failedMs.map((atMs) => ({ atMs })),
       ];
-    const visits = this.#runner.traffic
+    const visits = this.#runner.activities.traffic
       .get(step)
       ?.visits.map((visit) => ({ atMs: visit.sentMs, tookMs: visit.tookMs }));
-    return visits ?? this.#runner.clients.get(step)?.tally.outcomes ?? [];
+    return visits ?? this.#runner.activities.clients.get(step)?.tally.outcomes ?? [];
   }
 
   #recordStep(result: StepResult, step?: Step): void {
     const isOrigin = step?.name !== undefined && step.name === this.#experiment.expect[0]?.from;
     const recorded = { ...result, ...(step?.name !== undefined && { name: step.name }), ...(isOrigin && { isOrigin }) };
     this.#steps.push(recorded);
-    this.#runner.faultLog.afterCommand(result, step?.optional === true);
+    this.#runner.activities.faultLog.afterCommand(result, step?.optional === true);
     if (step !== undefined) this.#played.push({ step, result });
     this.#options.onStep(recorded);
   }

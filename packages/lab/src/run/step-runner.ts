@@ -1,17 +1,7 @@
-import { type ApiClient, withTimeout } from '@wherry/client';
-import type { Random } from '@wherry/daemon';
+import { withTimeout } from '@wherry/client';
 import { messageOf, withoutUndefined } from '@wherry/formats';
-import { ApiLoad } from '../clients/api-load.ts';
-import type { ApiLoadRequest } from '../clients/request.ts';
-import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
-import type { Member } from '../cluster/lab-cluster.ts';
 import { CHOSEN_NODES, type Condition, type NodeChoice, type Step, timeFor } from '../experiments/experiment.ts';
-import type { Observations } from '../facts/observations.ts';
-import { observedClients } from '../facts/observed-transport.ts';
-import type { Faults } from '../faults/record.ts';
-import type { FaultRequest } from '../faults/request.ts';
 import { FULL_RATE_MS, type Pace } from '../load/pace.ts';
-import { Traffic } from '../load/traffic.ts';
 import { type Attempt, runAndMatch, runCommand, withObstacles } from '../steps/attempt.ts';
 import { createCertificate } from '../steps/certificate.ts';
 import { daemonsNamed } from '../steps/check-cluster.ts';
@@ -25,46 +15,32 @@ import { reportWaits, type WaitOptions } from '../steps/report-waits.ts';
 import { drainSteps } from '../steps/rolling-drain.ts';
 import { recoveredMs } from '../workloads/harm.ts';
 import { Loader } from '../workloads/loader.ts';
+import { Activities, type ActivityOptions } from './activities.ts';
 import { dateCondition, type RunRecord } from './date-condition.ts';
 import { describeStep } from './describe.ts';
-import { FaultLog } from './fault-log.ts';
 import { NAMESPACE } from './invariant-checker.ts';
 import { needsApi, RestartedDaemons } from './restarted-daemons.ts';
-import type { Outage, StepResult } from './result.ts';
+import type { StepResult } from './result.ts';
 
 /** For a rolling drain without a name. */
 const DRAIN_NAME = 'rolling drain';
 const LIST_MS_MAX = 10_000;
-const VISIT_MS_MAX = 2_000;
-/** How long the requests to a loaded application may take to succeed. */
-const FIRST_ANSWERS_MS_MAX = 20_000;
-const kindsWithLeader = ['store', 'scheduler', 'controller-manager'];
 
 export interface StepOptions
   extends Pick<ConditionContext, 'acknowledgedMs' | 'events' | 'gaps' | 'observed' | 'containers' | 'models'>,
+    ActivityOptions,
     WaitOptions {
-  readonly cluster: ExperimentCluster;
-  readonly client: ApiClient;
-  readonly faults: Faults;
   /** Without it, a condition is dated by the poll that saw it. */
   readonly record?: RunRecord;
-  /** For virtual time: the background load becomes rarer while a step lasts, and polls more so than in real time. */
-  readonly slowsDown?: boolean;
   readonly pace?: Pace;
   /** `{{etcdbump}}` in commands; 0 if absent. */
   readonly revisionBump?: number;
-  /** Takes the error codes that `clients` steps get. */
-  readonly observations?: Observations;
-  /** Seeded, so that the same seed gives the same waits. */
-  readonly random: Random;
   readonly profile: 'upstream' | 'fast';
   readonly signal: AbortSignal;
   /** Awaited when a named step has completed, or before it if it is a fault. */
   readonly onMoment?: (step: Step) => Promise<void>;
   /** Called before each step, which waits if it gets a promise. */
   readonly beforeStep?: (step: Step) => Promise<void> | undefined;
-  /** Called when a `clients` step begins. */
-  readonly onClients?: (name: string, load: ApiLoad) => void;
   /** Called as each step completes or fails. */
   readonly onStep: (result: StepResult, step: Step) => void;
 }
@@ -75,31 +51,18 @@ export class StepRunner {
   readonly moments = new Map<string, number>();
   /** By step name, the first time that counts as after the step. Unlike moments, these times keep the order of the steps. */
   readonly afterMs = new Map<string, number>();
-  /** By step name. Those that were stopped stay, because their requests are evaluated at the end. */
-  readonly clients = new Map<string, ApiLoad>();
-  readonly traffic = new Map<string, Traffic>();
-  readonly faultLog: FaultLog;
-  /** By fault ID. A `stop` step shortens the outage. */
-  readonly outages: ReadonlyMap<string, Outage>;
-  /** The daemons when the latest fault began. */
-  members: readonly Member[] | undefined;
   /** What `{{name}}` stands for in steps. */
   readonly variables: Map<string, string>;
   readonly loader: Loader;
-  /** Why a `traffic` step sends no requests, by its name. */
-  readonly noTraffic = new Map<string, string>();
+  readonly activities: Activities;
   readonly #options: StepOptions;
-  /** How to stop what is active, by step name or fault ID. A fault returns the time of its end. */
-  readonly #active = new Map<string, () => Promise<number> | Promise<void>>();
   readonly #restarted: RestartedDaemons;
-  readonly #ledBefore = new Map<string, string>();
 
   constructor(options: StepOptions) {
     this.#options = options;
     this.loader = new Loader(options);
-    this.faultLog = new FaultLog(options.faults, options.clock.now());
-    this.outages = this.faultLog.outages;
-    this.#restarted = new RestartedDaemons(this.outages, options);
+    this.activities = new Activities(options, this.loader);
+    this.#restarted = new RestartedDaemons(this.activities.outages, options);
     this.variables = new Map([
       ['folder', options.cluster.folder],
       ['etcdbump', String(options.revisionBump ?? 0)],
@@ -117,8 +80,7 @@ export class StepRunner {
 
   /** Stops clients and traffic, and then ends the faults. */
   async stopAll(): Promise<void> {
-    for (const name of [...this.traffic.keys(), ...this.clients.keys(), ...this.#active.keys()])
-      if (this.#active.has(name)) await this.#stop(name);
+    await this.activities.stopAll();
     await this.loader.close();
   }
 
@@ -209,34 +171,6 @@ export class StepRunner {
     return undefined;
   }
 
-  /** Requests that fail before any fault say nothing about faults, so those to a loaded application must succeed first. */
-  async #startTraffic(name: string, service: string, attempt: Attempt): Promise<void> {
-    const { cluster, client, clock } = this.#options;
-    if (this.traffic.has(name)) throw new Error(`there is traffic called "${name}" already`);
-    try {
-      const entry = this.loader.entryFor(service);
-      const visit = await cluster.reach(entry ?? service, client);
-      const isAnswered = async () => (await withTimeout(clock, VISIT_MS_MAX, visit)) !== undefined;
-      const endMs = clock.now() + FIRST_ANSWERS_MS_MAX;
-      while (entry !== undefined && !(await isAnswered())) {
-        if (clock.now() > endMs) throw new Error('even before a fault, the Service does not answer "GET /" with 200');
-        await clock.sleep(FULL_RATE_MS, attempt.signal);
-      }
-      const traffic = new Traffic(visit, clock);
-      this.traffic.set(name, traffic);
-      this.#active.set(name, () => traffic.stop());
-    } catch (error) {
-      this.noTraffic.set(name, messageOf(error));
-      this.#active.set(name, async () => undefined);
-      throw error;
-    }
-  }
-
-  #lostNodes(): ReadonlySet<string> {
-    const nowMs = this.#options.clock.now();
-    return new Set([...this.outages.values()].flatMap(({ nodes = [], toMs }) => (toMs > nowMs ? nodes : [])));
-  }
-
   #noteMoment(name: string, { kind }: Step, momentMs: number, previousOverMs: number): void {
     this.moments.set(name, momentMs);
     // The event that a step has waited for is not after that step.
@@ -258,11 +192,11 @@ export class StepRunner {
       case 'fault': {
         const nodes = step.nodes && (await this.#chooseNodes(step.nodes, signal));
         if (nodes?.length === 0) {
-          this.#active.set(name, async () => undefined);
+          this.activities.startNothing(name);
           break;
         }
         const targets = step.request.targets.map((target) => (target === CHOSEN_NODES ? String(nodes) : target));
-        return this.#beginFault({ ...step.request, targets }, step);
+        return this.activities.beginFault({ ...step.request, targets }, step);
       }
       case 'load':
         await this.loader.load(step, signal);
@@ -274,7 +208,7 @@ export class StepRunner {
           await this.loader.unload(signal);
           break;
         }
-        const endedMs = await this.#stop(step.step);
+        const endedMs = await this.activities.stop(step.step);
         if (step.optional !== true) await this.#restarted.untilServingIfUnhindered(signal);
         return endedMs;
       }
@@ -288,10 +222,10 @@ export class StepRunner {
         await runAndMatch(step, cluster, attempt, this.variables);
         break;
       case 'clients':
-        await this.#startClients(name, step.request);
+        await this.activities.startClients(name, step.request);
         break;
       case 'traffic':
-        await this.#startTraffic(name, step.service, attempt);
+        await this.activities.startTraffic(name, step.service, signal);
         break;
       case 'delete': {
         const { resource, name: object, ...where } = await findObject(client, step.object, signal);
@@ -333,24 +267,11 @@ export class StepRunner {
     this.#restarted.noteConditionMet(condition);
     if ('workloads' in condition) {
       const changes = record?.changes.of(['pods']) ?? [];
-      const outages = [...this.outages.values()];
+      const outages = [...this.activities.outages.values()];
       return recoveredMs(this.loader.application?.workloads ?? [], { changes, outages }, clock.now());
     }
     const sighting = { sinceMs: attempt.sinceMs, missedMs, seenMs: clock.now() };
     return record && dateCondition(condition, sighting, this.#context(attempt), record);
-  }
-
-  async #startClients(name: string, request: ApiLoadRequest): Promise<void> {
-    const { cluster, clock, random, observations, slowsDown: isSimulated = false } = this.#options;
-    if (this.#active.has(name)) throw new Error(`"${name}" is still running`);
-    const load = new ApiLoad({ name, request, clock, random, observations, isSimulated });
-    this.clients.set(name, load);
-    this.#options.onClients?.(name, load);
-    this.#active.set(name, () => load.stop());
-    await load.start(async (clients) => {
-      const transport = await cluster.connect({ clients });
-      return observations ? observedClients(transport, observations) : transport;
-    });
   }
 
   /** A failed branch interrupts the others. All have ended on return, so none starts a fault after `stopAll`. */
@@ -377,50 +298,23 @@ export class StepRunner {
     return chooseNodes(names, choice, random);
   }
 
-  async #beginFault(request: FaultRequest, { name, optional }: Step): Promise<number> {
-    const { cluster, clock, faults } = this.#options;
-    const members = await cluster.members();
-    this.members = members;
-    for (const kind of kindsWithLeader) {
-      const leader = members.find((member) => member.kind === kind && member.leader);
-      if (leader !== undefined) this.#ledBefore.set(kind, leader.name);
-    }
-    const { id, startedAt } = await faults.begin(request);
-    this.faultLog.update();
-    if (optional !== true) this.faultLog.require(id);
-    this.#active.set(name ?? id, async () => {
-      await faults.end(id);
-      this.faultLog.update();
-      return this.outages.get(id)?.toMs ?? clock.now();
-    });
-    return startedAt;
-  }
-
-  /** @returns for a fault, when it ended */
-  async #stop(name: string): Promise<number | undefined> {
-    const stop = this.#active.get(name);
-    if (stop === undefined) throw new Error(`"${name}" is not running`);
-    const endedMs = await stop();
-    this.#active.delete(name);
-    return endedMs ?? undefined;
-  }
-
   #check(condition: Condition, attempt: Attempt): Promise<true | string> {
     return checkCondition(condition, attempt.sinceMs, this.#context(attempt));
   }
 
   #context(attempt: Attempt): ConditionContext {
+    const { activities } = this;
     const { cluster } = this.#options;
     const { application } = this.loader;
     return {
       ...this.#options,
-      clients: this.clients,
-      traffic: this.traffic,
-      noTraffic: this.noTraffic,
-      ...(application && { checkWorkloads: (goal, signal) => application.check(goal, this.#lostNodes(), signal) }),
+      clients: activities.clients,
+      traffic: activities.traffic,
+      noTraffic: activities.noTraffic,
+      ...(application && { checkWorkloads: (goal, signal) => application.check(goal, activities.lostNodes(), signal) }),
       afterMs: this.afterMs,
       cluster: { members: () => cluster.members(), command: (words) => runCommand(words, cluster, attempt) },
-      ledBefore: this.#ledBefore,
+      ledBefore: activities.ledBefore,
     };
   }
 }
