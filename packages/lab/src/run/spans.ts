@@ -13,20 +13,22 @@ const NODES_MAX = 12;
 /** The states of pods over time: one lane per pod, in order of appearance. */
 export function podSpans(events: readonly ObservedEvent<Pod>[], startedMs: number, endedMs: number): readonly Span[] {
   const pods = Map.groupBy(events, ({ object }) => object.metadata?.uid);
+  const isGoneBeforeStart = (changes: readonly ObservedEvent<Pod>[]): boolean => {
+    const last = changes.at(-1);
+    return last?.type === 'DELETED' && last.atMs < startedMs;
+  };
   return [...pods.values()]
-    .filter((changes) => (changes.at(-1)?.atMs ?? 0) >= startedMs || changes.at(-1)?.type !== 'DELETED')
+    .filter((changes) => !isGoneBeforeStart(changes))
     .slice(0, PODS_MAX)
     .flatMap((changes) => objectSpans(changes, podState, startedMs, endedMs));
 }
 
 /** The readiness and taints of nodes over time. In a large cluster, the nodes that changed most get the lanes. */
 export function nodeSpans(events: readonly ObservedEvent<Node>[], startedMs: number, endedMs: number): readonly Span[] {
-  return [...Map.groupBy(events, ({ key }) => key).values()]
-    .map((changes) => objectSpans(changes, nodeState, startedMs, endedMs))
-    .sort((a, b) => b.length - a.length)
-    .slice(0, NODES_MAX)
-    .flat()
-    .sort((a, b) => a.lane.localeCompare(b.lane, 'en', { numeric: true }));
+  const nodes = Map.groupBy(events, ({ key }) => key);
+  const lanes = [...nodes.values()].map((changes) => objectSpans(changes, nodeState, startedMs, endedMs));
+  const mostChanged = lanes.sort((a, b) => b.length - a.length).slice(0, NODES_MAX);
+  return mostChanged.flat().sort((a, b) => a.lane.localeCompare(b.lane, 'en', { numeric: true }));
 }
 
 type State = Pick<Span, 'lane' | 'what' | 'good'>;
@@ -43,9 +45,12 @@ function objectSpans<T>(
     const state = stateOf(object);
     const toMs = changes[index + 1]?.atMs ?? endedMs;
     const before = spans.at(-1);
-    // Extend the previous span if the displayed state did not change.
-    if (before?.what === state.what && before.toMs === atMs) spans[spans.length - 1] = { ...before, toMs };
-    else spans.push({ ...state, fromMs: atMs, toMs });
+    const isUnchanged = before?.what === state.what && before.toMs === atMs;
+    if (isUnchanged) {
+      spans[spans.length - 1] = { ...before, toMs };
+    } else {
+      spans.push({ ...state, fromMs: atMs, toMs });
+    }
   }
   return spans
     .filter(({ toMs }) => toMs >= startedMs)
@@ -82,14 +87,27 @@ export function leaderSpans(
   endedMs: number,
 ): readonly Span[] {
   const changes = events.filter((event) => event.kind === 'leader' || isStop(event));
-  return changes.flatMap((event, index) => {
-    const { lane, atMs } = event;
-    const term = termLed(event)?.term;
-    if (term === undefined && deedOf(event)?.kind !== 'lease-taken') return [];
-    const next = changes.find((other, at) => at > index && other.lane === lane);
-    const deaths = outages.filter((each) => endsProcess(each) && each.members.includes(lane) && each.fromMs >= atMs);
-    const toMs = Math.min(next?.atMs ?? endedMs, ...deaths.map(({ fromMs }) => fromMs));
-    const what = term === undefined ? 'leads' : `leads, term ${term}`;
-    return [{ lane, what, good: true, fromMs: atMs, toMs }];
-  });
+  const deaths = outages.filter(endsProcess);
+  const spans: Span[] = [];
+  for (const [index, event] of changes.entries()) {
+    const what = leadershipOf(event);
+    if (what === undefined) {
+      continue;
+    }
+    const { lane, atMs: fromMs } = event;
+    const nextChange = changes.slice(index + 1).find((later) => later.lane === lane);
+    const laterDeaths = deaths.filter((death) => death.members.includes(lane) && death.fromMs >= fromMs);
+    const toMs = Math.min(nextChange?.atMs ?? endedMs, ...laterDeaths.map((death) => death.fromMs));
+    spans.push({ lane, what, good: true, fromMs, toMs });
+  }
+  return spans;
+}
+
+/** The label of the period that begins with this event; undefined unless a daemon has won an election or a Lease. */
+function leadershipOf(event: TimelineEvent): string | undefined {
+  const term = termLed(event)?.term;
+  if (term !== undefined) {
+    return `leads, term ${term}`;
+  }
+  return deedOf(event)?.kind === 'lease-taken' ? 'leads' : undefined;
 }
