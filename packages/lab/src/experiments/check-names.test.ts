@@ -48,6 +48,7 @@ test.each([
   [until({ node: '{{Node}}', ready: true }), '{{Node}} is neither a parameter nor'],
   [[...until({ node: '{{late}}', ready: true }), { run: 'a', saveAs: 'late' }], 'saved only by this step or a later'],
   [[{ load: '{{pod}}' }], 'cannot have the saved value {{pod}}'],
+  [[{ load: 'a.yaml' }, { load: 'b.yaml' }], 'a.yaml is still loaded: name all files in one "load"'],
   [[{ run: 'a', saveAs: 'folder' }], 'the lab uses that name'],
 ])('the steps %j are refused before the run', (steps, problem) => {
   expect(() => read(steps)).toThrow(problem);
@@ -106,6 +107,11 @@ test('a pattern looks for exactly the text of a saved value', () => {
 test("a manifest's script keeps its variables", () => {
   const data = (more) => read([{ apply: [map({ data: { a: '$n $name' } })], ...more }]).steps.at(-1).objects[0].data.a;
   expect([data({}), data({ times: 1 })]).toEqual(['$n $name', '1 $name']);
+});
+
+test('the number of a repetition may have a unit', () => {
+  const { steps } = read([{ apply: [map({ data: { size: '$nGi', cpu: '$nm', script: 'cd $ns' } })], times: 1 }]);
+  expect(steps.at(-1).objects[0].data).toEqual({ size: '1Gi', cpu: '1m', script: 'cd $ns' });
 });
 
 test.each([
