@@ -125,7 +125,7 @@ function loadProblem({ step, before, beside }: PlacedStep): string | undefined {
     return undefined;
   }
   const isStopped = [...before.slice(index), ...beside].some(
-    (each) => each.kind === 'stop' && each.step === earlier.as,
+    (each) => each.kind === 'stop' && each.step === earlier.name,
   );
   const advice = 'name all files in one "load", with commas between them, or use "run: apply -f"';
   return isStopped ? undefined : `${earlier.path} is still loaded: ${advice}`;

@@ -18,7 +18,7 @@ export function withNarration(experiment: Experiment): Experiment {
   const untold = all.filter((step) => step.kind === 'fault' && sentenceOf(step) === undefined);
   const narrated = (step: Step): Step => {
     if (step.kind === 'parallel') return { ...step, branches: step.branches.map((branch) => branch.map(narrated)) };
-    const fault = step.kind === 'stop' ? untold.find(({ as }) => as === step.step) : undefined;
+    const fault = step.kind === 'stop' ? untold.find(({ name }) => name === step.step) : undefined;
     if (fault !== undefined && sentenceOf(step) === undefined) {
       return { ...step, note: `The fault ends: ${describeStep(fault)}.` };
     }
