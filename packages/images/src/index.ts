@@ -1,6 +1,5 @@
 export { CONTENT_LABEL, type ImageConfig, type ImageSource, imageArchive, type Layer } from './archive.ts';
 export { createRequest } from './create-container.ts';
-export * from './deprecated.ts';
 export { architectureOf, ensureImages, type ImageEngine } from './engine.ts';
 export { pauseElf } from './pause/elf.ts';
 export type { Architecture } from './pause/program.ts';
