@@ -31,6 +31,12 @@ export interface ImageConfig {
 
 export const CONTENT_LABEL = 'io.wherry.content';
 
+interface PackedLayer {
+  readonly digest: string;
+  /** In the archive. */
+  readonly path: string;
+}
+
 /** Packs the images into one archive in the `docker save` layout, returned as chunks. */
 export async function imageArchive(
   sources: readonly ImageSource[],
@@ -38,18 +44,20 @@ export async function imageArchive(
 ): Promise<readonly Uint8Array[]> {
   const manifest: { Config: string; RepoTags: string[]; Layers: string[] }[] = [];
   const outer: LayerEntry[] = [];
-  const packed = new Map<Layer, { readonly digest: string; readonly path: string }>();
+  const packed = new Map<Layer, PackedLayer>();
+  const pack = async (layer: Layer): Promise<PackedLayer> => {
+    const pieces = await tarPieces(layer);
+    const digest = sha256(pieces);
+    const added = { digest, path: `${digest}/layer.tar` };
+    packed.set(layer, added);
+    outer.push({ kind: 'file', path: added.path, mode: 0o644, content: pieces });
+    return added;
+  };
   for (const source of sources) {
-    const layers = (await source.layers()).map((layer) => {
-      const known = packed.get(layer);
-      if (known !== undefined) return known;
-      const pieces = tarPieces(layer);
-      const digest = sha256(pieces);
-      const added = { digest, path: `${digest}/layer.tar` };
-      packed.set(layer, added);
-      outer.push({ kind: 'file', path: added.path, mode: 0o644, content: pieces });
-      return added;
-    });
+    const layers: PackedLayer[] = [];
+    for (const layer of await source.layers()) {
+      layers.push(packed.get(layer) ?? (await pack(layer)));
+    }
     const config = new TextEncoder().encode(
       JSON.stringify({
         architecture,

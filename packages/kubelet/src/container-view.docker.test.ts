@@ -18,7 +18,7 @@ async function makeImage(): Promise<void> {
   const docker = new Docker();
   if ((await docker.listImages({ filters: { reference: [image] } })).length > 0) return;
   const file = (path: string, content: Uint8Array) => ({ kind: 'file', path, mode: 0o755, content }) as const;
-  const pieces = tarPieces([
+  const pieces = await tarPieces([
     file('busybox', readFileSync((await runCommand('sh', ['-c', 'command -v busybox'])).trim())),
     file('etc/passwd', Buffer.from('root:x:0:0::/:/bin/sh\napp:x:1000:1001::/:/bin/sh\n')),
     file('store/group', Buffer.from('app:x:1001:\nextra:x:50:app\n')),

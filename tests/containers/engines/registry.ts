@@ -67,7 +67,7 @@ export async function startRegistry() {
     async push(repository: string) {
       const architecture = architectureOf(process.arch);
       const tar = Buffer.concat(
-        tarPieces([
+        await tarPieces([
           { kind: 'file', path: 'pause', mode: 0o755, content: pauseElf(architecture) },
           { kind: 'file', path: 'id', mode: 0o644, content: Buffer.from(crypto.randomUUID()) },
         ]),

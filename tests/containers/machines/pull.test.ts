@@ -34,7 +34,7 @@ describe('a bare machine', () => {
 
   test('loads an archive whose index lists platforms that it lacks', async () => {
     const archive = join(cluster.home, 'saved.tar');
-    writeFileSync(archive, savedIndex('example.com/saved:1'));
+    writeFileSync(archive, await savedIndex('example.com/saved:1'));
     expect(await cluster.wherry(`image load ${archive}`)).toBe(`Loaded example.com/saved:1 on ${FIRST}\n`);
   });
 

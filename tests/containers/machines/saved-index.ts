@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { architectureOf, type LayerEntry, tarPieces } from '../../../packages/images/src/index.ts';
 
 /** An archive as `docker save` writes it with the containerd store: the whole index, and one platform's content. */
-export function savedIndex(reference: string): Buffer {
+export async function savedIndex(reference: string): Promise<Buffer> {
   const files: LayerEntry[] = [];
   const addFile = (path: string, content: Buffer) => files.push({ kind: 'file', path, mode: 0o644, content });
   const json = (value: object) => Buffer.from(JSON.stringify(value));
@@ -28,5 +28,5 @@ export function savedIndex(reference: string): Buffer {
   const annotations = { 'io.containerd.image.name': reference };
   addFile('index.json', json({ schemaVersion: 2, manifests: [{ ...index, annotations }] }));
   addFile('oci-layout', json({ imageLayoutVersion: '1.0.0' }));
-  return Buffer.concat(tarPieces(files));
+  return Buffer.concat(await tarPieces(files));
 }

@@ -64,15 +64,15 @@ export async function copyRelease(context: Context, docker: Docker, container: D
   // A user-supplied base image may have no Node.js.
   if (context.environment['WHERRY_BASE_IMAGE'] && (await canRunHostPrograms(context, docker)))
     entries.push({ kind: 'file', path: 'bin/node', mode: 0o755, content: await readFile(nodeForImages(context)) });
-  await container.putArchive(tarStream(entries), { path: '/opt/wherry' });
+  await container.putArchive(await tarStream(entries), { path: '/opt/wherry' });
 }
 
 export async function canRunHostPrograms({ platform }: Context, docker: Docker): Promise<boolean> {
   return platform === 'linux' && (await engineArchitecture(docker)) === architectureOf(process.arch);
 }
 
-export const tarStream = (entries: readonly LayerEntry[]): Readable =>
-  Readable.from(tarPieces(entries), { objectMode: false });
+export const tarStream = async (entries: readonly LayerEntry[]): Promise<Readable> =>
+  Readable.from(await tarPieces(entries), { objectMode: false });
 
 async function buildOn(context: Context, engine: Endpoint, base: string, progress: Progress): Promise<string> {
   const docker = connectEngine(engine);
@@ -90,7 +90,11 @@ async function buildOn(context: Context, engine: Endpoint, base: string, progres
   const build = async (): Promise<void> => {
     if (!(await hasNativeImage(docker, base))) await pullBase(context, engine, base, progress);
     const buildargs = { ...containerProxies(context, engine.host), BASE_IMAGE: base };
-    const output = await docker.buildImage(tarStream(files), { ...options, buildargs, abortSignal: context.signal });
+    const output = await docker.buildImage(await tarStream(files), {
+      ...options,
+      buildargs,
+      abortSignal: context.signal,
+    });
     await readProgress(output, ({ stream, status }) => {
       const line = (stream ?? status ?? '').replace(/\p{Cc}+/gu, ' ').trim();
       if (line !== '') progress.detail(line.slice(0, 70));

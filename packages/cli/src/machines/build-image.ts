@@ -36,7 +36,7 @@ export async function buildMachineImage(
       forcerm: true,
       abortSignal: context.signal,
     };
-    await readProgress(await docker.buildImage(tarStream(files), options), ({ stream = '' }) => log.add(stream));
+    await readProgress(await docker.buildImage(await tarStream(files), options), ({ stream = '' }) => log.add(stream));
     progress.note("unpacking the pods' images");
     await unpackImages(context, docker, log.layers.at(-1) ?? '', reference);
   } catch (error) {

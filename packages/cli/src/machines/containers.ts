@@ -120,7 +120,7 @@ async function copyKernelConfig(docker: Docker, machine: Machine): Promise<void>
   const path = `boot/config-${(await docker.version()).KernelVersion}`;
   const content = unlessCode(['ENOENT', 'EACCES'], () => readFileSync(`/${path}`));
   if (content === undefined) return;
-  await machine.container.putArchive(tarStream([{ kind: 'file', path, mode: 0o644, content }]), { path: '/' });
+  await machine.container.putArchive(await tarStream([{ kind: 'file', path, mode: 0o644, content }]), { path: '/' });
 }
 
 /** Starts the balancer. A container's ports are fixed, so it is replaced when they change. */
