@@ -2,8 +2,8 @@
 // Upstream: pkg/kubelet/cm/dra/plugin/dra_plugin.go and k8s.io/kubelet/pkg/apis/dra/v1/api.proto.
 import type { Clock } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
+import { GrpcClient, methodsOf } from '../plugins/grpc-client.ts';
 import { MessageSet } from '../plugins/message-set.ts';
-import { methodsOf, PluginClient } from '../plugins/plugin-client.ts';
 import type { ClaimIdentity, DraDriver, PreparedDevice } from './claim-manager.ts';
 
 /** Both versions have the same messages. The first is preferred. */
@@ -36,7 +36,7 @@ interface Response {
 }
 
 export class DraPlugin implements DraDriver, Disposable {
-  readonly #client: PluginClient;
+  readonly #client: GrpcClient;
   readonly #method: ReturnType<typeof methodsOf>;
 
   /** @throws if the plugin has none of the services */
@@ -49,7 +49,7 @@ export class DraPlugin implements DraDriver, Disposable {
       throw new Error(`none of services supported by the plugin (${theirs}) are supported by the kubelet (${ours})`);
     }
     this.#method = methodsOf(`k8s.io.kubelet.pkg.apis.dra.${service}`);
-    this.#client = new PluginClient(socketPath, messages, clock);
+    this.#client = new GrpcClient(socketPath, messages, clock);
   }
 
   isConnected(): boolean {

@@ -1,7 +1,7 @@
 // The client of one device plugin.
 // Upstream: pkg/kubelet/cm/devicemanager/endpoint.go.
 import type { Clock } from '@wherry/daemon';
-import { PluginClient } from '../plugins/plugin-client.ts';
+import { GrpcClient } from '../plugins/grpc-client.ts';
 import {
   type ContainerAllocation,
   type DeviceList,
@@ -13,14 +13,14 @@ import {
 const CALL_MS_MAX = 30_000;
 
 export class DevicePlugin implements Disposable {
-  readonly #client: PluginClient;
+  readonly #client: GrpcClient;
   readonly #options: RegisterRequest['options'];
   #devices: DeviceList['devices'] = [];
   #isGone = false;
   readonly #end = new AbortController();
 
   constructor(socketPath: string, options: RegisterRequest['options'], clock: Clock) {
-    this.#client = new PluginClient(socketPath, deviceMessages, clock);
+    this.#client = new GrpcClient(socketPath, deviceMessages, clock);
     this.#options = options;
   }
 

@@ -1,7 +1,7 @@
 // The messages of the device plugin API (v1beta1) that a kubelet needs.
 
+import { methodsOf } from '../plugins/grpc-client.ts';
 import { MessageSet } from '../plugins/message-set.ts';
-import { methodsOf } from '../plugins/plugin-client.ts';
 
 export const deviceMessages = new MessageSet({
   Nothing: {},

@@ -1,11 +1,13 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { once } from 'node:events';
 import { createServer as createHttpServer } from 'node:http';
 import { createServer, type Http2Server, type ServerHttp2Stream } from 'node:http2';
 import { createServer as createTlsServer } from 'node:https';
-import type { AddressInfo } from 'node:net';
+import { type AddressInfo, createServer as createTcpServer, type Socket } from 'node:net';
 import type { Probe } from '@wherry/api';
 import { seededRandom } from '@wherry/daemon';
 import { stallFreeClock, testAuthority } from '@wherry/daemon/testing';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
 import { nodeSockets } from './node-sockets.ts';
 import { realProber } from './prober.ts';
@@ -113,6 +115,22 @@ describe('gRPC probes', () => {
     expect(await run({ grpc: { port } })).toMatchObject({
       output: expect.stringContaining('desc = disk is 100% full'),
     });
+  });
+
+  it('leaves no socket open to a server that accepts and never answers', async () => {
+    const accepted: Socket[] = [];
+    const server = createTcpServer({ allowHalfOpen: true }, (socket) => accepted.push(socket)).listen(0, '127.0.0.1');
+    const connected: Socket[] = [];
+    const note = ({ socket }) => socket.once('connect', () => connected.push(socket));
+    subscribe('net.client.socket', note);
+    onTestFinished(() => {
+      unsubscribe('net.client.socket', note);
+      for (const socket of accepted) socket.destroy();
+      server.close();
+    });
+    await once(server, 'listening');
+    expect(await run({ grpc: { port: server.address().port }, timeoutSeconds: 1 })).toMatchObject({ kind: 'failure' });
+    expect(connected.map(({ destroyed }) => destroyed)).toEqual([true]);
   });
 
   it('fails on a timeout', async () => {

@@ -4,10 +4,9 @@ import type { Container, Probe } from '@wherry/api';
 import { type Clock, connectionMessage } from '@wherry/daemon';
 import { formatHostPort, messageOf } from '@wherry/formats';
 import { DeadlineExceeded, withDeadline } from '../concurrency/deadline.ts';
-import { rpcErrorMessage } from '../plugins/rpc-error.ts';
+import { DialError, RpcError } from '../plugins/rpc-error.ts';
 import { expandAll } from '../podspec/expand.ts';
 import { type Runtime, RuntimeError } from '../runtime/runtime.ts';
-import type { HealthAnswer } from './grpc-probe.ts';
 import { type HttpRequest, type HttpResponse, httpRequest, portNumber } from './plan/http-request.ts';
 import { type ProbeResult, probeTiming } from './plan/probe-state.ts';
 import type { ProbeKind } from './plan/probe-status.ts';
@@ -27,8 +26,19 @@ export interface ProbeSockets {
   /** @throws Error with upstream's message when there is no response */
   httpGet(request: HttpRequest, signal: AbortSignal): Promise<HttpResponse>;
   dial(host: string, port: number, signal: AbortSignal): Promise<void>;
-  checkHealth(host: string, port: number, service: string, signal: AbortSignal): Promise<HealthAnswer>;
+  /** It is a step of its own, so that a probe's timeout does not include it. */
+  loadHealthCheck(): Promise<CheckHealth>;
 }
+
+/**
+ * @returns a `HealthCheckResponse.ServingStatus`
+ * @throws RpcError
+ */
+export type CheckHealth = (
+  request: { readonly host: string; readonly port: number; readonly service: string; readonly timeoutMs: number },
+  clock: Clock,
+  signal: AbortSignal,
+) => Promise<number>;
 
 type Dialer = ProbeSockets & { readonly clock: Clock };
 
@@ -95,7 +105,8 @@ async function onceConnected<T>(call: () => Promise<T>, clock: Clock, signal: Ab
     try {
       return await call();
     } catch (error) {
-      if (!(error instanceof Error && 'syscall' in error && error.syscall === 'connect')) throw error;
+      const isRefused = error instanceof Error && 'syscall' in error && error.syscall === 'connect';
+      if (!(isRefused || error instanceof DialError)) throw error;
     }
     await clock.sleep(RECONNECT_MS, signal);
   }
@@ -104,24 +115,19 @@ async function onceConnected<T>(call: () => Promise<T>, clock: Clock, signal: Ab
 async function probeGrpc(
   probe: Probe,
   target: ProbeTarget,
-  { clock, checkHealth }: Dialer,
+  { clock, loadHealthCheck }: Dialer,
   signal: AbortSignal,
 ): Promise<ProbeResult> {
   const { port = 0, service = '' } = probe.grpc ?? {};
   const { timeoutMs } = probeTiming(probe);
   const address = formatHostPort(target.podIp, port);
   const failure = (output: string): ProbeResult => ({ kind: 'failure', output });
+  const request = { host: target.podIp, port, service, timeoutMs };
+  const checkHealth = await loadHealthCheck();
   try {
-    const { code, message, serving } = await withDeadline(clock, timeoutMs, signal, (inner) =>
-      onceConnected(() => checkHealth(target.podIp, port, service, inner), clock, inner),
+    const serving = await withDeadline(clock, timeoutMs, signal, (inner) =>
+      onceConnected(() => checkHealth(request, clock, inner), clock, inner),
     );
-    if (code === codes.unimplemented) {
-      const problem = 'this server does not implement the grpc health protocol (grpc.health.v1.Health)';
-      return failure(`error: ${problem}: ${message}`);
-    }
-    if (code === codes.deadlineExceeded)
-      return failure(`timeout: health rpc did not complete within ${timeoutMs / 1000}s`);
-    if (code !== 0) return failure(`error: health rpc probe failed: ${rpcErrorMessage(code, message)}`);
     if (serving === 1) return { kind: 'success', output: 'service healthy' };
     return failure(`service unhealthy (responded with "${servingNames[serving] ?? serving}")`);
   } catch (error) {
@@ -131,8 +137,17 @@ async function probeGrpc(
         `timeout: failed to connect service "${address}" within ${timeoutMs / 1000}s: context deadline exceeded`,
       );
     }
+    if (error instanceof RpcError) return failure(failedCallOutput(error, timeoutMs));
     return failure(`error: failed to connect service at "${address}": ${connectionMessage(error)}`);
   }
+}
+
+function failedCallOutput({ code, details, message }: RpcError, timeoutMs: number): string {
+  if (code === codes.unimplemented) {
+    return `error: this server does not implement the grpc health protocol (grpc.health.v1.Health): ${details}`;
+  }
+  if (code === codes.deadlineExceeded) return `timeout: health rpc did not complete within ${timeoutMs / 1000}s`;
+  return `error: health rpc probe failed: ${message}`;
 }
 
 async function probeExec(probe: Probe, target: ProbeTarget, runtime: Runtime): Promise<ProbeResult> {

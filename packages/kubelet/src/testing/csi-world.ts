@@ -3,6 +3,7 @@
 
 import type { BoundPod, CSIDriverSpec, PersistentVolume, PersistentVolumeClaim } from '@wherry/api';
 import { pause, Scope, silentLogger, VirtualClock } from '@wherry/daemon';
+import { RpcError } from '../plugins/rpc-error.ts';
 import type { CsiDisk, VolumeRecord } from '../volumes/csi/csi-disk.ts';
 import { CsiVolumes, type CsiVolumesOptions } from '../volumes/csi/csi-volumes.ts';
 import type { PublishRequest, StageRequest } from '../volumes/csi/messages.ts';
@@ -260,8 +261,7 @@ export class CsiWorld {
       await this.#step(scope);
       if (fault?.afterMs !== undefined) await pause(this.clock, fault.afterMs, scope.signal);
       running.delete(own);
-      if (fault !== undefined)
-        throw new Error(`${name} failed`, { cause: Object.assign(new Error(), { code: fault.code }) });
+      if (fault !== undefined) throw new RpcError(fault.code, `${name} failed`);
     };
     const requireAttached = (handle: string) => {
       const isSafe = this.disk(handle).attachment === 'attached' && this.inUse.includes(nameOf(handle));

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { Server, ServerCredentials } from '@grpc/grpc-js';
 import { stallFreeClock } from '@wherry/daemon/testing';
 import { deviceMessages as messages, methods } from '../devices/messages.ts';
-import { PluginClient } from '../plugins/plugin-client.ts';
+import { GrpcClient } from '../plugins/grpc-client.ts';
 
 const register = { path: 'v1beta1.Registration/Register', request: 'RegisterRequest', response: 'Nothing' };
 
@@ -71,7 +71,7 @@ export async function startDevicePlugin(
     const address = `unix://${join(folder, endpoint)}`;
     server.bindAsync(address, ServerCredentials.createInsecure(), (error) => (error ? reject(error) : resolve()));
   });
-  using client = new PluginClient(join(folder, 'kubelet.sock'), messages, stallFreeClock);
+  using client = new GrpcClient(join(folder, 'kubelet.sock'), messages, stallFreeClock);
   await client.call(register, { version, endpoint, resourceName, options }, 5_000);
   return { list: (now) => tell(now), stop: () => server.forceShutdown() };
 }

@@ -199,9 +199,11 @@ function socketsOf(origin: Origin, routes: Routes): ProbeSockets {
       if (request.scheme === 'https') throw failure(HTTP_RESPONSE_TO_HTTPS);
       return response;
     },
-    async checkHealth(name, port, _service, signal) {
-      await dial(name, port, signal);
-      throw connectionError('ECONNRESET', 'no sample image speaks gRPC');
+    async loadHealthCheck() {
+      return async ({ host: name, port }, _clock, signal) => {
+        await dial(name, port, signal);
+        throw connectionError('ECONNRESET', 'no sample image speaks gRPC');
+      };
     },
   };
 }

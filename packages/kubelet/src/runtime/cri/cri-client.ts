@@ -1,25 +1,32 @@
 // Calls a CRI runtime through its Unix socket. Upstream: staging/src/k8s.io/cri-client/pkg/remote_runtime.go.
 
 import type { Clock, Logger } from '@wherry/daemon';
-import { rpcErrorMessage } from '../../plugins/rpc-error.ts';
+import { messageOf } from '@wherry/formats';
+import { GrpcClient } from '../../plugins/grpc-client.ts';
+import { DialError, RpcError, rpcCodeName } from '../../plugins/rpc-error.ts';
 import { failureMessages } from '../plan/call-failures.ts';
 import { RuntimeError, type RuntimeFailure } from '../runtime.ts';
-import { GrpcSocket, grpcCodes } from './grpc-socket.ts';
 import { type CriMethod, criMessages, criMethods, type ResponseOf } from './messages.ts';
 
 /** The longest timer. A pod's grace period may be longer still. */
 const TIMEOUT_MS_MAX = 2 ** 31 - 1;
 
+/** Upstream's limit. */
+const MESSAGE_BYTES_MAX = 16 << 20;
+
 /** Upstream's events quote only the runtime's own text for these, and "rpc error: …" for the others. */
 const plainErrors: readonly CriMethod[] = ['CreateContainer', 'StartContainer'];
 
+/** It connects at the first call, and again at the next one after the connection has broken. */
 export class CriClient implements Disposable {
-  readonly #socket: GrpcSocket;
+  readonly #connect: () => GrpcClient;
   readonly #logger: Logger;
   readonly timeoutMs: number;
+  #grpc: GrpcClient | undefined;
 
   constructor(socketPath: string, timeoutMs: number, clock: Clock, logger: Logger) {
-    this.#socket = new GrpcSocket(socketPath, clock);
+    const options = { 'grpc.max_receive_message_length': MESSAGE_BYTES_MAX };
+    this.#connect = () => new GrpcClient(socketPath, criMessages, clock, options);
     this.#logger = logger;
     this.timeoutMs = timeoutMs;
   }
@@ -33,30 +40,38 @@ export class CriClient implements Disposable {
   ): Promise<ResponseOf<Method>> {
     const [request, response] = criMethods[name];
     const path = `runtime.v1.${name.includes('Image') ? 'Image' : 'Runtime'}Service/${name}`;
-    const answer = await this.#socket.call(
-      path,
-      criMessages.encode(request, value),
-      Math.min(timeoutMs, TIMEOUT_MS_MAX),
-      signal,
-    );
-    if (answer.kind === 'message') return criMessages.decode(response, answer.bytes);
-    const { code, details } = answer;
+    let grpc: GrpcClient | undefined;
+    try {
+      this.#grpc ??= this.#connect();
+      grpc = this.#grpc;
+      return await grpc.call({ path, request, response }, value, Math.min(timeoutMs, TIMEOUT_MS_MAX), signal);
+    } catch (error) {
+      signal?.throwIfAborted();
+      // After a failed dial, a channel fails all calls until its back-off has ended.
+      if (error instanceof DialError && grpc === this.#grpc) this[Symbol.dispose]();
+      throw this.#report(name, error);
+    }
+  }
+
+  #report(name: CriMethod, cause: unknown): RuntimeError {
+    const failure = failureOf(name, cause);
     const message = failureMessages[name];
     // A container or sandbox may have been removed since it was listed.
-    const isGone = code === grpcCodes.notFound && name !== 'PullImage';
-    if (message !== undefined && !isGone) this.#logger.warn({ err: rpcErrorMessage(code, details) }, message);
-    const text = plainErrors.includes(name) ? details : rpcErrorMessage(code, details);
-    throw new RuntimeError(failureOf(name, code), text, { cause: { code } });
+    const isGone = failure === 'not-found' && name !== 'PullImage';
+    if (message !== undefined && !isGone) this.#logger.warn({ err: messageOf(cause) }, message);
+    const text = cause instanceof RpcError && plainErrors.includes(name) ? cause.details : messageOf(cause);
+    return new RuntimeError(failure, text, { cause });
   }
 
   [Symbol.dispose](): void {
-    this.#socket[Symbol.dispose]();
+    this.#grpc?.destroy();
+    this.#grpc = undefined;
   }
 }
 
-function failureOf(name: CriMethod, code: number): RuntimeFailure {
-  if (code === grpcCodes.notFound) return 'not-found';
-  if (code === grpcCodes.deadlineExceeded) return 'timeout';
+function failureOf(name: CriMethod, cause: unknown): RuntimeFailure {
+  if (rpcCodeName(cause) === 'NotFound') return 'not-found';
+  if (rpcCodeName(cause) === 'DeadlineExceeded') return 'timeout';
   return name === 'StartContainer' ? 'start' : 'refused';
 }
 
@@ -67,5 +82,5 @@ export function unlessNotFound(error: unknown): undefined {
 
 /** For `catch`: a method that the runtime is too old for gives undefined. */
 export function unlessUnimplemented(error: RuntimeError): undefined {
-  if ((error.cause as { readonly code: number } | undefined)?.code !== grpcCodes.unimplemented) throw error;
+  if (rpcCodeName(error.cause) !== 'Unimplemented') throw error;
 }

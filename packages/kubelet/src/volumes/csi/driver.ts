@@ -4,7 +4,7 @@
 import type { Clock } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { timed } from '../../metrics/timed.ts';
-import { type Method, methodsOf, PluginClient } from '../../plugins/plugin-client.ts';
+import { GrpcClient, type Method, methodsOf } from '../../plugins/grpc-client.ts';
 import type { NodeCapabilities } from '../plan/csi-request.ts';
 import type { ObserveCall } from './call-metrics.ts';
 import {
@@ -40,7 +40,7 @@ const SINGLE_NODE_MULTI_WRITER = 5;
 const VOLUME_MOUNT_GROUP = 6;
 
 export class CsiDriver implements Disposable {
-  readonly #client: PluginClient;
+  readonly #client: GrpcClient;
   readonly #signal: AbortSignal;
   readonly #clock: Clock;
   readonly #observe: ObserveCall | undefined;
@@ -49,9 +49,8 @@ export class CsiDriver implements Disposable {
   constructor(socketPath: string, clock: Clock, signal: AbortSignal, observe?: ObserveCall) {
     this.#clock = clock;
     this.#observe = observe;
-    // With the shared pool, a new socket at the same path would get the connection to the old one.
-    const options = { 'grpc.max_reconnect_backoff_ms': RECONNECT_MS_MAX, 'grpc.use_local_subchannel_pool': 1 };
-    this.#client = new PluginClient(socketPath, csiMessages, clock, options);
+    const options = { 'grpc.max_reconnect_backoff_ms': RECONNECT_MS_MAX };
+    this.#client = new GrpcClient(socketPath, csiMessages, clock, options);
     this.#signal = signal;
   }
 
@@ -114,7 +113,7 @@ export async function registerPlugin<T>(
   signal: AbortSignal,
   accept: (info: PluginInfo) => Promise<T>,
 ): Promise<T> {
-  using client = new PluginClient(socketPath, csiMessages, clock);
+  using client = new GrpcClient(socketPath, csiMessages, clock);
   const getInfo = registration('GetInfo', 'Nothing', 'PluginInfo');
   const notify = registration('NotifyRegistrationStatus', 'RegistrationStatus');
   const info = await client.call<PluginInfo>(getInfo, {}, QUERY_MS_MAX, signal);

@@ -174,8 +174,8 @@ it('finds drivers by its periodic scan when no inotify instance is left', async 
   };
   const logger = { ...silentLogger, warn: vi.fn() };
   const timers = new VirtualClock();
-  // gRPC's deadlines are in real time.
-  const clock = { now: stallFreeClock.now, sleep: timers.sleep.bind(timers), setTimer: timers.setTimer.bind(timers) };
+  // The calls take real time, so their timeouts must too.
+  const clock = { ...stallFreeClock, sleep: timers.sleep.bind(timers) };
   const { root, registerDra } = await startRegistry('b', { watch, logger, clock });
   expect(logger.warn.mock.calls).toMatchObject([[{ err: { code: 'EMFILE' } }, expect.stringContaining('inotify')]]);
   await startDraDriver(root);
