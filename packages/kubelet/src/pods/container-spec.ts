@@ -65,7 +65,6 @@ export interface ContainerInputs {
   readonly hasResolvConf?: boolean | undefined;
   readonly podIps: readonly string[];
   readonly attempt: number;
-  readonly backoffMs: number;
   readonly image: ImageInfo;
   readonly imageReference: string;
   readonly volumes: HostVolumes;
@@ -105,17 +104,9 @@ function processNamespace({ pod, container, runtime }: ContainerInputs): Contain
 }
 
 /** The part of a spec that says which run of which container it is. Simulated containers have it too. */
-export function containerIdentity({
-  pod,
-  container,
-  sandboxId,
-  attempt,
-  backoffMs,
-  image,
-  imageReference,
-}: ContainerInputs) {
+export function containerIdentity({ pod, container, sandboxId, attempt, image, imageReference }: ContainerInputs) {
   const hashes = { specHash: containerHash(container), officialSpecHash: officialContainerHash(container) };
-  const run = { name: container.name, attempt, ...hashes, backoffMs };
+  const run = { name: container.name, attempt, ...hashes };
   const ofImage = { image: imageReference, imageId: image.reference, imageInfo: image };
   return { pod: identityOf(pod), sandboxId, graceSeconds: podGraceSeconds(pod), ...run, ...ofImage };
 }

@@ -147,7 +147,7 @@ export async function startContainer(
   try {
     await writeHostsFile(pod, inputs.podIps, environment);
     const hasResolvConf = await ensureResolvConf(pod, inputs.sandboxId, environment);
-    const run = { attempt, backoffMs, hasResolvConf, notOlderThanMs: state.changedAtMs };
+    const run = { attempt, hasResolvConf, notOlderThanMs: state.changedAtMs };
     const spec = await environment.makeSpec({ ...inputs, ...resolved, ...run });
     signal.throwIfAborted();
     created = await environment.runtime.createContainer(spec, signal);

@@ -73,8 +73,6 @@ export interface PodEnvironment {
 
 /** The files that the kubelet and a pod's containers share. */
 export interface PodFiles {
-  /** @deprecated Let `write` make the pod's folder. It is called before a sandbox's files are written. */
-  prepare?(podUid: string): Promise<void>;
   hostResolver(): Promise<ResolverConfig>;
   /** The node's own /etc/hosts. */
   hostHosts(): Promise<string>;

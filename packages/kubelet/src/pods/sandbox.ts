@@ -176,7 +176,6 @@ function logTruncatedHostname(pod: BoundPod, { dns, logger }: PodEnvironment): v
 async function sandboxResolver(pod: BoundPod, environment: PodEnvironment): Promise<ResolverConfig | undefined> {
   const { files, dns, events, logger } = environment;
   if (files === undefined) return undefined;
-  await files.prepare?.(pod.metadata.uid);
   const { resolver, problems } = truncateResolver(podResolver(pod, dns, await files.hostResolver()));
   if (dns.nameservers.length === 0 && wantsClusterDns(pod)) {
     const why = 'kubelet does not have ClusterDNS IP configured and cannot create Pod using "ClusterFirst" policy.';

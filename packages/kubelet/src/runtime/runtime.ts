@@ -81,7 +81,6 @@ export interface ContainerSpec {
   readonly recorded?: Pick<Container, 'terminationMessagePath' | 'terminationMessagePolicy' | 'ports' | 'lifecycle'>;
   /** Those that device plugins ask for. Only a CRI runtime takes them. */
   readonly annotations?: Readonly<Record<string, string>>;
-  readonly backoffMs: number;
   readonly graceSeconds: number;
   readonly image: string;
   readonly imageId: string;

@@ -92,7 +92,6 @@ const container = (id: string, attempt: number, phase: 'running' | 'exited') => 
   image: '',
   imageId: '',
   sandboxId: 's',
-  backoffMs: 0,
   graceSeconds: 1,
 });
 const runtimePod: RuntimePod = {

@@ -45,7 +45,6 @@ const container = (id: string): RuntimeContainer => ({
   image: 'i',
   imageId: '',
   sandboxId: 's',
-  backoffMs: 0,
   graceSeconds: 1,
 });
 

@@ -52,7 +52,6 @@ function containerOf(
     name: 'main',
     attempt: 0,
     specHash: 'hash',
-    backoffMs: 10_000,
     graceSeconds: 7,
     image: context.image,
     imageId: 'image-id',
@@ -125,10 +124,7 @@ export const runtimeCases: readonly RuntimeCase[] = [
       );
       const [listed] = found.containers;
       expectThat(listed?.id === container && listed.phase === 'running', 'its container runs');
-      expectThat(
-        listed.backoffMs === 10_000 && listed.specHash === 'hash' && listed.graceSeconds === 7,
-        'labels come back',
-      );
+      expectThat(listed.specHash === 'hash' && listed.graceSeconds === 7, 'labels come back');
       expectThat(
         listed.image === context.image && listed.imageId === 'image-id' && listed.sandboxId === sandbox,
         'so do image and sandbox',

@@ -37,7 +37,6 @@ export const containerSpec: ContainerSpec = {
   name: 'main',
   attempt: 2,
   specHash: 'h',
-  backoffMs: 10_000,
   graceSeconds: 30,
   image: 'x:1',
   imageId: 'i',

@@ -33,7 +33,6 @@ describe('recoveredPod', () => {
         phase: 'running',
         startedAtMs: ms(5),
         attempt: 0,
-        backoffMs: 0,
         graceSeconds: 7,
         imageId: 'hollow:x:1',
       },

@@ -49,7 +49,6 @@ function recoveredContainers(
     image: status.image,
     imageId: status.imageID,
     sandboxId,
-    backoffMs: 0,
     graceSeconds: podGraceSeconds(pod),
   };
   const before = lastState?.terminated;

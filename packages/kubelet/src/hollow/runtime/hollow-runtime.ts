@@ -221,7 +221,7 @@ export class HollowRuntime implements Runtime {
       return Promise.reject(new RuntimeError('refused', `No such container: ${spec.sandboxId}`));
     }
     const id = this.#newId();
-    const { name, attempt, specHash, image, imageId, sandboxId, backoffMs, graceSeconds } = spec;
+    const { name, attempt, specHash, image, imageId, sandboxId, graceSeconds } = spec;
     const container: RuntimeContainer = {
       id,
       podUid: spec.pod.uid,
@@ -233,7 +233,6 @@ export class HollowRuntime implements Runtime {
       image,
       imageId,
       sandboxId,
-      backoffMs,
       graceSeconds,
     };
     this.#storeContainer(pod, container);

@@ -62,7 +62,6 @@ function ran(
     image: `${name}:1`,
     imageId: 'i',
     sandboxId: 's0',
-    backoffMs: 0,
     graceSeconds: 30,
     ...(exitCode !== undefined && { exitCode }),
     ...more,

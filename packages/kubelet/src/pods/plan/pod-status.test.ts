@@ -25,7 +25,6 @@ function ran(name: string, phase: RuntimeContainer['phase'], more: Partial<Runti
     image: 'x:1',
     imageId: 'sha256:1',
     sandboxId: 's',
-    backoffMs: 0,
     graceSeconds: 30,
   };
   return {

@@ -65,7 +65,6 @@ describe('containerResize', () => {
     image: '',
     imageId: '',
     sandboxId: 's',
-    backoffMs: 0,
     graceSeconds: 1,
     cgroup: { cpuShares, cpuQuotaMicros: 0, memoryBytes },
   });

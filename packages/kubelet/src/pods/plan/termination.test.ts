@@ -14,7 +14,6 @@ const ran = (name: string, phase: RuntimeContainer['phase'] = 'running'): Runtim
   image: '',
   imageId: '',
   sandboxId: '',
-  backoffMs: 0,
   graceSeconds: 30,
 });
 

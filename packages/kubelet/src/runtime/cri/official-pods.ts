@@ -60,7 +60,6 @@ export function officialContainer(
     image: image?.userSpecifiedImage || (image?.image ?? ''),
     imageId: imageRef,
     sandboxId,
-    backoffMs: 0,
     graceSeconds: Number(annotations[GRACE_ANNOTATION] ?? GRACE_SECONDS_DEFAULT),
   };
 }

@@ -16,8 +16,6 @@ const NODE_LABEL = 'io.wherry.node';
 const ROLE_LABEL = 'io.wherry.role';
 const ATTEMPT_LABEL = 'io.wherry.attempt';
 const SPEC_HASH_LABEL = 'io.wherry.spec-hash';
-/** Only releases up to 0.6 act on it. */
-const BACKOFF_LABEL = 'io.wherry.backoff-ms';
 /** One address, or two separated by a comma. */
 const POD_IP_LABEL = 'io.wherry.pod-ip';
 const HOST_NETWORK_LABEL = 'io.wherry.host-network';
@@ -91,7 +89,6 @@ export function containerLabels(owner: Ownership, spec: ContainerSpec): Labels {
     [RESTART_COUNT_LABEL]: String(spec.attempt),
     [ATTEMPT_LABEL]: String(spec.attempt),
     [SPEC_HASH_LABEL]: spec.specHash,
-    [BACKOFF_LABEL]: String(spec.backoffMs),
     [IMAGE_LABEL]: spec.image,
     [IMAGE_ID_LABEL]: spec.imageId,
   };
@@ -157,7 +154,7 @@ export function sandboxFromLabels(labels: Labels): Pick<RuntimeSandbox, 'podUid'
 
 type LabelledContainer = Pick<
   RuntimeContainer,
-  'podUid' | 'name' | 'attempt' | 'specHash' | 'image' | 'imageId' | 'sandboxId' | 'backoffMs' | 'graceSeconds'
+  'podUid' | 'name' | 'attempt' | 'specHash' | 'image' | 'imageId' | 'sandboxId' | 'graceSeconds'
 >;
 
 export function containerFromLabels(labels: Labels): LabelledContainer {
@@ -169,7 +166,6 @@ export function containerFromLabels(labels: Labels): LabelledContainer {
     image: labels[IMAGE_LABEL] ?? '',
     imageId: labels[IMAGE_ID_LABEL] ?? '',
     sandboxId: labels[SANDBOX_ID_LABEL] ?? '',
-    backoffMs: number(labels[BACKOFF_LABEL], 0),
     graceSeconds: number(labels[GRACE_LABEL], 30),
   };
 }

@@ -30,8 +30,6 @@ export interface RuntimeContainer {
   readonly image: string;
   readonly imageId: string;
   readonly sandboxId: string;
-  /** Crash back-off that was in force when it was started; 0 for a first start. Only releases up to 0.6 read it. */
-  readonly backoffMs: number;
   /** The pod's grace period when the container was created. It is used once the pod is gone from the API. */
   readonly graceSeconds: number;
   /** The hook that it was created with, for the same case. Undefined if the runtime does not keep it. */
