@@ -24,7 +24,7 @@ import { podGraceSeconds } from './plan/termination.ts';
 import { orAborted, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { killContainer } from './pod-termination.ts';
 import { awaitedByPod, logPodWait, startPodWait } from './pod-waits.ts';
-import { ensureResolvConf, writeHostsFile } from './sandbox.ts';
+import { writeHostsFile } from './sandbox.ts';
 import { logSyncError } from './sync-error.ts';
 import { CRASH_BACKOFF, POST_START, PULL_BACKOFF, PULLING, STARTING, SYNC_AFTER_CRASH } from './waits/containers.ts';
 import { FAILED_SYNC } from './waits/syncs.ts';
@@ -52,9 +52,9 @@ const POST_START_MS_MAX = 3_600_000;
 /** It is only a limit. Nothing sets the first back-off, or its doubling. */
 const CRASH_BACKOFF_LIMIT = 'crashLoopBackOff.maxContainerRestartPeriod';
 
-/** The back-off of the last run. A changed spec resets it, and so does the repair of its resolv.conf. */
+/** The back-off of the last run. A changed spec resets it. */
 function crashEntry(state: PodState, previous: RuntimeContainer, container: Container): BackoffEntry | undefined {
-  if (previous.lacksResolvConf === true || !isHashOf(previous.specHash, container)) return undefined;
+  if (!isHashOf(previous.specHash, container)) return undefined;
   return state.backoffs?.get(container.name);
 }
 
@@ -146,7 +146,7 @@ export async function startContainer(
   let created: string;
   try {
     await writeHostsFile(pod, inputs.podIps, environment);
-    const hasResolvConf = await ensureResolvConf(pod, inputs.sandboxId, environment);
+    const hasResolvConf = await environment.runtime.providesResolvConf?.(inputs.sandboxId);
     const run = { attempt, hasResolvConf, notOlderThanMs: state.changedAtMs };
     const spec = await environment.makeSpec({ ...inputs, ...resolved, ...run });
     signal.throwIfAborted();

@@ -28,10 +28,6 @@ export function diskPodFiles(rootDirectory: string, resolvConf: string): PodFile
     hostResolver: () => readHostResolver(resolvConf),
     hostHosts: async () => readText('/etc/hosts'),
     write: (podUid, file, text) => writeMounted(pathsOf(podUid)[file], text),
-    async lacksResolvConf(podUid) {
-      const found = await lstat(pathsOf(podUid).resolvConf).catch(unlessMissing);
-      return found?.isFile() !== true;
-    },
     terminationMessage: ({ podUid, name, attempt, terminationLog }, bytesMax) =>
       readTail(terminationLog ?? pathsOf(podUid).terminationLog(name, attempt), bytesMax).catch(unlessMissing),
   };
@@ -47,7 +43,7 @@ async function writeMounted(path: string, text: string): Promise<void> {
   await chmod(path, 0o644);
 }
 
-/** A runtime makes a directory where the source of a mount is missing. Release 0.5.0 has left such directories. */
+/** A runtime makes a directory where the source of a mount is missing. */
 async function removeIfDirectory(path: string): Promise<void> {
   const found = await lstat(path).catch(unlessMissing);
   if (found?.isDirectory() === true) await rm(path, { recursive: true });
@@ -115,7 +111,6 @@ async function kubeletMounts(rootDirectory: string, inputs: ContainerInputs): Pr
     propagation: 'private',
     relabel: true,
   });
-  if (inputs.hasResolvConf === true) await removeIfDirectory(paths.resolvConf);
   const resolvConf = bind(paths.resolvConf, '/etc/resolv.conf', container.securityContext?.readOnlyRootFilesystem);
   return [
     bind(paths.etcHosts, '/etc/hosts'),

@@ -77,8 +77,6 @@ export interface PodFiles {
   /** The node's own /etc/hosts. */
   hostHosts(): Promise<string>;
   write(podUid: string, file: 'etcHosts' | 'resolvConf', text: string): Promise<void>;
-  /** Whether the pod's resolv.conf is missing, or is no file. Absent where nothing can remove it. */
-  lacksResolvConf?(podUid: string): Promise<boolean>;
   /** The end of what the container wrote to its termination log. */
   terminationMessage(container: RuntimeContainer, bytesMax: number): Promise<Buffer | undefined>;
 }

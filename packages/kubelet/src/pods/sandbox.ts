@@ -200,23 +200,6 @@ async function writeResolvConf(
   await files?.write(pod.metadata.uid, 'resolvConf', formatResolvConf(resolver));
 }
 
-/**
- * Makes sure that a container that starts finds a resolv.conf. Release 0.5.0 has left sandboxes without the file.
- * @returns whether the runtime provides it
- */
-export async function ensureResolvConf(
-  pod: BoundPod,
-  sandboxId: string,
-  environment: PodEnvironment,
-): Promise<boolean> {
-  const { files, runtime } = environment;
-  if ((await runtime.providesResolvConf?.(sandboxId)) === true) return true;
-  if ((await files?.lacksResolvConf?.(pod.metadata.uid)) === true) {
-    await writeResolvConf(pod, sandboxId, await sandboxResolver(pod, environment), environment);
-  }
-  return false;
-}
-
 /** As upstream, the kubelet writes the file each time a container starts, so it also exists in a sandbox that another kubelet created. */
 export async function writeHostsFile(
   pod: BoundPod,

@@ -1,7 +1,6 @@
-// Release 0.5.0 kept some of a pod's state in other places than upstream, and damaged the official kubelet's pods.
-import { existsSync, mkdirSync, rmSync } from 'node:fs';
+// Release 0.5.0 kept some of a pod's state in other places than upstream. Its pods may still run.
+import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { resources } from '@wherry/api';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { tarballOf } from '../../../containers/hosts/releases.ts';
 import { eventually } from '../../../harness/eventually.ts';
@@ -29,25 +28,12 @@ describe.skipIf(!canRun)('after the kubelet of release 0.5.0 (cgroup v1 only)', 
     await succeed('npm', ['install', '--prefix', prefix, await tarballOf(RELEASE)], SLOW);
     [life] = await stage.open();
     await life.begin(await officialKubelet());
-    await life.arrive('restarted', ['files']);
-    await life.arrive('stuck', ['files', 'done']);
-    resolver = await resolverOf('restarted-files');
+    await life.arrive('official', ['files']);
+    resolver = await resolverOf('official-files');
     expect(resolver).toContain('nameserver 10.96.0.10');
 
     await life.changeKubelet(kubeletOf(join(prefix, 'node_modules/.bin/wherry')));
     await life.arrive('made', ['files', 'storage', 'devices', 'done']);
-    for (const pod of ['restarted-files', 'stuck-files']) await life.restartContainer(pod);
-    expect(await life.run('restarted-files', 'stat -c %F /etc/resolv.conf')).toBe('directory\n');
-    await life.killSandbox('stuck-files');
-    await eventually(
-      'the new sandbox fails',
-      async () => {
-        const { items } = await life.client.list(resources.events, { namespace: life.node.namespace });
-        expect(items.map(({ message }) => message).join()).toContain('is a directory');
-      },
-      SLOW,
-    );
-
     await life.changeKubelet(wherry);
   });
 
@@ -56,15 +42,10 @@ describe.skipIf(!canRun)('after the kubelet of release 0.5.0 (cgroup v1 only)', 
     rmSync(prefix, { recursive: true, force: true });
   });
 
-  test.each(['restarted-files', 'stuck-files'])('the damaged pod %s recovers by itself', async (pod) => {
-    await eventually('it has its resolver', async () => expect(await resolverOf(pod)).toBe(resolver), SLOW);
-    const { metadata } = (await life.pods()).find(({ metadata }) => metadata.name === pod);
-    expect(existsSync(life.node.outside(`${KUBELET_ROOT}/pods/${metadata.uid}/resolv.conf`))).toBe(false);
-  });
-
-  test.each(['stuck-done', 'made-done'])('%s shows its termination message', (pod) =>
-    life.until(pod, { containerStatuses: [{ name: 'logs' }, { state: { terminated: { message: 'result' } } }] }),
-  );
+  test('its pod shows its termination message', () =>
+    life.until('made-done', {
+      containerStatuses: [{ name: 'logs' }, { state: { terminated: { message: 'result' } } }],
+    }));
 
   test('its own pods have run on, and keep their resolver, volumes and device when they restart', async () => {
     const look = 'cat /etc/resolv.conf /v/*/own /dev/*-block 2>&1 | tr -d "\\0"; echo $GPUS';

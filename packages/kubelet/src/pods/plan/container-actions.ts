@@ -2,13 +2,7 @@ import type { CgroupSettings } from '../../cgroups/plan/container-cgroup.ts';
 import type { RuntimeContainer } from '../../runtime/plan/runtime-state.ts';
 
 export type KillReason =
-  | 'definition-changed'
-  | 'resize'
-  | 'liveness-probe'
-  | 'startup-probe'
-  | 'no-resolv-conf'
-  | 'superseded'
-  | 'unknown-state';
+  'definition-changed' | 'resize' | 'liveness-probe' | 'startup-probe' | 'superseded' | 'unknown-state';
 
 export interface ContainerKill {
   readonly id: string;
@@ -29,7 +23,6 @@ const killCauses: Readonly<Record<Exclude<KillReason, 'unknown-state'>, string>>
   'definition-changed': 'definition changed',
   'liveness-probe': 'failed liveness probe',
   'startup-probe': 'failed startup probe',
-  'no-resolv-conf': 'has a directory as /etc/resolv.conf',
   superseded: 'has a newer instance',
   resize: 'resize requires restart',
 };

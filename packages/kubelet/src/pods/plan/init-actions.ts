@@ -44,7 +44,6 @@ function stepRunningSidecar(pod: Pod, container: Container, status: RuntimeConta
   if (!isHashOf(status.specHash, container)) {
     return restart(containerKill('Init container', status, 'definition-changed'), true);
   }
-  if (status.lacksResolvConf === true) return restart(containerKill('Init container', status, 'no-resolv-conf'), true);
   if (container.livenessProbe !== undefined && probes.liveness(status.id) === 'failure') {
     return restart(containerKill('Init container', status, 'liveness-probe'), true);
   }

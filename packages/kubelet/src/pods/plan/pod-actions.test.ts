@@ -360,16 +360,6 @@ describe('computePodActions', () => {
   });
 });
 
-it.each([
-  ['Always', ['a']],
-  ['Never', []],
-] as const)('with restartPolicy %s, of the containers with a directory as resolv.conf %j restart', (policy, start) => {
-  const found = runtime([sandbox()], ran('a', 'running', undefined, { lacksResolvConf: true }), ran('b', 'running'));
-  const actions = computePodActions(pod({ policy }), found, noProbeStatuses);
-  expect(actions.start).toEqual(start);
-  expect(actions.kill.map(({ name }) => name)).toEqual(start);
-});
-
 it('kills an earlier instance of a container that runs again beside the latest', () => {
   const instances = [ran('a', 'running', undefined, { attempt: 1 }), ran('a', 'running', undefined, { id: 'old' })];
   const actions = computePodActions(

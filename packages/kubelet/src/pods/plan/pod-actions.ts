@@ -134,7 +134,6 @@ function decideContainer(
   if (!isHashOf(latest.specHash, container)) {
     return { kind: 'kill', kill: kill('definition-changed'), restart: true };
   }
-  if (latest.lacksResolvConf === true && restart) return { kind: 'kill', kill: kill('no-resolv-conf'), restart };
   if (probes.liveness(latest.id) === 'failure') return { kind: 'kill', kill: kill('liveness-probe'), restart };
   if (probes.startup(latest.id) === 'failure') return { kind: 'kill', kill: kill('startup-probe'), restart };
 

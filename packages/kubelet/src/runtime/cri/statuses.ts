@@ -1,9 +1,7 @@
 // Reads pods from a CRI runtime. A status is cached while the list shows the same state.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_manager.go, GetPods and GetPodStatus.
-import { stat } from 'node:fs/promises';
 import { PLACEHOLDER_ADDRESS } from '@wherry/images';
 import { Semaphore } from '../../concurrency/semaphore.ts';
-import { unlessMissing } from '../../host/errors.ts';
 import {
   containerFromLabels,
   isOfOfficialKubelet,
@@ -86,9 +84,7 @@ export class Statuses {
 
   async container(id: string): Promise<ContainerEntry> {
     const { status, info } = await this.#client.call('ContainerStatus', { id, verbose: true });
-    const entry = readContainer(status, JSON.parse(info['info'] ?? '{}'));
-    if (!(await lacksResolvConf(status))) return this.#keep(id, entry);
-    return this.#keep(id, { ...entry, container: { ...entry.container, lacksResolvConf: true } });
+    return this.#keep(id, readContainer(status, JSON.parse(info['info'] ?? '{}')));
   }
 
   #keep<T extends Entry>(id: string, entry: T): T {
@@ -158,12 +154,4 @@ function readContainer(status: ContainerStatus, info: Info): ContainerEntry {
     ...(user && { user: { uid: user.uid, gid: user.gid, supplementalGroups: groups ?? [] } }),
   };
   return { state, pod: podOf(labels), pid: phase === 'running' ? (info.pid ?? 0) : 0, container, logPath };
-}
-
-/** Release 0.5.0 mounted the pod's resolv.conf also where it had not written it, and the runtime then made a directory. */
-async function lacksResolvConf({ labels, mounts }: ContainerStatus): Promise<boolean> {
-  const own = mounts.find(({ hostPath }) => hostPath.endsWith(`/pods/${podOf(labels).uid}/resolv.conf`));
-  if (own === undefined) return false;
-  const source = await stat(own.hostPath).catch(unlessMissing);
-  return source?.isFile() !== true;
 }

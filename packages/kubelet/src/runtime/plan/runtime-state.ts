@@ -36,8 +36,6 @@ export interface RuntimeContainer {
   readonly preStop?: LifecycleHandler;
   /** The node's file for its termination message; undefined if the runtime does not tell. */
   readonly terminationLog?: string;
-  /** It has a directory as /etc/resolv.conf, which release 0.5.0 gave it in a sandbox of the official kubelet. */
-  readonly lacksResolvConf?: boolean;
   /** The user of its first process; undefined if the runtime does not report it. */
   readonly user?: ProcessUser;
   /** Its current limits; undefined if the runtime enforces none. */
