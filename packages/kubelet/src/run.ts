@@ -67,8 +67,7 @@ export async function runKubelet(
  */
 export function checkFlags(flags: Flags, gated: Gated = {}): readonly string[] {
   checkEach(flags);
-  const hasFile = Boolean(flags.config || flags['config-dir']);
-  const settings = { ...configOf(flags), hasFile, rotatesServerCertificates: flags['rotate-server-certificates'] };
+  const settings = { ...configOf(flags), rotatesServerCertificates: flags['rotate-server-certificates'] };
   const problems = [...configurationProblems(settings, gated), ...pullProblems(flags)];
   if ((flags['tls-cert-file'] === undefined) !== (flags['tls-private-key-file'] === undefined)) {
     problems.push(
@@ -102,6 +101,12 @@ function checkEach(flags: Flags): void {
     'tls-min-version': () => tlsPolicyOf(pick(flags, 'tls-min-version')),
     'tls-cipher-suites': () => tlsPolicyOf(pick(flags, 'tls-cipher-suites')),
   };
+  runParsers(parsers);
+  // Each of the two is valid by itself.
+  runParsers({ 'eviction-soft': () => parseThresholds(flags['eviction-soft'], flags['eviction-soft-grace-period']) });
+}
+
+function runParsers(parsers: Readonly<Record<string, () => unknown>>): void {
   const problems: string[] = [];
   for (const [name, parse] of Object.entries(parsers)) {
     try {

@@ -5,7 +5,6 @@ const valid = {
   imageGc: { high: 0.85, low: 0.8 },
   shutdown: { allMs: 30_000, criticalMs: 10_000 },
   rotatesServerCertificates: true,
-  hasFile: true,
 };
 
 const allowing = (...allowlist) => ({ pullVerification: { policy: 'NeverVerifyAllowlistedImages', allowlist } });
@@ -13,7 +12,6 @@ const allowing = (...allowlist) => ({ pullVerification: { policy: 'NeverVerifyAl
 it.each([
   [{}, '', undefined],
   [{ imageGc: { high: 0.7, low: 0.8 } }, '', '(--image-gc-low-threshold) 80 must be less than'],
-  [{ imageGc: { high: 0.7, low: 0.8 }, hasFile: false }, '', undefined],
   [{ shutdown: { allMs: 1_000, criticalMs: 2_000 } }, '', '{2s} must be <= shutdownGracePeriod {1s}'],
   [{ restartBackoffMsMax: 999 }, '', '(got: 0.999 seconds) must be set between 1s and 300s'],
   [{ restartBackoffMsMax: 301_000 }, '', 'must be set between 1s and 300s'],

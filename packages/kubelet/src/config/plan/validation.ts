@@ -6,21 +6,17 @@ import type { KubeletConfig } from '../kubelet-config.ts';
 export interface Settings
   extends Pick<KubeletConfig, 'imageGc' | 'shutdown' | 'pullVerification' | 'restartBackoffMsMax'> {
   readonly rotatesServerCertificates: boolean;
-  /** Without a file the image thresholds and shutdown periods are not compared, since earlier releases accepted any. */
-  readonly hasFile: boolean;
 }
 
 /** @returns upstream's messages */
 export function configurationProblems(settings: Settings, gated: Gated): string[] {
-  const { imageGc, shutdown, hasFile, restartBackoffMsMax } = settings;
+  const { imageGc, shutdown, restartBackoffMsMax } = settings;
   const { ageMsMin, ageMsMax = 0 } = imageGc;
   const { policy, allowlist } = settings.pullVerification ?? defaultVerification;
   const rules = [
-    hasFile &&
-      imageGc.low >= imageGc.high &&
+    imageGc.low >= imageGc.high &&
       `imageGCLowThresholdPercent (--image-gc-low-threshold) ${Math.round(imageGc.low * 100)} must be less than imageGCHighThresholdPercent (--image-gc-high-threshold) ${Math.round(imageGc.high * 100)}`,
-    hasFile &&
-      shutdown.criticalMs > shutdown.allMs &&
+    shutdown.criticalMs > shutdown.allMs &&
       `shutdownGracePeriodCriticalPods {${formatDuration(shutdown.criticalMs)}} must be <= shutdownGracePeriod {${formatDuration(shutdown.allMs)}}`,
     ageMsMax > 0 &&
       ageMsMax <= ageMsMin &&

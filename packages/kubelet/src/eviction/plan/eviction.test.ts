@@ -42,6 +42,7 @@ describe('parseThresholds', () => {
     ['nodefs.available<ten%', undefined, 'Cannot read eviction threshold'],
     ['nodefs.available<%', undefined, 'Cannot read eviction threshold'],
     ['memory.available<-1Mi', undefined, 'must be positive: -1Mi'],
+    ['memory.available<1Gi', [], 'grace period must be specified for the soft eviction threshold memory.available'],
     ['memory.available<1Gi', ['memory.available=-30s'], 'Cannot read the eviction grace period'],
     ['memory.available<1Gi', ['memory.available=1m', 'mem.available=1m'], 'unsupported eviction signal mem.available'],
   ])('rejects %s with the grace periods %j', (threshold, graces, message) => {

@@ -71,8 +71,9 @@ export function parseThresholds(flags: readonly string[], graces?: readonly stri
       throw new Error(`Cannot read eviction threshold "${text}": write <signal><<quantity or percentage>`);
     }
     if (value === '0%' || value === '100%') return [];
-    // Upstream refuses a soft threshold without a grace period. Clusters that an earlier release started may have one.
-    const graceMs = periods?.get(name) ?? 0;
+    const graceMs = periods === undefined ? 0 : periods.get(name);
+    if (graceMs === undefined)
+      throw new Error(`grace period must be specified for the soft eviction threshold ${name}`);
     return [{ signal, ...(name !== signal && { alias: name }), min: parseMinimum(name, value), graceMs }];
   });
 }
