@@ -34,6 +34,7 @@ import { PersistentVolumes } from '../volumes/persistent-volumes.ts';
 import { DiskVolumes, type PodVolumes } from '../volumes/pod-volumes.ts';
 import type { ContainerServices, KubeletAdapters, NodeAdapters, ServiceParts } from './adapters.ts';
 import { startEviction } from './eviction.ts';
+import { migrateFiles } from './migrate.ts';
 import { processServices } from './process-services.ts';
 
 type Base = Pick<NodeAdapters, 'client' | 'runtime' | 'clock' | 'random' | 'logger' | 'metrics'> & {
@@ -63,6 +64,7 @@ async function startServices(config: KubeletConfig, base: Base, parts: ServicePa
   const { client, runtime, clock, logger, run } = base;
   const { rootDirectory, nodeName } = config;
   const { isOver, scope } = parts;
+  await migrateFiles(rootDirectory, logger);
   const drivers = new DraDrivers({ client, nodeName, clock, logger, scope });
   const checkpoint = claimCheckpoint(rootDirectory, config.hasUpstreamFiles);
   const claims = new ClaimManager({ client, findDriver: (name) => drivers.find(name), checkpoint });

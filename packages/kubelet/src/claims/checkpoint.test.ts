@@ -21,28 +21,6 @@ it("reads the official kubelet's file, and verifies its checksum", async () => {
   await expect(claimCheckpoint(changed).read()).rejects.toThrow('checkpoint is corrupted');
 });
 
-it('merges the file of release 0.5.0 into that', async () => {
-  const claim = { namespace: 'n', name: 'c', uid: 'c1' };
-  const former = JSON.stringify({
-    claims: { 'n/c': { claim, drivers: ['d', 'e'], podUids: ['u'], devices: [device] } },
-  });
-  const folder = await folderWith({ dra_manager_state: OFFICIAL, 'resource-claims.json': former });
-  const expected = [
-    ofOfficial,
-    {
-      claim,
-      podUids: ['u'],
-      devices: new Map([
-        ['d', [device]],
-        ['e', []],
-      ]),
-    },
-  ];
-  expect(await claimCheckpoint(folder).read()).toEqual(expected);
-  expect(await readdir(folder)).toEqual(['dra_manager_state']);
-  expect(await claimCheckpoint(folder).read()).toEqual(expected);
-});
-
 it.each([
   [true, ['dra_manager_state']],
   [false, []],

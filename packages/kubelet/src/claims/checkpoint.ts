@@ -1,7 +1,6 @@
 // The checkpoint of prepared ResourceClaims, in upstream's file and format.
 // Upstream: pkg/kubelet/cm/dra/state/checkpoint.go and state.go.
 
-import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { readTextIfExists, writeAtomically } from '@wherry/daemon';
@@ -10,8 +9,6 @@ import { CORRUPT_CHECKPOINT } from '../host/checksum.ts';
 import type { ClaimCheckpoint, ClaimRecord, PreparedDevice } from './claim-manager.ts';
 
 const FILE = 'dra_manager_state';
-/** Release 0.5.0 and earlier wrote this one. */
-const FORMER_FILE = 'resource-claims.json';
 
 /** Go writes null for an empty list or map. */
 interface StoredClaim {
@@ -32,7 +29,6 @@ interface StoredDevice {
 /** @param isAlwaysWritten whether a kubelet without claims has the file too, as upstream's has */
 export function claimCheckpoint(rootDirectory: string, isAlwaysWritten = false): ClaimCheckpoint {
   const path = join(rootDirectory, FILE);
-  const formerPath = join(rootDirectory, FORMER_FILE);
   const write = (records: readonly ClaimRecord[]) => writeAtomically(path, formatCheckpoint(records));
   return {
     write,
@@ -41,19 +37,13 @@ export function claimCheckpoint(rootDirectory: string, isAlwaysWritten = false):
       if (stored === undefined && isAlwaysWritten) {
         await write([]);
       }
-      const records = stored ?? [];
-      const former = readRecords(formerPath, parseFormerCheckpoint);
-      if (former === undefined) return records;
-      // Both exist where that release has followed the official kubelet.
-      const merged = new Map([...records, ...former].map((record) => [record.claim.uid, record]));
-      await write([...merged.values()]);
-      await rm(formerPath);
-      return [...merged.values()];
+      return stored ?? [];
     },
   };
 }
 
-function readRecords(
+/** @returns undefined if the file is missing */
+export function readRecords(
   path: string,
   parse: (text: string) => readonly ClaimRecord[],
 ): readonly ClaimRecord[] | undefined {
@@ -107,18 +97,4 @@ function formatCheckpoint(records: readonly ClaimRecord[]): string {
   const type = { kind: 'DRACheckpoint', apiVersion: 'checkpoint.dra.kubelet.k8s.io/v1' };
   const Data = JSON.stringify({ ...type, ClaimInfoStateList: claims });
   return JSON.stringify({ Data, Checksum: crc32(Data) });
-}
-
-interface FormerRecord extends Pick<ClaimRecord, 'claim' | 'podUids'> {
-  readonly drivers: readonly string[];
-  readonly devices: readonly PreparedDevice[];
-}
-
-/** It does not tell which driver has prepared a device, and no kubelet needs to know. So the first one gets them all. */
-function parseFormerCheckpoint(text: string): readonly ClaimRecord[] {
-  return Object.values<FormerRecord>(JSON.parse(text).claims).map(({ claim, podUids, drivers, devices }) => ({
-    claim,
-    podUids,
-    devices: new Map(drivers.map((driver, index) => [driver, index === 0 ? devices : []])),
-  }));
 }

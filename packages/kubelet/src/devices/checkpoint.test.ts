@@ -1,4 +1,3 @@
-import { readdir } from 'node:fs/promises';
 import { expect, it } from 'vitest';
 import { folderWith } from '../testing/folder-with.ts';
 import { readCheckpoint } from './checkpoint.ts';
@@ -9,18 +8,9 @@ const OFFICIAL =
 const ofOfficial = { podUid: '36329aae-8a16-4d7c-b3cd-95882811187f', container: 'main', ids: ['gpu0'] };
 
 it("reads the official kubelet's file, and verifies its checksum", async () => {
-  const { resources, assignments } = await readCheckpoint(await folderWith({ kubelet_internal_checkpoint: OFFICIAL }));
+  const { resources, assignments } = readCheckpoint(await folderWith({ kubelet_internal_checkpoint: OFFICIAL }));
   expect([...resources]).toEqual(['wherry.test/gpu']);
   expect(assignments).toMatchObject([ofOfficial]);
   const changed = await folderWith({ kubelet_internal_checkpoint: OFFICIAL.replace('main', 'side') });
-  await expect(readCheckpoint(changed)).rejects.toThrow('checkpoint is corrupted');
-});
-
-it('merges the file of release 0.5.0 into that', async () => {
-  const former = '{"resources":["a.test/b"],"pods":{"u":{"c":{"a.test/b":["x","y"]}}}}';
-  const folder = await folderWith({ kubelet_internal_checkpoint: OFFICIAL, 'devices.json': former });
-  const merged = await readCheckpoint(folder);
-  expect(merged.assignments).toMatchObject([ofOfficial, { podUid: 'u', resource: 'a.test/b', ids: ['x', 'y'] }]);
-  expect(await readdir(folder)).toEqual(['kubelet_internal_checkpoint']);
-  expect(await readCheckpoint(folder)).toEqual(merged);
+  expect(() => readCheckpoint(changed)).toThrow('checkpoint is corrupted');
 });

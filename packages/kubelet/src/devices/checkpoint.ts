@@ -2,7 +2,6 @@
 // file, in upstream's format.
 // Upstream: pkg/kubelet/cm/devicemanager/checkpoint/checkpoint.go.
 
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readTextIfExists, writeAtomically } from '@wherry/daemon';
 import { explaining, getOrInsert } from '@wherry/formats';
@@ -28,8 +27,6 @@ export interface DeviceCheckpoint {
 export type AssignedDevices = Map<string, Map<string, Map<string, readonly string[]>>>;
 
 const FILE = 'kubelet_internal_checkpoint';
-/** Release 0.5.0 and earlier wrote this one. */
-const FORMER_FILE = 'devices.json';
 const NO_NUMA_NODE = '-1';
 
 /** Go writes null for a list that was never made. */
@@ -59,25 +56,10 @@ export function byPod(assignments: readonly Assignment[]): AssignedDevices {
 }
 
 /** @throws Error that names the file */
-export async function readCheckpoint(folder: string): Promise<DeviceCheckpoint> {
-  const current = readFile(join(folder, FILE), parseCheckpoint) ?? { resources: new Set(), assignments: [] };
-  const former = readFile(join(folder, FORMER_FILE), parseFormerCheckpoint);
-  if (former === undefined) return current;
-  // Both exist where that release has followed the official kubelet.
-  const formerPods = byPod(former.assignments);
-  const older = current.assignments.filter(({ podUid, container }) => formerPods.get(podUid)?.has(container) !== true);
-  const merged = {
-    resources: new Set([...current.resources, ...former.resources]),
-    assignments: [...older, ...former.assignments],
-  };
-  await writeCheckpoint(folder, merged);
-  await rm(join(folder, FORMER_FILE));
-  return merged;
-}
-
-function readFile(path: string, parse: (text: string) => DeviceCheckpoint): DeviceCheckpoint | undefined {
+export function readCheckpoint(folder: string): DeviceCheckpoint {
+  const path = join(folder, FILE);
   const text = readTextIfExists(path);
-  return text === undefined ? undefined : explaining(path, () => parse(text));
+  return text === undefined ? { resources: new Set(), assignments: [] } : explaining(path, () => parseCheckpoint(text));
 }
 
 function parseCheckpoint(text: string): DeviceCheckpoint {
@@ -91,20 +73,6 @@ function parseCheckpoint(text: string): DeviceCheckpoint {
     response: entry.AllocResp ?? '',
   }));
   return { resources: new Set(Object.keys(Data.RegisteredDevices)), assignments };
-}
-
-function parseFormerCheckpoint(text: string): DeviceCheckpoint {
-  type Containers = Record<string, Record<string, readonly string[]>>;
-  const { resources, pods }: { resources: readonly string[]; pods: Record<string, Containers> } = JSON.parse(text);
-  const assignments: Assignment[] = [];
-  for (const [podUid, containers] of Object.entries(pods)) {
-    for (const [container, held] of Object.entries(containers)) {
-      for (const [resource, ids] of Object.entries(held)) {
-        assignments.push({ podUid, container, resource, ids, response: '' });
-      }
-    }
-  }
-  return { resources: new Set(resources), assignments };
 }
 
 /** Writes atomically. */

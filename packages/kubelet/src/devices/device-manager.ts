@@ -65,7 +65,7 @@ export class DeviceManager {
     await makeFolders(this.#folder, 0o750);
     const { logger, scope } = this.#options;
     try {
-      this.#checkpoint = await readCheckpoint(this.#folder);
+      this.#checkpoint = readCheckpoint(this.#folder);
     } catch (error) {
       logger.warn(
         { err: error },

@@ -27,10 +27,11 @@ async function put(path: string, text = ''): Promise<void> {
   await writeFile(path, text);
 }
 
-it('reads the records that all releases have written, and skips damaged ones', async () => {
+it('reads the records of targets and of staging paths, and skips damaged ones', async () => {
   const hash = 'aaa9402664f1a41f40ebbc52c9993eb66aeb366602958fdfaa283b71e64db123';
-  await put(join(root, 'pods/p/volumes/kubernetes.io~csi/pv/vol_data.json'), JSON.stringify(data));
-  await put(join(root, 'plugins/kubernetes.io/csi/d', hash, 'vol_data.json'), JSON.stringify(data));
+  const stored = JSON.stringify({ ...data, attached: 'true' });
+  await put(join(root, 'pods/p/volumes/kubernetes.io~csi/pv/vol_data.json'), stored);
+  await put(join(root, 'plugins/kubernetes.io/csi/d', hash, 'vol_data.json'), stored);
   await put(join(root, 'pods/q/volumes/kubernetes.io~csi/cut/vol_data.json'), '{"dri');
   await put(join(root, 'pods/q/volumes/kubernetes.io~csi/empty/vol_data.json'), '{}');
   expect(await disk.records()).toEqual([

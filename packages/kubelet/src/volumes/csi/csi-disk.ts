@@ -27,6 +27,8 @@ export interface VolumeData {
   readonly attached?: boolean;
 }
 
+type StoredData = Omit<VolumeData, 'attached'> & { readonly attached?: string };
+
 export interface VolumeRecord {
   readonly path: string;
   /** Undefined for a staging path. */
@@ -193,10 +195,10 @@ async function readVolumeData(folder: string): Promise<VolumeData | undefined> {
   const path = join(folder, DATA_FILE);
   const text = readTextIfExists(path);
   if (text === undefined) return undefined;
-  const data = explaining(path, (): VolumeData | null => JSON.parse(text));
+  const data = explaining(path, (): StoredData | null => JSON.parse(text));
   if (typeof data?.driverName !== 'string' || typeof data.volumeHandle !== 'string') {
     throw new Error(`${path} lacks driverName or volumeHandle`);
   }
-  // Release 0.5.0 wrote a boolean.
-  return data.attached === undefined ? data : { ...data, attached: String(data.attached) === 'true' };
+  const { attached, ...others } = data;
+  return attached === undefined ? others : { ...others, attached: attached === 'true' };
 }
