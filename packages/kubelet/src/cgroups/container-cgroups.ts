@@ -1,5 +1,4 @@
 // Maps containers to their pods' cgroups. Docker stores the mapping as CgroupParent, so it survives a kubelet restart.
-// Pods of releases without pod cgroups keep running without one.
 import type { CgroupTimer } from './cgroup-timer.ts';
 import type { OomFolders } from './oom-kills.ts';
 import type { CgroupLimits } from './plan/container-cgroup.ts';

@@ -211,7 +211,6 @@ export class DiskVolumes implements PodVolumes {
     const { rootDirectory, run, hasUpstreamFiles } = this.#options;
     const own = podPaths(rootDirectory, podUid).volume(payloadPlugin(volume), volume.name);
     if (volume.configMap !== undefined) return { path: own, inMemory: false };
-    // Without the option, it is on the disk: an earlier release put the volumes of the downward API there.
     if ((await currentVersion(own)) !== undefined) return { path: own, inMemory: hasUpstreamFiles === true };
     const shared = join(secretRoot(rootDirectory), podUid, volume.name);
     if (!hasUpstreamFiles || (await currentVersion(shared)) !== undefined) return { path: shared, inMemory: true };

@@ -53,7 +53,7 @@ function desiredAllocation(pod: Pod): Allocation {
 
 /**
  * Recovers the allocation after a kubelet restart: the resources in the status of a running container, or else those in
- * the checkpoint or in the spec. The status comes first, since release 0.5.0 resized pods and left the checkpoint as it was.
+ * the checkpoint or in the spec.
  */
 export function knownAllocation(pod: Pod, checkpoint?: Allocation): Allocation {
   const statuses = everyStatus(pod);

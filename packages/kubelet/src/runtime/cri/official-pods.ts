@@ -64,7 +64,7 @@ export function officialContainer(
   };
 }
 
-/** What the annotations of either kubelet tell. Release 0.5.0 wrote none of these. */
+/** What the annotations of either kubelet tell. */
 export function annotatedFacts({
   annotations,
   mounts,

@@ -15,7 +15,7 @@ export function diskOf(docker: Docker, info: ContainerInspectInfo, dataRoot: str
   const driver: { readonly Data?: Readonly<Record<string, string>> | null } | undefined = info.GraphDriver;
   const writableLayer =
     driver?.Data?.['UpperDir'] ?? upperFolder(info.Id, info.State.Pid) ?? (() => writtenBytes(docker, info.Id));
-  // Containers of earlier releases have the driver `json-file`.
+  // Only a container with the driver `json-file` has a `LogPath`.
   return { writableLayer, log: logFile(info, dataRoot), ...(!info.LogPath && { logFormat: 'local' }) };
 }
 

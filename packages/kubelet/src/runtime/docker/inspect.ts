@@ -28,7 +28,7 @@ function limitsOf({ HostConfig: host }: ContainerInspectInfo): CgroupLimits {
   return { cpuShares: host.CpuShares ?? 0, cpuQuotaMicros: host.CpuQuota ?? 0, memoryBytes: host.Memory ?? 0 };
 }
 
-/** A container of an earlier release may have a name as its user, or none. */
+/** Nothing is known of a user that is given by name, or not at all. */
 function userOf({ Config: config, HostConfig: host }: ContainerInspectInfo): Pick<RuntimeContainer, 'user'> {
   const [uid, gid] = /^(\d+):(\d+)$/.exec(config.User)?.slice(1).map(Number) ?? [];
   if (uid === undefined || gid === undefined) return {};

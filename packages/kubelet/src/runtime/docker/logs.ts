@@ -52,7 +52,7 @@ export async function readLogs(
     if (followed !== undefined) return followed;
   }
   const chunks = await logStream(docker, info.Id, options, signal);
-  // Containers of earlier releases have `json-file`, which loses no line ends.
+  // The driver `json-file`, which has a `LogPath`, loses no line ends.
   const isUnterminated = info.LogPath ? async () => true : unterminatedIn(logFile(info, dataRoot));
   const output = new PassThrough();
   const text = logText(logPieces(chunks, info.Config.Tty), options.timestamps, isUnterminated);

@@ -85,7 +85,7 @@ interface BlockPath {
   readonly podUid: string | undefined;
 }
 
-/** Undefined for the path of a file system, and for that of a block volume of release 0.5.0 or earlier. */
+/** Undefined for a path where file systems are staged or published. */
 function blockAt(rootDirectory: string, path: string): BlockPath | undefined {
   const prefix = `${join(rootDirectory, CSI_DEVICES_FOLDER)}/`;
   if (!path.startsWith(prefix)) return undefined;

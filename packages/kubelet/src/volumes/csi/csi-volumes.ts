@@ -94,7 +94,7 @@ export class CsiVolumes {
     const { rootDirectory } = this.#options;
     const staging = isBlock ? blockStagingPath(rootDirectory, name) : stagingPath(rootDirectory, driver, handle);
     const volume = this.#volume(driver, handle, staging);
-    // Release 0.5.0 published block volumes where file systems are, and those stay.
+    // A volume stays where it was published, even a block volume in the place of a file system.
     const inPod = targetPath(rootDirectory, uid, name);
     const target = isBlock && !volume.publications.has(inPod) ? blockTargetPath(rootDirectory, uid, name) : inPod;
     const publication = publicationAt(volume, target, uid);
