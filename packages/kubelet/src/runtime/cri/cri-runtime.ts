@@ -16,7 +16,7 @@ import { upperFolder } from '../docker/container-disk.ts';
 import { throwRefused } from '../docker/errors.ts';
 import { podOf } from '../docker/labels.ts';
 import { unlessLeftBehind } from '../network-namespace.ts';
-import type { RuntimePod } from '../plan/runtime-state.ts';
+import type { RuntimePod, RuntimeSandbox } from '../plan/runtime-state.ts';
 import type { LogLimits } from '../runtime.ts';
 import {
   type ContainerDisk,
@@ -39,7 +39,7 @@ import { readLog } from './log-reader.ts';
 import { removeLog, rotateLog } from './log-rotation.ts';
 import type { Listed } from './messages.ts';
 import { podCgroupName } from './official-pods.ts';
-import { type Entry, Statuses } from './statuses.ts';
+import { type ContainerEntry, Statuses } from './statuses.ts';
 import { openSession } from './streaming.ts';
 
 export interface CriRuntimeOptions extends CriSettings {
@@ -107,7 +107,8 @@ export class CriRuntime extends CriImages implements Runtime {
   }
 
   async list(): Promise<readonly RuntimePod[]> {
-    const gone = new Set([...this.#statuses.known.keys(), ...this.#groups.containers]);
+    // Taken before the list, so that nothing which is created meanwhile counts as gone.
+    const gone = new Set([...this.#statuses.cachedIds(), ...this.#groups.containers]);
     const listed = await this.#statuses.list();
     for (const { id } of listed) gone.delete(id);
     for (const id of gone) await this.#forget(id);
@@ -121,26 +122,30 @@ export class CriRuntime extends CriImages implements Runtime {
 
   async #podFrom(identity: PodIdentity, listed: readonly Listed[]): Promise<RuntimePod> {
     const entries = (await Promise.all(listed.map((item) => this.#statuses.of(item)))).filter((entry) => !!entry);
-    const sandboxes = entries.flatMap((entry) => {
-      if (!('sandbox' in entry)) return [];
-      const { sandbox, config } = entry;
+    const sandboxes = entries.filter((entry) => 'sandbox' in entry);
+    const containers = entries.filter((entry) => 'container' in entry);
+    for (const { sandbox, config } of sandboxes)
       this.#groups.note(sandbox.id, podCgroupName(config.linux.cgroupParent));
-      const cgroup = sandbox.ready ? this.#groups.state(sandbox.id) : undefined;
-      const isInside = (other: Entry) => 'container' in other && other.container.sandboxId === sandbox.id;
-      const pid = sandbox.pid ?? entries.find((other) => other.pid > 0 && isInside(other))?.pid;
-      const found = { ...sandbox, ...(cgroup && { cgroup }), ...(pid !== undefined && { pid }) };
-      // The kubelet of a virtual node runs in that node's namespace.
-      return unlessLeftBehind(found, this.ownsMachine ? undefined : process.pid);
-    });
     const { quotaStepMicros } = this.#groups;
-    const containers = entries.flatMap((entry) =>
-      'container' in entry ? { ...entry.container, quotaStepMicros } : [],
-    );
     return {
       ...identity,
-      sandboxes: sandboxes.sort((left, right) => right.createdAtMs - left.createdAtMs),
-      containers: containers.sort((left, right) => right.attempt - left.attempt),
+      sandboxes: sandboxes
+        .map(({ sandbox }) => this.#withCgroupAndProcess(sandbox, containers))
+        .sort((left, right) => right.createdAtMs - left.createdAtMs),
+      containers: containers
+        .map(({ container }) => ({ ...container, quotaStepMicros }))
+        .sort((left, right) => right.attempt - left.attempt),
     };
+  }
+
+  /** A sandbox without a process of its own takes that of one of its containers. */
+  #withCgroupAndProcess(sandbox: RuntimeSandbox, containers: readonly ContainerEntry[]): RuntimeSandbox {
+    const cgroup = sandbox.ready ? this.#groups.state(sandbox.id) : undefined;
+    const running = containers.find(({ pid, container }) => pid > 0 && container.sandboxId === sandbox.id);
+    const pid = sandbox.pid ?? running?.pid;
+    const found = { ...sandbox, ...(cgroup && { cgroup }), ...(pid !== undefined && { pid }) };
+    // The kubelet of a virtual node runs in that node's namespace.
+    return unlessLeftBehind(found, this.ownsMachine ? undefined : process.pid);
   }
 
   async watch(onHint: (hint: RuntimeHint) => void, signal: AbortSignal): Promise<void> {
@@ -158,8 +163,9 @@ export class CriRuntime extends CriImages implements Runtime {
         // The PLEG reports a runtime that does not answer.
         continue;
       }
-      for (const [id, entry] of this.#statuses.known) {
-        if (!('container' in entry) || entry.container.phase !== 'running') continue;
+      for (const id of this.#statuses.cachedIds()) {
+        const entry = this.#statuses.cached(id);
+        if (entry === undefined || !('container' in entry) || entry.container.phase !== 'running') continue;
         await rotateLog(entry.logPath, logLimits, clock.now(), () =>
           this.client.call('ReopenContainerLog', { id }),
         ).catch((error: unknown) => logger.warn({ err: error, path: entry.logPath }, 'cannot rotate a container log'));
@@ -188,7 +194,7 @@ export class CriRuntime extends CriImages implements Runtime {
   }
 
   async startSandbox(id: string): Promise<number> {
-    const { pid, sandbox } = await this.#sandbox(id);
+    const { pid, sandbox } = await this.#statuses.cachedSandbox(id);
     if (pid === 0 && !sandbox.hostNetwork) {
       throw new RuntimeError(
         'refused',
@@ -199,23 +205,18 @@ export class CriRuntime extends CriImages implements Runtime {
   }
 
   async wiredAddresses(id: string): Promise<readonly string[] | undefined> {
-    const { sandbox } = await this.#sandbox(id);
+    const { sandbox } = await this.#statuses.cachedSandbox(id);
     return sandbox.isWiredByOthers === true ? sandbox.ips : undefined;
   }
 
   async providesResolvConf(sandboxId: string): Promise<boolean> {
-    const { config } = await this.#sandbox(sandboxId);
+    const { config } = await this.#statuses.cachedSandbox(sandboxId);
     return config.resolver !== undefined;
-  }
-
-  async #sandbox(id: string) {
-    const known = this.#statuses.known.get(id);
-    return known !== undefined && 'sandbox' in known ? known : this.#statuses.sandbox(id);
   }
 
   async stopSandbox(id: string): Promise<void> {
     if (!this.#stopped.has(id)) await this.client.call('StopPodSandbox', { id }).catch(unlessNotFound);
-    if (this.#statuses.known.has(id)) this.#stopped.add(id);
+    if (this.#statuses.cached(id) !== undefined) this.#stopped.add(id);
     await this.#groups.ended(id);
   }
 
@@ -224,7 +225,7 @@ export class CriRuntime extends CriImages implements Runtime {
     if (spec.security.strictGroups === true && !this.#options.hasGroupsPolicy)
       throw new RuntimeError('refused', 'SupplementalGroupsPolicy=Strict is not supported in this node');
     const { sandboxId } = spec;
-    const sandboxConfig = sandboxConfigFor(spec, (await this.#sandbox(sandboxId)).config);
+    const sandboxConfig = sandboxConfigFor(spec, (await this.#statuses.cachedSandbox(sandboxId)).config);
     await makeFolders(join(sandboxConfig.logDirectory, spec.name), 0o755);
     const cgroup = roundedQuota(spec.cgroup, this.#groups.quotaStepMicros);
     const config = containerConfig(this.#options, { ...spec, cgroup }, sandboxConfig);
@@ -234,7 +235,8 @@ export class CriRuntime extends CriImages implements Runtime {
 
   async startContainer(id: string, signal?: AbortSignal): Promise<void> {
     await this.#starts.run(() => this.client.call('StartContainer', { id }), signal);
-    this.#hints.note(id, (await this.#statuses.container(id)).pod.uid, 'start');
+    const { pod } = await this.#statuses.container(id);
+    this.#hints.note(id, pod.uid, 'start');
   }
 
   async updateContainer(id: string, cgroup: CgroupSettings): Promise<void> {
@@ -250,15 +252,12 @@ export class CriRuntime extends CriImages implements Runtime {
   async stopContainer(id: string, graceMs: number): Promise<void> {
     const request = { id, timeoutSeconds: Math.ceil(graceMs / 1000) };
     await this.client.call('StopContainer', request, this.client.timeoutMs + graceMs).catch(unlessNotFound);
-    const known = this.#statuses.known.get(id);
+    const known = this.#statuses.cached(id);
     if (known !== undefined) this.#hints.note(id, known.pod.uid, 'die');
   }
 
   async remove(id: string): Promise<void> {
-    const entry: Entry | undefined =
-      this.#statuses.known.get(id) ??
-      (await this.#statuses.container(id).catch(unlessNotFound)) ??
-      (await this.#statuses.sandbox(id).catch(unlessNotFound));
+    const entry = await this.#statuses.find(id);
     if (entry === undefined) return;
     await this.#removals.run(entry.pod.uid, async () => {
       if ('container' in entry) {
@@ -279,7 +278,7 @@ export class CriRuntime extends CriImages implements Runtime {
   }
 
   async #forget(id: string): Promise<void> {
-    this.#statuses.known.delete(id);
+    this.#statuses.forget(id);
     this.#stopped.delete(id);
     this.#usage.forget(id);
     await this.#groups.removed(id);
@@ -308,12 +307,12 @@ export class CriRuntime extends CriImages implements Runtime {
   async logs(id: string, options: LogOptions, signal: AbortSignal): Promise<Readable> {
     const { logPath: path } = await this.#statuses.container(id);
     // The pod's worker keeps the cached status current.
-    const isRunning = () => (this.#statuses.known.get(id)?.pid ?? 0) > 0;
+    const isRunning = () => (this.#statuses.cached(id)?.pid ?? 0) > 0;
     return readLog({ path, isRunning, clock: this.#options.clock }, options, signal);
   }
 
   usage(id: string): ResourceUsage | undefined {
-    const pid = this.#statuses.known.get(id)?.pid ?? 0;
+    const pid = this.#statuses.cached(id)?.pid ?? 0;
     return pid === 0 ? undefined : this.#usage.usage(id, pid, this.#options.clock.now());
   }
 
@@ -326,7 +325,7 @@ export class CriRuntime extends CriImages implements Runtime {
   }
 
   disk(id: string): ContainerDisk {
-    const entry = this.#statuses.known.get(id);
+    const entry = this.#statuses.cached(id);
     if (entry === undefined || !('container' in entry)) return {};
     const writableLayer = upperFolder(id, entry.pid);
     return { log: entry.logPath, logFormat: 'cri', ...(writableLayer !== undefined && { writableLayer }) };

@@ -49,7 +49,7 @@ export class Statuses {
   readonly #client: CriClient;
   readonly #settings: CriSettings;
   readonly #calls = new Semaphore(STATUS_CALLS_MAX);
-  readonly known = new Map<string, Entry>();
+  readonly #known = new Map<string, Entry>();
 
   constructor(client: CriClient, settings: CriSettings) {
     this.#client = client;
@@ -71,7 +71,7 @@ export class Statuses {
 
   /** @returns undefined if it was removed meanwhile */
   async of({ id, state, labels }: Listed): Promise<Entry | undefined> {
-    const known = this.known.get(id);
+    const known = this.#known.get(id);
     if (known?.state === state) return known;
     const read = (): Promise<Entry> => (isSandbox(labels) ? this.sandbox(id) : this.container(id));
     return this.#calls.run(read).catch(unlessNotFound);
@@ -87,8 +87,35 @@ export class Statuses {
     return this.#keep(id, readContainer(status, JSON.parse(info['info'] ?? '{}')));
   }
 
+  /** The status that was read last. */
+  cached(id: string): Entry | undefined {
+    return this.#known.get(id);
+  }
+
+  cachedIds(): readonly string[] {
+    return [...this.#known.keys()];
+  }
+
+  async cachedSandbox(id: string): Promise<SandboxEntry> {
+    const known = this.#known.get(id);
+    return known !== undefined && 'sandbox' in known ? known : this.sandbox(id);
+  }
+
+  /** @returns undefined if the runtime has neither a container nor a sandbox of this ID */
+  async find(id: string): Promise<Entry | undefined> {
+    return (
+      this.#known.get(id) ??
+      (await this.container(id).catch(unlessNotFound)) ??
+      (await this.sandbox(id).catch(unlessNotFound))
+    );
+  }
+
+  forget(id: string): void {
+    this.#known.delete(id);
+  }
+
   #keep<T extends Entry>(id: string, entry: T): T {
-    this.known.set(id, entry);
+    this.#known.set(id, entry);
     return entry;
   }
 }
