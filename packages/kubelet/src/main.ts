@@ -1,4 +1,4 @@
-// The kubelet's entry point: reads the flags and builds the real adapters.
+// The kubelet's entry point: prepares the host, connects to the API and the runtime, and serves.
 
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -8,162 +8,32 @@ import {
   type Host,
   makeFolders,
   notifySystemd,
-  pause,
   runDaemon,
   tlsPolicyOf,
 } from '@wherry/daemon';
-import { messageOf } from '@wherry/formats';
-import { kubeletClients } from './apiclient/request-limits.ts';
-import type { KubeletAdapters } from './assembly/adapters.ts';
-import { failureChoices } from './assembly/mitigations.ts';
-import { realMachine } from './assembly/real-machine.ts';
 import { followClientCa } from './certificates/client-authority.ts';
-import { type ApiConnection, connectToApi } from './certificates/client-credentials.ts';
+import { connectToApi } from './certificates/client-credentials.ts';
 import { servingCredentials } from './certificates/serving-credentials.ts';
-import { cgroupTimer } from './cgroups/cgroup-timer.ts';
-import { cpuShares } from './cgroups/plan/container-cgroup.ts';
 import { kubeletCommandLine } from './command-line.ts';
 import { criOptions } from './config/cri-options.ts';
-import { describeNode, type KubeletConfig } from './config/kubelet-config.ts';
+import type { KubeletConfig } from './config/kubelet-config.ts';
 import { checkOwnLabels } from './config/plan/node-flags.ts';
 import { serveHealthz } from './config/serve-healthz.ts';
-import { hollowAdapters } from './hollow/adapters.ts';
-import { HollowRuntime } from './hollow/runtime/hollow-runtime.ts';
-import { simulateDevices } from './hollow/simulated-devices.ts';
-import { RuntimeWithoutEngine, withNotRunEvents } from './hollow/without-engine.ts';
-import { runCommand } from './host/commands.ts';
 import { requireCgroupV2, requireKernelTunables, requireNoSwap, setKernelTunables } from './host/host-checks.ts';
-import { machineInfo, measureHost, readBootId } from './host/machine-info.ts';
 import { nodeAddress, withoutForeignAddresses } from './host/node-address.ts';
-import type { MachineInfo } from './host/plan/machine.ts';
 import { ignoreUserSettings } from './host/user-settings.ts';
 import { keepNotifying, watchdogTimeoutMs } from './host/watchdog.ts';
-import { Cni } from './network/cni.ts';
 import { resolvConfProblem } from './network/host-resolver.ts';
-import { KernelNetworkPlugin } from './network/kernel-plugin.ts';
-import { NodeFirewall } from './network/node-firewall.ts';
 import { keepUtilChains } from './network/util-chains.ts';
-import { waitForPolicies } from './network/wait-for-policies.ts';
 import { StaticPods } from './pods/static-pods.ts';
+import { createAdapters } from './real-adapters.ts';
 import { configOf, type Flags, runKubelet } from './run.ts';
-import { speaksCri } from './runtime/detect.ts';
-import { connectDocker } from './runtime/docker/connect.ts';
-import { meteredRuntime } from './runtime/metered-runtime.ts';
-import type { Runtime } from './runtime/runtime.ts';
 import { KubeletServer } from './server/kubelet-server.ts';
 import { serveReadOnly } from './server/read-only-server.ts';
-import { Logind } from './shutdown/logind.ts';
 
 runDaemon({ ...kubeletCommandLine, hasBuildInfo: true, notifiesSystemd: true, start });
 
-/** Interval between attempts to connect to the engine. */
-const ENGINE_RETRY_MS = 1_000;
-
 const LOCKED_OUT = 'No valid client certificate is found and the server is responsive, exiting.';
-
-/** @returns 0 for no limit, if none are reserved */
-async function processesOfPods({ reserved, rootDirectory }: KubeletConfig): Promise<number> {
-  const kept = reserved?.amounts.processes ?? 0;
-  if (kept === 0) return 0;
-  const { processesMax } = await measureHost(rootDirectory);
-  if (kept >= processesMax) throw new Error(`Cannot reserve ${kept} of "pid": the node has ${processesMax}`);
-  return processesMax - kept;
-}
-
-/** Retries until the engine answers, since it may be restarting. With --require-runtime, systemd does that. */
-async function connectRuntime(flags: Flags, config: KubeletConfig, machine: MachineInfo, host: Host): Promise<Runtime> {
-  const node = describeNode(config, machine);
-  // As upstream, the pods' cgroup includes the eviction thresholds, so that eviction comes before the OOM killer.
-  const cpuMillis = node.cpuMillis - (config.reserved?.amounts.cpuMillis ?? 0);
-  const memoryBytes = node.memoryBytes - (config.reserved?.amounts.memoryBytes ?? 0);
-  const processes = await processesOfPods(config);
-  const owner = { cluster: flags['cluster-name'], node: flags['hostname-override'] };
-  const options = {
-    endpoint: flags['container-runtime-endpoint'],
-    owner,
-    nodeContainer: flags['node-container'],
-    podPidsMax: flags['pod-max-pids'],
-    timeCgroups: cgroupTimer(host.metrics, host.clock),
-    podLimits: { cpuShares: cpuShares(cpuMillis), cpuQuotaMicros: 0, memoryBytes, processes },
-    clock: host.clock,
-    logger: host.logger,
-    faults: host.faults,
-  };
-  const ofCri = criOptions(flags);
-  for (;;) {
-    try {
-      const isCri = flags.runtime === undefined ? await speaksCri(options.endpoint) : flags.runtime === 'cri';
-      if (!isCri) {
-        const docker = await connectDocker({ ...options, logLimits: ofCri.logLimits });
-        return meteredRuntime(docker, host.metrics, host.clock, host.logger);
-      }
-      const cri = await (await import('./runtime/cri/connect.ts')).connectCri({
-        ...options,
-        ...ofCri,
-        adoptsPods: flags['adopt-pods'],
-      });
-      return meteredRuntime(cri, host.metrics, host.clock);
-    } catch (error) {
-      if (flags['require-runtime']) {
-        const step = `validate service connection: validate CRI v1 runtime API for endpoint "${options.endpoint}"`;
-        throw new Error(`failed to run Kubelet: ${step}: ${messageOf(error)}`);
-      }
-      const what = (flags.runtime ?? options.endpoint).includes('docker') ? 'Docker engine' : 'container runtime';
-      host.logger.error({ err: error, endpoint: options.endpoint }, `the ${what} does not answer, trying again`);
-      if (!(await pause(host.clock, ENGINE_RETRY_MS, host.scope.signal))) throw error;
-    }
-  }
-}
-
-async function createAdapters(
-  flags: Flags,
-  config: KubeletConfig,
-  connection: ApiConnection,
-  host: Host,
-): Promise<KubeletAdapters> {
-  const { clock, random, logger, metrics, scope } = host;
-  const { client: unlimited, closeIdleConnections } = connection;
-  const machine = await machineInfo(config.rootDirectory, await readBootId(flags['boot-id-file'], logger));
-  const api = { ...kubeletClients(unlimited, flags, failureChoices(host).qps, host), closeIdleConnections };
-  const common = { ...api, mitigations: host.mitigations, machine, clock, random, logger, metrics, scope };
-  if (flags.runtime === 'hollow') {
-    const Simulated = flags['engine-missing'] ? RuntimeWithoutEngine : HollowRuntime;
-    const hollow = hollowAdapters(meteredRuntime(new Simulated({ clock, random }), metrics, clock), common);
-    const startServices = flags['engine-missing'] ? withNotRunEvents(hollow.startServices) : hollow.startServices;
-    return { ...common, ...hollow, startServices, onNode: simulateDevices(common) };
-  }
-  const runtime = await connectRuntime(flags, config, machine, host);
-  return {
-    ...common,
-    ...realMachine(config, { ...common, runtime, run: runCommand }),
-    runtime,
-    ...(flags['pod-network'] !== 'runtime' && networkAdapters(flags, config, host)),
-    ...(flags['shutdown-grace-period'] > 0 && { inhibitor: new Logind(runCommand) }),
-  };
-}
-
-function networkAdapters(
-  flags: Flags,
-  config: KubeletConfig,
-  { clock, logger }: Host,
-): Pick<KubeletAdapters, 'networkPlugin' | 'cni'> {
-  const firewall = new NodeFirewall(commandRunner(), logger);
-  return {
-    networkPlugin: waitForPolicies(new KernelNetworkPlugin(runCommand, firewall, config.nodeIps), {
-      run: commandRunner(),
-      waitMs: flags['network-policy-wait'],
-      clock,
-      logger,
-    }),
-    cni: new Cni({
-      configDirectory: flags['cni-conf-dir'],
-      pluginDirectories: flags['cni-bin-dir'].map((folder) => resolve(folder)),
-      cacheDirectory: resolve(flags['cni-cache-dir'] ?? join(config.rootDirectory, 'cni')),
-      run: runCommand,
-      logger,
-    }),
-  };
-}
 
 function nodePlacesOf(flags: Flags, rootDirectory: string): KubeletConfig['nodePlaces'] {
   const socket = /^unix:\/\/(.+)/.exec(flags['container-runtime-endpoint'] ?? '')?.[1];
@@ -198,16 +68,14 @@ function startWatchdog({ clock, logger, scope }: Host, health: () => Health | un
   }
 }
 
-async function start(flags: Flags, host: Host): Promise<void> {
-  ignoreUserSettings(process);
-  let health: Health | undefined;
-  startWatchdog(host, () => health);
+/** The flags' configuration, with what only the real machine can tell. */
+async function nodeConfig(flags: Flags, host: Host): Promise<KubeletConfig> {
   const rootDirectory = resolve(flags['root-dir']);
   const { podLogsDirectory, logLimits, logCheckMs } = criOptions(flags);
   const given = configOf(flags, host);
   checkOwnLabels(given.labels);
   const givenIps = withoutForeignAddresses(given.nodeIps, host.logger);
-  const config: KubeletConfig = {
+  return {
     ...given,
     hasUpstreamFiles: flags['adopt-pods'],
     nodeIps: await Promise.all(givenIps.map((ip) => nodeAddress(ip, given.nodeName))),
@@ -221,13 +89,27 @@ async function start(flags: Flags, host: Host): Promise<void> {
       checkMs: logCheckMs,
     },
   };
+}
+
+function staticPods(flags: Flags, { manifestPath: path, nodeName }: KubeletConfig, host: Host): StaticPods | undefined {
+  const url = flags['manifest-url'] || undefined;
+  if (path === undefined && url === undefined) return undefined;
+  const checks = { pathCheckMs: flags['file-check-frequency'], urlCheckMs: flags['http-check-frequency'] };
+  return new StaticPods({ ...host, ...checks, path, url, nodeName });
+}
+
+async function start(flags: Flags, host: Host): Promise<void> {
+  // Step 1: Prepare the process and the host.
+  ignoreUserSettings(process);
+  let health: Health | undefined;
+  startWatchdog(host, () => health);
+  const config = await nodeConfig(flags, host);
   await makeFolders(config.rootDirectory);
   const clientCa = followClientCa(flags['client-ca-file'], host);
   await prepareHost(flags, host);
-  const { manifestPath: path, nodeName } = config;
-  const url = flags['manifest-url'] || undefined;
-  const checks = { pathCheckMs: flags['file-check-frequency'], urlCheckMs: flags['http-check-frequency'] };
-  const statics = (path ?? url) === undefined ? undefined : new StaticPods({ ...host, ...checks, path, url, nodeName });
+  const statics = staticPods(flags, config, host);
+
+  // Step 2: Connect to the API and the runtime, and get the serving certificate.
   const connection = await connectToApi({
     ...host,
     nodeName: config.nodeName,
@@ -247,6 +129,8 @@ async function start(flags: Flags, host: Host): Promise<void> {
     given: cert === undefined || key === undefined ? undefined : { cert, key },
     rotate: flags['rotate-server-certificates'],
   });
+
+  // Step 3: Run the node, and open its ports.
   await runKubelet(flags, config, { ...adapters, statics }, async (ofKubelet) => {
     const serving = { ...ofKubelet, zPages: host.zPages };
     health = serving.health;
