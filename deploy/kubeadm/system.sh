@@ -40,10 +40,7 @@ if cmp -s $config.new $config; then rm $config.new; else mv --backup=numbered $c
 
 cp -R "$here"/units/* /usr/lib/systemd/system/
 wanted='containerd.service wherry-images.service kubelet.service'
-unwanted=
-if [ "$cni" = none ]; then unwanted=wherry-pod-network.service; else wanted="$wanted wherry-pod-network.service"; fi
-# Release 0.4 installed this unit, whose work the image of CoreDNS now does.
-if [ -e /usr/lib/systemd/system/wherry-old-coredns.path ]; then unwanted="$unwanted wherry-old-coredns.path"; fi
+if [ "$cni" != none ]; then wanted="$wanted wherry-pod-network.service"; fi
 systemctl enable $wanted
 
 if [ "$place" = container ]; then exec "$here/container/prepare.sh"; fi
@@ -53,5 +50,5 @@ modprobe --all overlay br_netfilter
 echo 'net.ipv4.ip_forward = 1' >/etc/sysctl.d/90-wherry-kubeadm.conf
 sysctl --load /etc/sysctl.d/90-wherry-kubeadm.conf
 systemctl daemon-reload
-if [ -n "$unwanted" ]; then systemctl disable --now $unwanted; fi
+if [ "$cni" = none ]; then systemctl disable --now wherry-pod-network.service; fi
 systemctl restart $wanted

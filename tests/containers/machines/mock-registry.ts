@@ -37,10 +37,3 @@ export async function imageDigests(cluster: TestMachines, node: string): Promise
   const rows = listed.matchAll(/^(registry\.k8s\.io\/[^@\s]+) +\S+ +(\S+)/gm);
   return Object.fromEntries([...rows].map(([, name, digest]) => [name, digest]));
 }
-
-/** Runs the command that `wherry doctor` gives for replaced images. */
-export async function followCure(cluster: TestMachines, node: string, report: string): Promise<void> {
-  const [, command] = /run "(ctr [^"]+)"/.exec(report.replace(/\s+/g, ' ')) ?? [];
-  if (command === undefined) throw new Error(`No cure for an image in:\n${report}`);
-  await cluster.on(node, command);
-}

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { eventually } from '../../harness/eventually.ts';
-import { followCure, imageDigests, startMockRegistry } from './mock-registry.ts';
+import { imageDigests, startMockRegistry } from './mock-registry.ts';
 import { savedIndex } from './saved-index.ts';
 import { FIRST, SLOW, TestMachines } from './test-machines.ts';
 
@@ -55,17 +55,6 @@ describe('a bare machine', () => {
     await eventually('the store has started again', isReplaced, SLOW);
     await cluster.healthy();
     expect(await cluster.wherry('get configmap kept -o name')).toBe('configmap/kept\n');
-  });
-
-  test('doctor reports an image that has been replaced all the same, and its cure works', async () => {
-    const before = await imageDigests(cluster, FIRST);
-    const etcd = Object.keys(before).find((name) => name.includes('/etcd:'));
-    await cluster.on(FIRST, `ctr -n k8s.io images tag --force registry.k8s.io/kube-apiserver:v1.34.3 ${etcd}`);
-    const { stdout } = await cluster.attempt('doctor');
-    expect(stdout).toContain(`✗ images    ${etcd} has been replaced on ${FIRST}`);
-    await followCure(cluster, FIRST, stdout);
-    expect(await imageDigests(cluster, FIRST)).toEqual(before);
-    expect((await cluster.attempt('doctor')).stdout).toContain('those that the installer made');
   });
 
   test('keeps its data and its images after a boot', async () => {

@@ -7,7 +7,6 @@ import { eventually } from '../../harness/eventually.ts';
 import { run, succeed } from '../../harness/run.ts';
 import { testFolder } from '../../harness/test-folder.ts';
 import { tarballOf } from '../hosts/releases.ts';
-import { followCure, imageDigests, startMockRegistry } from './mock-registry.ts';
 import { FIRST, SLOW, TestMachines } from './test-machines.ts';
 
 test("the latest release's machine is resumed with its objects and files, and can be removed", async () => {
@@ -37,15 +36,6 @@ test("the latest release's machine is resumed with its objects and files, and ca
   expect(await cluster.on(FIRST, 'cat /etc/note')).toBe('kept\n');
   await eventually('pods can be created', () => cluster.wherry('run later --image wherry/echo:1'), SLOW);
   await cluster.wherry('wait pod/later --for condition=Ready --timeout 5m');
-
-  // Up to 0.5.0, a pull replaces a machine's images. Then doctor must tell how to restore them.
-  const digests = await imageDigests(cluster, FIRST);
-  expect(await cluster.wherry('doctor')).toContain('those that the installer made');
-  await startMockRegistry(cluster, FIRST);
-  await cluster.on(FIRST, 'kubeadm config images pull');
-  const { stdout: report } = await cluster.attempt('doctor');
-  if (report.includes('has been replaced')) await followCure(cluster, FIRST, report);
-  expect(await imageDigests(cluster, FIRST)).toMatchObject(digests);
 
   await cluster.wherry('down --delete');
   expect(await cluster.onEngine()).toBe('');

@@ -29,7 +29,7 @@ export async function applyAddons(cluster: MachineCluster, progress: Progress): 
   }
   if (!(await exists(machine, ADDONS_FOLDER))) {
     throw new Failure(
-      `Cannot apply the add-ons: ${machine.name} has no ${ADDONS_FOLDER}. Machines that Wherry 0.4.0 has made lack these manifests and their images: use another --name, or start over with ${cluster.quote('down --delete')}`,
+      `Cannot apply the add-ons: ${machine.name} has no ${ADDONS_FOLDER}. Use another --name, or start over with ${cluster.quote('down --delete')}`,
     );
   }
   const hasNetwork = cluster.record.cni !== 'none';
@@ -107,7 +107,7 @@ export function checkPolicies({ record }: Described, workloads: Workloads): Chec
   if (record.cni === 'none') return skip('policies', 'with --cni none, your network add-on enforces NetworkPolicies');
   const isReady = workloads.get('network-policy');
   if (isReady === undefined) {
-    const cure = `on a control plane, run "kubectl apply -f ${POLICY_MANIFEST}". Machines that Wherry 0.4.0 has made lack that file and its image`;
+    const cure = `on a control plane, run "kubectl apply -f ${POLICY_MANIFEST}"`;
     return warn('policies', 'NetworkPolicies have no effect without the DaemonSet network-policy', cure);
   }
   if (!isReady) return warn('policies', 'the DaemonSet network-policy is not ready on every node', POD_CURE);

@@ -22,16 +22,12 @@ import {
 } from '../operations/cluster-checks.ts';
 import { checkFaults, checkPorts } from '../operations/doctor.ts';
 import { checkAddons, checkPolicies, readWorkloads } from './addons.ts';
-import { kubeadmImages } from './installer/archived-images.ts';
-import { IMAGES_FOLDER, PROGRAMS } from './installer/paths.ts';
-import { findReplaced, judgeImages, PRINT_MANIFESTS, type ReplacedImage } from './installer/replaced-images.ts';
+import { PROGRAMS } from './installer/paths.ts';
 import type { Machine } from './machine.ts';
 import type { MachineCluster } from './machine-cluster.ts';
 import { type MachineStatus, observeMachine, problemsOf } from './observe.ts';
 
 const REQUEST_MS_MAX = 10_000;
-/** ctr starts once for each image. */
-const IMAGES_MS_MAX = 90_000;
 
 /** The checks of `wherry doctor` for machines. Their cures name the tools that one has on any cluster of kubeadm. */
 export async function checkMachines(cluster: MachineCluster): Promise<readonly Check[]> {
@@ -56,10 +52,7 @@ export async function checkMachines(cluster: MachineCluster): Promise<readonly C
   ];
   if (!isUp) return [...host, warn('cluster', `"${layout.name}" is down`, `${cluster.quote('up')} resumes it`)];
   const faults = await checkFaults(context, layout);
-  const answering = machines.filter(({ state }) => state === 'running').map(({ name }) => name);
-  const nodes = cluster.machines.filter(({ name }) => answering.includes(name));
-  const images = await checkImages(cluster, nodes);
-  const own = [checkStates(cluster, machines), checkPrograms(cluster, machines), images];
+  const own = [checkStates(cluster, machines), checkPrograms(cluster, machines)];
   return [...host, ...own, ...(await checkThroughApi(cluster)), ...faults];
 }
 
@@ -96,25 +89,6 @@ function checkPrograms(cluster: MachineCluster, machines: readonly MachineStatus
     return ok('daemons', `all ${running.flatMap(({ programs }) => programs).length} are healthy`);
   const cure = `in ${cluster.quote(`node shell ${broken.name}`)}, read "journalctl -u kubelet" and /var/log/pods`;
   return fail('daemons', summarize(running.flatMap(problemsOf)), cure);
-}
-
-async function checkImages(cluster: MachineCluster, machines: readonly Machine[]): Promise<Check> {
-  const signal = limitedSignal(cluster, IMAGES_MS_MAX);
-  const results = await Promise.allSettled(machines.map((machine) => replacedImagesOn(machine, signal)));
-  cluster.context.signal.throwIfAborted();
-  const replaced = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
-  const failure = results.find((result) => result.status === 'rejected');
-  if (replaced.length === 0 && failure !== undefined) {
-    return skip('images', `containerd cannot be asked: ${describeError(failure.reason)}`);
-  }
-  return judgeImages(replaced, (command) => cluster.quote(command));
-}
-
-async function replacedImagesOn(machine: Machine, signal: AbortSignal): Promise<readonly ReplacedImage[]> {
-  const images = kubeadmImages(await machine.run(['cat', `${IMAGES_FOLDER}/manifest.json`], { signal }));
-  const references = images.map(({ reference }) => reference);
-  const manifests = await machine.shell(PRINT_MANIFESTS, references, { signal });
-  return findReplaced(images, manifests).map((reference) => ({ machine: machine.name, reference }));
 }
 
 async function checkThroughApi(cluster: MachineCluster): Promise<readonly Check[]> {

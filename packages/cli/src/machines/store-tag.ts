@@ -1,5 +1,5 @@
 // Without `etcd.local.imageTag` in the ConfigMap kubeadm-config, `kubeadm upgrade` replaces the store with the etcd that
-// it prefers. The tag is missing in a cluster of release 0.4, and after a `kubeadm init` without our file.
+// it prefers. The tag is missing after a `kubeadm init` without our file.
 // Upstream: cmd/kubeadm/app/phases/upgrade/staticpods.go, performEtcdStaticPodUpgrade.
 import { resources } from '@wherry/api';
 import { type ApiClient, readYaml, toYaml } from '@wherry/client';

@@ -10,7 +10,7 @@ export interface Machine {
 const SCRIPT = `${SCRIPTS}/container/ssh-keys.sh`;
 const KEY = '/etc/ssh/cluster_key';
 
-/** A machine that 0.4.0 has made lacks this file, and the user of sshd. */
+/** It prints nothing on a machine that is not set up for sshd. */
 const STATE_SCRIPT = `
 if [ -e ${KEY}.pub ]; then echo done; elif [ -e /etc/ssh/sshd_config.d/wherry.conf ]; then echo new; fi`;
 
