@@ -18,7 +18,7 @@ import { type ClusterConfig, nodeNetwork, type UpFlags } from '../state/config.t
 import { readCheckedConfig } from '../state/config-schema.ts';
 import { finishDataSwitch } from '../state/data-switch.ts';
 import { removeFaultRecords } from '../state/fault-records.ts';
-import { membersWithData, readRemains } from '../state/folder-contents.ts';
+import { readRemains } from '../state/folder-contents.ts';
 import { addFormerFolder, withMovedPaths } from '../state/former-place.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { writeLocation } from '../state/location.ts';
@@ -83,8 +83,6 @@ export async function takeOverFolder(
 async function separateStore(layout: ClusterLayout): Promise<void> {
   for (const name of ['etcd', 'apiserver-etcd-client.crt', 'apiserver-etcd-client.key'])
     await rm(join(layout.pki, name), { recursive: true, force: true });
-  // The locks of releases up to 0.3 name the original's processes.
-  for (const member of membersWithData(layout)) await rm(join(layout.data, member, 'LOCK'), { force: true });
 }
 
 /** etcd keeps the addresses of its members in its data. */

@@ -1,5 +1,5 @@
-import { dirname, join } from 'node:path';
-import { type Architecture, architectureOf } from '@wherry/images';
+import { join } from 'node:path';
+import type { Architecture } from '@wherry/images';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { userCache } from '../bundles/cache-folders.ts';
 import type { Context } from '../context/context.ts';
@@ -55,15 +55,4 @@ export function releaseFolder({ environment }: Context, program: OutsideProgram,
   const version = /[/-](v[\d.]+)[/-]/.exec(releaseOf(program, architecture).location)?.[1];
   const name = isOfEtcd(program) ? 'etcd' : program;
   return join(userCache(environment), 'official', `${name}-${version}-linux-${architecture}`);
-}
-
-/**
- * Release 0.5 has unpacked only etcd from its maker's archive. If that is this etcd, its tools are fetched now.
- * @throws Failure
- */
-export async function completeEtcdRelease(context: Context, etcd: string): Promise<void> {
-  const architecture = architectureOf(process.arch);
-  const folder = releaseFolder(context, 'etcd', architecture);
-  if (dirname(etcd) !== folder) return;
-  await downloadProgram(context, releaseOf('etcdutl', architecture), join(folder, 'etcdutl'));
 }

@@ -1,6 +1,4 @@
-import { existsSync } from 'node:fs';
 import type { Context } from '../context/context.ts';
-import { logPath } from '../daemons/logs.ts';
 import { listOrphans } from '../daemons/orphans.ts';
 import { damagedRecords, type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { DEFAULT_DOCKER_HOST } from '../engine/endpoint.ts';
@@ -25,11 +23,7 @@ const NO_PROCESS: ProcessIdentity = { pid: 0, startTime: '', bootId: '' };
 export function allDaemons(context: Context, layout: ClusterLayout): readonly KnownDaemon[] {
   const recorded = observeDaemons(layout);
   const names = new Set(recorded.map(({ record }) => record.spec.name));
-  // Releases up to 0.2.0 ran fewer daemons for the same configuration. One that never ran there is not missing.
-  const isOfEarlyRelease = recorded.some(({ record }) => record.folderId === undefined);
-  const unrecorded = configuredSpecs(context, layout)
-    .filter(({ name }) => !names.has(name))
-    .filter(({ name }) => !isOfEarlyRelease || existsSync(logPath(layout, name)));
+  const unrecorded = configuredSpecs(context, layout).filter(({ name }) => !names.has(name));
   if (unrecorded.length === 0) return recorded;
   const damaged = damagedRecords(layout);
   const orphans = listOrphans(layout);

@@ -4,9 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { VirtualClock } from '@wherry/daemon';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { identify } from '../host/process-identity.ts';
 import { clusterLayout } from './layout.ts';
-import { Locked, withLock, withLockInTurn } from './lock.ts';
+import { withLock, withLockInTurn } from './lock.ts';
 
 let [home, layout] = [];
 beforeEach(() => {
@@ -22,11 +21,8 @@ afterEach(() => {
 
 const locked = (work = async () => 'done', options = {}) => withLock(layout, process.pid, work, options);
 
-test('a held lock is refused, also the file of an earlier release', async () => {
+test('a held lock is refused', async () => {
   await locked(() => expect(locked()).rejects.toThrow(`Another command (process ${process.pid})`));
-  mkdirSync(layout.folder);
-  writeFileSync(layout.lock, JSON.stringify(identify(process.pid)));
-  await expect(locked()).rejects.toThrow(Locked);
 });
 
 test.each([

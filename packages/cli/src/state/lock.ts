@@ -6,7 +6,6 @@ import { STEP_MS_MAX, waitLimitMs } from '../context/wait-limit.ts';
 import { identify, type ProcessIdentity, stateOf } from '../host/process-identity.ts';
 import { unlessCode } from '../host/unless-code.ts';
 import { checkFormat } from './format-version.ts';
-import { processShape, readJsonFile } from './json-file.ts';
 import type { ClusterLayout } from './layout.ts';
 
 type Lockable = Pick<ClusterLayout, 'name' | 'folder' | 'lock'>;
@@ -112,11 +111,6 @@ function rejectIfHeld({ name, lock }: Lockable): void {
 /** @returns undefined if the lock is free or damaged */
 function holderOf(path: string): ProcessIdentity | undefined {
   const target = unlessCode(['ENOENT', 'EINVAL'], () => readlinkSync(path));
-  if (target === undefined) {
-    // Earlier releases wrote a file.
-    const found = readJsonFile<ProcessIdentity>(path, processShape);
-    return typeof found === 'string' ? undefined : found;
-  }
-  const [, pid, startTime = '', bootId = ''] = /^(\d+)_(.*)_(.*)$/.exec(target) ?? [];
+  const [, pid, startTime = '', bootId = ''] = /^(\d+)_(.*)_(.*)$/.exec(target ?? '') ?? [];
   return pid === undefined ? undefined : { pid: Number(pid), startTime, bootId };
 }

@@ -5,7 +5,6 @@ import { findSystemProgram, isExecutable } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
-import { completeEtcdRelease } from '../official/fetch-program.ts';
 import { ENCRYPTED_VALUE } from './backup-keys.ts';
 
 /** The members that a backup is restored into. */
@@ -44,7 +43,6 @@ export async function restoreWithEtcd(
   requiresBump: boolean,
 ): Promise<Restored> {
   const { file, initialCluster, initialClusterToken, members, skipHashCheck } = request;
-  if (findTool(context, etcd) === undefined) await completeEtcdRelease(context, etcd);
   const tool = findTool(context, etcd);
   if (tool === undefined) {
     throw new Failure(`Cannot restore the data of etcd: there is no etcdutl or etcdctl beside ${etcd} or on PATH`);

@@ -23,7 +23,6 @@ import { describeError } from '@wherry/kubectl/failure';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { findOfficialPrograms } from '../../official/find-programs.ts';
 import { releaseOf } from '../../official/outside-programs.ts';
-import { restoreWithEtcd } from '../../store/restore-etcd.ts';
 import { findOutsidePrograms } from './find-programs.ts';
 
 const KUBEADM = '/dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubeadm';
@@ -205,7 +204,6 @@ describe.runIf(process.platform === 'linux')('for a machine like this host', () 
 
   describe('a fetched etcd', () => {
     const { location, checksums, member } = releaseOf('etcd', architecture);
-    const request = { initialCluster: '', members: [], bumpRevisions: 0 };
 
     async function fetchEtcd() {
       put(`archive/${member}`, '#!/bin/sh\necho etcd Version: 3.6.5\n');
@@ -214,18 +212,12 @@ describe.runIf(process.platform === 'linux')('for a machine like this host', () 
       files = { [`/${location}`]: released, [`/${checksums}`]: sha256(released) };
       const context = contextOn('linux');
       const { etcd } = await findOfficialPrograms(context, { official: 'etcd' }, undefined, { say() {}, yes: true });
-      return { context, etcd: etcd.path };
+      return etcd.path;
     }
 
     test('comes with its tools', async () => {
-      const { etcd } = await fetchEtcd();
+      const etcd = await fetchEtcd();
       expect(readdirSync(dirname(etcd))).toEqual(['etcd', 'etcdctl', 'etcdutl']);
-    });
-
-    test('gets them at a restore, if an earlier release has unpacked it alone', async () => {
-      const { context, etcd } = await fetchEtcd();
-      for (const tool of ['ctl', 'utl']) rmSync(`${etcd}${tool}`);
-      expect(await restoreWithEtcd(context, etcd, { ...request, file: etcd }, false)).toMatchObject({ revision: 7 });
     });
   });
 });
