@@ -31,7 +31,7 @@ roleRef:
 subjects:
   - { apiGroup: rbac.authorization.k8s.io, kind: User, name: 'wherry:ingress-controller' }
 ---
-# A separate role, because existing objects are never updated and older clusters already have the one above.
+# A separate role, because `up` never updates a role that a cluster already has.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -37,7 +37,7 @@ roleRef:
 subjects:
   - { apiGroup: rbac.authorization.k8s.io, kind: User, name: 'wherry:local-path-provisioner' }
 ---
-# To return a claim to the scheduler. A role of its own, since `up` changes no role that an earlier release has made.
+# To return a claim to the scheduler. A role of its own, since `up` changes no role that a cluster already has.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { closeSync, globSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { identify } from '../../packages/cli/src/host/process-identity.ts';
+import { folderId } from '../../packages/cli/src/host/same-folder.ts';
 import { Cluster } from '../harness/cluster.ts';
 import { longTimers } from '../harness/long-timers.ts';
 import { repository } from '../harness/repository.ts';
@@ -66,7 +67,8 @@ export async function startAsReleased(record) {
   closeSync(log);
   await once(child, 'spawn');
   const identity = identify(child.pid);
-  writeFileSync(cluster.path('run', `${name}.json`), JSON.stringify({ ...record, process: identity }));
+  const origin = record.folderId === undefined ? {} : { folderId: folderId(cluster.path()) };
+  writeFileSync(cluster.path('run', `${name}.json`), JSON.stringify({ ...record, ...origin, process: identity }));
   return identity;
 }
 

@@ -113,23 +113,19 @@ describe(`the folder of a cluster that ${commit} runs`, () => {
     expect(released['configmaps/shop/settings'].data.mode).toBe('only-in-the-wal');
   });
 
-  it('is taken over by "up", which restarts every daemon and keeps objects, flags and authorities', async () => {
-    for (const name of [...records.keys()].filter((name) => !/^(store|apiserver)-/.test(name)))
-      processes.push(await startAsReleased(records.get(name)));
-    // Every daemon works with the release's flags.
-    await eventually('the daemons', async () => {
-      const daemons = await cluster.daemons();
-      expect(daemons.filter(({ healthy }) => !healthy)).toEqual([]);
-    });
-    const { daemons } = JSON.parse(await wherry('status', '-o', 'json'));
-    expect(daemons.map(({ pid }) => pid).sort()).toEqual(processes.map(({ pid }) => pid).sort());
+  it('needs "down" before "up", which keeps objects, flags and authorities', async () => {
     const authority = cluster.read('pki/ca.crt');
     const config = JSON.parse(cluster.read('cluster.json'));
     expect(config).not.toHaveProperty('formatVersion');
 
+    await expect(wherry(...up)).rejects.toThrow('older than the previous release: run "wherry down" first');
+    expect(JSON.parse(cluster.read('cluster.json'))).toEqual(config);
+    expect(processes.map(stateOf)).toEqual(['running', 'running']);
+
+    await wherry('down');
+    expect(processes.map(stateOf)).toEqual(['gone', 'gone']);
     await wherry(...up);
 
-    expect(processes.map(stateOf)).toEqual([...records.keys()].map(() => 'gone'));
     expect(cluster.read('pki/ca.crt')).toBe(authority);
     const { ingress: _, ...ports } = config.ports;
     expect(JSON.parse(cluster.read('cluster.json'))).toMatchObject({
@@ -218,6 +214,27 @@ describe.each([
     await startServers();
     await expectReleasedObjects();
   });
+});
+
+it('a cluster that cc358777 runs is taken over by "up", which restarts every daemon', async () => {
+  await open('cc358777');
+  const processes = await startServers();
+  for (const name of [...records.keys()].filter((name) => !/^(store|apiserver)-/.test(name)))
+    processes.push(await startAsReleased(records.get(name)));
+  // Every daemon works with the release's flags.
+  await eventually('the daemons', async () => {
+    const daemons = await cluster.daemons();
+    expect(daemons.filter(({ healthy }) => !healthy)).toEqual([]);
+  });
+  const { daemons } = JSON.parse(await wherry('status', '-o', 'json'));
+  expect(daemons.map(({ pid }) => pid).sort()).toEqual(processes.map(({ pid }) => pid).sort());
+  const authority = cluster.read('pki/ca.crt');
+
+  await wherry(...up);
+
+  expect(processes.map(stateOf)).toEqual([...records.keys()].map(() => 'gone'));
+  expect(cluster.read('pki/ca.crt')).toBe(authority);
+  await expectReleasedObjectsAfterUp();
 });
 
 describe('the store of 2e5bc7a8', () => {

@@ -78,7 +78,7 @@ function storeMetricsPorts(specs: readonly DaemonSpec[], gateway: string): reado
 const listensOn = (spec: DaemonSpec, address: string): boolean =>
   listeningOn(spec).some((socket) => [address, '0.0.0.0', '[::]'].some((host) => socket.startsWith(`${host}:`)));
 
-/** The DNS servers publish their EndpointSlices themselves. The Service of an earlier release lacks the port. */
+/** The DNS servers publish their EndpointSlices themselves. The Service gets the port for metrics if it lacks it. */
 async function publishDns(
   client: ApiClient,
   specs: readonly DaemonSpec[],

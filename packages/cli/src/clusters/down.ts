@@ -43,7 +43,7 @@ export async function runDown(context: Context, name: string, remove: boolean): 
   const isCopy = origin?.kind === 'copied' || (origin?.kind === 'restored' && hasRecord(layout, 'container'));
   const progress = new Progress(terminal, clock);
   const stopCluster = async (): Promise<void> => {
-    // A folder of a release up to 0.2.0 has its path only in the daemons' records, which are about to go.
+    // A folder without location.json has its path only in the daemons' records, which are about to go.
     if (!remove && origin === undefined && observeDaemons(layout).length > 0) await recordLocation(layout, progress);
     if (isCopy) progress.note(`this folder is a copy of ${origin.layout.folder}, whose cluster is left alone`);
     else if (remove) removeSharedKubeconfig(context, layout);

@@ -4,6 +4,7 @@ import { hintFor } from '@wherry/presets';
 import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { dataPlaneNotes } from '../daemons/data-plane.ts';
+import { needsStop } from '../daemons/records.ts';
 import { type Endpoint, findEndpoint } from '../engine/endpoint.ts';
 import { engineFinder, type FindEngine } from '../engine/provider.ts';
 import { ensureSampleImages } from '../images/samples.ts';
@@ -42,6 +43,11 @@ export async function runUp(context: Context, name: string, flags: UpFlags): Pro
   const summary = await withLockInTurn(context, layout, async () => {
     if (hasRecord(layout, 'joined'))
       throw new Failure(`"${name}" is a node that joined a cluster elsewhere: choose another --name`);
+    if (needsStop(layout)) {
+      throw new Failure(
+        `Cannot upgrade cluster "${name}" while it runs, since its daemons are older than the previous release: run ${hintFor(layout, 'down')} first. Nothing was changed`,
+      );
+    }
     const hasContainer = hasRecord(layout, 'container');
     if (hasContainer) checkContainerFolder(layout);
     const ownFlags = hasContainer ? flags : await takeOverFolder(context, layout, flags, progress, findEngine);

@@ -14,7 +14,7 @@ export async function readDataPlane(layout: ClusterLayout): Promise<DataPlane | 
     ({ record, state }) => record.spec.kind === 'proxy' && state === 'running',
   );
   const responses = await Promise.all(proxies.map(({ record }) => requestProbe(record.spec.probe, '/healthz')));
-  // A proxy from an earlier release does not report its mode.
+  // The official kube-proxy does not report its mode.
   const found = responses.find((response) => response?.body.includes('"proxyMode"'));
   return found && JSON.parse(found.body);
 }

@@ -4,11 +4,12 @@ import { writeAtomically } from '@wherry/daemon';
 import type { Shape } from '@wherry/formats';
 import type { DaemonExit } from '@wherry/presets';
 import { type ProcessIdentity, type ProcessState, stateOf } from '../host/process-identity.ts';
-import { folderId, isSameFolder } from '../host/same-folder.ts';
+import { folderId } from '../host/same-folder.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { jsonNamesIn } from '../state/folder-contents.ts';
 import { processShape, readJsonFile } from '../state/json-file.ts';
 import type { ClusterLayout } from '../state/layout.ts';
+import { migrateRecord, type RecordOrigin } from '../state/migrate.ts';
 
 /** The record of a started daemon in `run/`: enough to find its process and to start it again. */
 export interface DaemonRecord {
@@ -26,14 +27,16 @@ export interface DaemonRecord {
   readonly lastExit?: DaemonExit;
   /** The command that has killed this process. */
   readonly killedBy?: string;
-  /** The `folderId` of the cluster's folder. Releases up to 0.2.0 did not write it. */
-  readonly folderId?: string;
 }
 
 /** A daemon's record and the current state of its process. */
 export interface ObservedDaemon {
   readonly record: DaemonRecord;
   readonly state: ProcessState;
+}
+
+interface StoredDaemon extends ObservedDaemon {
+  readonly record: DaemonRecord & RecordOrigin;
 }
 
 /** Whether it has exited by itself and will be started again. */
@@ -60,7 +63,7 @@ const recordShape: Shape = {
 function readRecords(layout: ClusterLayout) {
   return jsonNamesIn(layout.run).map((name) => ({
     name,
-    record: readJsonFile<DaemonRecord>(recordPath(layout, name), recordShape),
+    record: readJsonFile<DaemonRecord & Partial<RecordOrigin>>(recordPath(layout, name), recordShape),
   }));
 }
 
@@ -69,14 +72,18 @@ function readRecords(layout: ClusterLayout) {
  * damaged is an orphan, which `up` and `down` kill.
  */
 export function observeDaemons(layout: ClusterLayout): readonly ObservedDaemon[] {
-  const all = observeAll(layout);
-  return all.filter((daemon) => !isForeign(layout, daemon, all));
+  return observeAll(layout).filter((daemon) => !isForeign(layout, daemon));
 }
 
 /** The running daemons whose records were copied here from another folder. */
 export function foreignDaemons(layout: ClusterLayout): readonly ObservedDaemon[] {
-  const all = observeAll(layout);
-  return all.filter((daemon) => isForeign(layout, daemon, all));
+  return observeAll(layout).filter((daemon) => isForeign(layout, daemon));
+}
+
+/** Whether a daemon of this folder runs that `up` does not replace. */
+export function needsStop(layout: ClusterLayout): boolean {
+  const running = observeAll(layout).filter((daemon) => daemon.state !== 'gone' && !isForeign(layout, daemon));
+  return running.some(({ record }) => record.needsStop === true);
 }
 
 /** The records of daemons that had not been stopped when this folder was copied from another. */
@@ -85,32 +92,32 @@ export function copiedRecords(layout: ClusterLayout): readonly DaemonRecord[] {
   const inodeOf = (id: string | undefined): string | undefined => id?.split(':')[1];
   const own = inodeOf(folderId(layout.folder));
   const records = observeAll(layout).map(({ record }) => record);
-  return records.filter((record) => record.folderId !== undefined && inodeOf(record.folderId) !== own);
+  return records.filter((record) => inodeOf(record.folderId) !== own);
 }
 
 /** The path of the folder in which the recorded daemons were started. */
-export const recordedFolder = (layout: ClusterLayout): string | undefined => folderInFlags(observeAll(layout));
+export const recordedFolder = (layout: ClusterLayout): string | undefined =>
+  folderInFlags(observeAll(layout).map(({ record }) => record));
 
-function isForeign(layout: ClusterLayout, daemon: ObservedDaemon, all: readonly ObservedDaemon[]): boolean {
-  const { record, state } = daemon;
-  if (state === 'gone' && !isBackingOff(daemon)) return false;
-  if (record.folderId !== undefined) return record.folderId !== folderId(layout.folder);
-  const started = folderInFlags(all);
-  // If nothing is at that path any more, the folder was moved here.
-  return started !== undefined && folderId(started) !== undefined && !isSameFolder(started, layout.folder);
+function isForeign(layout: ClusterLayout, daemon: StoredDaemon): boolean {
+  if (daemon.state === 'gone' && !isBackingOff(daemon)) return false;
+  return daemon.record.folderId !== folderId(layout.folder);
 }
 
-function folderInFlags(daemons: readonly ObservedDaemon[]): string | undefined {
-  const flags = daemons.flatMap(({ record }) => record.spec.flags);
+function folderInFlags(records: readonly DaemonRecord[]): string | undefined {
+  const flags = records.flatMap(({ spec }) => spec.flags);
   const pattern = /^--(?:data-dir=(.+)\/data\/store-\d+|kubeconfig=(.+)\/kubeconfigs\/[^/]+)$/;
   const match = flags.map((flag) => pattern.exec(flag)).find((each) => each !== null);
   return match?.[1] ?? match?.[2];
 }
 
-function observeAll(layout: ClusterLayout): readonly ObservedDaemon[] {
-  return readRecords(layout)
-    .flatMap(({ record }) => (typeof record === 'string' ? [] : [{ record, state: stateOf(record.process) }]))
-    .sort((a, b) => a.record.spec.order - b.record.spec.order);
+function observeAll(layout: ClusterLayout): readonly StoredDaemon[] {
+  const stored = readRecords(layout)
+    .flatMap(({ record }) => (typeof record === 'string' ? [] : [record]))
+    .sort((a, b) => a.spec.order - b.spec.order);
+  return stored
+    .map((record) => migrateRecord(record, layout.folder, () => folderInFlags(stored)))
+    .map((record) => ({ record, state: stateOf(record.process) }));
 }
 
 /** The daemons whose records are damaged. */

@@ -143,7 +143,7 @@ export async function configure(
     ...(reason === undefined ? {} : { hollowReason: reason }),
     profile: flags.profile ?? recorded?.profile ?? 'upstream',
     ...failures,
-    ...(recorded === undefined || recorded.controllerAccounts ? { controllerAccounts: true } : {}),
+    controllerAccounts: recorded?.controllerAccounts ?? true,
     ...(faultInjection ? { faultInjection } : {}),
     ...(bugs.length === 0 ? {} : { bugs }),
     ...(disabled.length === 0 ? {} : { disabled }),

@@ -5,12 +5,13 @@ import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
 import type { Context } from '../context/context.ts';
 import { isSameFolder } from '../host/same-folder.ts';
-import { CLUSTER_CIDR, type ClusterConfig, clusterCidrFlag, nodeNetwork, REPLICAS_MAX } from '../state/config.ts';
+import { type ClusterConfig, clusterCidrFlag, nodeNetwork, REPLICAS_MAX } from '../state/config.ts';
 import { readVersionedIfExists } from '../state/format-version.ts';
 import { layoutsIn } from '../state/kubeconfig-cluster.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-import { SERVICE_CIDR, type TakenRange } from '../state/ranges/ranges.ts';
-import { ipv6PodNetwork, podNetwork, type Subnet, serverAddress } from '../state/ranges/subnet.ts';
+import { migrateRangeLabels } from '../state/migrate.ts';
+import type { TakenRange } from '../state/ranges/ranges.ts';
+import { ipv6PodNetwork, type Subnet, serverAddress } from '../state/ranges/subnet.ts';
 import { readConfig } from '../state/stored-config.ts';
 import { readHostRoutes } from './host-routes.ts';
 import { bridgeOf, CLUSTER_LABEL, HOME_LABEL, networkName, PODS_LABEL, SERVICES_LABEL } from './network.ts';
@@ -100,13 +101,13 @@ function takenByRecord(layout: ClusterLayout): readonly TakenRange[] {
 const subnetsOf = ({ IPAM }: Docker.NetworkInspectInfo): readonly Subnet[] =>
   (IPAM?.Config ?? []).map(({ Subnet: cidr = '', Gateway: gateway = '' }) => ({ cidr, gateway }));
 
-/** The networks of releases up to 0.6.0 have no labels for the ranges, which follow from the subnet. */
 function rangesOfNetwork(network: Docker.NetworkInspectInfo): Ranges {
   const subnet = subnetsOf(network).find(({ cidr }) => familyOf(cidr) === 'IPv4');
   const ipv6Subnet = subnetsOf(network).find(({ cidr }) => familyOf(cidr) === 'IPv6');
-  const [pods = (subnet && podNetwork(subnet)) ?? CLUSTER_CIDR, ipv6Pods = ipv6PodNetwork(pods)] =
-    network.Labels?.[PODS_LABEL]?.split(',') ?? [];
-  const [services = SERVICE_CIDR, ipv6Services] = network.Labels?.[SERVICES_LABEL]?.split(',') ?? [];
+  const stored = { pods: network.Labels?.[PODS_LABEL], services: network.Labels?.[SERVICES_LABEL] };
+  const labels = migrateRangeLabels(stored, subnet);
+  const [pods = '', ipv6Pods = ipv6PodNetwork(pods)] = labels.pods.split(',');
+  const [services = '', ipv6Services] = labels.services.split(',');
   return {
     ...(subnet && { subnet }),
     clusterCidr: pods,

@@ -101,9 +101,9 @@ export async function choosePorts(request: PortRequest): Promise<Ports> {
     metricsServer: await allocator.port('metrics-server', recorded?.metricsServer, defaultPorts.metricsServer),
     localPath: await allocator.port('local-path', recorded?.localPath, defaultPorts.localPath),
     ingress: {
-      http: await allocator.ownAddressPort('ingress', recorded?.ingress?.http, 80),
-      https: await allocator.ownAddressPort('ingress', recorded?.ingress?.https, 443),
-      health: await allocator.port('ingress', recorded?.ingress?.health, defaultPorts.ingress?.health),
+      http: await allocator.ownAddressPort('ingress', recorded?.ingress.http, 80),
+      https: await allocator.ownAddressPort('ingress', recorded?.ingress.https, 443),
+      health: await allocator.port('ingress', recorded?.ingress.health, defaultPorts.ingress.health),
     },
     hollowNodes: await allocator.port(
       kubelet,

@@ -52,7 +52,7 @@ export function publisherSpecs(config: ClusterConfig, layout: ClusterLayout): re
     const isForUsersIngress = !isNodePort && config.disabled?.includes('ingress') === true;
     const backends = isNodePort || isForUsersIngress ? nodes.slice(0, BACKENDS_MAX) : [gateway];
     // Our controller has other ports if a server of this host has taken these.
-    const ownIngressPort = { 80: ingress?.http, 443: ingress?.https }[target];
+    const ownIngressPort = { 80: ingress.http, 443: ingress.https }[target];
     const backendPort = isForUsersIngress ? target : (ownIngressPort ?? target);
     // The proxy's identity may watch Services, and little else.
     const files = isForUsersIngress ? [kubeconfigFile(layout, 'proxy')] : [];

@@ -74,7 +74,7 @@ const LEADER_METRIC = 'leader_election_master_status';
 
 /**
  * The port of a scheduler or controller-manager: on loopback, and for pods on the nodes' gateway. Both kinds serve with
- * the certificate for loopback that every release has made, so that `daemon start` works before the next `up`.
+ * the scheduler's certificate.
  */
 function securePort(
   config: ClusterConfig,
@@ -186,7 +186,7 @@ function metricsServer(config: ClusterConfig, layout: ClusterLayout, host: HostI
   const address = nodeNetwork(config)?.gateway ?? publicAddress(config, host);
   const nodes = config.nodes + (config.hollowNodes ?? 0);
   const port = config.ports.metricsServer;
-  if (nodes === 0 || port === undefined) return [];
+  if (nodes === 0) return [];
   const kubeconfig = kubeconfigFile(layout, 'metrics-server');
   const file = (name: string): string => join(layout.pki, name);
   return [
@@ -215,7 +215,7 @@ function metricsServer(config: ClusterConfig, layout: ClusterLayout, host: HostI
  */
 function localPath(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
   const port = config.ports.localPath;
-  if (port === undefined || (config.nodes === 0 && config.hollowNodes === undefined)) return [];
+  if (config.nodes === 0 && config.hollowNodes === undefined) return [];
   const kubeconfig = kubeconfigFile(layout, 'local-path');
   return [
     {
@@ -239,7 +239,7 @@ function localPath(config: ClusterConfig, layout: ClusterLayout): readonly Daemo
 function ingress(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
   const addresses = nodeNetworks(config).map(({ gateway }) => gateway);
   const ports = config.ports.ingress;
-  if (addresses.length === 0 || ports === undefined) return [];
+  if (addresses.length === 0) return [];
   const kubeconfig = kubeconfigFile(layout, 'ingress');
   return [
     {

@@ -2,15 +2,7 @@ import { parseCidr } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import { Ajv, type JSONSchemaType } from 'ajv';
-import {
-  type ClusterConfig,
-  type DnsPorts,
-  HOLLOW_NODES_MAX,
-  type IngressPorts,
-  NODES_MAX,
-  type Ports,
-  REPLICAS_MAX,
-} from './config.ts';
+import { type ClusterConfig, type DnsPorts, HOLLOW_NODES_MAX, NODES_MAX, type Ports, REPLICAS_MAX } from './config.ts';
 import { optionalAddons } from './disabled-addons.ts';
 import type { ExternalEtcd } from './external-etcd.ts';
 import { unlessDamaged } from './format-version.ts';
@@ -24,16 +16,10 @@ const replicas = { type: 'integer', minimum: 1, maximum: REPLICAS_MAX } as const
 const portList = { type: 'array', items: port, minItems: 1 } as const;
 
 const ports: JSONSchemaType<
-  Omit<
-    Ports,
-    'moreDns' | 'hollowProcess' | 'metricsServer' | 'localPath' | 'ingress' | 'verticalPodAutoscaler' | 'published'
-  > & {
+  Omit<Ports, 'moreDns' | 'hollowProcess' | 'verticalPodAutoscaler' | 'published'> & {
     published?: { port: number; target: number; health: number }[];
     moreDns?: DnsPorts[];
     hollowProcess?: number;
-    metricsServer?: number;
-    localPath?: number;
-    ingress?: IngressPorts;
     verticalPodAutoscaler?: number;
   }
 > = {
@@ -60,11 +46,10 @@ const ports: JSONSchemaType<
       nullable: true,
       items: { type: 'object', properties: { port, health: port }, required: ['port', 'health'] },
     },
-    metricsServer: { ...port, nullable: true },
-    localPath: { ...port, nullable: true },
+    metricsServer: port,
+    localPath: port,
     ingress: {
       type: 'object',
-      nullable: true,
       properties: { http: port, https: port, health: port },
       required: ['http', 'https', 'health'],
     },
@@ -90,6 +75,9 @@ const ports: JSONSchemaType<
     'controllerManagers',
     'dns',
     'dnsHealth',
+    'metricsServer',
+    'localPath',
+    'ingress',
     'hollowNodes',
   ],
 };
@@ -143,7 +131,7 @@ const schema: JSONSchemaType<
     hollowReason: { type: 'string', nullable: true },
     profile: { type: 'string', enum: ['upstream', 'fast'] },
     secretsEncryption: { type: 'boolean', nullable: true },
-    controllerAccounts: { type: 'boolean', nullable: true },
+    controllerAccounts: { type: 'boolean' },
     faultInjection: { type: 'boolean', nullable: true },
     failures: { type: 'string', enum: ['upstream', 'mitigated'], nullable: true },
     mitigations: { type: 'array', items: { type: 'string' }, nullable: true },
@@ -195,6 +183,7 @@ const schema: JSONSchemaType<
     'nodes',
     'runtime',
     'profile',
+    'controllerAccounts',
     'ports',
   ],
 };

@@ -52,12 +52,13 @@ test('configure keeps recorded values and applies the flags', async () => {
   const config = await configure(
     'default',
     { nodes: 4, port: 7443, runtime: 'hollow' },
-    { ...recorded, nodes: 0, subnet },
+    { ...recorded, nodes: 0, subnet, controllerAccounts: false },
     known,
     noEngine,
   );
   expect(config).toEqual({
     name: 'default',
+    controllerAccounts: false,
     failures: 'upstream',
     ...one,
     nodes: 4,

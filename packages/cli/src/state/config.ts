@@ -53,15 +53,15 @@ export interface ClusterConfig extends FailureSettings {
   readonly verticalPodAutoscaler?: boolean;
   /** Whether Secrets are encrypted at rest; see docs/operate/encryption.md. */
   readonly secretsEncryption?: boolean;
-  /** Whether each controller acts as its own ServiceAccount. The first `up` sets it; absent in clusters of 0.2. */
-  readonly controllerAccounts?: boolean;
+  /** Whether each controller acts as its own ServiceAccount. The first `up` sets it. */
+  readonly controllerAccounts: boolean;
   /** Daemon flags that override those that `up` generates. */
   readonly extraFlags?: ExtraFlags;
   /** The user's folders that the nodes have. All other paths of a node are its own. */
   readonly mounts?: readonly Mount[];
   /**
-   * The address that the API listens on in addition to loopback and the nodes' bridge, or 0.0.0.0 for all. Absent in a
-   * cluster of an earlier release until `up` has asked whether a host has joined it; it counts as loopback until then.
+   * The address that the API listens on in addition to loopback and the nodes' bridge, or 0.0.0.0 for all. If it is
+   * absent, it counts as loopback until `up` has asked the API for `migrateBindAddress`.
    */
   readonly bindAddress?: string;
   /** Further names and addresses in the API servers' certificate. */
@@ -103,12 +103,9 @@ export interface Ports {
   readonly dnsHealth: number;
   /** Ports of the DNS servers after the first; absent if there has never been more than one. */
   readonly moreDns?: readonly DnsPorts[];
-  /** Absent in clusters created before this daemon existed. */
-  readonly metricsServer?: number;
-  /** Absent in clusters created before this daemon existed. */
-  readonly localPath?: number;
-  /** Absent in clusters created before this daemon existed. */
-  readonly ingress?: IngressPorts;
+  readonly metricsServer: number;
+  readonly localPath: number;
+  readonly ingress: IngressPorts;
   /** Absent until the autoscaler is first enabled. */
   readonly verticalPodAutoscaler?: number;
   /** Start of a range with two ports per node of the hollow runtime; these nodes share this host's address. */

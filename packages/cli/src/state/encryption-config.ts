@@ -58,7 +58,7 @@ export const distinctKeys = (keys: readonly EncryptionKey[]): readonly Encryptio
   ...new Map(keys.map((key) => [`${key.name} ${key.secret}`, key])).values(),
 ];
 
-/** Every key that the cluster has had, newest first. Earlier releases kept only those that a rotation had retired. */
+/** Every key that the cluster has had, newest first. */
 export const keptKeys = (layout: ClusterLayout): readonly EncryptionKey[] =>
   distinctKeys([...keysInFolder(keptKeysFolder(layout)), ...keysInFolder(layout.pki, 'encryption-config.before-')]);
 

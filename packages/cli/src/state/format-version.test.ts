@@ -29,6 +29,7 @@ const cluster = {
   runtime: 'docker',
   profile: 'fast',
   failures: 'upstream',
+  controllerAccounts: true,
   ports: defaultPorts,
 };
 const joined = { name: 'x', address: '192.0.2.1', runtime: 'hollow', kubeletArgs: [], proxyArgs: [] };

@@ -13,7 +13,7 @@ export interface Location {
 
 export const LOCATION_FILE_NAME = 'location.json';
 
-/** @returns undefined if the file is missing, as in a folder of a release up to 0.2.0, or cannot be used */
+/** @returns undefined if the file is missing or cannot be used */
 export function readLocation(folder: string): Location | undefined {
   const read = () => readJsonFile<Location>(join(folder, LOCATION_FILE_NAME), { folder: 'string', id: 'string' });
   const found = unlessCode(UNREACHABLE, read);

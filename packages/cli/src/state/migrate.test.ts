@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { migrateConfig } from './migrate.ts';
+import { migrateConfig, migrateRangeLabels } from './migrate.ts';
 
 const gates = 'ClusterTrustBundle=true,ContainerStopSignals=true,MutatingAdmissionPolicy=true';
 const policies = ['mutatingadmissionpolicies', 'mutatingadmissionpolicybindings'].map(
@@ -57,4 +57,18 @@ it.each([
   [{ extraFlags: { apiserver: { 'bind-address': '127.0.0.1' } } }, undefined],
 ])('an earlier %j has the bind address %s', (stored, address) => {
   expect(migrateConfig(stored, 3).bindAddress).toBe(address);
+});
+
+it('keeps one identity for the controllers of a cluster of 0.2, and the ports that a cluster has', () => {
+  const migrated = migrateConfig({ ports: { localPath: 1 } }, 1);
+  expect(migrated).toMatchObject({ controllerAccounts: false, ports: { localPath: 1, metricsServer: 4443 } });
+  expect(migrateConfig({ controllerAccounts: true }, 1).controllerAccounts).toBe(true);
+});
+
+it.each([
+  [{}, '172.30.0.1', { pods: '10.244.0.0/16', services: '10.96.0.0/12' }],
+  [{}, '172.30.2.1', { pods: '10.246.0.0/16', services: '10.96.0.0/12' }],
+  [{ pods: '10.1.0.0/16', services: '10.2.0.0/16' }, '172.30.2.1', { pods: '10.1.0.0/16', services: '10.2.0.0/16' }],
+])('a network with the labels %j and the gateway %s has the ranges %j', (labels, gateway, ranges) => {
+  expect(migrateRangeLabels(labels, { gateway })).toEqual(ranges);
 });

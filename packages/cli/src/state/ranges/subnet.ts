@@ -58,10 +58,7 @@ export function serverAddress(subnet: Subnet, index: number): string {
   return subnet.gateway.replace(/\d+$/, String(FIRST_SERVER + index));
 }
 
-/**
- * The pod CIDR that goes with a subnet. A cluster prefers it, and those of releases up to 0.6.0 always have it. Undefined
- * means the default.
- */
+/** The pod CIDR that goes with a subnet, and that a cluster prefers. Undefined means the default. `migrate.ts` relies on it. */
 export function podNetwork(subnet: Subnet): string | undefined {
   const third = Number(/^172\.30\.(\d+)\./.exec(subnet.gateway)?.[1] ?? 0);
   if (third === 0 || third >= 64) return undefined;
