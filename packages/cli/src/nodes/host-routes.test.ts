@@ -1,5 +1,8 @@
-import { expect, test } from 'vitest';
-import { claimedBy, parseIpRoutes, parseProcRoutes } from './host-routes.ts';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { claimedBy, parseIpRoutes, readHostRoutes } from './host-routes.ts';
 
 test('the routes of ip, in all tables and both families', () => {
   const entries = [
@@ -17,16 +20,16 @@ test('the routes of ip, in all tables and both families', () => {
   ]);
 });
 
-test('the routes of /proc', () => {
-  const table = [
-    'Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT',
-    'eth0\t00000000\t0100000A\t0003\t0\t0\t0\t00000000\t0\t0\t0',
-    'docker0\t000011AC\t00000000\t0001\t0\t0\t0\t0000FFFF\t0\t0\t0',
-  ].join('\n');
-  expect(parseProcRoutes(table)).toEqual([
-    { cidr: '0.0.0.0/0', device: 'eth0' },
-    { cidr: '172.17.0.0/16', device: 'docker0' },
-  ]);
+test.runIf(process.platform === 'linux')('an "ip" without JSON gives a warning, and the interfaces alone', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'wherry-routes-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, 'ip'), '#!/bin/sh\necho BusyBox >&2; exit 1\n', { mode: 0o755 });
+  const warnings = [];
+  const routes = await readHostRoutes({ platform: 'linux', environment: { PATH: folder } }, (text) =>
+    warnings.push(text),
+  );
+  expect(warnings).toEqual([expect.stringMatching(/routes are not known.*iproute2.*BusyBox/)]);
+  expect(routes).toContainEqual({ cidr: '127.0.0.1/8', device: 'lo' });
 });
 
 test.each([

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { findSystemProgram } from '@wherry/daemon';
 import { bitsOf, familyOf, parseCidr } from '@wherry/formats';
@@ -17,12 +16,29 @@ export interface HostRoute {
 /** The controller-manager's mark on its routes. */
 const CLUSTER_PROTOCOL = '88';
 
-/** The networks of this host's interfaces, and its routes in all tables, since WireGuard and Tailscale have their own. */
-export async function readHostRoutes(context: Context): Promise<readonly HostRoute[]> {
+/**
+ * The networks of this host's interfaces, and its routes in all tables, since WireGuard and Tailscale have their own.
+ * @param warn is told if the routes cannot be read; the result then has only the interfaces
+ */
+export async function readHostRoutes(context: Context, warn: (text: string) => void): Promise<readonly HostRoute[]> {
   const interfaces = Object.entries(networkInterfaces()).flatMap(([device, addresses = []]) =>
     addresses.flatMap(({ cidr }) => (cidr === null ? [] : [{ cidr: claimedBy(cidr), device }])),
   );
-  return context.platform === 'linux' ? [...(await readTables(context)), ...interfaces] : interfaces;
+  if (context.platform !== 'linux') return interfaces;
+  const unknown = "Warning: this host's routes are not known, so the cluster's addresses may overlap those of a VPN";
+  const ip = findSystemProgram('ip', context.environment);
+  if (ip === undefined) {
+    warn(`${unknown}. Install iproute2`);
+    return interfaces;
+  }
+  try {
+    return [...parseIpRoutes(await runProgram(ip, ['-json', 'route', 'show', 'table', 'all'], context)), ...interfaces];
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error;
+    // The `ip` of BusyBox has no JSON.
+    warn(`${unknown}. It takes the "ip" of iproute2, and ${error.message.split('\n')[0]}`);
+    return interfaces;
+  }
 }
 
 /** The shared address space of RFC 6598. */
@@ -37,19 +53,6 @@ export function claimedBy(cidr: string): string {
   return overlaps(address, SHARED_CIDR) ? SHARED_CIDR : cidr;
 }
 
-async function readTables(context: Context): Promise<readonly HostRoute[]> {
-  const ip = findSystemProgram('ip', context.environment);
-  try {
-    if (ip !== undefined) {
-      return parseIpRoutes(await runProgram(ip, ['-json', 'route', 'show', 'table', 'all'], context));
-    }
-  } catch (error) {
-    // The `ip` of BusyBox has no JSON.
-    if (!(error instanceof Failure)) throw error;
-  }
-  return parseProcRoutes(readFileSync('/proc/net/route', 'utf8'));
-}
-
 /** Leaves out default routes, and those that lead to no host, such as broadcast and blackhole. */
 export function parseIpRoutes(json: string): readonly HostRoute[] {
   const entries: readonly Readonly<Record<string, string>>[] = JSON.parse(json || '[]');
@@ -59,16 +62,5 @@ export function parseIpRoutes(json: string): readonly HostRoute[] {
       return [];
     }
     return [{ cidr, device, ...(protocol === CLUSTER_PROTOCOL && { isOfCluster: true as const }) }];
-  });
-}
-
-/** @param table the main table of IPv4: hexadecimal, in host byte order (assumed little-endian) */
-export function parseProcRoutes(table: string): readonly HostRoute[] {
-  const [, ...lines] = table.trim().split('\n');
-  return lines.map((line) => {
-    const [device = '', destination = '', , , , , , mask = ''] = line.split(/\s+/);
-    const bytes = Buffer.from(destination, 'hex').reverse();
-    const bits = Number.parseInt(mask, 16).toString(2).replaceAll('0', '').length;
-    return { cidr: `${bytes.join('.')}/${bits}`, device };
   });
 }

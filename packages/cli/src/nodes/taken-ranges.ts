@@ -37,7 +37,9 @@ export async function readSurroundings(
   docker: Docker | undefined,
   subnet?: Subnet,
 ): Promise<Surroundings> {
-  const [routes, networks = []] = await Promise.all([readHostRoutes(context), docker?.listNetworks()]);
+  // Without an engine a cluster has no network that could overlap another.
+  const warn = (text: string) => docker && context.terminal.err(text);
+  const [routes, networks = []] = await Promise.all([readHostRoutes(context, warn), docker?.listNetworks()]);
   const own = networks.find(
     ({ Name, Labels }) => Name === networkName(layout.name) && isSameFolder(Labels?.[HOME_LABEL], layout.folder),
   );
@@ -66,7 +68,7 @@ export const takenCidrs = ({ inUse, recorded }: Surroundings): readonly string[]
 
 /** What this host reaches through links of its own, such as a VPN's, and not through Docker. */
 export async function readOuterRanges(context: Context): Promise<readonly TakenRange[]> {
-  const routes = await readHostRoutes(context);
+  const routes = await readHostRoutes(context, (text) => context.terminal.err(text));
   return routes
     .filter(({ device }) => !/^(lo|docker\d+|br-[\da-f]{12}|veth.*)$/.test(device))
     .map(({ cidr, device }) => ({ cidr, owner: `a route through ${device}` }));
