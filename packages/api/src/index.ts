@@ -47,7 +47,6 @@ export { holdsSentEmpty, noteSentEmpty, sentEmptyFields, wasSent, withoutSentEmp
 export { equalByAmounts, withoutKeptSpellings } from './schema/spellings.ts';
 export { strictJsonProblems } from './schema/strict-json.ts';
 export { facts } from './schema/table.ts';
-export { canonicalTime, TimeFormatError } from './schema/time.ts';
 export * from './selectors/field-selector.ts';
 export * from './selectors/label-selector.ts';
 export * from './selectors/parse-label-selector.ts';

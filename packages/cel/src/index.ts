@@ -9,26 +9,11 @@ export { kubernetesEnvironment } from './kubernetes/environment.ts';
 export { APPLY_CONFIGURATION, JSON_PATCHES } from './kubernetes/mutation.ts';
 export { namespaceValue } from './kubernetes/namespace-value.ts';
 export * from './kubernetes/run.ts';
-export type { Compiled, Environment, Outcome, Program } from './program/environment.ts';
-export { PER_CALL_LIMIT } from './program/environment.ts';
+export type { Compiled, Environment } from './program/environment.ts';
 export type { Declaration, Schema } from './schema/declaration.ts';
 export { declareSchema, sizeMaxAt } from './schema/declaration.ts';
 export { isIdentifier } from './schema/escaping.ts';
 export { fromJson } from './schema/json.ts';
 export { Misnamed, NotJson, toJson } from './schema/to-json.ts';
-export {
-  BOOL,
-  DOUBLE,
-  DYN,
-  INT,
-  listOf,
-  mapOf,
-  NULL,
-  objectType,
-  optionalOf,
-  STRING,
-  TIMESTAMP,
-  type Type,
-  typeName,
-} from './types/type.ts';
-export { MapValue, Optional, type Value } from './values/value.ts';
+export { BOOL, DYN, listOf, mapOf, NULL, objectType, optionalOf, STRING, type Type } from './types/type.ts';
+export { Optional, type Value } from './values/value.ts';

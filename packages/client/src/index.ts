@@ -29,7 +29,7 @@ export { unlessNotFound } from './api/unless-not-found.ts';
 export { lines, type WatchEvent } from './api/watch-stream.ts';
 export { type CredentialFields, pemOf, readCredentials } from './credentials/credentials.ts';
 export { type CredentialsHost, followCredentials } from './credentials/follow-credentials.ts';
-export { EventRecorder, type EventRecorderOptions } from './events/event-recorder.ts';
+export { EventRecorder } from './events/event-recorder.ts';
 export type { Regarding } from './events/reference.ts';
 export { SeriesRecorder } from './events/series-recorder.ts';
 export type { IndexFunction } from './informer/indexer.ts';
@@ -64,7 +64,7 @@ export { ownSlice } from './publish/endpoint-plan.ts';
 export { EndpointPublisher } from './publish/endpoint-publisher.ts';
 export { awaitedAfter } from './queue/awaited.ts';
 export { QueueMetrics } from './queue/queue-metrics.ts';
-export { type Outcome, runWorkers, TerminalError, type WorkersOptions } from './queue/run-workers.ts';
+export { type Outcome, runWorkers } from './queue/run-workers.ts';
 export { type BackoffLimits, WorkQueue } from './queue/work-queue.ts';
 export { onLeaseLost } from './rules/mitigations.ts';
 export { BackedOffReconnect, type Ending } from './rules/reconnect.ts';
@@ -84,7 +84,6 @@ export {
   connectionError,
   HEADERS_TIMEOUT_MS,
   readBody,
-  SILENT_MS_MAX,
   type Transport,
   WholeBody,
 } from './transport/transport.ts';

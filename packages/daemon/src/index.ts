@@ -5,14 +5,7 @@ export { VirtualClock } from './clock/virtual-clock.ts';
 export { bugFlag, bugParts } from './faults/bugs.ts';
 export { DelayLine } from './faults/delay-line.ts';
 export { DelayQueue } from './faults/delay-queue.ts';
-export {
-  type ClientEffect,
-  type ClientFault,
-  type Direction,
-  type Fault,
-  type FaultKind,
-  parseFault,
-} from './faults/fault.ts';
+export { type ClientEffect, type ClientFault, type Fault, parseFault } from './faults/fault.ts';
 export type { FaultInjector } from './faults/fault-injector.ts';
 export { type FaultRecords, faultStepId, faultsOfDaemon, type Tally } from './faults/fault-records.ts';
 export { FaultRegistry } from './faults/fault-registry.ts';
@@ -44,42 +37,21 @@ export {
   fixedServerFlags,
   type OneWaySetting,
 } from './flags/fixed-flags.ts';
-export {
-  type BooleanFlag,
-  type DurationFlag,
-  describeFlags,
-  type Flag,
-  FlagError,
-  type FlagSpec,
-  type FlagValues,
-  type IntegerFlag,
-  type ListFlag,
-  parseFlags,
-  type StringFlag,
-} from './flags/flags.ts';
+export { FlagError, type FlagSpec, type FlagValues, parseFlags } from './flags/flags.ts';
 export { type StandIn, standInOption } from './flags/stand-in.ts';
 export { parseBoolean, UsageError } from './flags/upstream-syntax.ts';
 export { isClosedByPeer, isReplayable } from './host/closed-connection.ts';
 export type { CommandLine } from './host/command-line.ts';
 export { endOfTurn } from './host/end-of-turn.ts';
 export { findProgram, findSystemProgram, isExecutable, requireProgram } from './host/find-program.ts';
-export {
-  type CertificateFiles,
-  certificateFiles,
-  type Followable,
-  type FollowedFiles,
-  followFiles,
-  openBundle,
-  openKeyPair,
-  type PemPair,
-} from './host/follow-files.ts';
+export { type CertificateFiles, certificateFiles, openBundle, openKeyPair, type PemPair } from './host/follow-files.ts';
 export { closeOnReset } from './host/http2-reset.ts';
 export { LOG_BYTES_MAX } from './host/log-output.ts';
 export { makeFolders, makeFoldersSync } from './host/make-folders.ts';
 export { createLogger } from './host/pino-logger.ts';
 export { platformName } from './host/platform-name.ts';
 export { type ProcessInfo, psEnvironment, readProcess, readProcStat } from './host/read-process.ts';
-export { type Daemon, type Host, runDaemon } from './host/run-daemon.ts';
+export { type Host, runDaemon } from './host/run-daemon.ts';
 export { selfSignedPair } from './host/self-signed.ts';
 export { keepCopy, renameDurably, writeAtomically } from './host/state-files.ts';
 export { systemClock } from './host/system-clock.ts';
@@ -95,7 +67,6 @@ export {
   promptLengths,
   upstreamLengths,
   type WaitLengths,
-  type WaitStanding,
 } from './logging/declared-wait.ts';
 export {
   connectionMessage,
@@ -123,7 +94,6 @@ export {
   logWaitFromNow,
   WAIT_MESSAGE,
   type Wait,
-  type WaitKind,
   type WaitName,
 } from './logging/wait.ts';
 export { findIptables, IptablesChains, type IptablesVariant, removeIptablesChains } from './netfilter/iptables.ts';
@@ -150,13 +120,13 @@ export { DEFAULT_BUCKETS, exponentialBuckets, type Observer, QuickHistogram } fr
 export { type IsGone, onSeriesRemoval, removeSeries } from './ops/remove-series.ts';
 export { shortSocketPath } from './ops/socket-path.ts';
 export { KUBERNETES_VERSION, registerBuildInfo, type VersionInfo, versionInfo } from './ops/version.ts';
-export { type ZPage, ZPages } from './ops/z-pages.ts';
+export { ZPages } from './ops/z-pages.ts';
 export { startProgram } from './programs/start-program.ts';
 export { jitter, type Random, randomSuffix, seededRandom, shuffled } from './random/random.ts';
 export { allSettledOrThrow } from './scope/all-settled.ts';
 export { keepReloading } from './scope/keep-reloading.ts';
 export { KeyedMutex } from './scope/keyed-mutex.ts';
-export { type OnFailure, Scope, ScopeClosed, SHUTDOWN_MS_MAX } from './scope/scope.ts';
+export { Scope } from './scope/scope.ts';
 export { readAtMost } from './streams/read-at-most.ts';
 export { goSockets } from './tcp/go-sockets.ts';
 export type { TcpError, TcpOptions, TcpPath, TcpSide } from './tcp/path.ts';

@@ -1,27 +1,17 @@
 export {
-  type ApiserverNames,
-  type AuthorityName,
   authorities,
   type CertificateSpec,
   clientIdentities,
   controlPlaneCertificates,
-  type NodeNames,
   nodeCertificates,
   nodeClientName,
   nodeServingName,
-  type StoreNames,
   storeCertificates,
 } from './certificate-specs.ts';
-export {
-  type CertificateCheck,
-  checkCertificate,
-  endsAtMs,
-  type Pair,
-  RENEW_BEFORE_EXPIRY_MS,
-} from './check-certificate.ts';
+export { endsAtMs, type Pair } from './check-certificate.ts';
 export { detachedSignature, isDetachedSignature } from './detached-signature.ts';
 export { readIfExists, readPair } from './files.ts';
-export { type KubeconfigOptions, renderKubeconfig, renderMergeableKubeconfig } from './kubeconfig.ts';
+export { renderKubeconfig, renderMergeableKubeconfig } from './kubeconfig.ts';
 export { loopbackCertificates } from './loopback-certificates.ts';
 export { type CertificateInfo, certificateNames, listTree, renew } from './renew.ts';
 export { advanceRotation, beginRotation, type RotationPhase, rotationPhases } from './rotation.ts';

@@ -1,5 +1,5 @@
 // Kinds that the server sends but no OpenAPI document describes.
-import type { ListMeta, ObjectMeta } from '../generated/types.ts';
+import type { ListMeta } from '../generated/types.ts';
 
 export interface TableColumnDefinition {
   readonly name: string;
@@ -29,18 +29,4 @@ export interface Table {
   readonly metadata: ListMeta;
   readonly columnDefinitions: readonly TableColumnDefinition[];
   readonly rows: readonly TableRow[];
-}
-
-/** meta.k8s.io/v1 PartialObjectMetadata: an object without spec, data and status. */
-export interface PartialObjectMetadata {
-  readonly kind: 'PartialObjectMetadata';
-  readonly apiVersion: 'meta.k8s.io/v1';
-  readonly metadata: ObjectMeta;
-}
-
-export interface PartialObjectMetadataList {
-  readonly kind: 'PartialObjectMetadataList';
-  readonly apiVersion: 'meta.k8s.io/v1';
-  readonly metadata: ListMeta;
-  readonly items: readonly PartialObjectMetadata[];
 }

@@ -8,7 +8,6 @@ const dns1123SubdomainPattern = `${DNS1123_LABEL_PATTERN}(\\.${DNS1123_LABEL_PAT
 const DNS1035_LABEL_PATTERN = '[a-z]([-a-z0-9]*[a-z0-9])?';
 const QUALIFIED_NAME_PATTERN = '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]';
 const labelValuePattern = `(${QUALIFIED_NAME_PATTERN})?`;
-const ENV_VAR_NAME_PATTERN = '[-._a-zA-Z][-._a-zA-Z0-9]*';
 const CONFIG_MAP_KEY_PATTERN = '[-._a-zA-Z0-9]+';
 const PERCENT_PATTERN = '[0-9]+%';
 
@@ -17,7 +16,6 @@ const dns1123Subdomain = anchored(dns1123SubdomainPattern);
 const dns1035Label = anchored(DNS1035_LABEL_PATTERN);
 const qualifiedName = anchored(QUALIFIED_NAME_PATTERN);
 const labelValue = anchored(labelValuePattern);
-const envVarName = anchored(ENV_VAR_NAME_PATTERN);
 const configMapKey = anchored(CONFIG_MAP_KEY_PATTERN);
 const percent = anchored(PERCENT_PATTERN);
 
@@ -114,14 +112,6 @@ export function envVarNameProblems(value: string): string[] {
   if (value === '') return ['environment variable name must be non-empty'];
   if (/^[\x20-\x3c\x3e-\x7e]+$/.test(value)) return [];
   return ["a valid environment variable name must consist only of printable ASCII characters other than '='"];
-}
-
-/** The older, stricter rule, which still applies to `envFrom` keys. */
-export function cIdentifierEnvVarProblems(value: string): string[] {
-  if (envVarName.test(value)) return dotProblems(value);
-  const text =
-    "a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', and must not start with a digit";
-  return [patternText(text, ENV_VAR_NAME_PATTERN, ['my.env-name', 'MY_ENV.NAME', 'MyEnvName1']), ...dotProblems(value)];
 }
 
 /** Keys of the data of ConfigMaps and Secrets. */

@@ -28,7 +28,6 @@ export class SelectorError extends Error {
   override readonly name = 'SelectorError';
 }
 
-export const everything: LabelFilter = { requirements: [], nothing: false };
 export const nothing: LabelFilter = { requirements: [], nothing: true };
 
 export function labelsMatch(filter: LabelFilter, labels: Labels | undefined): boolean {

@@ -106,10 +106,6 @@ export function forbidden(resource: GroupResource | undefined, name: string, det
   return failure('Forbidden', `${subject} is forbidden: ${detail}`, resourceDetails(resource, name));
 }
 
-export function gone(message: string): StatusError {
-  return failure('Gone', message);
-}
-
 /** For a resourceVersion or continue token that was compacted away. */
 export function expired(message: string, options?: Options): StatusError {
   return failure('Expired', message, undefined, options);
@@ -134,13 +130,6 @@ export function serviceUnavailable(message: string, options?: Options): StatusEr
 export function methodNotSupported(resource: GroupResource, action: string): StatusError {
   const text = `${action} is not supported on resources of kind ${quote(qualified(resource))}`;
   return failure('MethodNotAllowed', text, resourceDetails(resource, ''));
-}
-
-/** A transient failure: the client may try again after a delay. */
-export function serverTimeout(resource: GroupResource, operation: string, retryAfterSeconds: number): StatusError {
-  const text = `The ${operation} operation against ${qualified(resource)} could not be completed at this time, please try again.`;
-  const details = { ...resourceDetails(resource, operation), ...(retryAfterSeconds > 0 ? { retryAfterSeconds } : {}) };
-  return failure('ServerTimeout', text, details);
 }
 
 /** The operation may still complete. */

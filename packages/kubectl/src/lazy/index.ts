@@ -2,7 +2,6 @@
 export { readManifests } from '../machine/manifest-files.ts';
 export { lastMs as eventTimeMs } from '../objects/event-times.ts';
 export { type Manifest, mapManifest, parseManifest, scopeOf } from '../objects/manifest-mapping.ts';
-export { parseSelection } from '../objects/selection.ts';
 export { toYaml } from '../printers/printer.ts';
 export { chooseCluster } from '../session/chosen-cluster.ts';
 export { Discovery } from '../session/discovery.ts';

@@ -1,6 +1,6 @@
 // `@wherry/kubectl/portable`: what a simulation uses. Nothing here imports a module of Node.js, not even lazily.
 export { normalizeArguments } from '../command-line/arguments.ts';
-export type { CommandDefinition, Context } from '../command-line/context.ts';
+export type { Context } from '../command-line/context.ts';
 export { durationMs } from '../command-line/durations.ts';
 export {
   type ConnectionFlags,
@@ -43,12 +43,11 @@ export { waitCommand } from '../commands/wait/command.ts';
 export { type WhySite, whyCommand } from '../commands/why/command.ts';
 export { CommandError } from '../errors/command-error.ts';
 export { errorText, isServerError } from '../errors/error-text.ts';
-export { alignColumns } from '../printers/columns.ts';
 export { alignTabs } from '../printers/tabs.ts';
 export { simulatedMachine } from '../session/simulated.ts';
 export { storeCommands } from '../store/command.ts';
 export { confirmRecovery, inspectDataDir, reportRecovery, reportRestore } from '../store/recovery.ts';
-export type { RecoverFlags, RestoreFlags, Slot, StoreFlags, StoreOperations, StoreSite } from '../store/site.ts';
+export type { RecoverFlags, RestoreFlags, Slot, StoreFlags, StoreSite } from '../store/site.ts';
 export type { MemberHealth, Survivor } from '../store/survivors.ts';
 export { escapeControls } from '../terminal/escape.ts';
 export { table } from '../terminal/table.ts';

@@ -16,12 +16,6 @@ export type LeaseId = (number | bigint) & { readonly [brand]: 'LeaseId' };
 /** ID of a member or cluster. This store's IDs are numbers; etcd's use all 64 bits, so large ones are bigints. */
 export type MemberId = number | bigint;
 
-/** @throws {RangeError} if the number is not an integer in 0 … 2^53-1. */
-export function toRevision(value: number): Revision {
-  if (!Number.isSafeInteger(value) || value < 0) throw new RangeError(`Cannot use ${value} as a revision`);
-  return value as Revision;
-}
-
 /** @throws {RangeError} if the number is not an integer of 64 bits. */
 export function toLeaseId(value: number | bigint): LeaseId {
   if (typeof value === 'bigint' && BigInt.asIntN(64, value) !== value) {
