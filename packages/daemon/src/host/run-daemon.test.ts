@@ -3,7 +3,7 @@ import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
 
 const program = `
-import { runDaemon } from '${new URL('../index.ts', import.meta.url)}';
+import { runDaemon } from '${new URL('./run-daemon.ts', import.meta.url)}';
 const start = async ({ count }, host) => {
   host.logger.info({ pid: process.pid, count }, 'born');
   if (count === 3) return host.exit(0, 'enough');
@@ -31,7 +31,7 @@ it('a daemon that restarts in place keeps its process but loses its state', asyn
 
 const failing = `
 import { readFile } from 'node:fs/promises';
-import { runDaemon } from '${new URL('../index.ts', import.meta.url)}';
+import { runDaemon } from '${new URL('./run-daemon.ts', import.meta.url)}';
 runDaemon({ name: 'kubelet', standIn: { program: 'kubelet' }, flags: {}, start: () => readFile('/no/file') });
 `;
 
@@ -53,7 +53,7 @@ it("a stand-in that cannot start ends with upstream's line, and no stack trace",
 });
 
 const printingMetrics = `
-import { runDaemon } from '${new URL('../index.ts', import.meta.url)}';
+import { runDaemon } from '${new URL('./run-daemon.ts', import.meta.url)}';
 const start = async (flags, host) => {
   console.log(await host.metrics.registry.metrics());
   host.exit(0, 'printed');
