@@ -2,14 +2,13 @@ export { type Challenge, readChallenge } from './challenges/challenge.ts';
 export { playCheck, playSetUp } from './challenges/play.ts';
 export { ContainerObserver } from './checks/container-observer.ts';
 export { type ContainerRun, overlaps } from './checks/container-runs.ts';
-export { unfitReason } from './checks/placement.ts';
 export { podProblems, schedulingProblems } from './checks/pod-rules.ts';
 export { unmetSpecs } from './checks/settled.ts';
 export type { StoreHash } from './checks/store-hashes.ts';
 export type { StoredHistory } from './checks/watch-gaps.ts';
 export { differences, WatchHistory } from './checks/watch-history.ts';
 export { isFlood } from './clients/loop.ts';
-export type { ContainerRuns, DaemonLog, ExperimentCluster } from './cluster/experiment-cluster.ts';
+export type { ExperimentCluster } from './cluster/experiment-cluster.ts';
 export type { ClusterInternals, DaemonProcess, InternalsObserver, StoreWrite } from './cluster/internals.ts';
 export type { DaemonState, LabCluster, Member } from './cluster/lab-cluster.ts';
 export type { Drill, DrillScript, DrillSign, DrillSize, DrillStep } from './drills/drill.ts';
@@ -31,13 +30,13 @@ export { BadExperiment } from './experiments/read-file.ts';
 export { experimentSchema } from './experiments/schema.ts';
 export { protectInObject } from './experiments/substitution.ts';
 export { partLines } from './explain/part-lines.ts';
-export { causalChain, Writers, withCauses } from './explain/writers.ts';
+export { causalChain, Writers } from './explain/writers.ts';
 export { Coverage, type Exercised } from './explore/coverage.ts';
 export { explore } from './explore/explore.ts';
 export { type GivenFile, playGivenFile, readGivenFile } from './explore/given-file.ts';
 export { shrink } from './explore/shrink.ts';
 export type { Play, Trial } from './explore/trial.ts';
-export { type Agreement, agreement, type FactRow, factRows, isVerdict } from './facts/compare-facts.ts';
+export { type Agreement, agreement, factRows, isVerdict } from './facts/compare-facts.ts';
 export type { Facts } from './facts/facts.ts';
 export { isClientFault } from './faults/client-faults.ts';
 export { type FaultFlags, parseFaultFlags } from './faults/flags.ts';
@@ -52,7 +51,6 @@ export {
   allFaultNames,
   checkRequest,
   describeFaultKinds,
-  type FaultName,
   type FaultRequest,
   faultNames,
   targetedPod,
@@ -95,7 +93,6 @@ export { renderSurveyChanges } from './report/render-survey.ts';
 export { describeFault, describeStep } from './run/describe.ts';
 export {
   describeObserved,
-  formatMeasured,
   isAsExpected,
   isMeasurement,
   isTime,
@@ -117,7 +114,6 @@ export { overloadCaveat } from './story/caveat.ts';
 export { tellObserved } from './story/observed.ts';
 export { counted, roughly, sentenceOf } from './story/statement.ts';
 export { overlapping, tellStory } from './story/story.ts';
-export { answersOf } from './study/answer.ts';
 export { basisOf, differenceLines } from './study/basis.ts';
 export { compareStudies, conclusionsOf, describeAgreement } from './study/compare-studies.ts';
 export { COMPARISON_RULE } from './study/judge.ts';

@@ -3,8 +3,6 @@ export { SimulatedCluster } from '../cluster/cluster.ts';
 export { untilNoProblem } from '../cluster/readiness.ts';
 export type { ClusterSettings } from '../daemons/settings.ts';
 export type { ChangingCommand } from '../shell/changing-command.ts';
-export type { KnownNames } from '../shell/complete.ts';
-export type { LineOptions } from '../shell/run-line.ts';
 export { experimentCluster } from './experiment-cluster.ts';
 export { completeLine, onlyReads, runCommand, runLine } from './lazy-commands.ts';
 export { whyNotSimulated } from './needs-real.ts';
