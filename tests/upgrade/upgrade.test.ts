@@ -95,9 +95,11 @@ async function expectReleasedObjectsAfterUp() {
   // --bind-address makes the metrics-server's Service an ExternalName, which has no IPAddress.
   const ofMetrics = ([key, { spec }]) =>
     key === 'services/kube-system/metrics-server' || spec?.parentRef?.name === 'metrics-server';
+  // Its kubelet may already have finished the deletion.
+  const isTerminatingPod = ([key, { metadata }]) => key.startsWith('pods/') && metadata.deletionTimestamp !== undefined;
   return expectReleasedObjects(
     atRest,
-    Object.entries(released).filter((entry) => !ofMetrics(entry) && !isVolume(entry[0])),
+    Object.entries(released).filter((entry) => !ofMetrics(entry) && !isVolume(entry[0]) && !isTerminatingPod(entry)),
   );
 }
 
