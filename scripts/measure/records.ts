@@ -71,8 +71,8 @@ export function whyNotOfficial(experiment: Experiment, flag = controlPlane(exper
 export function recordOf(experiment: Experiment, summary: Summary): MeasuredRun {
   const { profile, failures = 'upstream', official, simulated, host, facts, expectations, invariants } = summary;
   if (facts === undefined) throw new Error(`The run of ${experiment.name} has no facts`);
-  const figures = expectations.flatMap(({ what, observedMs, observed = observedMs }) =>
-    observed === undefined ? [] : [[what, observed]],
+  const figures = expectations.flatMap(({ name, observedMs, observed = observedMs }) =>
+    observed === undefined ? [] : [[name, observed]],
   );
   return {
     experiment: experiment.name,
@@ -84,7 +84,7 @@ export function recordOf(experiment: Experiment, summary: Summary): MeasuredRun 
     ...(host && { cores: host.cores, load: host.load }),
     facts,
     figures: Object.fromEntries(figures),
-    violated: invariants.flatMap(({ id = '', verdict }) => (verdict === 'violated' ? id : [])),
+    violated: invariants.flatMap(({ id, verdict }) => (verdict === 'violated' ? id : [])),
   };
 }
 

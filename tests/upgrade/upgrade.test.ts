@@ -95,9 +95,11 @@ async function expectReleasedObjectsAfterUp() {
   // --bind-address makes the metrics-server's Service an ExternalName, which has no IPAddress.
   const ofMetrics = ([key, { spec }]) =>
     key === 'services/kube-system/metrics-server' || spec?.parentRef?.name === 'metrics-server';
+  // Its kubelet may already have finished the deletion.
+  const isTerminatingPod = ([key, { metadata }]) => key.startsWith('pods/') && metadata.deletionTimestamp !== undefined;
   return expectReleasedObjects(
     atRest,
-    Object.entries(released).filter((entry) => !ofMetrics(entry) && !isVolume(entry[0])),
+    Object.entries(released).filter((entry) => !ofMetrics(entry) && !isVolume(entry[0]) && !isTerminatingPod(entry)),
   );
 }
 
@@ -113,23 +115,19 @@ describe(`the folder of a cluster that ${commit} runs`, () => {
     expect(released['configmaps/shop/settings'].data.mode).toBe('only-in-the-wal');
   });
 
-  it('is taken over by "up", which restarts every daemon and keeps objects, flags and authorities', async () => {
-    for (const name of [...records.keys()].filter((name) => !/^(store|apiserver)-/.test(name)))
-      processes.push(await startAsReleased(records.get(name)));
-    // Every daemon works with the release's flags.
-    await eventually('the daemons', async () => {
-      const daemons = await cluster.daemons();
-      expect(daemons.filter(({ healthy }) => !healthy)).toEqual([]);
-    });
-    const { daemons } = JSON.parse(await wherry('status', '-o', 'json'));
-    expect(daemons.map(({ pid }) => pid).sort()).toEqual(processes.map(({ pid }) => pid).sort());
+  it('needs "down" before "up", which keeps objects, flags and authorities', async () => {
     const authority = cluster.read('pki/ca.crt');
     const config = JSON.parse(cluster.read('cluster.json'));
     expect(config).not.toHaveProperty('formatVersion');
 
+    await expect(wherry(...up)).rejects.toThrow('older than the previous release: run "wherry down" first');
+    expect(JSON.parse(cluster.read('cluster.json'))).toEqual(config);
+    expect(processes.map(stateOf)).toEqual(['running', 'running']);
+
+    await wherry('down');
+    expect(processes.map(stateOf)).toEqual(['gone', 'gone']);
     await wherry(...up);
 
-    expect(processes.map(stateOf)).toEqual([...records.keys()].map(() => 'gone'));
     expect(cluster.read('pki/ca.crt')).toBe(authority);
     const { ingress: _, ...ports } = config.ports;
     expect(JSON.parse(cluster.read('cluster.json'))).toMatchObject({
@@ -220,6 +218,27 @@ describe.each([
   });
 });
 
+it('a cluster that cc358777 runs is taken over by "up", which restarts every daemon', async () => {
+  await open('cc358777');
+  const processes = await startServers();
+  for (const name of [...records.keys()].filter((name) => !/^(store|apiserver)-/.test(name)))
+    processes.push(await startAsReleased(records.get(name)));
+  // Every daemon works with the release's flags.
+  await eventually('the daemons', async () => {
+    const daemons = await cluster.daemons();
+    expect(daemons.filter(({ healthy }) => !healthy)).toEqual([]);
+  });
+  const { daemons } = JSON.parse(await wherry('status', '-o', 'json'));
+  expect(daemons.map(({ pid }) => pid).sort()).toEqual(processes.map(({ pid }) => pid).sort());
+  const authority = cluster.read('pki/ca.crt');
+
+  await wherry(...up);
+
+  expect(processes.map(stateOf)).toEqual([...records.keys()].map(() => 'gone'));
+  expect(cluster.read('pki/ca.crt')).toBe(authority);
+  await expectReleasedObjectsAfterUp();
+});
+
 describe('the store of 2e5bc7a8', () => {
   const guard = () => cluster.path('data', 'store-1', 'member', '.touch');
   beforeAll(async () => {
@@ -244,13 +263,11 @@ describe('the store of 2e5bc7a8', () => {
     await cluster.withClient(async (client) => {
       const create = (nodePort) => client.create(resources.services, service(nodePort), { namespace });
       await expect(create(30_080)).rejects.toThrow('port is already allocated');
-      await eventually("the release's API server has lost its lease", async () => {
-        // In the other byte order, the release's record has this port.
-        await create(32_680);
-        await client.delete(resources.services, 'second', { namespace });
-        await wherry('store', 'snapshot', 'save', later);
-        expect(readFileSync(later).includes(`"range":"30000-32767","data":"${data}"`)).toBe(true);
-      });
+      // In the other byte order, the release's record has this port.
+      await create(32_680);
+      await client.delete(resources.services, 'second', { namespace });
+      await wherry('store', 'snapshot', 'save', later);
+      expect(readFileSync(later).includes(`"range":"30000-32767","data":"${data}"`)).toBe(true);
       await expect(create(30_080)).rejects.toThrow('port is already allocated');
     });
   });

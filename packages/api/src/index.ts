@@ -1,7 +1,6 @@
 // The Kubernetes API's types and the rules that several components share. No I/O.
 
 export { applyDefaults } from './defaults/apply-defaults.ts';
-export * from './deprecated.ts';
 export type * from './generated/types.ts';
 export * from './json-path/json-path.ts';
 export * from './meta/conditions.ts';
@@ -48,7 +47,6 @@ export { holdsSentEmpty, noteSentEmpty, sentEmptyFields, wasSent, withoutSentEmp
 export { equalByAmounts, withoutKeptSpellings } from './schema/spellings.ts';
 export { strictJsonProblems } from './schema/strict-json.ts';
 export { facts } from './schema/table.ts';
-export { canonicalTime, TimeFormatError } from './schema/time.ts';
 export * from './selectors/field-selector.ts';
 export * from './selectors/label-selector.ts';
 export * from './selectors/parse-label-selector.ts';

@@ -24,7 +24,7 @@ function answerLine(line) {
 }
 
 function head() {
-  const outcome = run.verdict ?? (run.held ? 'passed' : 'failed');
+  const outcome = run.verdict;
   const expected = run.invariants.filter(
     ({ problems, isViolationExpected }) => isViolationExpected && problems.length > 0,
   );
@@ -102,9 +102,9 @@ function story() {
 const differs = 'This run violated an invariant, so the text below does not describe it.';
 const isViolated = run.invariants.some(({ problems }) => problems.length > 0);
 const lesson = () => [
-  ...(run.learn === '' ? [] : [make('h2', {}, isViolated ? 'What a correct cluster does' : 'What it teaches')]),
-  ...(run.learn !== '' && isViolated ? [make('p', { class: 'bad' }, differs)] : []),
-  ...run.learn.split(/\n\s*\n/).map((text) => make('p', {}, text)),
+  ...(run.description === '' ? [] : [make('h2', {}, isViolated ? 'What a correct cluster does' : 'What it teaches')]),
+  ...(run.description !== '' && isViolated ? [make('p', { class: 'bad' }, differs)] : []),
+  ...run.description.split(/\n\s*\n/).map((text) => make('p', {}, text)),
 ];
 
 const sourceLink = (href) => (/^https?:\/\//.test(href ?? '') ? make('a', { href }, 'source') : undefined);
@@ -138,7 +138,7 @@ function expectations() {
     make(
       'tr',
       {},
-      make('td', {}, each.what),
+      make('td', {}, each.name),
       make('td', { class: 'figure', 'data-name': 'Here' }, figure(each)),
       make('td', { 'data-name': 'Expected' }, each.wanted || 'only measured'),
       make('td', { 'data-name': 'Upstream' }, ...upstreamFigures(each)),
@@ -163,7 +163,7 @@ function whereTimeWent() {
   const reasons = [...new Set(times.flatMap(({ parts }) => parts.flatMap(({ reason }) => reason ?? [])))];
   const shade = ({ reason }) =>
     reason === undefined ? { class: 'unexplained' } : { class: `shade-${reasons.indexOf(reason) % PART_SHADES}` };
-  const figures = times.map(({ what, observedMs, parts, shownParts }) => {
+  const figures = times.map(({ name, observedMs, parts, shownParts }) => {
     const longestMs = Math.max(...shownParts.map(({ ms }) => ms));
     const segments = parts.map((part) => make('i', { ...shade(part), style: `flex-grow: ${part.ms}` }));
     const rows = shownParts.map((part) =>
@@ -172,7 +172,7 @@ function whereTimeWent() {
     return make(
       'figure',
       { class: 'parts' },
-      make('figcaption', {}, `${what}: `, make('strong', {}, time(observedMs))),
+      make('figcaption', {}, `${name}: `, make('strong', {}, time(observedMs))),
       make('div', { class: 'bar', 'aria-hidden': 'true' }, ...segments),
       make('ol', {}, ...rows),
     );
@@ -184,7 +184,7 @@ function whereTimeWent() {
 /** The longest timers that have decided a step of the story, and are no part of a measured time. */
 function otherTimers(measured) {
   const lengthMs = ({ fromMs, toMs }) => toMs - fromMs;
-  const others = (run.timers ?? [])
+  const others = run.timers
     .filter((timer) => timer.hasDecided && !measured.includes(timer.reason) && lengthMs(timer) >= 1000)
     .filter(({ toMs }) => toMs > run.originMs && toMs <= run.main.toMs)
     .sort((a, b) => lengthMs(b) - lengthMs(a));
@@ -234,7 +234,7 @@ function costs() {
 }
 
 function faultHits() {
-  const items = (run.faults ?? []).map(({ what, hitsText }) => make('li', {}, `${what}: ${hitsText}`));
+  const items = run.faults.map(({ what, hitsText }) => make('li', {}, `${what}: ${hitsText}`));
   return items.length === 0 ? [] : [make('h2', {}, 'What each fault hit'), make('ul', {}, ...items)];
 }
 
@@ -248,8 +248,7 @@ function observedFacts() {
 }
 
 function invariants() {
-  const items = run.invariants.map(({ id, what, problems, unchecked, verdict: recorded }) => {
-    const outcome = recorded ?? (problems.length > 0 ? 'violated' : unchecked === undefined ? 'held' : 'not-checked');
+  const items = run.invariants.map(({ id, what, problems, unchecked, verdict: outcome }) => {
     const found = problems.slice(0, 20).map((text) => make('li', {}, text));
     return make(
       'li',
@@ -259,7 +258,7 @@ function invariants() {
         'div',
         {},
         `${what} `,
-        id && make('code', { class: 'soft' }, id),
+        make('code', { class: 'soft' }, id),
         unchecked && make('div', { class: 'soft small' }, unchecked),
         found.length === 0 ? undefined : make('ul', { class: 'bad small' }, ...found),
       ),

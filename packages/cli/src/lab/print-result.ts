@@ -48,24 +48,24 @@ export function invariantLines(invariant: RunResult['invariants'][number]): read
 }
 
 export function expectationLine(expectation: RunResult['expectations'][number]): string {
-  const { what, wanted, held } = expectation;
+  const { name, wanted, held } = expectation;
   const upstream = upstreamText(expectation);
   if (isMeasurement(expectation)) {
-    return `• ${what}: ${describeObserved(expectation)}${upstream && ` (upstream: ${upstream})`}`;
+    return `• ${name}: ${describeObserved(expectation)}${upstream && ` (upstream: ${upstream})`}`;
   }
-  return `${held ? '✓' : '✗'} ${what}: ${describeObserved(expectation)} (${wanted}${upstream && `; upstream: ${upstream}`})`;
+  return `${held ? '✓' : '✗'} ${name}: ${describeObserved(expectation)} (${wanted}${upstream && `; upstream: ${upstream}`})`;
 }
 
 /** @param listsSteps false if they were printed as they ended */
 export function printResult({ terminal }: Context, result: RunResult, listsSteps: boolean): void {
-  const { steps, expectations, effects = [], invariants, facts, host, verdict, simulated, seed, trace } = result;
+  const { steps, expectations, effects, invariants, facts, host, verdict, simulated, seed, trace } = result;
   const answer = answerOf(result, tellStory(result));
   const parts = [
     answer,
     effects.filter(({ text }) => !answer.some((line) => line.includes(text))).map(({ text }) => `  ${text}`),
     listsSteps ? steps.map(stepLine) : [],
     [
-      ...(result.faults ?? []).map((fault) => `• hits of the fault ${fault.what}: ${describeHits(fault)}`),
+      ...result.faults.map((fault) => `• hits of the fault ${fault.what}: ${describeHits(fault)}`),
       ...expectations.filter(isWorthTelling).flatMap((each) => [expectationLine(each), ...partLines(each.parts ?? [])]),
       ...differenceLines(expectations).map((line) => `${UNLIKE_KUBERNETES} ${line}`),
       ...invariants.flatMap(invariantLines),

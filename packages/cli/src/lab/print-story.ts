@@ -80,17 +80,17 @@ function happenings({ setup, episodes, untold }: ReturnType<typeof tellStory>, w
 
 function whereTimeWent({ expectations }: RunResult, width: number): readonly string[] {
   const times = expectations.flatMap((each) => {
-    const { what, parts = [] } = each;
+    const { name, parts = [] } = each;
     if (parts.every(({ reason }) => reason === undefined)) return [];
-    return [wrapAfter('  ', `${what}: ${describeObserved(each)}`, width), ...partLines(parts, width)];
+    return [wrapAfter('  ', `${name}: ${describeObserved(each)}`, width), ...partLines(parts, width)];
   });
   const doubts = differenceLines(expectations).map((line) => wrapAfter('  ', `${UNLIKE_KUBERNETES} ${line}`, width));
   return times.length + doubts.length === 0 ? [] : ['Where the time went', ...times, ...doubts];
 }
 
-function teaching({ learn, held }: RunResult, width: number): readonly string[] {
-  if (learn === '') return [];
-  const paragraphs = learn.split(/\n\s*\n/).map((text) => wrapAfter('  ', text.replaceAll('\n', ' '), width));
+function teaching({ description, held }: RunResult, width: number): readonly string[] {
+  if (description === '') return [];
+  const paragraphs = description.split(/\n\s*\n/).map((text) => wrapAfter('  ', text.replaceAll('\n', ' '), width));
   return [held ? 'What it teaches' : 'What the experiment expects', paragraphs.join('\n\n')];
 }
 

@@ -157,8 +157,6 @@ export interface LoadHistory {
 export interface FaultView {
   readonly id: string;
   readonly kind: string;
-  /** What the page calls it, such as `partition` for the kind `cut`. */
-  readonly name?: string;
   readonly text: string;
   readonly owner: string;
   readonly beganAtMs: number;
@@ -262,7 +260,7 @@ export interface ProbeView {
 export interface ExperimentView {
   readonly name: string;
   readonly title: string;
-  readonly learn: string;
+  readonly description: string;
   /** The flags of `wherry up` that this cluster lacks for it. */
   readonly lacks: readonly string[];
   /** It reaches beyond objects of its own, and this cluster is its user's. */

@@ -73,14 +73,10 @@ export interface PodEnvironment {
 
 /** The files that the kubelet and a pod's containers share. */
 export interface PodFiles {
-  /** @deprecated Let `write` make the pod's folder. It is called before a sandbox's files are written. */
-  prepare?(podUid: string): Promise<void>;
   hostResolver(): Promise<ResolverConfig>;
   /** The node's own /etc/hosts. */
   hostHosts(): Promise<string>;
   write(podUid: string, file: 'etcHosts' | 'resolvConf', text: string): Promise<void>;
-  /** Whether the pod's resolv.conf is missing, or is no file. Absent where nothing can remove it. */
-  lacksResolvConf?(podUid: string): Promise<boolean>;
   /** The end of what the container wrote to its termination log. */
   terminationMessage(container: RuntimeContainer, bytesMax: number): Promise<Buffer | undefined>;
 }

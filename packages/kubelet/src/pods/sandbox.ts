@@ -176,7 +176,6 @@ function logTruncatedHostname(pod: BoundPod, { dns, logger }: PodEnvironment): v
 async function sandboxResolver(pod: BoundPod, environment: PodEnvironment): Promise<ResolverConfig | undefined> {
   const { files, dns, events, logger } = environment;
   if (files === undefined) return undefined;
-  await files.prepare?.(pod.metadata.uid);
   const { resolver, problems } = truncateResolver(podResolver(pod, dns, await files.hostResolver()));
   if (dns.nameservers.length === 0 && wantsClusterDns(pod)) {
     const why = 'kubelet does not have ClusterDNS IP configured and cannot create Pod using "ClusterFirst" policy.';
@@ -199,23 +198,6 @@ async function writeResolvConf(
 ): Promise<void> {
   if (resolver === undefined || (await runtime.providesResolvConf?.(sandboxId)) === true) return;
   await files?.write(pod.metadata.uid, 'resolvConf', formatResolvConf(resolver));
-}
-
-/**
- * Makes sure that a container that starts finds a resolv.conf. Release 0.5.0 has left sandboxes without the file.
- * @returns whether the runtime provides it
- */
-export async function ensureResolvConf(
-  pod: BoundPod,
-  sandboxId: string,
-  environment: PodEnvironment,
-): Promise<boolean> {
-  const { files, runtime } = environment;
-  if ((await runtime.providesResolvConf?.(sandboxId)) === true) return true;
-  if ((await files?.lacksResolvConf?.(pod.metadata.uid)) === true) {
-    await writeResolvConf(pod, sandboxId, await sandboxResolver(pod, environment), environment);
-  }
-  return false;
 }
 
 /** As upstream, the kubelet writes the file each time a container starts, so it also exists in a sandbox that another kubelet created. */

@@ -53,7 +53,7 @@ export function checkReferences(experiment: Experiment, errorAt: ErrorAt): void 
   ];
   for (const { period, path } of periods) {
     for (const end of ['from', 'to'] as const) {
-      const count = all.filter(({ as }) => as !== undefined && as === period[end]).length;
+      const count = all.filter(({ name }) => name !== undefined && name === period[end]).length;
       if (count > 1) {
         throw errorAt([...path, end], `${count} steps have the name "${period[end]}": give each a name of its own`);
       }
@@ -61,7 +61,7 @@ export function checkReferences(experiment: Experiment, errorAt: ErrorAt): void 
   }
   const early = [
     { value: cluster, path: ['cluster'] },
-    ...expect.map((each, index) => ({ value: omit(each, 'what', 'upstream'), path: ['expect', index] })),
+    ...expect.map((each, index) => ({ value: omit(each, 'name', 'upstream'), path: ['expect', index] })),
   ];
   for (const { value, path } of early) {
     const [placeholder] = PLACEHOLDER.exec(JSON.stringify(value)) ?? [];
@@ -125,7 +125,7 @@ function loadProblem({ step, before, beside }: PlacedStep): string | undefined {
     return undefined;
   }
   const isStopped = [...before.slice(index), ...beside].some(
-    (each) => each.kind === 'stop' && each.step === earlier.as,
+    (each) => each.kind === 'stop' && each.step === earlier.name,
   );
   const advice = 'name all files in one "load", with commas between them, or use "run: apply -f"';
   return isStopped ? undefined : `${earlier.path} is still loaded: ${advice}`;
@@ -134,7 +134,7 @@ function loadProblem({ step, before, beside }: PlacedStep): string | undefined {
 function nameProblem({ step, before, beside }: PlacedStep, all: readonly Step[]): string | undefined {
   const require = (name: string, kinds: readonly Step['kind'][] | undefined, which: string) => {
     const namesOf = (steps: readonly Step[]) =>
-      steps.flatMap(({ kind, as }) => (kinds?.includes(kind) === false ? [] : (as ?? [])));
+      steps.flatMap((each) => (kinds?.includes(each.kind) === false ? [] : (each.name ?? [])));
     if (!namesOf(all).includes(name)) {
       return `no ${which} has the name "${name}"${suggest(name, namesOf(all))}`;
     }
@@ -142,18 +142,18 @@ function nameProblem({ step, before, beside }: PlacedStep, all: readonly Step[])
   };
   const lastAbout = (name: string | undefined) =>
     before.findLast((each) =>
-      each.kind === 'stop' ? each.step === name : each.as === name && stoppable.includes(each.kind),
+      each.kind === 'stop' ? each.step === name : each.name === name && stoppable.includes(each.kind),
     );
 
   if (step.kind === 'stop') {
-    const isOver = lastAbout(step.step)?.kind === 'stop' && !beside.some(({ as }) => as === step.step);
+    const isOver = lastAbout(step.step)?.kind === 'stop' && !beside.some(({ name }) => name === step.step);
     return isOver ? `"${step.step}" is stopped twice` : require(step.step, stoppable, 'fault, clients or traffic step');
   }
-  if (stoppable.includes(step.kind) && step.as !== undefined) {
-    const earlier = lastAbout(step.as);
-    const isStopped = all.some((each) => each.kind === 'stop' && each.step === step.as);
+  if (stoppable.includes(step.kind) && step.name !== undefined) {
+    const earlier = lastAbout(step.name);
+    const isStopped = all.some((each) => each.kind === 'stop' && each.step === step.name);
     const isTaken = earlier !== undefined && earlier.kind !== 'stop' && (isStopped || step.kind !== 'fault');
-    return isTaken ? `an earlier step that is not stopped yet has the name "${step.as}"` : undefined;
+    return isTaken ? `an earlier step that is not stopped yet has the name "${step.name}"` : undefined;
   }
   const condition = 'condition' in step ? step.condition : {};
   if ('traffic' in condition) {

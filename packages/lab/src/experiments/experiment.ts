@@ -158,8 +158,8 @@ export interface PreparedLoad {
 }
 
 interface AnyStep {
-  /** The step's `name` in the file. It names the step's moment, for use in expectations. */
-  readonly as?: string;
+  /** It names the step's moment, for use in expectations. */
+  readonly name?: string;
   readonly note?: string;
   readonly phase?: StepPhase;
   /** If it fails, the run goes on and can pass. */
@@ -238,7 +238,7 @@ export interface CountQuery {
 
 /** What is measured between two named steps. Without a bound it is a measurement, which cannot fail. */
 export interface Expectation extends Partial<MetricQuery> {
-  readonly what: string;
+  readonly name: string;
   /** May be absent for a `value`, which is read at `to`. */
   readonly from?: string;
   readonly to: string;
@@ -294,7 +294,7 @@ export interface Experiment {
   /** What broke and why, in a run that passes. */
   readonly summary?: string;
   /** What it teaches, in a few plain sentences. */
-  readonly learn: string;
+  readonly description: string;
   readonly incident?: Incident;
   readonly cluster: ClusterSize & ClusterFailures & DaemonFlags & NodeTraits;
   readonly steps: readonly Step[];

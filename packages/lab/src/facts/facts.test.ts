@@ -3,13 +3,13 @@ import { parseLogEvent } from '../record/log-event.ts';
 import { agreement } from './compare-facts.ts';
 import { factsOf } from './facts.ts';
 
-const record = { startedMs: 1000, endedMs: 9000, steps: [], expectations: [], events: [] };
+const record = { startedMs: 1000, endedMs: 9000, steps: [], expectations: [], events: [], observations: [], exits: [] };
 
 test('steps are named by their text, and what was not reached is left out', () => {
   const steps = [{ what: 'check' }, { what: 'wait 2s' }, { what: 'check', problem: 'no' }];
   const expectations = [
-    { what: 'late', observedMs: 5, held: false },
-    { what: 'never', held: false },
+    { name: 'late', observedMs: 5, held: false },
+    { name: 'never', held: false },
   ];
   expect(factsOf({ ...record, steps, expectations })).toEqual({
     steps: { check: true, 'check (2)': false },

@@ -27,8 +27,8 @@ export interface Exit {
 
 /** The parts of a run's record that tell what happened. */
 interface Happenings {
-  readonly observations?: readonly Observation[];
-  readonly exits?: readonly Exit[];
+  readonly observations: readonly Observation[];
+  readonly exits: readonly Exit[];
   readonly events: readonly TimelineEvent[];
 }
 
@@ -38,7 +38,7 @@ interface FactsRecord extends Happenings {
   readonly gaps?: readonly Gap[];
   readonly steps: readonly { readonly what: string; readonly problem?: string; readonly ignoredProblem?: string }[];
   readonly expectations: readonly {
-    readonly what: string;
+    readonly name: string;
     readonly held: boolean;
     readonly observedMs?: number;
     readonly observed?: number;
@@ -50,14 +50,14 @@ export function factsOf(record: FactsRecord): Facts {
   const { startedMs, endedMs } = record;
   const steps = record.steps.filter(({ what }) => !what.startsWith('wait '));
   const verdicts = steps.map(({ what, problem, ignoredProblem }) => ({
-    what,
+    name: what,
     held: (problem ?? ignoredProblem) === undefined,
   }));
   const measured = record.expectations.filter(
     ({ observedMs, observed, problem }) => (observedMs ?? observed ?? problem) !== undefined,
   );
   // Whether a restart falls within a run depends on when the run ends, so only conditions can ask for one.
-  const exits = record.exits?.map(({ restartedMs: _, ...exit }) => exit) ?? [];
+  const exits = record.exits.map(({ restartedMs: _, ...exit }) => exit);
   const observed = allObservations({ ...record, exits }).filter(({ atMs }) => atMs >= startedMs && atMs <= endedMs);
   const incomplete = (['requests', 'exits'] as const).filter((part) => lacks(record.gaps ?? [], part));
   return {
@@ -80,7 +80,7 @@ export function wasObserved(
 }
 
 /** What the lab's clients saw, who exited, and who listed again. A fact may come several times. */
-export function allObservations({ observations = [], exits = [], events }: Happenings): readonly Observation[] {
+export function allObservations({ observations, exits, events }: Happenings): readonly Observation[] {
   const ofExits: Observation[] = [];
   for (const { kind, atMs, restartedMs, isOutOfMemory } of exits) {
     ofExits.push({ fact: exited(kind), atMs });
@@ -105,12 +105,12 @@ function listOfPods({ request, atMs }: TimelineEvent): readonly Observation[] {
 }
 
 /** The second of two equal texts gets ` (2)`. */
-function numberRepeats(all: readonly { readonly what: string; readonly held: boolean }[]): Record<string, boolean> {
+function numberRepeats(all: readonly { readonly name: string; readonly held: boolean }[]): Record<string, boolean> {
   const counts = new Map<string, number>();
-  const entries = all.map(({ what, held }) => {
-    const count = (counts.get(what) ?? 0) + 1;
-    counts.set(what, count);
-    return [count === 1 ? what : `${what} (${count})`, held] as const;
+  const entries = all.map(({ name, held }) => {
+    const count = (counts.get(name) ?? 0) + 1;
+    counts.set(name, count);
+    return [count === 1 ? name : `${name} (${count})`, held] as const;
   });
   return Object.fromEntries(entries);
 }

@@ -19,7 +19,7 @@ export interface Comparison {
     'experiment' | 'profile' | 'host' | 'simulated' | 'failures' | 'mitigations'
   > & {
     readonly run: string;
-    readonly verdict: NonNullable<RunResult['verdict']>;
+    readonly verdict: RunResult['verdict'];
     readonly official: NonNullable<RunResult['official']>;
     readonly bugs: readonly string[];
     /** What its record lacks, as sentences. */
@@ -38,7 +38,7 @@ export interface Comparison {
     readonly held: readonly (boolean | null)[];
   }[];
   readonly invariants: readonly (Pick<InvariantResult, 'id' | 'what'> & {
-    readonly verdicts: readonly (NonNullable<InvariantResult['verdict']> | null)[];
+    readonly verdicts: readonly (InvariantResult['verdict'] | null)[];
   })[];
   readonly facts: readonly FactRow[];
   /** The statements of both stories in the order of time. `side` is the index of the run. */
@@ -57,7 +57,7 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
   });
   const [{ result: first }, { result: second }] = named;
   const runs = stories.map(({ name, result, originMs }) => {
-    const { experiment, profile, host, official = {}, bugs = [], held, simulated, failures, mitigations } = result;
+    const { experiment, profile, host, official = {}, bugs = [], verdict, simulated, failures, mitigations } = result;
     const settings = [
       first.experiment !== second.experiment && experiment,
       controlPlaneOf(result),
@@ -65,7 +65,6 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
       first.seed !== second.seed && `seed ${result.seed}`,
     ];
     const controlPlane = settings.filter(Boolean).join(', ');
-    const verdict = result.verdict ?? (held ? 'passed' : 'failed');
     return {
       run: name,
       experiment,
@@ -82,20 +81,22 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
       ...(simulated && { simulated }),
     };
   });
-  const told = rows(named.map(({ result }) => result.expectations)).filter(([, both]) =>
+  const allExpectations = named.map(({ result }) => result.expectations);
+  const told = rows(allExpectations, 'name').filter(([, both]) =>
     both.some((each) => each !== undefined && isWorthTelling(each)),
   );
-  const expectations = told.map(([{ what, wanted }, both]) => ({
-    what,
+  const expectations = told.map(([{ name, wanted }, both]) => ({
+    what: name,
     wanted,
     observedMs: both.map((each) => each?.observedMs ?? null),
     observed: both.map((each) => (each === undefined ? null : describeObserved(each))),
     held: both.map((each) => each?.held ?? null),
   }));
-  const invariants = rows(named.map(({ result }) => result.invariants)).map(([{ id, what }, both]) => ({
-    ...(id !== undefined && { id }),
+  const allInvariants = named.map(({ result }) => result.invariants);
+  const invariants = rows(allInvariants, 'what').map(([{ id, what }, both]) => ({
+    id,
     what,
-    verdicts: both.map((each) => (each === undefined ? null : verdictOf(each))),
+    verdicts: both.map((each) => each?.verdict ?? null),
   }));
   const timeline = stories.flatMap(({ episodes, originMs }, side) =>
     episodes
@@ -126,17 +127,13 @@ export function controlPlaneOf(result: RunResult): string {
   return describeMode(command.includes(' --kubeconfig ') ? `Kubernetes ${server}` : programs, result);
 }
 
-/** For each `what` of either run: its first entry, and each run's. */
-function rows<T extends { readonly what: string }>(runs: readonly (readonly T[])[]) {
+/** For each value of the key in either run: its first entry, and each run's. */
+function rows<T>(runs: readonly (readonly T[])[], key: keyof T) {
   const all = runs.flat();
   return all
-    .filter((entry) => all.find(({ what }) => what === entry.what) === entry)
-    .map((entry) => [entry, runs.map((run) => run.find(({ what }) => what === entry.what))] as const);
+    .filter((entry) => all.find((each) => each[key] === entry[key]) === entry)
+    .map((entry) => [entry, runs.map((run) => run.find((each) => each[key] === entry[key]))] as const);
 }
-
-/** Old records have no verdict. */
-const verdictOf = ({ verdict, problems, unchecked }: InvariantResult) =>
-  verdict ?? (problems.length > 0 ? 'violated' : unchecked === undefined ? 'held' : 'not-checked');
 
 /** For example `etcd 3.4.23, kube-apiserver and kube-scheduler 1.34.3`; the whole control plane is `Kubernetes`. */
 export function describePrograms(official: NonNullable<RunResult['official']>): string {

@@ -46,7 +46,7 @@ function failureOf(run: RunResult): string | undefined {
   const sentences = [
     ...violated.slice(0, 1).map(({ what, problems }) => `It is not true that ${what}: ${inOneLine(problems[0])}`),
     ...failed.filter((step) => step === first || step.isUnhitFault).map(describeFailedStep),
-    ...missed.map((each) => `“${each.what}” was ${describeObserved(each)}, and should be ${each.wanted}`),
+    ...missed.map((each) => `“${each.name}” was ${describeObserved(each)}, and should be ${each.wanted}`),
     ...spared.map(({ what }) => `The experiment expects a violation of “${what}”, and there was none`),
     ...(switchedOn.length === 0 ? [] : [`It ran with ${enumerated(switchedOn)}`]),
   ];
@@ -71,7 +71,7 @@ function inOneLine(text = ''): string {
 
 /** The user's objects come first, then the experiment's own notes and the control plane, and last what was not harmed. */
 function effectsOf(run: RunResult, { episodes }: Story): readonly string[] {
-  const { effects = [], exits = [], endsBroken } = run;
+  const { effects, exits, endsBroken } = run;
   const { harms = [], spared = [] } = Object.groupBy(effects, ({ kind }) => (kind === 'none' ? 'spared' : 'harms'));
   const felt = episodes
     .flatMap(({ statements }) => statements)
@@ -101,8 +101,8 @@ function effectLines(sentences: readonly string[], linesMax: number): readonly s
 /** Times first. One that has missed its bound is among the failures. */
 function measuredValues({ expectations }: RunResult): readonly string[] {
   const shown = expectations.filter((each) => hasValue(each) && (each.held || !isMeasured(each)));
-  const rank = ({ measure = 'time' }: ExpectationResult) => (isTime(measure) ? 0 : 1);
-  return shown.toSorted((a, b) => rank(a) - rank(b)).map((each) => `${each.what}: ${describeObserved(each)}`);
+  const rank = ({ measure }: ExpectationResult) => (isTime(measure) ? 0 : 1);
+  return shown.toSorted((a, b) => rank(a) - rank(b)).map((each) => `${each.name}: ${describeObserved(each)}`);
 }
 
 /** Fills lines in order. The last one that is allowed takes all the rest. */
@@ -130,7 +130,7 @@ function checksNotMade({ invariants, endsBroken, lanes }: RunResult): readonly s
     'ordered-watch',
     ...(lanes.includes('store-2') ? ['same-history'] : []),
   ];
-  const unmade = invariants.filter(({ id = '', verdict }) => verdict === 'not-checked' && ids.includes(id));
+  const unmade = invariants.filter(({ id, verdict }) => verdict === 'not-checked' && ids.includes(id));
   const whether = enumerated(unmade.map(({ what }) => `whether ${what}`));
   return unmade.length === 0 ? [] : [`Not known: ${whether}, because the cluster has ended broken.`];
 }

@@ -19,10 +19,10 @@ interface Candidate extends TimePart {
 
 /** The experiment's own waits do not count, because its author knows them. */
 export function largestWaitOf(run: RunResult): string | undefined {
-  const measured = run.expectations.flatMap(({ what, parts = [] }) => {
+  const measured = run.expectations.flatMap(({ name, parts = [] }) => {
     const foreign = parts.filter(({ reason = '' }) => !OWN_REASONS.includes(reason));
     const alike = Map.groupBy(foreign, ({ reason, setting, daemon }) => `${reason} ${setting} ${daemon}`);
-    return [...alike.values()].map((same): Candidate => ({ ...sumOf(same), of: what }));
+    return [...alike.values()].map((same): Candidate => ({ ...sumOf(same), of: name }));
   });
   const hasTimes = run.expectations.some(({ parts }) => parts !== undefined);
   const [largest] = (hasTimes ? measured : decidingTimers(run)).toSorted((a, b) => b.ms - a.ms);
@@ -42,9 +42,9 @@ export function largestWaitOf(run: RunResult): string | undefined {
 /** Those within the gravest effect, if there is one. Others belong to something that has gone well. */
 function decidingTimers(run: RunResult): readonly Candidate[] {
   const { fromMs: sinceMs, toMs: untilMs } =
-    run.effects?.find(({ kind, fromMs, toMs }) => kind !== 'none' && kind !== 'refusal' && toMs > fromMs) ??
+    run.effects.find(({ kind, fromMs, toMs }) => kind !== 'none' && kind !== 'refusal' && toMs > fromMs) ??
     mainPeriod(run);
-  const timers = (run.timers ?? []).filter(
+  const timers = run.timers.filter(
     ({ hasDecided, reason, fromMs, toMs }) =>
       hasDecided && !OWN_REASONS.includes(reason) && toMs > sinceMs && fromMs < untilMs,
   );

@@ -31,7 +31,7 @@ export interface Study {
   readonly seeds: readonly number[];
   readonly measurements: readonly Measurement[];
   readonly sought?: Sought;
-  /** Absent in old records, and for a cluster whose programs the lab does not know. */
+  /** Absent for a cluster whose programs the lab does not know. */
   readonly basis?: Basis;
   /** The finished runs, in the order of their values, and then of their seeds. */
   readonly runs: readonly StudyRun[];
@@ -52,7 +52,7 @@ export interface Measurement {
   /** No other column of the study has it. */
   readonly name: string;
   readonly unit: 's' | '%' | '';
-  /** The names of its steps. Absent in old records; the value of a metric has no `from`. */
+  /** The names of its steps. Absent if they are not known; the value of a metric has no `from`. */
   readonly from?: string;
   readonly to?: string;
   /** The resource that it counts, or its metric. */
@@ -64,12 +64,12 @@ export interface StudyRun {
   readonly values: ParameterValues;
   readonly seed: number;
   /** `crashed`: the run ended without a result. */
-  readonly verdict: NonNullable<RunResult['verdict']> | 'crashed';
+  readonly verdict: RunResult['verdict'] | 'crashed';
   /** Why it crashed, or its first failed check. */
   readonly problem?: string;
   /** One for each of the study's measurements, in its unit; null if the value never came. */
   readonly measured: readonly (number | null)[];
-  /** For each null among them, why. Absent in old records, like `parts`. */
+  /** For each null among them, why. Absent if that is not known, like `parts`. */
   readonly absences?: readonly (Absence | null)[];
   /** For each time among them, where it went, with each reason once. */
   readonly parts?: readonly (readonly TimePart[] | null)[];
@@ -123,10 +123,10 @@ const PROBLEM_CHARACTERS_MAX = 2_000;
 /** A name that a parameter or an earlier expectation has too gets a number, as in `outage (2)`. */
 export function measurementsOf({ expect, parameters = {} }: Pick<Experiment, 'expect' | 'parameters'>): Measurement[] {
   const taken = new Set([...Object.keys(parameters), 'seed', 'verdict']);
-  return expect.map(({ what, measure, from, to, count, metric }) => {
-    let name = what;
+  return expect.map(({ name: given, measure, from, to, count, metric }) => {
+    let name = given;
     for (let number = 2; taken.has(name); number++) {
-      name = `${what} (${number})`;
+      name = `${given} (${number})`;
     }
     taken.add(name);
     return { name, unit: unitOf(measure), to, ...withoutUndefined({ from, of: count?.resource ?? metric }) };
@@ -143,7 +143,7 @@ function unitOf(measure: Expectation['measure']): Measurement['unit'] {
 type Outcome = Omit<StudyRun, 'values' | 'seed' | 'found' | 'run' | 'command'>;
 
 export function outcomeOf(result: RunSummary): Outcome {
-  const { expectations, facts, trace, endedAt, held, verdict = held ? 'passed' : 'failed' } = result;
+  const { expectations, facts, trace, endedAt, held, verdict } = result;
   const measured = expectations.map(({ observedMs, observed }) =>
     observedMs === undefined ? (observed ?? null) : observedMs / 1000,
   );
@@ -198,7 +198,7 @@ function firstProblem({ steps, expectations, invariants }: RunSummary): string {
   const missed = expectations.find(({ held }) => !held);
   if (missed !== undefined) {
     const gaveUp = steps.find(({ obstacles }) => obstacles !== undefined)?.ignoredProblem;
-    return [`${missed.what}: ${describeObserved(missed)} (${missed.wanted})`, gaveUp].filter(Boolean).join('\n');
+    return [`${missed.name}: ${describeObserved(missed)} (${missed.wanted})`, gaveUp].filter(Boolean).join('\n');
   }
   return 'the violation that the experiment expects did not occur';
 }

@@ -99,7 +99,7 @@ test.each([
 });
 
 test('no two columns have one name', () => {
-  const expectations = ['outage', 'seed', 'x', 'x'].map((what) => ({ what, measure: 'errorRate' }));
+  const expectations = ['outage', 'seed', 'x', 'x'].map((name) => ({ name, measure: 'errorRate' }));
   const names = measurementsOf({ expect: expectations, parameters: { outage: 1 } }).map(({ name }) => name);
   expect(names).toEqual(['outage (2)', 'seed (2)', 'x', 'x (2)']);
   const [row] = studyRows(studyOf([studyRun({ command: 'mine' }, 1)]), 'name');
@@ -108,7 +108,13 @@ test('no two columns have one name', () => {
 
 test('times become seconds, and a failed run keeps its first problem', () => {
   const expectations = [{ observedMs: 1500 }, { observed: 0 }, {}];
-  const result = { held: false, expectations, invariants: [], steps: [{ what: 'until x', problem: 'not in time' }] };
+  const result = {
+    held: false,
+    verdict: 'failed',
+    expectations,
+    invariants: [],
+    steps: [{ what: 'until x', problem: 'not in time' }],
+  };
   expect(outcomeOf(result)).toMatchObject({
     verdict: 'failed',
     measured: [1.5, 0, null],

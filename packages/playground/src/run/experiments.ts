@@ -39,10 +39,10 @@ export class Experiments implements Pick<ConsoleCluster, 'experiments' | 'runExp
 
   readonly experiments = (): readonly ExperimentView[] => {
     const others = experimentCatalog.filter(({ name, whyNot }) => whyNot === undefined && name !== this.#ofScene?.name);
-    return [...(this.#ofScene ? [this.#ofScene] : []), ...others].map(({ name, title, learn, cluster }) => ({
+    return [...(this.#ofScene ? [this.#ofScene] : []), ...others].map(({ name, title, description, cluster }) => ({
       name,
       title,
-      learn,
+      description,
       lacks: missingFlags(this.#cluster.settings, cluster),
     }));
   };
@@ -123,8 +123,8 @@ const outcomeLines = ({ answer = [], episodes, expectations, violations }: Outco
     ),
   ]),
   '',
-  ...expectations.flatMap(({ what, observed, held, parts = [] }) => [
-    `${held ? 'ok    ' : 'FAILED'}  ${what}: ${observed}`,
+  ...expectations.flatMap(({ name, observed, held, parts = [] }) => [
+    `${held ? 'ok    ' : 'FAILED'}  ${name}: ${observed}`,
     ...parts,
   ]),
   ...violations.map((what) => `VIOLATED  ${what}`),

@@ -62,7 +62,6 @@ function ran(
     image: `${name}:1`,
     imageId: 'i',
     sandboxId: 's0',
-    backoffMs: 0,
     graceSeconds: 30,
     ...(exitCode !== undefined && { exitCode }),
     ...more,
@@ -359,16 +358,6 @@ describe('computePodActions', () => {
       expect(computePodActions(spec, state, probes).why).not.toBe('');
     }
   });
-});
-
-it.each([
-  ['Always', ['a']],
-  ['Never', []],
-] as const)('with restartPolicy %s, of the containers with a directory as resolv.conf %j restart', (policy, start) => {
-  const found = runtime([sandbox()], ran('a', 'running', undefined, { lacksResolvConf: true }), ran('b', 'running'));
-  const actions = computePodActions(pod({ policy }), found, noProbeStatuses);
-  expect(actions.start).toEqual(start);
-  expect(actions.kill.map(({ name }) => name)).toEqual(start);
 });
 
 it('kills an earlier instance of a container that runs again beside the latest', () => {

@@ -60,12 +60,11 @@ export function officialContainer(
     image: image?.userSpecifiedImage || (image?.image ?? ''),
     imageId: imageRef,
     sandboxId,
-    backoffMs: 0,
     graceSeconds: Number(annotations[GRACE_ANNOTATION] ?? GRACE_SECONDS_DEFAULT),
   };
 }
 
-/** What the annotations of either kubelet tell. Release 0.5.0 wrote none of these. */
+/** What the annotations of either kubelet tell. */
 export function annotatedFacts({
   annotations,
   mounts,

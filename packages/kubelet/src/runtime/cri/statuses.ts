@@ -1,9 +1,7 @@
 // Reads pods from a CRI runtime. A status is cached while the list shows the same state.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_manager.go, GetPods and GetPodStatus.
-import { stat } from 'node:fs/promises';
 import { PLACEHOLDER_ADDRESS } from '@wherry/images';
 import { Semaphore } from '../../concurrency/semaphore.ts';
-import { unlessMissing } from '../../host/errors.ts';
 import {
   containerFromLabels,
   isOfOfficialKubelet,
@@ -51,7 +49,7 @@ export class Statuses {
   readonly #client: CriClient;
   readonly #settings: CriSettings;
   readonly #calls = new Semaphore(STATUS_CALLS_MAX);
-  readonly known = new Map<string, Entry>();
+  readonly #known = new Map<string, Entry>();
 
   constructor(client: CriClient, settings: CriSettings) {
     this.#client = client;
@@ -73,7 +71,7 @@ export class Statuses {
 
   /** @returns undefined if it was removed meanwhile */
   async of({ id, state, labels }: Listed): Promise<Entry | undefined> {
-    const known = this.known.get(id);
+    const known = this.#known.get(id);
     if (known?.state === state) return known;
     const read = (): Promise<Entry> => (isSandbox(labels) ? this.sandbox(id) : this.container(id));
     return this.#calls.run(read).catch(unlessNotFound);
@@ -86,13 +84,38 @@ export class Statuses {
 
   async container(id: string): Promise<ContainerEntry> {
     const { status, info } = await this.#client.call('ContainerStatus', { id, verbose: true });
-    const entry = readContainer(status, JSON.parse(info['info'] ?? '{}'));
-    if (!(await lacksResolvConf(status))) return this.#keep(id, entry);
-    return this.#keep(id, { ...entry, container: { ...entry.container, lacksResolvConf: true } });
+    return this.#keep(id, readContainer(status, JSON.parse(info['info'] ?? '{}')));
+  }
+
+  /** The status that was read last. */
+  cached(id: string): Entry | undefined {
+    return this.#known.get(id);
+  }
+
+  cachedIds(): readonly string[] {
+    return [...this.#known.keys()];
+  }
+
+  async cachedSandbox(id: string): Promise<SandboxEntry> {
+    const known = this.#known.get(id);
+    return known !== undefined && 'sandbox' in known ? known : this.sandbox(id);
+  }
+
+  /** @returns undefined if the runtime has neither a container nor a sandbox of this ID */
+  async find(id: string): Promise<Entry | undefined> {
+    return (
+      this.#known.get(id) ??
+      (await this.container(id).catch(unlessNotFound)) ??
+      (await this.sandbox(id).catch(unlessNotFound))
+    );
+  }
+
+  forget(id: string): void {
+    this.#known.delete(id);
   }
 
   #keep<T extends Entry>(id: string, entry: T): T {
-    this.known.set(id, entry);
+    this.#known.set(id, entry);
     return entry;
   }
 }
@@ -158,12 +181,4 @@ function readContainer(status: ContainerStatus, info: Info): ContainerEntry {
     ...(user && { user: { uid: user.uid, gid: user.gid, supplementalGroups: groups ?? [] } }),
   };
   return { state, pod: podOf(labels), pid: phase === 'running' ? (info.pid ?? 0) : 0, container, logPath };
-}
-
-/** Release 0.5.0 mounted the pod's resolv.conf also where it had not written it, and the runtime then made a directory. */
-async function lacksResolvConf({ labels, mounts }: ContainerStatus): Promise<boolean> {
-  const own = mounts.find(({ hostPath }) => hostPath.endsWith(`/pods/${podOf(labels).uid}/resolv.conf`));
-  if (own === undefined) return false;
-  const source = await stat(own.hostPath).catch(unlessMissing);
-  return source?.isFile() !== true;
 }

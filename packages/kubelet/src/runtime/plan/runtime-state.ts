@@ -30,16 +30,12 @@ export interface RuntimeContainer {
   readonly image: string;
   readonly imageId: string;
   readonly sandboxId: string;
-  /** Crash back-off that was in force when it was started; 0 for a first start. Only releases up to 0.6 read it. */
-  readonly backoffMs: number;
   /** The pod's grace period when the container was created. It is used once the pod is gone from the API. */
   readonly graceSeconds: number;
   /** The hook that it was created with, for the same case. Undefined if the runtime does not keep it. */
   readonly preStop?: LifecycleHandler;
   /** The node's file for its termination message; undefined if the runtime does not tell. */
   readonly terminationLog?: string;
-  /** It has a directory as /etc/resolv.conf, which release 0.5.0 gave it in a sandbox of the official kubelet. */
-  readonly lacksResolvConf?: boolean;
   /** The user of its first process; undefined if the runtime does not report it. */
   readonly user?: ProcessUser;
   /** Its current limits; undefined if the runtime enforces none. */
