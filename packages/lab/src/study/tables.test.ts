@@ -36,7 +36,7 @@ test('the table counts values that never came, and crashed runs apart from them'
 
 test('a run whose record has a gap does not count against a fact', () => {
   const facts = { observed: [], incomplete: ['exits'] };
-  const lacking = outcomeOf({ held: true, expectations: [], invariants: [], steps: [], facts });
+  const lacking = outcomeOf({ verdict: 'passed', held: true, expectations: [], invariants: [], steps: [], facts });
   const runs = [studyRun({ x: 1 }, 5, { facts: ['scheduler exited'] }), studyRun({ x: 2 }, 5, lacking)];
   const gapped = studyOf(runs, { measurements: [] });
   expect(summaryTable(gapped).results.at(-1)).toEqual({ heading: 'scheduler exited', cells: ['1/1', 'not known'] });
