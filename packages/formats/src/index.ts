@@ -15,7 +15,7 @@ export { requestUriProblem, urlProblem } from './go/go-url.ts';
 export * from './go/semver.ts';
 export * from './go/type-meta.ts';
 export * from './go/utf8.ts';
-export { base64url, constantTimeEqual } from './hash/bytes.ts';
+export { base32, base64url, constantTimeEqual } from './hash/bytes.ts';
 export * from './hash/fnv.ts';
 export { sha256 } from './hash/sha256.ts';
 export * from './invariants/assert.ts';

@@ -39,7 +39,7 @@ hints:
   - Which component turns a Deployment's replicas into pods? Healthy is not the same as working; read every column of "wherry status".
   - The controller-manager runs but does not lead. "wherry daemon logs controller-manager --tail 5" says what it is waiting for.
   - >-
-    Compare the two Leases in "wherry get leases -n kube-system -o yaml". Who holds the controller-manager's, and when does
+    Compare the leaders' Leases in "wherry get leases -n kube-system -o yaml". Who holds the controller-manager's, and when does
     it expire?
 solution:
   cause: |

@@ -1,8 +1,10 @@
 import type { Host } from '@wherry/daemon';
+import { isGateOn } from '@wherry/formats';
 import { runApiServiceController } from '../controllers/apiservice-controller.ts';
 import { runCrdController } from '../controllers/crd-controller.ts';
 import { EndpointReconciler } from '../controllers/endpoint-reconciler.ts';
 import { runFlowControlController } from '../controllers/flowcontrol-controller.ts';
+import { IdentityLease } from '../controllers/identity-lease.ts';
 import { compactRegularly, repairRegularly } from '../controllers/maintenance.ts';
 import { restoreSystemObjects, type SystemObjects } from '../controllers/system-objects.ts';
 import type { Storage } from '../storage/storage.ts';
@@ -10,6 +12,7 @@ import type { Apiserver } from './assemble.ts';
 
 export interface BackgroundOptions {
   readonly storage: Storage;
+  readonly hostname: string;
   /** The address at which clients in the cluster reach this server. */
   readonly address: string;
   readonly port: number;
@@ -22,12 +25,18 @@ export interface BackgroundOptions {
 /** Starts the background tasks, which run from readiness until the scope closes. */
 export function runBackground(
   server: Apiserver,
-  { scope, clock, logger }: Pick<Host, 'scope' | 'clock' | 'logger'>,
-  { storage, address, port, reconcilesEndpoints, compactEveryMs, systemObjects }: BackgroundOptions,
+  host: Pick<Host, 'scope' | 'clock' | 'random' | 'logger' | 'gates'>,
+  { storage, hostname, address, port, reconcilesEndpoints, compactEveryMs, systemObjects }: BackgroundOptions,
 ): void {
+  const { scope, clock, random, logger } = host;
   const endpoints = new EndpointReconciler(server, clock, address, port);
   if (reconcilesEndpoints) {
     scope.run('endpoint lease renewal', (signal) => endpoints.run(signal));
+  }
+  if (isGateOn(host, 'APIServerIdentity')) {
+    const identity = new IdentityLease(server, clock, random, hostname);
+    scope.run('identity lease renewal', (signal) => identity.run(signal));
+    scope.run('identity lease collection', (signal) => identity.collect(signal));
   }
   for (const each of systemObjects) {
     const name = `system ${each.resource.resource}`;

@@ -1,3 +1,4 @@
+import { hostname } from 'node:os';
 import { followCredentials } from '@wherry/client';
 import {
   certificateFiles,
@@ -23,6 +24,7 @@ export function nodePlatform({ faults }: Pick<Host, 'faults'>): ApiserverPlatfor
   return {
     name: platformName(),
     nodeVersion: process.version,
+    hostname: hostname(),
     defer: (fn) => {
       setImmediate(fn);
     },

@@ -37,6 +37,7 @@ export interface Listener {
 
 /** What the API server needs of the machine. `main.ts` passes that of Node.js, and the simulation its own. */
 export interface ApiserverPlatform extends CorePlatform {
+  readonly hostname: string;
   readFile(path: string): Promise<Buffer>;
   /** @param folder that of relative paths */
   openCredentials(user: CredentialFields, folder: string, host: CredentialsHost): ClientCredentials;

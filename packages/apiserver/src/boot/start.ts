@@ -145,6 +145,7 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
     logger.info({ revision: server.watchCache.revision }, 'ready');
     runBackground(server, host, {
       storage,
+      hostname: platform.hostname,
       address: flags['advertise-address'],
       port,
       reconcilesEndpoints: flags['endpoint-reconciler-type'] !== 'none',

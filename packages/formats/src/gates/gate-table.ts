@@ -40,7 +40,12 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     switchedIn: [API_SERVER],
     otherwise: 'Large responses are not compressed',
   },
-  APIServerIdentity: { state: 'absent', notice: '`kube-system` has no Lease `apiserver-…`' },
+  APIServerIdentity: {
+    state: 'works',
+    test: 'apiserver/src/controllers/identity-lease.test.ts: has the name, labels and duration',
+    switchedIn: [API_SERVER],
+    otherwise: '`kube-system` has no Lease `apiserver-…`',
+  },
   APIServerTracing: { state: 'absent', notice: '`--tracing-config-file` gets a warning' },
   APIServingWithRoutine: { state: 'inapplicable' },
   AuthorizeNodeWithSelectors: {

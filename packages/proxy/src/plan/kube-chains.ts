@@ -3,7 +3,7 @@
 // Upstream: pkg/proxy/iptables/proxier.go, syncProxyRules.
 
 import { type IptablesRules, KUBE_FIREWALL, kubeFirewall } from '@wherry/daemon';
-import { sha256 } from '@wherry/formats';
+import { base32, sha256 } from '@wherry/formats';
 import { endpointsOf } from './difference.ts';
 import { endpointKey } from './endpoints.ts';
 import { chanceAmong, type IptablesLayout, IS_NEW, isRemembered } from './iptables-rules.ts';
@@ -53,13 +53,10 @@ function portName({ key, isUnnamed }: ServiceRule): string {
   return key.slice(0, key.lastIndexOf(isUnnamed ? ':' : '/'));
 }
 
-const BASE32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
-
 /** The name ends in the first 80 bits of a hash, as 16 digits of base 32. */
 function chainName(kind: (typeof portChainKinds)[number], rule: ServiceRule, endpoint = ''): string {
-  const hash = BigInt(`0x${sha256(portName(rule) + rule.protocol + endpoint).toString('hex', 0, 10)}`);
-  const digits = [...hash.toString(32).padStart(16, '0')].map((digit) => BASE32[Number.parseInt(digit, 32)]);
-  return `KUBE-${kind}-${digits.join('')}`;
+  const hash = sha256(portName(rule) + rule.protocol + endpoint);
+  return `KUBE-${kind}-${base32(hash.subarray(0, 10))}`;
 }
 
 function portRules(rule: ServiceRule, { family, clusterCidrs }: TableOptions): PortRules {

@@ -73,6 +73,7 @@ function platformOf(host: SimulatedHost): ApiserverPlatform {
   return {
     name: 'linux/amd64',
     nodeVersion: 'simulated',
+    hostname: host.machine,
     defer: (fn) => {
       host.life.setTimer(0, fn);
     },

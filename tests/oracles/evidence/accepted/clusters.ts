@@ -26,10 +26,6 @@ export const acceptedOfClusters: readonly Accepted[] = [
       "They come from etcd's polling of its peers' versions, its HTTP streams and its loop of reads. Wherry's peers have one connection",
   },
   {
-    signs: /^apiserver logs (Failed to (update|ensure) lease|Will retry updating lease|failed to update lease using)/,
-    reason: "Wherry's API server has no identity Lease",
-  },
-  {
     signs: /^apiserver moves rest_client_request/,
     reason: "Wherry's API server reads its own cache, where upstream's sends requests to itself",
   },
