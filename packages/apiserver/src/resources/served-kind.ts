@@ -288,6 +288,8 @@ const storageVersions: Readonly<Record<string, string>> = {
   // As upstream, which has no v1 of these: NewStorageFactoryConfig in pkg/kubeapiserver.
   'admissionregistration.k8s.io/mutatingadmissionpolicies': 'v1beta1',
   'admissionregistration.k8s.io/mutatingadmissionpolicybindings': 'v1beta1',
+  // kube-apiserver 1.34, which `--official apiserver` runs on the same store, reads no other.
+  'certificates.k8s.io/podcertificaterequests': 'v1alpha1',
   // Only this version has the fields of both.
   'storagemigration.k8s.io/storageversionmigrations': 'v1alpha1',
 };

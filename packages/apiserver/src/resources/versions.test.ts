@@ -37,20 +37,6 @@ it('a PodCertificateRequest of v1beta1 has annotations with a domain, and is ser
   expect((await api.request('GET', `${requests('v1alpha1')}/one`)).json.spec.maxExpirationSeconds).toBe(86_400);
 });
 
-it('a PodCertificateRequest that is stored as v1alpha1 is read, and then stored as v1beta1, as upstream', async () => {
-  await using api = await startTestServer(allApis);
-  const key = '/registry/podcertificaterequests/default/one';
-  const spec = { signerName: 'example.com/a', podName: 'web', maxExpirationSeconds: 3_600 };
-  const head = { kind: 'PodCertificateRequest', apiVersion: 'certificates.k8s.io/v1alpha1' };
-  const stored = { ...head, metadata: { namespace: 'default', name: 'one', uid: 'u' }, spec };
-  await api.storage.create(key, Buffer.from(JSON.stringify(stored)));
-  expect((await api.request('GET', `${requests('v1alpha1')}/one`)).json).toMatchObject(stored);
-  const body = { metadata: { labels: { a: 'b' } } };
-  await api.request('PATCH', `${requests('v1alpha1')}/one`, { body, contentType: 'application/merge-patch+json' });
-  const rewritten = JSON.parse(String((await api.storage.get(key)).value));
-  expect(rewritten).toMatchObject({ ...stored, apiVersion: 'certificates.k8s.io/v1beta1' });
-});
-
 it('a DeviceTaintRule has a status, and keeps the selectors of 1.34', async () => {
   await using api = await startTestServer(allApis);
   const rules = '/apis/resource.k8s.io/v1alpha3/devicetaintrules';
