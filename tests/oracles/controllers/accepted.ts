@@ -159,7 +159,7 @@ const accepted: readonly Accepted[] = [
   },
   {
     words: 'anti-affinity keeps away is not tried again',
-    scenarios: ['changes-waiting-deleted', 'changes-waiting-relabelled'],
+    scenarios: ['changes-waiting-relabelled'],
     lines: [
       'Pod shunned .metadata.labels.topology.kubernetes.io/zone: official nothing | wherry "a"',
       `Pod shunned .status.conditions.PodScheduled.message: official "0/4 nodes are available: 1 node(s) didn't match Pod's node affinity/selector, 1 node(s) didn't satisfy existing pods anti-affinity rules, 1 node(s) had untolerated taint(s), 1 node(s) were unschedulable. no new claims to deallocate, preemption: 0/4 nodes are available: 1 No preemption victims fo… | wherry nothing`,
@@ -173,17 +173,8 @@ const accepted: readonly Accepted[] = [
       'Pod shunned .status.podIP: official nothing | wherry "10.1.49.85"',
       'Pod shunned .status.podIPs: official nothing | wherry [{"ip":"10.1.49.85"}]',
       'Pod shunned .status.startTime: official nothing | wherry "<time>"',
+      'Pod shunned .spec.nodeName: official nothing | wherry "changes-waiting-relabelled.a"',
     ],
-  },
-  {
-    words: 'anti-affinity keeps away is not tried again',
-    scenarios: ['changes-waiting-deleted'],
-    lines: ['Pod shunned .spec.nodeName: official nothing | wherry "changes-waiting-deleted.a"'],
-  },
-  {
-    words: 'anti-affinity keeps away is not tried again',
-    scenarios: ['changes-waiting-relabelled'],
-    lines: ['Pod shunned .spec.nodeName: official nothing | wherry "changes-waiting-relabelled.a"'],
   },
 ];
 

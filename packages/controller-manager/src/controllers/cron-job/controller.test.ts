@@ -26,16 +26,21 @@ it('starts a run although a Job beyond the history limit cannot be deleted', asy
   expect(world.events().some((text) => text.startsWith('FailedDelete'))).toBe(true);
 });
 
-it('starts a run once the Job of another owner that has its name is deleted', async () => {
+it('tries a run again with a back-off while the Job of another owner has its name', async () => {
   world = new World('cronjob-controller');
   const jobTemplate = { spec: { template: { spec: { containers: [] } } } };
-  const name = `c-${Math.floor(world.clock.now() / 3_600_000 + 1) * 60}`;
+  const dueMs = Math.floor(world.clock.now() / 3_600_000 + 1) * 3_600_000;
+  const name = `c-${dueMs / 60_000}`;
   await world.client.create(resources.jobs, { metadata: { name, namespace: 'ns' }, ...jobTemplate });
   const spec = { schedule: '@hourly', jobTemplate };
   await world.client.create(resources.cronjobs, { metadata: { name: 'c', namespace: 'ns' }, spec });
-  await world.run(3_660_000, 60_000);
+  await world.run(dueMs - world.clock.now(), 60_000);
+  await world.run(12_000, 5);
   expect(world.api.list(resources.jobs)).toHaveLength(1);
   await world.client.delete(resources.jobs, name, { namespace: 'ns' });
-  await world.run(1_000);
+  // The pauses double from 5 ms, so the next attempt comes 20.5 s after the first.
+  await world.run(7_000, 100);
+  expect(world.api.list(resources.jobs)).toEqual([]);
+  await world.run(3_000, 100);
   expect(world.api.list(resources.jobs)).toMatchObject([{ metadata: { name, ownerReferences: [{ name: 'c' }] } }]);
 });

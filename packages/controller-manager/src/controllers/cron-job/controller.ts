@@ -43,10 +43,8 @@ export function startCronJobs(context: ControllerContext): void {
     ({ key }) => [key],
     (_, { object, previous }) => delayAfterChangeMs(object, previous, context.clock.now()),
   );
-  controller.watch(jobs, ({ kind, key, object }) => [
+  controller.watch(jobs, ({ object }) => [
     controllerKey(object, 'CronJob'),
-    // Another owner's Job may have had the name of a run that is due. Upstream retries such a run with a back-off.
-    kind === 'deleted' ? /^(.+)-\d+$/.exec(key)?.[1] : undefined,
     ...cronJobs.byIndex(BY_ACTIVE_JOB, object.metadata.uid).map(objectKey),
   ]);
   controller.run([cronJobs, jobs], reconciler);
@@ -103,8 +101,9 @@ async function createJob(
     if (isAlreadyExists(error)) {
       const { sync, owner } = workload;
       const found = await sync.get(resources.jobs, objectKey(job));
+      // Upstream reads the Job without its namespace. That fails, so the run is tried again with a back-off.
       if (controllerOf(found.metadata)?.uid !== owner.uid) {
-        return undefined;
+        throw new Error('an empty namespace may not be set when a resource name is provided');
       }
       sync.controller.logger.info({ cronjob: sync.key, job: objectKey(job) }, 'Job already exists');
       return found;
