@@ -71,7 +71,7 @@ export interface Wait extends WaitName {
 export const WAIT_MESSAGE = 'wait';
 
 /** A shorter wait explains nothing. */
-const LOGGED_MS_MIN = 200;
+const LOGGED_MS_MIN = 100;
 /** A timer may fire this much before its deadline. */
 const EARLY_MS = 10;
 
