@@ -59,17 +59,23 @@ export async function judge(drawn: Drawn, play: Play): Promise<Verdict | undefin
   return { totalMs, unexplainedMs, testedMs: totalMs - sumMs(named.get(undefined) ?? []), wrong };
 }
 
-function withEnds(run: RunResult): readonly (TimePart & { readonly toMs: number })[] {
+function withEnds(run: RunResult): readonly (TimePart & { readonly toMs: number; readonly next?: TimePart })[] {
   const from = run.steps.find(({ name }) => name === 'from');
   let toMs = from.momentMs ?? from.endedMs;
-  return timeOf(run).parts.map((part) => {
+  return timeOf(run).parts.map((part, index, all) => {
     toMs += part.ms;
-    return { ...part, toMs };
+    return { ...part, toMs, next: all[index + 1] };
   });
 }
 
 /** The key of `values` or the note of the fault that a part names, if the experiment can change that. */
-function changeOf({ setting, object, toMs }, { steps }: RunResult, { values }: Drawn): string | undefined {
+function changeOf({ setting, object, toMs, next }, run: RunResult, drawn: Drawn): string | undefined {
+  const { steps } = run;
+  const { values } = drawn;
+  // Two waits can end at once. The fault that follows tells which one is meant.
+  if (setting === 'wait' && next?.setting === 'for') {
+    return `wait for ${changeOf(next, run, drawn)}`;
+  }
   if (setting === 'wait') {
     const waits = steps.filter(({ note }) => note?.startsWith('wait'));
     return waits.sort((a, b) => Math.abs(a.endedMs - toMs) - Math.abs(b.endedMs - toMs))[0].note;
