@@ -54,7 +54,7 @@ services:
       dockerfile: deploy/Dockerfile
       args:
         BASE_IMAGE: ${WHERRY_BASE_IMAGE:-debian:trixie-slim}
-        BUILD_IMAGE: ${WHERRY_BUILD_IMAGE:-node:24-trixie-slim}
+        BUILD_IMAGE: ${WHERRY_BUILD_IMAGE:-node:26-trixie-slim}
     command: [pki]
     hostname: pki
     network_mode: none

@@ -12,10 +12,12 @@ updates:
       libraries:
         exclude-patterns: [node-linux-*, node-darwin-*, node-bin-*]
         update-types: [minor, patch]
-    # The daemons stay on Node.js 24.
+    # The daemons stay on Node.js 26.
     ignore:
       - dependency-name: node-*
         update-types: ['version-update:semver-major']
+      # packages/cel/DESIGN.md has the reason.
+      - dependency-name: re2js
       - dependency-name: '@types/node'
         update-types: ['version-update:semver-major']
 

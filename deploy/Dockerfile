@@ -3,21 +3,23 @@
 
 # Any Debian or Ubuntu. What it already has is not installed again, so a base that has everything needs no mirror.
 ARG BASE_IMAGE=debian:trixie-slim
-# Any image with Node.js 20 or newer and npm; with the modules in /wherry/node_modules it needs no npm registry either.
+# Any image with Node.js 26 or newer and npm; with the modules in /wherry/node_modules it needs no npm registry either.
 # It only builds: the daemons run under the Node.js that packages/cli/package.json pins.
-ARG BUILD_IMAGE=node:24-trixie-slim
+ARG BUILD_IMAGE=node:26-trixie-slim
 
 FROM ${BASE_IMAGE} AS base
 RUN missing= && \
     for program in dockerd docker nft iptables ip conntrack nsenter mount busybox; do \
       command -v "$program" >/dev/null || missing=yes; \
     done && \
+    # Node.js needs this library.
+    { ls /usr/lib/*/libatomic.so.1 >/dev/null 2>&1 || missing=yes; } && \
     if [ -n "$missing" ] && command -v apt-get >/dev/null; then \
       apt-get update -qq && \
       # Newer releases have the engine's command line in a package of its own.
       cli=$(apt-cache --names-only search '^docker-cli$' | cut -d' ' -f1) && \
       DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --no-install-recommends \
-        docker.io $cli nftables iptables ipvsadm iproute2 conntrack util-linux mount busybox ca-certificates && \
+        docker.io $cli nftables iptables ipvsadm iproute2 conntrack util-linux mount busybox ca-certificates libatomic1 && \
       rm -rf /var/lib/apt/lists/*; \
     fi && \
     # A new volume takes over the owner of the folder it is mounted on.
@@ -31,7 +33,7 @@ LABEL io.wherry.image=programs
 WORKDIR /wherry
 COPY . .
 RUN [ -d node_modules/esbuild ] || npm ci --ignore-scripts --include=dev --no-audit --no-fund
-RUN node scripts/node24.mjs deploy/programs.ts /out
+RUN node scripts/node.mjs deploy/programs.ts /out
 
 FROM base
 LABEL io.wherry.image=compose

@@ -1,4 +1,4 @@
-// Writes what the image holds in /opt/wherry: a release, and in its bin/ the pinned Node 24 and the wherry command.
+// Writes what the image holds in /opt/wherry: a release, and in its bin/ the pinned Node.js and the wherry command.
 import { cp, mkdir, symlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { writeRelease } from '../packages/cli/src/bundles/release.ts';

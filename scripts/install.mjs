@@ -22,7 +22,6 @@ export function ensureInstalled() {
     process.exit(1);
   }
   process.stderr.write('Installing dependencies (npm ci) …\n');
-  // engine-strict off: npm may run under Node 20, everything else runs under the Node 24 it installs.
   // Below `npm pack` or `npm install`, that command's flags are in the environment: these must not be inherited.
   const ownFlags = ['--global=false', '--location=project', '--dry-run=false', '--include=dev', '--include=optional'];
   const done = spawnSync(

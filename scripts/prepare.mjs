@@ -1,5 +1,5 @@
 // npm's "prepack", "postpack", "postpublish" and "prepare" scripts. They build lib/ for `npm pack` and for an
-// installation from a git URL. Runs under Node 20.
+// installation from a git URL.
 import { spawnSync } from 'node:child_process';
 import {
   existsSync,
@@ -13,7 +13,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { ensureInstalled } from './install.mjs';
-import { node24, root } from './node24.mjs';
+import { chosenNode, root } from './node.mjs';
 
 const { npm_command: command, npm_lifecycle_event: event, INIT_CWD: calledIn = root } = process.env;
 const isTemporaryClone = /\/_cacache\/tmp\/git-clone[^/]*$/.test(root);
@@ -30,7 +30,7 @@ if (event === 'postpack' || event === 'postpublish') {
   if (isTemporaryClone) restoreGlobalDestination();
   ensureInstalled();
   // Standard output is npm's: scripts read the tarball's name from it.
-  const done = spawnSync(node24(), [join(root, 'scripts/build-lib.ts')], { stdio: ['ignore', 2, 2] });
+  const done = spawnSync(chosenNode(), [join(root, 'scripts/build-lib.ts')], { stdio: ['ignore', 2, 2] });
   if (done.error !== undefined) throw done.error;
   if (done.status !== 0) process.exit(done.status ?? 1);
   // In a clone this also saves the second build that npm would start.

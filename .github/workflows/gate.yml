@@ -24,21 +24,18 @@ jobs:
       - uses: ./.github/actions/keep-logs
         if: failure()
 
-  # As the runner's ordinary user, starting from each later Node.js.
+  # As the runner's ordinary user.
   user:
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - { os: ubuntu-24.04, node: 22 }
-          - { os: ubuntu-24.04, node: 26 }
-          - { os: macos-15, node: 24 }
+        os: [ubuntu-24.04, macos-15]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v6
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           check-latest: true
       - run: npm test

@@ -25,7 +25,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       - run: npm pack && npm install --global ./wherry-*.tgz
 
       - if: matrix.way == 'up'

@@ -4,7 +4,7 @@
 set -eu
 export DEBIAN_FRONTEND=noninteractive
 programs=/usr/local/lib/wherry-programs
-packages='ca-certificates containernetworking-plugins conntrack curl iproute2 iptables nftables openssl procps'
+packages='ca-certificates containernetworking-plugins conntrack curl iproute2 iptables libatomic1 nftables openssl procps'
 command -v containerd >/dev/null || packages="$packages containerd"
 command -v busybox >/dev/null || packages="$packages busybox-static"
 

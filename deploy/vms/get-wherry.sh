@@ -35,6 +35,8 @@ from_npm() {
 }
 
 command -v curl >/dev/null || add_packages ca-certificates curl
+# Node.js needs this library.
+ls /usr/lib/*/libatomic.so.1 >/dev/null 2>&1 || add_packages libatomic1
 if [ ! -S /run/dbus/system_bus_socket ]; then
   add_packages dbus
   systemctl start dbus

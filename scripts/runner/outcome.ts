@@ -1,6 +1,6 @@
 import { relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import type { JsonTestResult, JsonTestResults } from 'vitest/reporters';
+import type { JsonTestResult, JsonTestResults } from 'vitest/node';
 import { repository } from '../../tests/harness/repository.ts';
 import { SEED_VARIABLE } from '../../tests/harness/seed.ts';
 

@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Buffer as InBrowser } from './buffer-global.ts';
 
-test("the browser's Buffer gives the results of Node's", () => {
+test("the browser's Buffer gives the results of Node's", async () => {
   const index = fc.option(fc.integer({ min: -20, max: 20 }), { nil: undefined });
   const text = fc.string({ unit: fc.constantFrom('a', 'é', '€', '😀', '\ud800', '\ufeff', '\0') });
   const bytes = fc.array(fc.constantFrom(0, 97, 0x80, 0xbb, 0xbf, 0xc3, 0xe2, 0xef, 0xf0));
-  fc.assert(
+  await fc.assert(
     fc.property(text, bytes, bytes, index, index, (text, one, other, start, end) => {
       const results = (Buffer) => {
         const encoded = Buffer.from(text);

@@ -39,7 +39,7 @@ export class AcknowledgedWriter {
 
   /** Waits for `more` further acknowledgements. */
   async progress(more: number): Promise<void> {
-    for (const wanted = this.acknowledged.size + more; this.acknowledged.size < wanted; ) await sleep(5);
+    for (const wanted = this.acknowledged.size + more; this.acknowledged.size < wanted;) await sleep(5);
   }
 
   async stop(): Promise<void> {

@@ -1,5 +1,5 @@
 // vitest runs this before each test file.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { testSeed } from './seed.ts';
 
 fc.configureGlobal({ seed: testSeed() });

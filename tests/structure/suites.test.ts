@@ -1,7 +1,7 @@
 // The table of suites, and those rules of the gate that can be read from the tests' text. tests/README.md has them all.
 import { globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readRecord } from '../../scripts/runner/record.ts';
 import { configOf, filesOf, filesOfOthers, outsideGate, suitesOf } from '../../scripts/runner/suite.ts';

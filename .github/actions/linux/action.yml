@@ -5,8 +5,7 @@ runs:
   steps:
     - uses: actions/setup-node@v6
       with:
-        # The oldest that is supported: the suites of the package run the library under it.
-        node-version: 20
+        node-version: 26
     - uses: mamba-org/setup-micromamba@v3
       with:
         init-shell: none

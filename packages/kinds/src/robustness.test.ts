@@ -11,7 +11,7 @@ import {
   resourceTable,
   type SchemaNode,
 } from '@wherry/api';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { strategyFor } from './built-in.ts';
 import { converterBetween } from './conversion/convert.ts';

@@ -157,7 +157,7 @@ function paintCut(view, { fromMs, toMs }, top, bottom) {
  */
 function buckets({ left, right, x, timeAt }, run, times, tookMs) {
   const points = [];
-  for (let fromMs = run.startedMs; x(fromMs) <= right + BUCKET; ) {
+  for (let fromMs = run.startedMs; x(fromMs) <= right + BUCKET;) {
     const toMs = Math.max(fromMs + BUCKET_MS_MIN, timeAt(x(fromMs) + BUCKET));
     // The run's last bucket is incomplete, and would look like a drop.
     if (toMs > run.endedMs) break;

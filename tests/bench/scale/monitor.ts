@@ -18,7 +18,7 @@ export async function monitor(daemons: Daemons, leases: Leases, workload: Worklo
   const scrape = async () => {
     for (const [name, text] of await daemons.metrics('apiserver')) metrics.set(name, text);
   };
-  for (let last = first; !signal.aborted; ) {
+  for (let last = first; !signal.aborted;) {
     const dueMs = last.atMs + PROGRESS_MS - performance.now();
     await Promise.allSettled([sleep(Math.max(0, dueMs), undefined, { signal })]);
     if (signal.aborted) break;

@@ -15,7 +15,7 @@ export interface BaseImages {
 }
 
 const BUILD = 'wherry-test/compiler';
-/** Large modules that compiling does not use. The base has a Node 24 already. */
+/** Large modules that compiling does not use. The base has a Node.js already. */
 const unused = /^node_modules\/(node-(bin-|linux-)|@(biomejs|typescript|rolldown)\/)/;
 
 /**

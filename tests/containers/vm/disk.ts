@@ -35,7 +35,7 @@ const slow = { timeoutMs: 1_800_000 };
 const packages = [
   ...guestPackages,
   ...['docker.io', 'docker-cli', 'docker-compose', 'nftables', 'iptables', 'ipvsadm', 'conntrack', 'busybox-static'],
-  ...['ufw', 'firewalld', 'rootlesskit', 'slirp4netns', 'uidmap', 'dbus-user-session'],
+  ...['ufw', 'firewalld', 'rootlesskit', 'slirp4netns', 'uidmap', 'dbus-user-session', 'libatomic1'],
 ];
 
 /** Debian 13 with Docker, and Wherry installed from its tarball. All that is slow under emulation is done on the host. */

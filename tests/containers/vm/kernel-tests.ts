@@ -24,7 +24,7 @@ export async function checkoutImage(): Promise<string> {
 /** Needs a machine that was started with `checkoutImage`. */
 export async function runInGuest(machine: Machine, config: string): Promise<void> {
   await machine.ok('mount LABEL=checkout /mnt');
-  const vitest = `node scripts/node24.mjs node_modules/vitest/vitest.mjs run --config ${config}`;
+  const vitest = `node scripts/node.mjs node_modules/vitest/vitest.mjs run --config ${config}`;
   const output = await machine.ok(`cd /mnt && NODE_COMPILE_CACHE=/tmp/compile NO_COLOR=1 ${vitest}`);
   console.log(/^ +Tests .*/m.exec(output)?.[0]);
 }

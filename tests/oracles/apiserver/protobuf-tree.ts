@@ -8,7 +8,7 @@ const prefix = Buffer.from('k8s\0');
 export function protobufTree(body: Buffer): unknown {
   if (body.subarray(0, prefix.length).equals(prefix)) return messageOf(body.subarray(prefix.length)) ?? 'unreadable';
   const frames: unknown[] = [];
-  for (let at = 0; at + 4 <= body.length; ) {
+  for (let at = 0; at + 4 <= body.length;) {
     const end = at + 4 + body.readUInt32BE(at);
     frames.push(messageOf(body.subarray(at + 4, end)) ?? 'unreadable');
     at = end;

@@ -37,7 +37,7 @@ function write(client: StoreClient, writers: number) {
   };
   /** Waits until `more` further writes are acknowledged: kills then come in the middle of work, on any machine. */
   const progress = async (more: number) => {
-    for (const wanted = acknowledged.size + more; acknowledged.size < wanted; ) await sleep(5);
+    for (const wanted = acknowledged.size + more; acknowledged.size < wanted;) await sleep(5);
   };
   return { acknowledged, failures, stop, progress };
 }

@@ -94,10 +94,10 @@ test('a global installation takes the Node.js on PATH, if it is new enough', asy
 
   const old = join(user.cwd, 'old');
   mkdirSync(old);
-  for (const version of ['v20.19.0', 'v24.8.0']) {
+  for (const version of ['v20.19.0', 'v24.24.0']) {
     writeFileSync(join(old, 'node'), `#!/bin/sh\necho ${version}\n`, { mode: 0o755 });
     const { code, stderr } = await withNode(old);
-    expect(stderr).toContain(`Node.js 24.9 or newer is needed, this one is ${version}`);
+    expect(stderr).toContain(`Node.js 26 or newer is needed, this one is ${version}`);
     expect(code).toBe(1);
   }
   expect(existsSync(join(prefix, 'bin/node'))).toBe(false);

@@ -5,7 +5,7 @@ import { logsIn, reportDaemonLogs } from '../../harness/daemon-logs.ts';
 import { repository } from '../../harness/repository.ts';
 import { killProcessesOf, processesOf } from './installed-package.ts';
 
-/** The Node that started npm. It is the oldest available, since the tests themselves run under Node 24. */
+/** The Node.js that started npm. The tests themselves run under the pinned one. */
 export const usersNode = process.env['npm_node_execpath'] ?? process.execPath;
 
 /** A user of the installed package for one test: an empty home, and a project that depends on the package. */

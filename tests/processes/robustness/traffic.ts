@@ -39,7 +39,7 @@ export class Traffic {
 
   /** Waits for `more` further responses, so that faults hit active clients on a machine of any speed. */
   async progress(more: number): Promise<void> {
-    for (const wanted = this.#answered + more; this.#answered < wanted; ) await sleep(5);
+    for (const wanted = this.#answered + more; this.#answered < wanted;) await sleep(5);
   }
 
   async stop(): Promise<void> {

@@ -1,6 +1,6 @@
 // Makes <name>-lab.tar.gz with the code of a release: a saved run, two studies and a search of a file that names
 // its mode, and then a run and a study of one that names none.
-//   node scripts/node24.mjs tests/upgrade/release/make-lab.ts <checkout of the release> <name>
+//   node scripts/node.mjs tests/upgrade/release/make-lab.ts <checkout of the release> <name>
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { succeed } from '../../harness/run.ts';

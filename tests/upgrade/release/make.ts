@@ -1,5 +1,5 @@
 // Makes <name>.tar.gz with the code of a release. It needs root, and is run once for each format that the release writes:
-//   unshare --net --uts node scripts/node24.mjs tests/upgrade/release/make.ts <checkout of the release> <name> [flags of up]
+//   unshare --net --uts node scripts/node.mjs tests/upgrade/release/make.ts <checkout of the release> <name> [flags of up]
 // The namespaces keep this machine's name and addresses out of the fixture.
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';

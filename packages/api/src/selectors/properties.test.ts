@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { formatFieldSelector, parseFieldSelector } from './field-selector.ts';
 import { compileLabelSelector, formatLabelFilter, labelsMatch } from './label-selector.ts';
@@ -15,17 +15,17 @@ const selector = fc.record({
   matchExpressions: fc.array(expression, { maxLength: 2 }),
 });
 
-it('a label selector and its string form select the same objects', () => {
-  fc.assert(
+it('a label selector and its string form select the same objects', async () => {
+  await fc.assert(
     fc.property(selector.map(compileLabelSelector), fc.dictionary(key, value), (filter, labels) => {
       expect(labelsMatch(parseLabelSelector(formatLabelFilter(filter)), labels)).toBe(labelsMatch(filter, labels));
     }),
   );
 });
 
-it('a field selector round-trips with any value', () => {
+it('a field selector round-trips with any value', async () => {
   const text = fc.string({ unit: fc.constantFrom(...'a,=!\\') });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom('=', '!='), text, (operator, wanted) => {
       const requirements = [{ field: 'metadata.name', operator, value: wanted }];
       expect(parseFieldSelector(formatFieldSelector(requirements))).toEqual(requirements);

@@ -80,7 +80,7 @@ export class AuditLog implements AuditSink {
   /** A disk that fills up takes a part of the bytes, and only the next write fails. */
   #writeLine(file: number, line: Buffer): void {
     const bytes = this.#isWithinLine ? Buffer.concat([Buffer.from('\n'), line]) : line;
-    for (let offset = 0; offset < bytes.length; ) {
+    for (let offset = 0; offset < bytes.length;) {
       const written = writeSync(file, bytes, offset);
       offset += written;
       this.#sizeBytes += written;

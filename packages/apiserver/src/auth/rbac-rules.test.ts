@@ -1,5 +1,5 @@
 import type { PolicyRule } from '@wherry/api';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { AuthorizationAttributes } from './authorizer.ts';
 import { describeRules, permissionCount, ruleAllows, uncovered } from './rbac-rules.ts';
@@ -101,7 +101,7 @@ describe('the escalation check', () => {
     ),
   ]);
 
-  it('accepts only roles that allow no request which their author could not make', () => {
+  it('accepts only roles that allow no request which their author could not make', async () => {
     const property = fc.property(fc.array(anyRule, { minLength: 1, maxLength: 4 }), anyRule, (owned, wanted) => {
       fc.pre(uncovered(owned, [wanted]).length === 0);
       const gained = requests.find(
@@ -109,11 +109,11 @@ describe('the escalation check', () => {
       );
       expect(gained).toBeUndefined();
     });
-    fc.assert(property, { numRuns: 1_000 });
+    await fc.assert(property, { numRuns: 1_000 });
   });
 
-  it('accepts the rules that the author has', () => {
-    fc.assert(fc.property(fc.array(anyRule), (rules) => uncovered(rules, rules).length === 0));
+  it('accepts the rules that the author has', async () => {
+    await fc.assert(fc.property(fc.array(anyRule), (rules) => uncovered(rules, rules).length === 0));
   });
 });
 

@@ -13,7 +13,7 @@ import type { Shutdown } from '../transport/shutdown.ts';
 
 /** The part of the platform that `assemble` needs. */
 export interface CorePlatform {
-  /** For /version, for example `linux/amd64` and `v24.11.0`. */
+  /** For /version, for example `linux/amd64` and `v26.15.1`. */
   readonly name: string;
   readonly nodeVersion: string;
   /** Calls `fn` after the I/O that is pending. */

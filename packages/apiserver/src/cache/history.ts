@@ -58,7 +58,7 @@ export class History {
 
   #pack(compression: Compression): void {
     const events: ChangeEvent[] = [];
-    for (const leftBytes = this.#unpackedBytes - PACK_BYTES; this.#unpackedBytes > leftBytes; ) {
+    for (const leftBytes = this.#unpackedBytes - PACK_BYTES; this.#unpackedBytes > leftBytes;) {
       const event = this.#events[this.#unpackedFrom + events.length] as ChangeEvent;
       events.push(event);
       this.#unpackedBytes -= event.sizeBytes;

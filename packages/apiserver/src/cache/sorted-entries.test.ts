@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Entry } from './entry.ts';
 import { SortedEntries } from './sorted-entries.ts';
@@ -7,7 +7,7 @@ const entryOf = (name: string, revision: number) =>
   new Entry({ key: name, namespace: '', name }, revision, Buffer.alloc(0), {}, { labels: {}, fields: {} });
 const told = (entries: Iterable<Entry>) => [...entries].map(({ name, revision }) => `${name} ${revision}`);
 
-it('returns sorted snapshots that later changes do not affect', () => {
+it('returns sorted snapshots that later changes do not affect', async () => {
   const step = fc.tuple(
     fc.constantFrom('set', 'set', 'delete', 'delete', 'lend'),
     fc.oneof(fc.nat(700), fc.nat(3)).map(String),
@@ -31,5 +31,5 @@ it('returns sorted snapshots that later changes do not affect', () => {
     }
     for (const [array, expected] of lent) expect(told(array)).toEqual(expected);
   });
-  fc.assert(property, { numRuns: 30 });
+  await fc.assert(property, { numRuns: 30 });
 });

@@ -1,7 +1,7 @@
 // Damaged values, written straight into the store.
 import { groupVersion, resources } from '@wherry/api';
 import { mitigationNames, seededRandom, silentLogger, systemClock } from '@wherry/daemon';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { runCrdController } from '../controllers/crd-controller.ts';
 import { whenWhole } from '../startup/informer-sync.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { anyRequest } from '../testing/arbitrary-requests.ts';
 import { startTestServer } from '../testing/test-server.ts';
@@ -21,7 +21,7 @@ const UPSTREAM_500 = [
 it('no generated request causes an internal error', async () => {
   await using api = await startTestServer();
   await fc.assert(
-    fc.asyncProperty(anyRequest, async ({ method, target, options }) => {
+    fc.property(anyRequest, async ({ method, target, options }) => {
       const response = await api.handle(method, target, options);
       if (response.kind === 'stream') {
         const ended = AbortSignal.abort();

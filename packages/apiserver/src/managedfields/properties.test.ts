@@ -1,5 +1,5 @@
 import { jsonEqual } from '@wherry/formats';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ManagedObject, trackedOf } from '../testing/managed-object.ts';
 import { compareObjects } from './compare.ts';
@@ -86,16 +86,16 @@ const kind = trackedOf('', 'v1', 'Pod');
 const paths = (of: FieldSet) => [...pathsOf(of)].map((path) => path.join(' ')).sort();
 
 describe('sets', () => {
-  it('survive a round trip through their text', () => {
-    fc.assert(
+  it('survive a round trip through their text', async () => {
+    await fc.assert(
       fc.property(set, (one) => {
         expect(textOfSet(readFieldSet(JSON.parse(textOfSet(one))))).toBe(textOfSet(one));
       }),
     );
   });
 
-  it('behave as sets of paths', () => {
-    fc.assert(
+  it('behave as sets of paths', async () => {
+    await fc.assert(
       fc.property(set, set, (left, right) => {
         const mine = paths(left);
         const theirs = paths(right);
@@ -111,8 +111,8 @@ describe('sets', () => {
 });
 
 describe('objects', () => {
-  it('that are new have the field set of a comparison with an empty object', () => {
-    fc.assert(
+  it('that are new have the field set of a comparison with an empty object', async () => {
+    await fc.assert(
       fc.property(pod, (object) => {
         const { added, modified } = compareObjects(kind.shape, kind.blank, object);
         expect(newObjectFields(kind.shape, kind.blank, object, new Set())).toBe(textOfSet(union(added, modified)));
@@ -120,8 +120,8 @@ describe('objects', () => {
     );
   });
 
-  it('do not differ from themselves, and differ from others by the changed fields', () => {
-    fc.assert(
+  it('do not differ from themselves, and differ from others by the changed fields', async () => {
+    await fc.assert(
       fc.property(pod, pod, (before, after) => {
         const { added, modified, removed } = compareObjects(kind.shape, before, after);
         const back = compareObjects(kind.shape, after, before);
@@ -131,8 +131,8 @@ describe('objects', () => {
     );
   });
 
-  it('contain the applied fields', () => {
-    fc.assert(
+  it('contain the applied fields', async () => {
+    await fc.assert(
       fc.property(pod, pod, (live, config) => {
         const merged = mergeObjects(kind.shape, live, config);
         expect(problemsOf(kind.shape, merged)).toBeUndefined();
@@ -143,8 +143,8 @@ describe('objects', () => {
     );
   });
 
-  it('lose exactly the removed fields', () => {
-    fc.assert(
+  it('lose exactly the removed fields', async () => {
+    await fc.assert(
       fc.property(pod, (object) => {
         const all = fieldSetOf(kind.shape, object);
         for (const path of pathsOf(all)) {
@@ -164,8 +164,8 @@ describe('objects', () => {
 describe('apply', () => {
   const world = (object: Fields) => new ManagedObject('', 'v1', 'Pod').update('creator', object);
 
-  it('is idempotent', () => {
-    fc.assert(
+  it('is idempotent', async () => {
+    await fc.assert(
       fc.property(pod, pod, (live, config) => {
         const once = world(live).apply('one', config, true);
         const { object, managed, owners } = once;
@@ -177,8 +177,8 @@ describe('apply', () => {
     );
   });
 
-  it('of fewer fields removes exactly those that no other manager owns', () => {
-    fc.assert(
+  it('of fewer fields removes exactly those that no other manager owns', async () => {
+    await fc.assert(
       fc.property(pod, pod, (config, others) => {
         const both = new ManagedObject('', 'v1', 'Pod').apply('one', config).apply('two', others, true);
         both.apply('one', { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'p' } });
@@ -190,8 +190,8 @@ describe('apply', () => {
     );
   });
 
-  it('conflicts exactly on the fields that others own with another value', () => {
-    fc.assert(
+  it('conflicts exactly on the fields that others own with another value', async () => {
+    await fc.assert(
       fc.property(pod, pod, (live, config) => {
         const one = world(live);
         const { modified } = compareObjects(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { decodeProtobuf } from '../codecs/protobuf/decode.ts';
 import { encodeObject } from '../codecs/protobuf/encode.ts';
@@ -146,7 +146,7 @@ describe('bodies in protobuf', () => {
     });
     const damage = fc.tuple(fc.nat(body.length - 1), fc.nat(255));
     await fc.assert(
-      fc.asyncProperty(fc.array(damage, { minLength: 1, maxLength: 3 }), async (changes) => {
+      fc.property(fc.array(damage, { minLength: 1, maxLength: 3 }), async (changes) => {
         const rawBody = Buffer.from(body);
         for (const [at, value] of changes) rawBody[at] = value;
         const { status } = await api.request('POST', '/api/v1/namespaces/default/pods?dryRun=All', {

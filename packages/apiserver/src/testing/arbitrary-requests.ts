@@ -1,5 +1,5 @@
 import { groupVersion, resourceTable, type ServedResource } from '@wherry/api';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { messageOf } from '../codecs/protobuf/messages.ts';
 import { sampleOf } from './sample-messages.ts';
 import type { RequestOptions } from './test-server.ts';

@@ -19,7 +19,7 @@ import {
 } from '@wherry/api';
 import { cachedPattern, DYN, kubernetesEnvironment, patternProblem } from '@wherry/cel';
 import { type Json, type JsonObject, jsonSyntaxProblem } from '@wherry/formats';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { decodeProtobuf } from '../codecs/protobuf/decode.ts';
 import { ProtobufError } from '../codecs/protobuf/errors.ts';

@@ -64,7 +64,7 @@ function send(socket: WebSocket, event: Buffer, binary: boolean, sent: () => voi
 }
 
 function* lines(chunk: Buffer): Generator<Buffer> {
-  for (let start = 0; start < chunk.length; ) {
+  for (let start = 0; start < chunk.length;) {
     const end = chunk.indexOf(0x0a, start);
     yield chunk.subarray(start, end);
     start = end + 1;
@@ -73,7 +73,7 @@ function* lines(chunk: Buffer): Generator<Buffer> {
 
 /** Frames of a protobuf watch begin with their length in four bytes. */
 function* lengthPrefixed(chunk: Buffer): Generator<Buffer> {
-  for (let start = 0; start < chunk.length; ) {
+  for (let start = 0; start < chunk.length;) {
     const end = start + 4 + chunk.readUInt32BE(start);
     yield chunk.subarray(start + 4, end);
     start = end;

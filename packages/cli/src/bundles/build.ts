@@ -77,7 +77,7 @@ function forBrowsers(root: string, entry: string): Promise<Compiled> {
 }
 
 async function forNode(root: string, name: string, entry: string): Promise<Compiled> {
-  const node = { platform: 'node', target: 'node24' } as const;
+  const node = { platform: 'node', target: 'node26' } as const;
   const program = await compile(root, {
     ...node,
     entryPoints: { program: entry },

@@ -7,7 +7,7 @@ const SOURCES = 'packages/cli/src/library';
  * At the same depth as the sources, so that both resolve the root with the same relative path. Exported by
  * package.json.
  */
-const TARGET = 'lib/library/node20/cjs';
+const TARGET = 'lib/library/node/cjs';
 
 /** Builds the library and its type declarations, as CommonJS so that both `import` and `require` can load it. */
 export async function libraryFiles(root: string): Promise<readonly (readonly [path: string, content: string])[]> {
@@ -18,7 +18,7 @@ export async function libraryFiles(root: string): Promise<readonly (readonly [pa
     write: false,
     platform: 'node',
     format: 'cjs',
-    target: 'node20',
+    target: 'node26',
     logLevel: 'silent',
     define: { 'import.meta.dirname': '__dirname' },
   });

@@ -33,7 +33,7 @@ export function programBundle(checkout: string, name: ProgramName): Promise<Bund
   return ensureBundle(checkout, name, `packages/${folder}/main.ts`);
 }
 
-/** The file that Node 24 runs as the `wherry` command. */
+/** The file that Node.js runs as the `wherry` command. */
 export function commandLineFile(root: string): string {
   return join(root, isCheckout(root) ? LAUNCHER : `${PROGRAMS_FOLDER}/cli/main.mjs`);
 }

@@ -60,13 +60,13 @@ test('a pod’s output is kept on one line, without control characters', () => {
 });
 
 test.each([
-  ['24.9.0', 'warn'],
-  ['24.24.0', 'warn'],
-  ['24.24.1', 'ok'],
-  ['24.100.0', 'ok'],
-  ['26.1.0', 'ok'],
-])('Node.js %s is "%s" for a release that pins 24.24.1', (version, verdict) => {
-  expect(checkNodeJs(version, '24.24.1')).toMatchObject({ verdict, finding: expect.stringContaining(version) });
+  ['26.9.0', 'warn'],
+  ['26.24.0', 'warn'],
+  ['26.24.1', 'ok'],
+  ['26.100.0', 'ok'],
+  ['28.1.0', 'ok'],
+])('Node.js %s is "%s" for a release that pins 26.24.1', (version, verdict) => {
+  expect(checkNodeJs(version, '26.24.1')).toMatchObject({ verdict, finding: expect.stringContaining(version) });
 });
 
 test('the firewall is opened for the ranges of the cluster, unless a VPN has one of them', () => {

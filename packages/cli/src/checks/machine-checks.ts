@@ -195,13 +195,13 @@ export function checkDisk({ folder, freeBytes, sizeBytes, isWritable }: Disk): C
   return freeBytes < DISK_BYTES_GOOD ? warn('disk', `${free}: little room for images`, cure) : ok('disk', free);
 }
 
-/** @param pinned the newest Node.js 24 that this release knows of */
+/** @param pinned the newest Node.js 26 that this release knows of */
 export function checkNodeJs(version: string, pinned: string, cluster = DEFAULT_CLUSTER): Check {
-  if (!version.startsWith('24.')) return ok('node.js', `${version}; Wherry is tested with ${pinned}`);
+  if (!version.startsWith('26.')) return ok('node.js', `${version}; Wherry is tested with ${pinned}`);
   if (version.localeCompare(pinned, 'en', { numeric: true }) >= 0) return ok('node.js', version);
   return warn(
     'node.js',
     `${version} is older than ${pinned}, and may lack security fixes`,
-    `install the latest Node.js 24 (https://nodejs.org), put it first on PATH, and run ${hintFor(cluster, 'up')} again`,
+    `install the latest Node.js 26 (https://nodejs.org), put it first on PATH, and run ${hintFor(cluster, 'up')} again`,
   );
 }

@@ -75,7 +75,7 @@ export async function exitCodeOf(
   exec: Docker.Exec,
   command: readonly string[],
 ): Promise<number> {
-  for (const deadlineMs = clock.monotonicMs() + EXIT_MS_MAX; clock.monotonicMs() < deadlineMs; ) {
+  for (const deadlineMs = clock.monotonicMs() + EXIT_MS_MAX; clock.monotonicMs() < deadlineMs;) {
     const { Running: isRunning, ExitCode: code } = await exec.inspect();
     if (!isRunning && code !== null) return code;
     await clock.sleep(EXIT_POLL_MS);

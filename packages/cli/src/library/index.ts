@@ -1,4 +1,4 @@
-// The entry point of `import … from 'wherry'`. This folder runs in the user's process, under Node 20 or newer.
+// The entry point of `import … from 'wherry'`. This folder runs in the user's process.
 
 import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';

@@ -59,14 +59,13 @@ export async function startSupervised(
 
 function supervisorEnvironment(): NodeJS.ProcessEnv {
   const { WHERRY_HOME: home, PATH: path = '/usr/bin:/bin' } = process.env;
-  const isNode24 = Number.parseInt(process.versions.node, 10) >= 24;
   return {
     ...process.env,
     // A test runner's loaders, debugger and coverage are not meant for the daemons.
     NODE_OPTIONS: '',
     NODE_V8_COVERAGE: '',
     ...(home === undefined ? {} : { WHERRY_HOME: resolve(home) }),
-    // The launcher uses the Node on PATH if npm installed none, or an earlier 24.x.
-    PATH: isNode24 ? `${dirname(process.execPath)}${delimiter}${path}` : path,
+    // The launcher uses the Node on PATH if npm installed none, or an earlier 26.x.
+    PATH: `${dirname(process.execPath)}${delimiter}${path}`,
   };
 }

@@ -41,7 +41,7 @@ class Rewriter {
   }
 
   rewritten(): string {
-    for (let at = 0; at < this.#text.length; ) at = this.#skip(REST_OF_LINE, this.#line(at));
+    for (let at = 0; at < this.#text.length;) at = this.#skip(REST_OF_LINE, this.#line(at));
     return this.#parts.join('') + this.#text.slice(this.#copied);
   }
 
@@ -50,7 +50,7 @@ class Rewriter {
    * @returns a position in the value's last line
    */
   #line(lineStart: number): number {
-    for (let at = lineStart; ; ) {
+    for (let at = lineStart; ;) {
       const column = this.#skip(SPACES, at) - lineStart;
       const start = this.#skip(NODE_PREFIX, at);
       const isFirst = at === lineStart;

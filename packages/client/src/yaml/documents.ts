@@ -47,7 +47,7 @@ function yamlDocuments(text: string, firstLine: number): readonly YamlDocument[]
 /** The JSON objects at the start of a text, and where the last one ends. */
 function leadingJsonObjects(text: string): { readonly values: readonly unknown[]; readonly end: number } {
   const values: unknown[] = [];
-  for (let end = 0; ; ) {
+  for (let end = 0; ;) {
     const next = jsonObjectEnd(text, end);
     if (next === undefined) return { values, end };
     try {

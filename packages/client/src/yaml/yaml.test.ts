@@ -1,5 +1,5 @@
 // The values are those that kubectl 1.34.3 gives for the same text.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { toYaml12 } from './dialect.ts';
 import { readDocuments } from './documents.ts';
@@ -118,7 +118,7 @@ describe('readYaml', () => {
   ];
   const texts = fc.array(fc.constantFrom(...pieces), { maxLength: 16, size: 'max' }).map((parts) => parts.join(''));
 
-  it('gives a value or a YamlError for any text', () => {
+  it('gives a value or a YamlError for any text', async () => {
     const property = fc.property(texts, (text) => {
       try {
         JSON.stringify(readYaml(text).value);
@@ -127,15 +127,15 @@ describe('readYaml', () => {
         expect(error.cause).not.toBeInstanceOf(TypeError);
       }
     });
-    fc.assert(property, { numRuns: 2_000 });
+    await fc.assert(property, { numRuns: 2_000 });
   });
 
-  it('rewrites no value of a block scalar', () => {
+  it('rewrites no value of a block scalar', async () => {
     const property = fc.property(texts, (text) => {
       const document = `- k: |2\n    ${text.replaceAll('\n', '\n    ')}\n`;
       expect(toYaml12(document)).toBe(document);
     });
-    fc.assert(property, { numRuns: 500 });
+    await fc.assert(property, { numRuns: 500 });
   });
 });
 

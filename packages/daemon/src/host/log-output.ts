@@ -95,7 +95,7 @@ export class LogOutput {
   }
 
   #writeAll(bytes: Buffer): void {
-    for (let written = 0; written < bytes.length; ) {
+    for (let written = 0; written < bytes.length;) {
       try {
         written += writeSync(this.#descriptor, bytes, written);
         this.#isMidLine = bytes[written - 1] !== NEWLINE;

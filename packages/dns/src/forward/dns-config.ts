@@ -53,7 +53,7 @@ export function readDnsConfig(map: ConfigMap | undefined): DnsConfig {
 
 /** The resolvers for a name: those of the longest matching stub domain, else the configured ones, else the host's. */
 export function serversFor(name: string, config: DnsConfig, resolvers: readonly Upstream[]): readonly Upstream[] {
-  for (let domain = name.toLowerCase().replace(/\.$/, ''); domain !== ''; ) {
+  for (let domain = name.toLowerCase().replace(/\.$/, ''); domain !== '';) {
     const servers = config.stubDomains.get(domain);
     if (servers !== undefined) return servers;
     const dot = domain.indexOf('.');

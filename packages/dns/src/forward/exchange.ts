@@ -61,7 +61,7 @@ export function exchangeTcp({ upstream, request, timeoutMs, clock, accepts }: Ex
     let received = Buffer.alloc(0);
     socket.on('error', (cause) => fail(cause.message, cause));
     socket.on('end', () => fail('connection closed'));
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       received = Buffer.concat([received, chunk]);
       // The two-byte length prefix limits this buffer to 64 KiB.
       const message = firstMessage(received);

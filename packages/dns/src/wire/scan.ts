@@ -94,7 +94,7 @@ interface ScannedName {
 /** Reads a name up to its end or its first compression pointer, which is not followed. */
 function readName(bytes: Buffer, start: number): ScannedName {
   const labels: string[] = [];
-  for (let offset = start; ; ) {
+  for (let offset = start; ;) {
     const length = bytes.readUInt8(offset);
     if (length === 0) return { labels, end: offset + 1, isCompressed: false };
     if (length >= 0xc0) {

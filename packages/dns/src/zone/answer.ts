@@ -46,7 +46,7 @@ export function answerQuestion(question: ZoneQuestion, view: ClusterView, config
   const zone = labelsOf(config.clusterDomain);
   const aliases: ZoneRecord[] = [];
   const seen = new Set<string>();
-  for (let name = question.name; ; ) {
+  for (let name = question.name; ;) {
     const base = labelsBelow(name, zone);
     if (base === undefined) {
       return aliases.length === 0 ? { kind: 'elsewhere' } : { kind: 'alias', answers: aliases, target: name };

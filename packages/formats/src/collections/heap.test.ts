@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Heap } from './heap.ts';
 
 describe('Heap', () => {
-  it('stays sorted when items are removed from the middle', () => {
-    fc.assert(
+  it('stays sorted when items are removed from the middle', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.record({ value: fc.integer(), taken: fc.boolean() })), (items) => {
         const heap = new Heap<{ value: number; taken: boolean }>((a, b) => a.value < b.value);
         for (const item of items) heap.push(item);

@@ -4,7 +4,7 @@ interface Keyed<K, V> {
   set(key: K, value: V): unknown;
 }
 
-/** The value of a key; a missing one is computed and stored. Node 24 lacks `Map.prototype.getOrInsertComputed`. */
+/** The value of a key; a missing one is computed and stored. Not every browser that runs the playground has `Map.prototype.getOrInsertComputed`. */
 export function getOrInsert<K, V>(map: Keyed<K, V>, key: K, compute: () => NoInfer<V>): V {
   let value = map.get(key);
   if (value === undefined) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fnv1a32, fnv1a64 } from './fnv.ts';
 
@@ -10,10 +10,10 @@ test.each([
   expect([fnv1a32(text), fnv1a64(text)]).toEqual([short, long]);
 });
 
-test('fnv1a64 equals the definition in 64-bit arithmetic', () => {
+test('fnv1a64 equals the definition in 64-bit arithmetic', async () => {
   const step = (hash, unit) => BigInt.asUintN(64, (hash ^ BigInt(unit.charCodeAt(0))) * 0x100000001b3n);
   const property = fc.property(fc.string({ unit: 'binary' }), (text) => {
     expect(BigInt(`0x${fnv1a64(text)}`)).toBe(text.split('').reduce(step, 0xcbf29ce484222325n));
   });
-  fc.assert(property);
+  await fc.assert(property);
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { jsonSyntaxProblem } from './syntax.ts';
 
@@ -33,13 +33,13 @@ describe('jsonSyntaxProblem', () => {
     expect(jsonSyntaxProblem(text)).toBe(expected);
   });
 
-  it('finds an error exactly where JSON.parse does', () => {
+  it('finds an error exactly where JSON.parse does', async () => {
     const piece = fc.constantFrom(...'{}[]":,\\u0019-+.eE tfn', 'true', 'null', '"a"', '"a":', '\\"', '\n', 'ü');
     const texts = fc.oneof(
       fc.json(),
       fc.array(piece, { maxLength: 12 }).map((pieces) => pieces.join('')),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         let parses = true;
         try {

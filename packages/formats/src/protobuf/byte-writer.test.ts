@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ByteReader } from './byte-reader.ts';
 import { ByteWriter } from './byte-writer.ts';
@@ -6,8 +6,8 @@ import { varintLength } from './varint.ts';
 import { MalformedBytes } from './wire-reader.ts';
 
 describe('ByteWriter and ByteReader', () => {
-  it('round-trip every safe integer, including negative ones', () => {
-    fc.assert(
+  it('round-trip every safe integer, including negative ones', async () => {
+    await fc.assert(
       fc.property(fc.maxSafeInteger(), (value) => {
         const writer = new ByteWriter(1);
         writer.varint(value);
@@ -20,8 +20,8 @@ describe('ByteWriter and ByteReader', () => {
     );
   });
 
-  it('round-trip every 64-bit integer, as a number where that is exact', () => {
-    fc.assert(
+  it('round-trip every 64-bit integer, as a number where that is exact', async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), (value) => {
         const safe = Number.isSafeInteger(Number(value));
         const writer = new ByteWriter(1);

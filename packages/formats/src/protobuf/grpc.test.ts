@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ByteWriter } from './byte-writer.ts';
 import {
@@ -17,8 +17,8 @@ function framed(payload: Uint8Array): Buffer {
 }
 
 describe('GrpcMessageReader', () => {
-  it('finds the same messages across any chunk boundaries', () => {
-    fc.assert(
+  it('finds the same messages across any chunk boundaries', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.uint8Array({ maxLength: 50 })),
         fc.array(fc.integer({ min: 1, max: 20 })),

@@ -18,7 +18,7 @@ export function alignTabs(text: string, { minWidth, padding }: TabOptions): stri
   const widths = lines.map((cells) => new Array<number>(cells.length - 1).fill(0));
   const columnsMax = lines.reduce((max, cells) => Math.max(max, cells.length - 1), 0);
   for (let column = 0; column < columnsMax; column++) {
-    for (let start = 0; start < lines.length; ) {
+    for (let start = 0; start < lines.length;) {
       if (!hasCell(lines[start], column)) {
         start++;
         continue;

@@ -19,7 +19,7 @@ export async function serveRegistration(
   register: (message: Buffer) => Promise<void>,
 ): Promise<() => Promise<void>> {
   const server = createServer();
-  server.on('stream', (stream, headers) => {
+  server.on('stream', (stream: ServerHttp2Stream, headers) => {
     const answered = headers[':path'] === '/v1beta1.Registration/Register' ? read(stream).then(register) : refuse();
     answered.then(
       () => respond(stream),

@@ -2,7 +2,7 @@
 // Upstream: pkg/kubelet/sysctl/allowlist.go.
 import type { Pod } from '@wherry/api';
 
-/** Upstream's list; every kernel that Node.js 24 runs on has them all. */
+/** Upstream's list; every kernel that Node.js runs on has them all. */
 const safeSysctls: readonly string[] = [
   'kernel.shm_rmid_forced',
   'net.ipv4.ip_local_port_range',

@@ -106,7 +106,7 @@ export class ResponseReader {
   /** Ended by LF, CRLF or the end of the connection. */
   async #line(): Promise<string> {
     let line = '';
-    for (let isWhole = false; !isWhole && (await this.#fill()); ) {
+    for (let isWhole = false; !isWhole && (await this.#fill());) {
       const end = this.#pending.indexOf('\n');
       isWhole = end !== -1;
       const count = isWhole ? end + 1 : this.#pending.length;

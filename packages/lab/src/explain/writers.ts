@@ -7,7 +7,7 @@ import { actorOf, inOrderOfTime, type TimelineEvent } from '../record/event.ts';
  */
 export function causalChain(events: readonly TimelineEvent[], last: TimelineEvent): readonly TimelineEvent[] {
   const chain: TimelineEvent[] = [];
-  for (let next: TimelineEvent | undefined = last; next !== undefined && !chain.includes(next); ) {
+  for (let next: TimelineEvent | undefined = last; next !== undefined && !chain.includes(next);) {
     chain.push(next);
     next = next.cause === undefined ? undefined : events[next.cause];
   }

@@ -1,7 +1,7 @@
 // A saved experiment runs, or saving says what is missing: over generated sequences of commands.
 import { readExperiment } from '@wherry/lab';
 import { simulate } from '@wherry/simulation/lab';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { newRecording } from '../link/link.ts';
 import { experimentFile } from './experiment-file.ts';
@@ -82,9 +82,9 @@ async function problemsOf(text, seed) {
 }
 
 test('a saved run of any sequence of commands is an experiment whose steps all succeed', async () => {
-  const pauses = fc.infiniteStream(fc.constantFrom(20, 500, 2_000));
+  const pauses = fc.iterator(fc.constantFrom(20, 500, 2_000), { minLength: lines.length });
   const order = fc.shuffledSubarray(lines, { minLength: lines.length - 5 });
-  const runs = fc.asyncProperty(order, pauses, fc.nat(1000), async (chosen, pausesMs, seed) => {
+  const runs = fc.property(order, pauses, fc.nat(1000), async (chosen, pausesMs, seed) => {
     const sequence = chosen.map((line) => [line, pausesMs.next().value]);
     const text = experimentFile(await play(sequence, seed));
     expect(await problemsOf(text, seed + 1), text).toEqual([]);

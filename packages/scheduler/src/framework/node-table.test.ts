@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { node, pod } from '../testing/cluster-builder.ts';
 import { NodeTable } from './node-table.ts';
@@ -24,8 +24,8 @@ describe('NodeTable', () => {
     expect([column.size, column.idsEnd]).toEqual([1, 2]);
   });
 
-  it('keeps its sums and counts under any order of additions and removals', () => {
-    fc.assert(
+  it('keeps its sums and counts under any order of additions and removals', async () => {
+    await fc.assert(
       fc.property(fc.array(command, { maxLength: 120 }), (commands) => {
         const table = new NodeTable();
         const nodes = new Set<string>();

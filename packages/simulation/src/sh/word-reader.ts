@@ -108,7 +108,7 @@ export abstract class WordReader {
 
   #arithmetic(): Word {
     const parts: Part[] = [];
-    for (let open = 0; ; ) {
+    for (let open = 0; ;) {
       parts.push(...this.expandable(/[()]/y, /\\\n/y));
       if (this.isAtEnd) throw new SyntaxProblem('incomplete', '"$((" is not closed');
       if (open === 0 && this.take(/\)\)/y) !== undefined) return parts;

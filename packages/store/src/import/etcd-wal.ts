@@ -76,7 +76,7 @@ export function readRestoredWal(start: Buffer): RestoredCluster | 'used' | 'unfi
 
 function* records(segment: Buffer): Generator<WalRecord & { readonly end: number }> {
   let crc = 0;
-  for (let at = 0; at + WORD_BYTES <= segment.length; ) {
+  for (let at = 0; at + WORD_BYTES <= segment.length;) {
     const length = segment.readUInt32LE(at);
     if (length === 0) return;
     const start = at + WORD_BYTES;

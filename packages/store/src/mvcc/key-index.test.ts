@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LeaseId, Revision } from '../schema/messages.ts';
 import { hashName } from './key-map.ts';
@@ -33,10 +33,10 @@ function collidingNames(count: number): string[] {
 }
 
 describe('KeyIndex', () => {
-  it('behaves like a sorted list', () => {
+  it('behaves like a sorted list', async () => {
     const name = fc.string({ unit: fc.constantFrom('a', 'b', 'ÿ', '\0'), maxLength: 6 });
     const step = fc.record({ name, remove: fc.boolean() });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 300 }), name, name, (steps, start, end) => {
         const mvcc = new Mvcc();
         const expected = new Set<string>();

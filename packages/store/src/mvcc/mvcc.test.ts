@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { prefixEnd } from '../schema/keys.ts';
 import type { Compare, LeaseId, RangeRequest, WatchBatch } from '../schema/messages.ts';
@@ -275,8 +275,8 @@ const steps = fc.array(
 );
 
 describe('any history', () => {
-  it('reads at every kept revision as it was then, also from a copy made by a snapshot', () => {
-    fc.assert(
+  it('reads at every kept revision as it was then, also from a copy made by a snapshot', async () => {
+    await fc.assert(
       fc.property(steps, (history) => {
         const mvcc = new Mvcc();
         const then = new Map<number, string>([[1, read(mvcc, everything)]]);

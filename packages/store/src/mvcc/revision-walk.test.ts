@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LeaseId } from '../schema/messages.ts';
 import { Mvcc } from './mvcc.ts';
@@ -82,8 +82,8 @@ function filled(acts: readonly Act[]): Mvcc {
 }
 
 describe('RevisionWalk', () => {
-  it('yields every retained version in revision order, despite concurrent writes', () => {
-    fc.assert(
+  it('yields every retained version in revision order, despite concurrent writes', async () => {
+    await fc.assert(
       fc.property(fc.array(act, { maxLength: 40 }), fc.array(act, { minLength: 1, maxLength: 5 }), (before, during) => {
         const quiet = walked(filled(before));
         const mvcc = filled(before);
@@ -109,8 +109,8 @@ describe('RevisionWalk', () => {
 });
 
 describe('Rebuild', () => {
-  it('restores a state that reads identically at every retained revision', () => {
-    fc.assert(
+  it('restores a state that reads identically at every retained revision', async () => {
+    await fc.assert(
       fc.property(fc.array(act, { maxLength: 40 }), (acts) => {
         const before = filled(acts);
         const after = rebuilt(before);

@@ -122,7 +122,7 @@ function* merge(versions: VersionTable, runs: readonly Int32Array[]): Generator<
 }
 
 function siftDown(versions: VersionTable, heap: Run[], from: number): void {
-  for (let i = from; ; ) {
+  for (let i = from; ;) {
     let least = i;
     for (const child of [2 * i + 1, 2 * i + 2]) {
       const candidate = heap[child];

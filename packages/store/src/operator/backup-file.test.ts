@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { Backup } from '../etcd/bolt/backup.ts';
 import { revisionKey, uint64 } from '../etcd/bolt/etcd-layout.ts';
@@ -99,7 +99,7 @@ describe('a backup', () => {
     const whole = readFileSync(file);
     const damage = fc.array(fc.tuple(fc.nat(whole.length - 1), fc.nat(255)), { minLength: 1, maxLength: 200 });
     await fc.assert(
-      fc.asyncProperty(damage, async (places) => {
+      fc.property(damage, async (places) => {
         const bytes = Buffer.from(whole);
         for (const [at, value] of places) bytes[at] = value;
         const broken = join(folder, 'broken.db');

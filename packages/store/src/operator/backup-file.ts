@@ -179,7 +179,7 @@ async function verifyChecksum(handle: ReadableFile, path: string): Promise<void>
   }
   const end = size - CHECKSUM_BYTES;
   const hash = sha256();
-  for (let position = 0; position < end; ) {
+  for (let position = 0; position < end;) {
     const block = await handle.read(position, Math.min(BLOCK_BYTES, end - position));
     if (block.length === 0) throw new Error(`Cannot read ${path}: it became shorter meanwhile`);
     hash.update(block);

@@ -11,7 +11,7 @@ export async function readPrefix(clients: readonly Channel[], prefix: string): P
   const client = await mostCurrentMember(clients);
   const values: { readonly value: string; readonly modRevision: number }[] = [];
   let key: Bytes = prefix;
-  for (let revision = 0; ; ) {
+  for (let revision = 0; ;) {
     const request = { key, rangeEnd: prefixEnd(prefix), revision, limit: PAGE_KEYS };
     const page: RangeResponse = await client.unary('KV/Range', rangeRequest, request, rangeResponse);
     values.push(...page.kvs.map(({ value, modRevision }) => ({ value: String(value), modRevision })));

@@ -1,5 +1,5 @@
 import { ByteReader, ByteWriter, MalformedBytes } from '@wherry/formats';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type LogIndex, type Message, type NodeId, type Term, votersOnly } from '../raft/types.ts';
 import { readMessage, writeMessage } from './peer-codec.ts';
@@ -42,8 +42,8 @@ it.each(messages.map((message) => [message.kind, message] as const))('%s round-t
   expect(readMessage(new ByteReader(writer.finish()))).toEqual(message);
 });
 
-it('garbage is decoded or refused, never a crash', () => {
-  fc.assert(
+it('garbage is decoded or refused, never a crash', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
       try {
         readMessage(new ByteReader(Buffer.from(bytes)));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { changeConfiguration, findViolation } from './configuration.ts';
 import { hasQuorum, quorumIndex, voteResult } from './quorum.ts';
@@ -37,9 +37,9 @@ describe('quorums', () => {
     Array.from({ length: 2 ** list.length }, (_, bits) => list.filter((_id, i) => (bits >> i) % 2 === 1));
   const majorities = (list: readonly NodeId[]) => subsets(list).filter((some) => 2 * some.length > list.length);
 
-  it('agree with a brute-force search of all majorities', () => {
+  it('agree with a brute-force search of all majorities', async () => {
     const index = fc.integer({ min: 0, max: 5 });
-    fc.assert(
+    await fc.assert(
       fc.property(someVoters, someIds, fc.array(index, { minLength: 8, maxLength: 8 }), (voters, outgoing, matches) => {
         const matchOf = (id: NodeId) => (matches[id] ?? 0) as LogIndex;
         const best = (list: readonly NodeId[]) =>
@@ -53,7 +53,7 @@ describe('quorums', () => {
     );
   });
 
-  it('of consecutive configurations always intersect, including joint ones', () => {
+  it('of consecutive configurations always intersect, including joint ones', async () => {
     const change = fc.record<ConfigurationChange>({
       transition: fc.constantFrom('auto', 'jointImplicit', 'jointExplicit'),
       changes: fc.array(
@@ -70,7 +70,7 @@ describe('quorums', () => {
         hasQuorum(joint([...voters], [...outgoing]), (id) => some.includes(id)),
       );
     };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 12 }), (changes) => {
         let before = votersOnly(ids(1, 2, 3));
         for (const each of changes) {

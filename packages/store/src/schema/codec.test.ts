@@ -1,5 +1,5 @@
 import { ByteReader, MalformedBytes } from '@wherry/formats';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Codec, encode } from './codec.ts';
 import { putRequest, rangeRequest, rangeResponse, txnRequest, txnResponse } from './kv-codecs.ts';
@@ -81,8 +81,8 @@ describe('messages on the wire', () => {
     expect(decode(putRequest, encode(putRequest, request))).toEqual(request);
   });
 
-  it('never crash a reader: garbage is decoded or refused', () => {
-    fc.assert(
+  it('never crash a reader: garbage is decoded or refused', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
         try {
           decode(txnRequest, Buffer.from(bytes));

@@ -1,5 +1,5 @@
 import { ByteWriter, MalformedBytes } from '@wherry/formats';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { encode } from '../schema/codec.ts';
 import { beginFrame, endFrame, FrameReader, requests, responses } from '../schema/frames.ts';
@@ -58,7 +58,7 @@ it('responds to any frame content, and keeps serving', async () => {
     payload: fc.uint8Array({ maxLength: 30 }),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(frame, { maxLength: 8 }), async (frames) => {
+    fc.property(fc.array(frame, { maxLength: 8 }), async (frames) => {
       expect((await answersTo(frames)).get(ASKED_LAST)).toBe(responses.ok);
     }),
     { numRuns: 300 },
@@ -71,11 +71,11 @@ it('refuses an oversized request, and accepts the next', async () => {
   expect([heard.get(1), heard.get(ASKED_LAST)]).toEqual([responses.error, responses.ok]);
 });
 
-it('splits frames across any chunk boundaries, and refuses an impossible length', () => {
+it('splits frames across any chunk boundaries, and refuses an impossible length', async () => {
   const frames = fc.array(
     fc.record<Frame>({ kind: fc.nat(255), id: fc.nat(), payload: fc.uint8Array({ maxLength: 40 }) }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(frames, fc.array(fc.integer({ min: 1, max: 30 }), { minLength: 1 }), (sent, sizes) => {
       const got: Frame[] = [];
       const reader = new FrameReader(100, (kind, id, payload) =>

@@ -1,5 +1,5 @@
 import { ByteWriter } from '@wherry/formats';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type LogIndex, NO_MEMBER, type NodeId, type Term, votersOnly } from '../raft/types.ts';
 import { SimulatedDisk } from '../simulated/simulated-disk.ts';
@@ -32,8 +32,8 @@ function damaged(bytes: Buffer, { at, bytes: others }: { readonly at: number; re
   return copy;
 }
 
-it('an altered record is never accepted', () => {
-  fc.assert(
+it('an altered record is never accepted', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...records), damage, (record, harm) => {
       const writer = new ByteWriter();
       encodeRecord(writer, record, { number: 7, last: true });
@@ -46,8 +46,8 @@ it('an altered record is never accepted', () => {
   );
 });
 
-it('garbage is not accepted as a record', () => {
-  fc.assert(
+it('garbage is not accepted as a record', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
       expect(scanRecord(Buffer.from(bytes), 0).kind).not.toBe('record');
     }),
@@ -76,7 +76,7 @@ it('an altered or truncated snapshot is never accepted', async () => {
   };
   expect(await refused(written)).toBe(false);
   await fc.assert(
-    fc.asyncProperty(damage, fc.nat(), async (harm, length) => {
+    fc.property(damage, fc.nat(), async (harm, length) => {
       const changed = damaged(written, harm);
       if (!changed.equals(written)) expect(await refused(changed)).toBe(true);
       expect(await refused(written.subarray(0, length % written.length))).toBe(true);

@@ -47,7 +47,7 @@ async function openFile(path: string): Promise<DiskFile> {
     isNameDurable = true;
   });
   const writeAll = async (bytes: Buffer, position: number): Promise<void> => {
-    for (let done = 0; done < bytes.length; ) {
+    for (let done = 0; done < bytes.length;) {
       const { bytesWritten } = await handle.write(bytes, done, bytes.length - done, position + done);
       done += bytesWritten;
     }
@@ -97,7 +97,7 @@ async function openFile(path: string): Promise<DiskFile> {
 }
 
 function copyToCache(fd: number, bytes: Buffer, position: number): void {
-  for (let done = 0; done < bytes.length; ) done += writeSync(fd, bytes, done, bytes.length - done, position + done);
+  for (let done = 0; done < bytes.length;) done += writeSync(fd, bytes, done, bytes.length - done, position + done);
 }
 
 /** The callback API costs half as much as FileHandle's, and this runs for every write. */

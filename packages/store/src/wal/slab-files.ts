@@ -89,7 +89,7 @@ export class RealSlabFiles implements SlabFiles {
     this.#sizeBytes += file.sizeBytes;
     try {
       // Not `writeFile`, which takes a trip to the thread pool for every 512 KiB.
-      for (let done = 0; done < bytes.length; ) done += (await file.handle.write(bytes, done)).bytesWritten;
+      for (let done = 0; done < bytes.length;) done += (await file.handle.write(bytes, done)).bytesWritten;
       return file;
     } catch (error) {
       await this.#remove(file);

@@ -171,7 +171,7 @@ export class Wal {
 
   /** A batch may be split across segments. That is safe, because a crash may also leave just a prefix of a batch. */
   async #append(records: readonly WalRecord[], mayBlock = false): Promise<void> {
-    for (let done = 0; done < records.length; ) {
+    for (let done = 0; done < records.length;) {
       const { count, sizeBytes } = this.#fitting(records, done);
       if (count === 0) {
         await this.#roll();

@@ -43,7 +43,7 @@ function randomRow(row: readonly FaultTarget[], random: Random, durationMs: numb
   ]);
   const faults: Unnumbered[] = [];
   let bag: typeof all = [];
-  for (let atMs = 0; all.length > 0; ) {
+  for (let atMs = 0; all.length > 0;) {
     if (bag.length === 0) bag = [...all];
     const [drawn] = bag.splice(random.integer(bag.length), 1);
     if (drawn === undefined) break;

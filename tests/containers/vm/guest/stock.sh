@@ -9,7 +9,7 @@ sh /tmp/system.sh
 # A mirror on the disk, with the packages that the installer asks for. None of them is installed here.
 apt-get -q update
 apt-get -q -y --no-install-recommends --download-only -o Dir::Cache::Archives=/srv/apt install \
-  busybox-static conntrack containerd containernetworking-plugins iptables nftables
+  busybox-static conntrack containerd containernetworking-plugins iptables libatomic1 nftables
 cd /srv/apt
 for package in *%*; do mv "$package" "$(echo "$package" | tr -d %)"; done
 apt-ftparchive packages . >Packages

@@ -26,7 +26,7 @@ export class History {
    */
   record(who: string, next: number, { revision, events }: WatchBatch): number {
     let due = next;
-    for (let at = 0; at < events.length; ) {
+    for (let at = 0; at < events.length;) {
       const { modRevision } = (events[at] as WatchEvent).kv;
       if (modRevision !== due) throw new Error(`Watch of ${who} told of revision ${modRevision} where ${due} was due`);
       const changes: Change[] = [];
@@ -46,7 +46,7 @@ export class History {
   valueAt(key: string, revision: number): Change | undefined {
     const changes = this.#byKey.get(key) ?? [];
     let low = 0;
-    for (let high = changes.length; low < high; ) {
+    for (let high = changes.length; low < high;) {
       const middle = (low + high) >> 1;
       if ((changes[middle] as Change).revision <= revision) low = middle + 1;
       else high = middle;

@@ -1,5 +1,5 @@
 import { decodeObject, facts, groupVersion, resourceTable } from '@wherry/api';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryOf } from '../../testing/arbitrary-messages.ts';
 import { decodeProtobuf } from './decode.ts';
@@ -19,11 +19,11 @@ const kinds = new Map(
 );
 
 describe('JSON → protobuf → JSON', () => {
-  it.each([...kinds])('keeps every object of %s', (_name, { group, version, kind }) => {
+  it.each([...kinds])('keeps every object of %s', async (_name, { group, version, kind }) => {
     const message = messageOfKind(group, version, kind);
     if (message === undefined) throw new Error('has no message');
     const head = { apiVersion: groupVersion({ group, version }), kind };
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryOf(message), (fields) => {
         const object = { ...head, ...fields };
         expect(decodeProtobuf(encodeObject(object))).toEqual(object);
@@ -32,22 +32,25 @@ describe('JSON → protobuf → JSON', () => {
     );
   });
 
-  it.each([...kinds])('has the fields of %s that the OpenAPI documents have', (_name, { group, version, kind }) => {
-    const message = messageOfKind(group, version, kind);
-    const node = facts.ofKind(group, version, kind);
-    if (message === undefined || node === undefined) throw new Error('is unknown');
-    fc.assert(
-      fc.property(arbitraryOf(message), (fields) => {
-        const { strictProblems, error } = decodeObject(node, structuredClone(fields), { fieldValidation: 'Strict' });
-        expect([strictProblems, error]).toEqual([[], undefined]);
-      }),
-      { numRuns: 10 },
-    );
-  });
+  it.each([...kinds])(
+    'has the fields of %s that the OpenAPI documents have',
+    async (_name, { group, version, kind }) => {
+      const message = messageOfKind(group, version, kind);
+      const node = facts.ofKind(group, version, kind);
+      if (message === undefined || node === undefined) throw new Error('is unknown');
+      await fc.assert(
+        fc.property(arbitraryOf(message), (fields) => {
+          const { strictProblems, error } = decodeObject(node, structuredClone(fields), { fieldValidation: 'Strict' });
+          expect([strictProblems, error]).toEqual([[], undefined]);
+        }),
+        { numRuns: 10 },
+      );
+    },
+  );
 });
 
 describe('decodeProtobuf', () => {
-  it('returns or throws ProtobufError for any bytes', () => {
+  it('returns or throws ProtobufError for any bytes', async () => {
     const body = encodeObject({
       apiVersion: 'v1',
       kind: 'Pod',
@@ -57,7 +60,7 @@ describe('decodeProtobuf', () => {
       },
     });
     const damage = fc.tuple(fc.nat(body.length - 1), fc.nat(255));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(damage, { minLength: 1, maxLength: 4 }), fc.nat(body.length), (changes, length) => {
         const bytes = Buffer.from(body);
         for (const [at, value] of changes) bytes[at] = value;
@@ -67,7 +70,7 @@ describe('decodeProtobuf', () => {
       { numRuns: 3_000 },
     );
     const prefix = body.subarray(0, body.indexOf('Pod') + 3);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (random) => {
         decodesOrRefuses(Buffer.concat([prefix, Buffer.of(0x12, random.length), random]));
       }),

@@ -1,15 +1,15 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { dealHand } from './shuffle-sharding.ts';
 
 describe('dealHand', () => {
-  it('deals distinct queues, the same ones each time', () => {
+  it('deals distinct queues, the same ones each time', async () => {
     const game = fc.record({
       flow: fc.string(),
       deck: fc.integer({ min: 1, max: 200 }),
       hand: fc.integer({ min: 1, max: 8 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(game, ({ flow, deck, hand }) => {
         const size = Math.min(deck, hand);
         const dealt = dealHand(flow, deck, size);

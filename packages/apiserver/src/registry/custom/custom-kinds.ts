@@ -68,7 +68,7 @@ export class CustomKinds {
 
   /** Resolves when all queued CRD changes are installed. */
   async settled(): Promise<void> {
-    for (let done: Promise<void> | undefined; done !== this.#work; ) {
+    for (let done: Promise<void> | undefined; done !== this.#work;) {
       done = this.#work;
       await done;
     }

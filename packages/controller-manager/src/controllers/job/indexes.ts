@@ -29,7 +29,7 @@ export function parseIndexes(text: string | undefined, limit: number): Set<numbe
 export function formatIndexes(indexes: ReadonlySet<number>): string {
   const sorted = [...indexes].sort((left, right) => left - right);
   const parts: string[] = [];
-  for (let at = 0; at < sorted.length; ) {
+  for (let at = 0; at < sorted.length;) {
     let end = at;
     while (sorted[end + 1] === (sorted[end] ?? 0) + 1) end++;
     const first = sorted[at];

@@ -12,7 +12,7 @@ import {
   reset,
   synStream,
 } from '@wherry/daemon/spdy';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SpdyTestClient } from '../../testing/spdy-client.ts';
 import { SpdyConnection, type SpdyStream } from './connection.ts';
@@ -55,8 +55,8 @@ describe('frames', () => {
     { streamId: 5, text: '' },
   ];
 
-  it('do not depend on chunk boundaries', () => {
-    fc.assert(
+  it('do not depend on chunk boundaries', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: wire.length })), (cuts) => {
         const places = [0, ...cuts.toSorted((a, b) => a - b), wire.length];
         const chunks = places.slice(1).map((end, index) => wire.subarray(places[index], end));
@@ -181,7 +181,7 @@ describe('a connection', () => {
   it('closes without throwing on arbitrary bytes', async () => {
     const bytes = fc.uint8Array({ maxLength: 200 });
     await fc.assert(
-      fc.asyncProperty(bytes, fc.boolean(), async (noise, framed) => {
+      fc.property(bytes, fc.boolean(), async (noise, framed) => {
         const { transport, ended } = connect((stream) => void stream.resume());
         transport.write(framed ? synStream(1, Buffer.from(noise)) : noise);
         transport.end();

@@ -1,5 +1,5 @@
 import { MalformedBytes } from '@wherry/formats';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { PAGE_BYTES } from './pages.ts';
 import { BoltFile } from './reader.ts';
@@ -68,7 +68,7 @@ const numbered = (count: number, size: number): Item[] =>
 describe('a bbolt file', () => {
   it('round-trips small items and items larger than pages', async () => {
     await fc.assert(
-      fc.asyncProperty(buckets, async (sources) => {
+      fc.property(buckets, async (sources) => {
         expect(await read(write(sources))).toEqual(expected(sources));
       }),
       { numRuns: 60 },
@@ -110,7 +110,7 @@ describe('a bbolt file', () => {
     // Random damage mostly hits values, but a reader depends on the start of each page.
     const heads = fc.array(fc.tuple(fc.nat(whole.length / PAGE_BYTES - 1), fc.nat(60), fc.nat(255)), { maxLength: 10 });
     await fc.assert(
-      fc.asyncProperty(damage, heads, async (anywhere, inHeads) => {
+      fc.property(damage, heads, async (anywhere, inHeads) => {
         const bytes = Buffer.from(whole);
         for (const [at, value] of anywhere) bytes[at] = value;
         for (const [page, at, value] of inHeads) bytes[page * PAGE_BYTES + at] = value;

@@ -190,7 +190,7 @@ function* measureBucket(source: BucketSource, firstPage: number): Generator<void
 function branchLevels(leaves: number, keyBytesMax: number): number[] {
   const levels: number[] = [];
   const perPage = Math.max(2, Math.floor((PAGE_BYTES - PAGE_HEADER_BYTES) / (ELEMENT_BYTES + keyBytesMax)));
-  for (let below = leaves; below > 1; ) {
+  for (let below = leaves; below > 1;) {
     below = Math.ceil(below / perPage);
     levels.push(below);
   }

@@ -3,7 +3,7 @@ import { duplexPair } from 'node:stream';
 import { seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
 import { stallFreeClock } from '@wherry/daemon/testing';
 import { ByteReader, GrpcMessageReader } from '@wherry/formats';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { encode } from '../../schema/codec.ts';
 import { putRequest, rangeRequest, rangeResponse, txnRequest } from '../../schema/kv-codecs.ts';
@@ -231,7 +231,7 @@ describe('the gRPC server', () => {
       fc.uint8Array({ maxLength: 60 }).map((each) => framed(each)),
     );
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom(...paths), body, async (path, bytes) => {
+      fc.property(fc.constantFrom(...paths), body, async (path, bytes) => {
         const { http, code } = await call(path, bytes, { 'grpc-timeout': '20m' });
         expect(http).toBe(200);
         expect(code).toBeGreaterThanOrEqual(0);

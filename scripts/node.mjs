@@ -1,4 +1,4 @@
-// Runs the given script under Node 24, whatever Node started this one.
+// Runs the given script under the Node.js that the script `wherry` chooses.
 import { spawnSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { delimiter, dirname, isAbsolute, join } from 'node:path';
@@ -7,19 +7,17 @@ import { fileURLToPath } from 'node:url';
 export const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
 /**
- * The Node 24 that npm installed, or the user's if that is a later 24.x, as the script `wherry` chooses. Falls back to a
- * running Node that is new enough.
+ * The Node.js that npm installed, or the user's if that is a later 26.x. Falls back to a running one that is new enough.
  */
-export function node24() {
+export function chosenNode() {
   const pinned = pinnedNode();
   if (pinned !== undefined) {
     const users = firstOtherNode(pinned);
-    return users !== undefined && isLater24(versionOf(users), versionOf(pinned)) ? users : pinned;
+    return users !== undefined && isLater26(versionOf(users), versionOf(pinned)) ? users : pinned;
   }
-  const [major, minor] = process.versions.node.split('.').map(Number);
-  if (major > 24 || (major === 24 && minor >= 9)) return process.execPath;
+  if (Number.parseInt(process.versions.node, 10) >= 26) return process.execPath;
   throw new Error(
-    `No Node 24 for ${process.platform}-${process.arch}: run "npm ci" in ${root}, or install Node 24.9 or newer`,
+    `No Node.js 26 for ${process.platform}-${process.arch}: run "npm ci" in ${root}, or install Node.js 26 or newer`,
   );
 }
 
@@ -40,19 +38,19 @@ function firstOtherNode(pinned) {
     .find((path) => existsSync(path) && realpathSync(path) !== realpathSync(pinned));
 }
 
-/** For example `v24.9.0`. It is empty if the program does not run. */
+/** For example `v26.15.1`. It is empty if the program does not run. */
 function versionOf(node) {
   if (node === process.execPath) return process.version;
   const { status, stdout } = spawnSync(node, ['--version'], { encoding: 'utf8' });
   return status === 0 ? stdout.trim() : '';
 }
 
-function isLater24(version, other) {
-  return /^v24\.\d+\.\d+$/.test(version) && version.localeCompare(other, 'en', { numeric: true }) > 0;
+function isLater26(version, other) {
+  return /^v26\.\d+\.\d+$/.test(version) && version.localeCompare(other, 'en', { numeric: true }) > 0;
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const env = { ...process.env, WHERRY_PINNED_NODE: pinnedNode() };
-  const done = spawnSync(node24(), process.argv.slice(2), { stdio: 'inherit', cwd: root, env });
+  const done = spawnSync(chosenNode(), process.argv.slice(2), { stdio: 'inherit', cwd: root, env });
   process.exit(done.status ?? 1);
 }

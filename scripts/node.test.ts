@@ -30,39 +30,39 @@ function writeNode(folder: string, version: string, output: string): void {
 beforeEach(() => {
   root = realpathSync(mkdtempSync(join(tmpdir(), 'wherry node-')));
   write(PROGRAM, 'console.log(process.execPath);');
-  for (const path of ['wherry', 'scripts/node24.mjs']) cpSync(join(import.meta.dirname, '..', path), join(root, path));
-  writeNode(PINNED, 'v24.20.2', 'pinned');
+  for (const path of ['wherry', 'scripts/node.mjs']) cpSync(join(import.meta.dirname, '..', path), join(root, path));
+  writeNode(PINNED, 'v26.20.2', 'pinned');
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
 describe.each([
   ['the command', '/bin/sh', ['wherry']],
-  ['a script', process.execPath, ['scripts/node24.mjs', PROGRAM]],
+  ['a script', process.execPath, ['scripts/node.mjs', PROGRAM]],
 ])('%s', (_, program, args) => {
   const runWith = (...folders: string[]): string =>
     execFileSync(program, args, { cwd: root, encoding: 'utf8', env: { PATH: folders.join(':') } }).trim();
 
   test.each([
-    ['v24.20.10', 'own'],
-    ['v24.100.0', 'own'],
-    ['v24.20.2', 'pinned'],
-    ['v24.9.3', 'pinned'],
-    ['v22.30.0', 'pinned'],
-    ['v26.30.0', 'pinned'],
-    ['v24.30.0-rc.1', 'pinned'],
+    ['v26.20.10', 'own'],
+    ['v26.100.0', 'own'],
+    ['v26.20.2', 'pinned'],
+    ['v26.9.3', 'pinned'],
+    ['v24.30.0', 'pinned'],
+    ['v28.30.0', 'pinned'],
+    ['v26.30.0-rc.1', 'pinned'],
     ['', 'pinned'],
-  ])('with 24.20.2 pinned and %j on PATH runs under the %s Node.js', (version, chosen) => {
+  ])('with 26.20.2 pinned and %j on PATH runs under the %s Node.js', (version, chosen) => {
     writeNode('own', version, 'own');
     expect(runWith(join(root, 'own'))).toBe(chosen);
   });
 
   test("finds the user's Node.js behind the pinned one, and names that for images", () => {
-    writeNode('own', 'v24.21.0', '$WHERRY_PINNED_NODE');
+    writeNode('own', 'v26.21.0', '$WHERRY_PINNED_NODE');
     expect(runWith(join(root, PINNED), join(root, 'missing'), join(root, 'own'))).toBe(join(root, PINNED, 'node'));
   });
 
   test('prefers no Node.js that only the working directory brings', () => {
-    for (const folder of ['.', 'node_modules/.bin']) writeNode(folder, 'v24.21.0', 'local');
+    for (const folder of ['.', 'node_modules/.bin']) writeNode(folder, 'v26.21.0', 'local');
     expect(runWith('', '.', join(root, 'node_modules/.bin'))).toBe('pinned');
   });
 
@@ -82,7 +82,7 @@ describe('a release without a Node.js of its own', () => {
   beforeEach(() => {
     rmSync(join(root, 'node_modules'), { recursive: true });
     write('packages/cli/package.json', manifest('packages/cli/package.json'));
-    writeNode('package/bin', 'v24.20.2', 'fetched');
+    writeNode('package/bin', 'v26.20.2', 'fetched');
     write('own/npm', '#!/bin/sh\necho "$2" >>asked\ntar -czf "$(echo "$3" | cut -d= -f2)/node.tgz" package\n');
   });
 
@@ -91,21 +91,21 @@ describe('a release without a Node.js of its own', () => {
     expect(fields.filter((field) => /dependencies$/i.test(field))).toEqual(['devDependencies']);
   });
 
-  test.each(['v20.19.0', 'v24.8.0', 'v26.1.0'])('fetches the pinned one once, beside %s', (version) => {
+  test.each(['v20.19.0', 'v24.24.0', 'v28.1.0'])('fetches the pinned one once, beside %s', (version) => {
     writeNode('own', version, 'own');
     expect([run().stdout, run().stdout]).toEqual(['fetched\n', 'fetched\n']);
-    expect(readFileSync(join(root, 'asked'), 'utf8')).toMatch(/^node-[a-z0-9-]+@24\.\d+\.\d+\n$/);
+    expect(readFileSync(join(root, 'asked'), 'utf8')).toMatch(/^node-[a-z0-9-]+@26\.\d+\.\d+\n$/);
     expect(readdirSync(join(root, 'bin'))).toEqual(['node']);
   });
 
-  test('fetches none beside a Node.js 24', () => {
-    writeNode('own', 'v24.9.0', 'own');
+  test('fetches none beside a Node.js 26', () => {
+    writeNode('own', 'v26.0.0', 'own');
     expect(run()).toMatchObject({ stdout: 'own\n', stderr: '' });
   });
 
   test.each([
-    ['v26.1.0', { status: 0, stdout: 'own\n' }],
-    ['v20.19.0', { status: 1, stderr: expect.stringContaining('24.9 or newer is needed, this one is v20.19.0') }],
+    ['v28.1.0', { status: 0, stdout: 'own\n' }],
+    ['v20.19.0', { status: 1, stderr: expect.stringContaining('26 or newer is needed, this one is v20.19.0') }],
   ])('without a registry and with %s', (version, outcome) => {
     writeNode('own', version, 'own');
     write('own/npm', '#!/bin/sh\nexit 1\n');
