@@ -82,7 +82,8 @@ it('a Job counts each index once, though a container, a pod and the controller a
 });
 
 it('a crashing container is restarted at once, then after 10, 20, 40 s and so on, up to five minutes', async () => {
-  const { client, stored, until, pods } = await scenario({ hollowNodes: 1 });
+  // Otherwise each back-off ends at a sync of the pod, which `oracles/times` compares with the official kubelet's.
+  const { client, stored, until, pods } = await scenario({ hollowNodes: 1, mitigations: ['prompt-kubelet'] });
   const crashing = template('crash', 1, { runTime: '1s', exitCode: '3' });
   await client.create(resources.deployments, deployment('default', 'crash', 1, crashing, {}));
   const main = () => pods('crash')[0]?.status.containerStatuses?.[0];
@@ -96,12 +97,15 @@ it('a crashing container is restarted at once, then after 10, 20, 40 s and so on
     300: '5m0s',
   })) {
     const { restartCount } = main();
-    await until(() => main().state.waiting?.reason === 'CrashLoopBackOff', 2);
+    await until(() => main().state.terminated?.exitCode === 3, 2);
+    // As upstream, only the sync after the one that has found the exit reports the back-off.
+    const reported = await until(() => main().state.waiting?.reason === 'CrashLoopBackOff', 3);
     expect(main().state.waiting.message).toMatch(
       new RegExp(`^back-off ${text} restarting failed container=c pod=crash-`),
     );
     expect(main().lastState.terminated).toMatchObject({ exitCode: 3, reason: 'Error' });
-    expect(await until(() => main().restartCount > restartCount, Number(seconds) + 1)).toBeGreaterThan(seconds - 1);
+    const rest = await until(() => main().restartCount > restartCount, Number(seconds) + 1 - reported);
+    expect(reported + rest).toBeGreaterThan(seconds - 1);
   }
   expect(pods('crash')[0].status.phase).toBe('Running');
   const event = stored.list('Event').find(({ reason }) => reason === 'BackOff');
