@@ -3,16 +3,16 @@
 /** Their items are separated by commas: pflag's stringSlice, the maps of k8s.io/component-base/cli/flag, etcd's lists. */
 const commaSeparated = `
   admission-control advertise-client-urls allow-metric-labels allowed-unsafe-sysctls api-audiences
-  authorization-always-allow-paths authorization-mode backend bug cipher-suites cluster-dns cni-bin-dir config-overrides
-  controllers cors cors-allowed-origins cpu-manager-policy-options disable-admission-plugins disabled-metrics
+  authorization-always-allow-paths authorization-mode backend bug cipher-suites cluster-dirs cluster-dns cni-bin-dir
+  config-overrides controllers cors cors-allowed-origins cpu-manager-policy-options disable-admission-plugins disabled-metrics
   emulated-version enable-admission-plugins enforce-node-allocatable etcd-servers-overrides eviction-hard
   eviction-minimum-reclaim eviction-soft eviction-soft-grace-period feature-gates host-whitelist ipvs-exclude-cidrs
   kube-reserved kubelet-preferred-address-types listen listen-client-urls listen-metrics-urls listen-peer-urls
   load-balancer-cidrs log-outputs loopback-kubelet-ports manifest-url-header min-compatibility-version mitigation
   node-labels nodeport-addresses oidc-signing-algs preloaded-images-verification-allowlist qos-reserved
   register-with-taints requestheader-allowed-names requestheader-extra-headers-prefix requestheader-group-headers
-  requestheader-uid-headers requestheader-username-headers runtime-config strict-transport-security-directives
-  system-reserved tls-cipher-suites topology-manager-policy-options vmodule watch-cache-sizes`
+  requestheader-uid-headers requestheader-username-headers runtime-config shared-dirs
+  strict-transport-security-directives system-reserved tls-cipher-suites topology-manager-policy-options vmodule watch-cache-sizes`
   .trim()
   .split(/\s+/);
 

@@ -17,7 +17,8 @@ const cluster = new Cluster({
   name: 'console-test',
   nodes: 0,
   port: 17_591,
-  flags: ['--hollow-nodes', '1', '--stores', '3', '--enable-fault-injection', ...longTimers],
+  // Without the mitigation, chance decides whether a cut follower fails reads before a second fault does.
+  flags: ['--hollow-nodes=1', '--stores=3', '--enable-fault-injection', '--mitigation=leader-only', ...longTimers],
 });
 const MARKUP = '<img src=x onerror=alert(1)>';
 const namespace = 'default';

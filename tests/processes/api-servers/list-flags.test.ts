@@ -9,8 +9,8 @@ import { run } from '../../harness/run.ts';
 
 const joined = (option, name) => joinValues(option, name, ['a', 'b']);
 
-/** `up` manages the first ones. The last two have one value upstream. */
-const notJoined = /^(initial-.*|etcd-servers|bind-address|cluster-cidr)$/;
+/** `up` manages the first ones. The last three have one value upstream. */
+const notJoined = /^(initial-.*|etcd-servers|bind-address|boot-id-file|cluster-cidr)$/;
 
 test.each(extraFlagOptions)("the list flags of Wherry's $kind", async ({ kind, option }) => {
   const { stdout } = await run(join(repository, 'wherry'), ['daemon', 'exec', kind, '--help']);

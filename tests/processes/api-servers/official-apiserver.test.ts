@@ -93,7 +93,8 @@ describe.skipIf(program === undefined)('the official kube-apiserver on our store
 
   test('Wherry’s control plane reads its objects, it reads Wherry’s, and they share the node ports', async () => {
     await official.kubectlOk(['create', 'deployment', 'moved', '--image=any', '--replicas=2']);
-    const cluster = new Cluster({ name: 'taken-over', nodes: 0, port: 17_491, flags: etcdFlags(store) });
+    const flags = [...etcdFlags(store), '--etcd-adopt'];
+    const cluster = new Cluster({ name: 'taken-over', nodes: 0, port: 17_491, flags });
     try {
       await cluster.up();
       await eventually('the deployment has its pods', async () => {

@@ -97,15 +97,15 @@ test('the etcd leader dies, then all members: no acknowledged write is lost, and
   await watching.catch((error: unknown) => expect(stop.signal.aborted, String(error)).toBe(true));
 });
 
-test('after revisions that the API server missed are compacted, its watchers get 410 and relist', async () => {
+test('after revisions that the API server missed are compacted, its watches end, and get 410 when they resume', async () => {
   const { metadata } = await client.list(resources.configmaps, { namespace: 'default' });
-  const watch = client.watch(resources.configmaps, {
-    namespace: 'default',
-    resourceVersion: metadata?.resourceVersion ?? '',
-  });
-  const ended = (async () => {
-    for await (const { object } of watch) expect.fail(`an event for ${object.metadata?.name} was not to be seen`);
-  })().catch((error: unknown) => error);
+  const watch = async () => {
+    const from = { namespace: 'default', resourceVersion: metadata?.resourceVersion ?? '' };
+    for await (const { object } of client.watch(resources.configmaps, from)) {
+      expect.fail(`an event for ${object.metadata?.name} was not to be seen`);
+    }
+  };
+  const ended = watch().catch((error: unknown) => error);
   await cluster.wherryOk(['daemon', 'pause', 'apiserver']);
   // Forces the API server to resume its watch from a revision that will be compacted.
   await Promise.all(etcd.members.map((_, index) => restart(index)));
@@ -116,7 +116,9 @@ test('after revisions that the API server missed are compacted, its watchers get
   const revision = Math.max(...(await members()).map(({ Status }) => Status.header.revision));
   await etcdctl.lines('compact', String(revision));
   await cluster.wherryOk(['daemon', 'resume', 'apiserver']);
-  expect(await ended).toMatchObject({ code: 410 });
+  // Upstream: storage/cacher/cacher.go, startCaching, which terminates all watchers before it lists again.
+  expect(await ended).toBeUndefined();
+  await eventually('the watch has expired', () => expect(watch()).rejects.toMatchObject({ code: 410 }));
   const names = (await client.list(resources.configmaps, { namespace: 'default' })).items.map(
     (one) => one.metadata?.name,
   );

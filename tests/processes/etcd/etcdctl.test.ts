@@ -459,8 +459,8 @@ describe('etcdctl with three members', () => {
       .header;
     expect(await save(0, 1, 2)).toMatchObject({ revision, mayBeStale: false });
 
-    // The leader cannot reach it at this port, so it stays behind.
-    store.start(0, `--listen-peer-urls=https://127.0.0.1:${(await freePorts(1))[0]}`);
+    // The leader cannot reach it at this port, so it stays behind. Only with the mitigation does it serve meanwhile.
+    store.start(0, `--listen-peer-urls=https://127.0.0.1:${(await freePorts(1))[0]}`, '--mitigation=leader-only');
     const behind = await eventually('it answers', () => save(0), fast);
     expect(behind).toMatchObject({ mayBeStale: true });
     expect(behind.revision).toBeLessThan(revision);

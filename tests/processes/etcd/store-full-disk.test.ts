@@ -51,9 +51,9 @@ async function alarms(store: StoreProcesses, kind: 'alarmList' | 'alarmDisarm'):
   return JSON.parse(await succeed(process.execPath, [program, 'operate', JSON.stringify({ kind, connection })]));
 }
 
-describe.runIf(isRoot)('a member whose disk is full', () => {
+describe.runIf(isRoot)('a member with full-disk-alarm whose disk is full', () => {
   it('keeps acknowledged writes, serves reads and deletes, and writes again once space is freed', async () => {
-    const store = await StoreProcesses.make(1);
+    const store = await StoreProcesses.make(1, ['--mitigation=full-disk-alarm']);
     opened.push(() => store.close());
     const disk = join(store.folder, 'store-1');
     opened.push(await mountSmallDisk(disk, DISK_MIB));
