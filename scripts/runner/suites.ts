@@ -113,7 +113,7 @@ const system: readonly Queue[] = [
       what: "six scenarios with Wherry's and the official controllers and scheduler",
       needsKubectl: true,
     },
-    { name: 'oracles/times', what: "simulated waits take as long as the official programs' recorded ones" },
+    { name: 'oracles/times', what: "a sample of simulated waits, against the official programs' recorded times" },
     { name: 'oracles/tcp', what: "the model of TCP under cuts and losses, against the kernel's recorded times" },
   ],
   // All but the last need no package, so they run while those of the others are installed.
@@ -186,6 +186,7 @@ const full: Queue = [
   },
   { name: 'oracles/apiserver/flags', what: 'the flags of exercises on both API servers', needsKubectl: true },
   { name: 'oracles/apiserver/gates', what: 'both API servers with feature gates off and on', needsKubectl: true },
+  { name: 'oracles/times/all', what: "every simulated wait takes as long as the official programs' recorded one" },
   { name: 'oracles/files/flags', what: 'the daemons know each flag of the official programs' },
   { name: 'oracles/files/all', what: 'every mistaken configuration file' },
   {

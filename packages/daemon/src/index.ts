@@ -47,7 +47,7 @@ export { findProgram, findSystemProgram, isExecutable, requireProgram } from './
 export { type CertificateFiles, certificateFiles, openBundle, openKeyPair, type PemPair } from './host/follow-files.ts';
 export { closeOnReset } from './host/http2-reset.ts';
 export { LOG_BYTES_MAX } from './host/log-output.ts';
-export { makeFolders, makeFoldersSync } from './host/make-folders.ts';
+export { makeFolders } from './host/make-folders.ts';
 export { createLogger } from './host/pino-logger.ts';
 export { platformName } from './host/platform-name.ts';
 export { type ProcessInfo, psEnvironment, readProcess, readProcStat } from './host/read-process.ts';

@@ -3,6 +3,7 @@ import {
   closeSync,
   fchownSync,
   fstatSync,
+  mkdirSync,
   openSync,
   readdirSync,
   renameSync,
@@ -11,7 +12,7 @@ import {
   writeSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { type Clock, type Logger, makeFoldersSync } from '@wherry/daemon';
+import type { Clock, Logger } from '@wherry/daemon';
 import { describeError, explaining } from '@wherry/formats';
 import type { AuditSink } from './auditor.ts';
 import { backupName, expiredBackups, type Retention } from './backups.ts';
@@ -50,7 +51,7 @@ export class AuditLog implements AuditSink {
   constructor(options: AuditLogOptions) {
     this.#options = options;
     if (!this.#isFile) return;
-    makeFoldersSync(dirname(options.path), 0o700);
+    mkdirSync(dirname(options.path), { recursive: true, mode: 0o700 });
     closeSync(openSync(options.path, 'a', FILE_MODE));
   }
 
@@ -112,7 +113,9 @@ export class AuditLog implements AuditSink {
 
   #open(mode: number): number {
     const { path } = this.#options;
-    explaining("can't make directories for new logfile", () => makeFoldersSync(dirname(path), 0o755));
+    explaining("can't make directories for new logfile", () =>
+      mkdirSync(dirname(path), { recursive: true, mode: 0o755 }),
+    );
     const file = explaining("can't open new logfile", () => openSync(path, 'a', mode));
     this.#file = file;
     this.#sizeBytes = fstatSync(file).size;

@@ -3,7 +3,7 @@ import { mkdtempSync, rmdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { makeFolders, makeFoldersSync } from './make-folders.ts';
+import { makeFolders } from './make-folders.ts';
 
 it('a folder on a read-only disk fails with EROFS', async () => {
   const disk = mkdtempSync(join(tmpdir(), 'wherry-folders-'));
@@ -14,5 +14,4 @@ it('a folder on a read-only disk fails with EROFS', async () => {
   });
   const error = expect.objectContaining({ code: 'EROFS', path: join(disk, 'a') });
   await expect(makeFolders(join(disk, 'a/b'))).rejects.toEqual(error);
-  expect(() => makeFoldersSync(join(disk, 'a/b'))).toThrow(error);
 });

@@ -1,6 +1,6 @@
-// Makes a folder with its parents. The recursive mkdir of Node.js reports a read-only or failing disk as ENOENT,
-// since it returns the error of the stat that follows its attempt.
-import { existsSync, mkdirSync } from 'node:fs';
+// Makes a folder with its parents. The recursive mkdir of node:fs/promises reports a read-only or failing disk as
+// ENOENT, since it returns the error of the stat that follows its attempt.
+import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { hasCode } from '@wherry/formats';
@@ -25,19 +25,6 @@ export async function makeFolders(path: string, mode = MODE_DEFAULT): Promise<st
   // The cause has gone meanwhile.
   await mkdir(path, { recursive: true, mode });
   return first;
-}
-
-/** @throws as `makeFolders` */
-export function makeFoldersSync(path: string, mode = MODE_DEFAULT): void {
-  try {
-    mkdirSync(path, { recursive: true, mode });
-  } catch (error) {
-    if (!hasCode(error, 'ENOENT')) {
-      throw error;
-    }
-    mkdirSync(outermostMissing(path), { mode });
-    mkdirSync(path, { recursive: true, mode });
-  }
 }
 
 function outermostMissing(path: string): string {

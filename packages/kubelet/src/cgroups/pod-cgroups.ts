@@ -1,11 +1,10 @@
 // The pod and QoS cgroups. A pod's cgroup is created before its first container and removed after its last.
 // Upstream: pkg/kubelet/cm/pod_container_manager_linux.go and qos_container_manager_linux.go.
 
-import { readdirSync, rmdirSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmdirSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { QosClass } from '@wherry/api';
-import { makeFoldersSync } from '@wherry/daemon';
 import { hasCode } from '@wherry/formats';
 import { ifThere, read, usageAt } from './cgroup-files.ts';
 import type { OomFolders } from './oom-kills.ts';
@@ -206,7 +205,7 @@ export class PodCgroups {
     await slices?.make(name, limits);
     const folder = names.folder(name);
     if (this.#version === 2) await this.#delegate(folder);
-    for (const root of new Set(this.#roots.values())) makeFoldersSync(join(root, folder));
+    for (const root of new Set(this.#roots.values())) mkdirSync(join(root, folder), { recursive: true });
     await this.#write(name, limits);
   }
 
@@ -219,7 +218,7 @@ export class PodCgroups {
         if (!given.includes(controller)) await writeFile(join(folder, 'cgroup.subtree_control'), `+${controller}`);
       }
       folder = join(folder, part);
-      makeFoldersSync(folder);
+      mkdirSync(folder, { recursive: true });
     }
   }
 
