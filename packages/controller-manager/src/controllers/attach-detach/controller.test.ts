@@ -136,6 +136,16 @@ describe('an exclusive disk', () => {
     );
   });
 
+  it('is reported after each attempt that fails, however often its node is looked at', async () => {
+    await addPod('first', 'a');
+    await answer('a', { attachError: { message: 'no slot' } });
+    await world.run(36_000, 100);
+    // kube-controller-manager 1.34.3 logged seven failures in 35 s, the last two 16.6 s apart.
+    expect(world.lines.filter(({ msg }) => msg === 'Unhandled Error')).toHaveLength(7);
+    await world.run(25_000, 100);
+    expect(world.lines.filter(({ msg }) => msg === 'Unhandled Error')).toHaveLength(7);
+  });
+
   it.each([
     ['no slot', () => answer('a', { attachError: { message: 'no slot' } })],
     ['timed out waiting for external-attacher of d CSI driver to attach volume h', () => world.run(130_000, 1_000)],

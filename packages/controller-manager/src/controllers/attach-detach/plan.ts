@@ -9,7 +9,7 @@ import {
   type Stored,
   type VolumeAttachment,
 } from '@wherry/api';
-import { jsonEqual, parseApiTime } from '@wherry/formats';
+import { exponentialBackoffMs, jsonEqual, parseApiTime } from '@wherry/formats';
 import type { PlannedEvent } from '../../status/events.ts';
 import {
   type ActualInput,
@@ -21,7 +21,7 @@ import {
   neededVolumes,
   recordedVolumes,
 } from './volumes.ts';
-import { ATTACHER_TIMEOUT, UNMOUNT_WAIT } from './waits.ts';
+import { ATTACH_BACKOFF, ATTACHER_TIMEOUT, UNMOUNT_WAIT } from './waits.ts';
 
 export interface AttachInput extends ActualInput, DesiredInput {
   /** Nothing is attached to a deleted node. */
@@ -64,6 +64,9 @@ interface VolumePlan extends NodeVolume {
 }
 
 const RECHECK_MS = 5_000;
+/** An attempt first looks at its VolumeAttachment after this time. Upstream: pkg/volume/csi/csi_attacher.go. */
+const FIRST_LOOK_MS = 500;
+const BACKOFF_MS_MAX = 122_000;
 /** Set by an administrator to confirm that the node is shut down. */
 const OUT_OF_SERVICE_TAINT = 'node.kubernetes.io/out-of-service';
 
@@ -97,7 +100,8 @@ export function planAttachments(input: AttachInput): AttachPlan {
 
 function recheckMs(plans: readonly VolumePlan[], nowMs: number): number {
   const untilForcedMs = plans.map(({ unneededSinceMs = nowMs }) => unneededSinceMs + UNMOUNT_WAIT.ms + 1 - nowMs);
-  return Math.min(RECHECK_MS, ...untilForcedMs.filter((ms) => ms > 0));
+  const untilFailedMs = plans.flatMap(({ failures }) => (failures === undefined ? [] : failures.nextMs - nowMs));
+  return Math.min(RECHECK_MS, ...untilFailedMs, ...untilForcedMs.filter((ms) => ms > 0));
 }
 
 function planNeeded(
@@ -114,18 +118,27 @@ function planNeeded(
   const holders = others.filter(({ state }) => state === 'attached');
   if (holders.length > 0)
     return { state: 'refused', events: before === 'refused' ? [] : multiAttachEvents(need, holders) };
-  if (attachment !== undefined) return followAttacher(need, attachment, input.nowMs);
+  if (attachment !== undefined) return followAttacher(need, attachment, input.known.get(name), input.nowMs);
   // As upstream, an uncertain attachment does not hold the volume back. The driver refuses if it is still attached.
   const isBusy = others.some(({ state }) => state === 'attaching' || state === 'detaching');
   if (isBusy || input.isDeleted) return { state: 'waiting' };
   return { state: 'attaching', create: newAttachment(name, need, input.node) };
 }
 
-function followAttacher({ volume, pods }: Need, attachment: Stored<VolumeAttachment>, nowMs: number): VolumePlan {
+function followAttacher(
+  { volume, pods }: Need,
+  attachment: Stored<VolumeAttachment>,
+  before: NodeVolume | undefined,
+  nowMs: number,
+): VolumePlan {
   const { metadata, spec, status } = attachment;
-  const failed = (problem: string): VolumePlan => {
+  const failed = (problem: string, attemptMs = FIRST_LOOK_MS): VolumePlan => {
+    const { count, nextMs } = before?.failures ?? { count: 0, nextMs: nowMs };
+    if (nowMs < nextMs) return { state: 'uncertain', failures: { count, nextMs } };
+    const backoffMs = exponentialBackoffMs(ATTACH_BACKOFF.ms, BACKOFF_MS_MAX, count);
+    const failures = { count: count + 1, nextMs: nowMs + backoffMs + attemptMs };
     const message = `AttachVolume.Attach failed for volume "${volume.metadata.name}" : ${problem}`;
-    return { state: 'uncertain', events: pods.map((pod) => failure(pod, message)) };
+    return { state: 'uncertain', failures, events: pods.map((pod) => failure(pod, message)) };
   };
   if (metadata.deletionTimestamp !== undefined) {
     return hasDetachFailed(attachment, nowMs) ? failed('volume attachment is being deleted') : { state: 'detaching' };
@@ -140,7 +153,10 @@ function followAttacher({ volume, pods }: Need, attachment: Stored<VolumeAttachm
   if (status?.attachError !== undefined) return failed(status.attachError.message ?? '');
   if (!hasTimedOut(metadata.creationTimestamp, nowMs)) return { state: 'attaching' };
   const handle = volume.spec?.csi?.volumeHandle ?? '';
-  return failed(`timed out waiting for external-attacher of ${spec.attacher} CSI driver to attach volume ${handle}`);
+  return failed(
+    `timed out waiting for external-attacher of ${spec.attacher} CSI driver to attach volume ${handle}`,
+    ATTACHER_TIMEOUT.ms,
+  );
 }
 
 function planUnneeded(

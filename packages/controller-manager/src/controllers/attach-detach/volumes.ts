@@ -34,6 +34,8 @@ export interface NodeVolume {
   readonly need?: Need | undefined;
   /** Set while no pod needs the volume. */
   readonly unneededSinceMs?: number;
+  /** How many attempts to attach it have failed in a row, and when the next one would. */
+  readonly failures?: { readonly count: number; readonly nextMs: number };
 }
 
 /** By unique name. */
