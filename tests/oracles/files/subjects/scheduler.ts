@@ -13,7 +13,8 @@ kind: KubeSchedulerConfiguration
 clientConnection: { kubeconfig: $FOLDER/scheduler.conf, burst: 100 }
 `;
 const PODS = '/api/v1/namespaces/default/pods';
-const LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases?labelSelector=!k8s.io/component';
+const LEASES =
+  '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases?labelSelector=!apiserver.kubernetes.io/identity';
 const LICENCE = { 'example.test/licence': '1' };
 
 const nodes = {
