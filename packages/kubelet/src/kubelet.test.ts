@@ -64,6 +64,21 @@ describe('kubelet', () => {
     expect(reasons(api)).toContain('Starting');
   });
 
+  it('keeps its node Ready after a restart in which it registers before it can list the nodes', async () => {
+    const api = new FakeApi();
+    api.put('nodes', { metadata: { name: 'n1' }, spec: { podCIDR: '10.251.7.0/24', podCIDRs: ['10.251.7.0/24'] } });
+    const request = api.request.bind(api);
+    vi.spyOn(api, 'request').mockImplementation((sent) =>
+      sent.path.startsWith('/api/v1/nodes?') && sent.method === 'GET'
+        ? Promise.reject(new Error('busy'))
+        : request(sent),
+    );
+    await start({ api, runtime: newRuntime(), config: { podCidrs: [] } });
+    const ready = () => (api.get('nodes', '', 'n1') as Node).status?.conditions?.find(({ type }) => type === 'Ready');
+    await until('it has reported', ready);
+    expect(ready()).toMatchObject({ status: 'True' });
+  });
+
   it('measures the start of a pod once, its syncs, and the calls of the runtime', async () => {
     const metrics = createMetrics();
     const runtime = newRuntime();

@@ -149,11 +149,17 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
         pressures: pressures(),
         problems: [
           ...cache.problems,
-          network?.problem ?? runtime.networkProblem,
+          networkProblem() ?? runtime.networkProblem,
           isShuttingDown() ? 'node is shutting down' : undefined,
         ].filter((problem) => problem !== undefined),
       }),
   });
+  const podCidrs = (): readonly string[] => {
+    const cidrs = config.podCidrs.length > 0 ? config.podCidrs : podCidrsOf(nodeStatus.node);
+    return primaryFirst(cidrs, config.nodeIps[0] ?? '');
+  };
+  const networkProblem = (): string | undefined =>
+    informers.nodes.hasSynced ? network?.problem : network?.problemBeforeList(podCidrs());
   reportStatus = () => nodeStatus.reportNow();
   if (devices !== undefined) devices.onChange = () => nodeStatus.checkNow();
   informers.nodes.onChange(({ kind, key, object }) => {
@@ -178,10 +184,6 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     scope.run('graceful node shutdown', (signal) => shutdown.run(signal));
   }
   await network?.start();
-  const podCidrs = () => {
-    const cidrs = config.podCidrs.length > 0 ? config.podCidrs : podCidrsOf(nodeStatus.node);
-    return primaryFirst(cidrs, config.nodeIps[0] ?? '');
-  };
   const onReady = () => {
     nodeStatus.checkNow();
     workers.wakeAll();

@@ -68,7 +68,19 @@ export class PodNetwork {
 
   /** Why the network is not ready; shown in the node's Ready condition. */
   get problem(): string | undefined {
-    const noCidr = this.#ranges.length === 0 ? `node "${this.#options.nodeName}" has no pod CIDR yet` : undefined;
+    return this.#problem(this.#ranges.length > 0);
+  }
+
+  /**
+   * The same before the first list of nodes, until which no CIDR is applied. A kubelet that restarts can register
+   * seconds earlier, and its node must stay Ready meanwhile.
+   */
+  problemBeforeList(cidrs: readonly string[]): string | undefined {
+    return this.#problem(cidrs.length > 0);
+  }
+
+  #problem(hasCidr: boolean): string | undefined {
+    const noCidr = hasCidr ? undefined : `node "${this.#options.nodeName}" has no pod CIDR yet`;
     const reason = this.#failure ?? noCidr;
     if (reason === undefined) return undefined;
     const message = `Network plugin returns error: ${reason}`;
