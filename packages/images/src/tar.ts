@@ -22,7 +22,8 @@ export async function tarPieces(entries: readonly LayerEntry[]): Promise<readonl
     if (entry.kind === 'folder') {
       archive.entry({ ...common, name: `${entry.path}/`, type: 'directory', mode: entry.mode });
     } else if (entry.kind === 'link') {
-      archive.entry({ ...common, type: 'symlink', mode: 0o777, linkname: entry.target });
+      // With an empty target, the entry would wait for one to be written to it.
+      archive.entry({ ...common, type: 'symlink', mode: 0o777, linkname: entry.target }).end(undefined);
     } else {
       const content = entry.content instanceof Uint8Array ? [entry.content] : entry.content;
       const size = content.reduce((total, piece) => total + piece.length, 0);
