@@ -1,5 +1,4 @@
 // Reads the built-in course. A bundle holds only the result: see packages/cli/src/bundles/build-time.ts.
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Course } from './course.ts';
 import { diskFolder } from './disk-folder.ts';
@@ -8,7 +7,8 @@ import { readCourse } from './read-course.ts';
 import { BUILT_IN_FOLDER } from './read-prose.ts';
 
 const root = join(import.meta.dirname, '../../../..');
-const folder = diskFolder(join(root, BUILT_IN_FOLDER), (path) => existsSync(join(root, path)));
+/** The build of the manual checks the links that leave it. The context of deploy/Dockerfile lacks some of their files. */
+const folder = diskFolder(join(root, BUILT_IN_FOLDER), () => true);
 const course = readCourse(folder);
 const { introduction, lessons, challenges } = course;
 
