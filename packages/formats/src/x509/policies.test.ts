@@ -15,3 +15,7 @@ test.each([
   const mapping = certificate({ identifiers: [POLICY], mappings: [[POLICY, ANY]] });
   expect(arePoliciesValid([certificate(), mapping, certificate(above), certificate()])).toBe(isValid);
 });
+
+test.each(['2a83', '8001'])('a policy with the malformed identifier %s is refused, as Go refuses it', (identifier) => {
+  expect(() => parsePolicies(Buffer.from(`300630040602${identifier}`, 'hex'))).toThrow('invalid certificate policies');
+});

@@ -16,6 +16,9 @@ export interface Policies {
 /** The identifier of anyPolicy, 2.5.29.32.0. */
 const ANY = '551d2000';
 
+/** Arcs in base 128, each without a leading zero, and with the top bit set in all its bytes but the last. */
+const WELL_FORMED = /^((?!80)([89a-f].)*[0-7].)+$/;
+
 type Extension = Uint8Array | undefined;
 
 export function parsePolicies(
@@ -28,7 +31,9 @@ export function parsePolicies(
   const entries = (der: Extension, problem: string) =>
     der ? new DerReader(der, problem).enter().all((list) => list.enter()) : [];
   const identifiers = entries(policies, 'invalid certificate policies').map(identifier);
-  if (new Set(identifiers).size < identifiers.length) throw x509Error('invalid certificate policies');
+  if (new Set(identifiers).size < identifiers.length || !identifiers.every((each) => WELL_FORMED.test(each))) {
+    throw x509Error('invalid certificate policies');
+  }
   const limits = constraints && new DerReader(constraints, 'invalid policy constraints extension').enter();
   const count = (value: bigint): number => (value >= 0n ? Number(value) : Infinity);
   const limit = (tag: number): number => (limits?.has(tag) ? count(limits.integer(undefined, tag)) : Infinity);
