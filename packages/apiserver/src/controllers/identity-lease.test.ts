@@ -1,6 +1,6 @@
-import { seededRandom } from '@wherry/daemon';
+import { seededRandom, silentLogger } from '@wherry/daemon';
 import { stallFreeClock } from '@wherry/daemon/testing';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { startTestServer } from '../testing/test-server.ts';
 import { IdentityLease } from './identity-lease.ts';
 
@@ -51,7 +51,9 @@ test('a renewal keeps the Lease, and the next process replaces it', async () => 
 
 test('a server that stops deletes its Lease', async () => {
   await using api = await startTestServer();
-  await serverOn(api, 'vm').run(AbortSignal.abort());
+  const server = serverOn(api, 'vm');
+  await server.renew();
+  await server.run(AbortSignal.abort());
   expect(await listed(api)).toEqual([]);
 });
 
@@ -66,4 +68,25 @@ test("only an API server's Lease that has expired is collected", async () => {
   await serverOn(api, 'other', at(HOUR_MS + 1_000)).collect(AbortSignal.abort());
 
   expect((await listed(api)).map(({ metadata }) => metadata.name)).toEqual([name, 'kube-scheduler']);
+});
+
+test('refused renewals are logged as kube-apiserver 1.34.3 logs them with a full store', async () => {
+  const lines = [];
+  const stop = new AbortController();
+  const log = (_, message) => {
+    lines.push(message);
+    if (message === 'Will retry updating lease') stop.abort();
+  };
+  await using api = await startTestServer({ logger: { ...silentLogger, warn: log, info: log } });
+  const server = serverOn(api, 'vm');
+  vi.spyOn(server, 'renew').mockRejectedValue(new Error('database space exceeded'));
+  await server.run(stop.signal);
+  const round = Array(5).fill('Failed to update lease');
+  const fallback = 'failed to update lease using latest lease, fallback to ensure lease';
+  expect(lines.filter((line) => / lease/.test(line))).toEqual([
+    ...round,
+    fallback,
+    ...round,
+    'Will retry updating lease',
+  ]);
 });

@@ -3,9 +3,10 @@
 //
 // Upstream: pkg/controlplane/apiserver/server.go, pkg/controlplane/controller/apiserverleasegc, and
 // k8s.io/component-helpers/apimachinery/lease/controller.go.
-import { isNotFound, type Lease, resources } from '@wherry/api';
+import { isNotFound, type Lease, resources, timeout } from '@wherry/api';
 import { type Clock, declareWait, jitter, pause, type Random, routineClock } from '@wherry/daemon';
 import { base32, exponentialBackoffMs, rfc3339Micro, sha256 } from '@wherry/formats';
+import { REQUEST_TIMEOUT, WRITE_MS_MAX } from '../request/timeouts.ts';
 import type { ControllerContext } from './context.ts';
 import { changeExisting, createOrChange } from './loopback-writes.ts';
 
@@ -14,7 +15,7 @@ const COMPONENT = 'kube-apiserver';
 const IDENTITY_LABEL = 'apiserver.kubernetes.io/identity';
 const DURATION_SECONDS = 3_600;
 const JITTER_FACTOR = 0.04;
-const ATTEMPTS_WITHOUT_BACKOFF = 5;
+const UPDATES_MAX = 5;
 const BACKOFF_MS_FIRST = 200;
 const BACKOFF_MS_MAX = 7_000;
 const REMOVAL_MS_MAX = 1_000;
@@ -56,17 +57,9 @@ export class IdentityLease {
 
   async run(signal: AbortSignal): Promise<void> {
     const { logger } = this.#server.registry;
-    let failures = 0;
-    let waitMs: number;
     do {
-      try {
-        await this.renew();
-        failures = 0;
-        waitMs = jitter(this.#random, RENEWAL.ms, JITTER_FACTOR);
-      } catch (error) {
-        waitMs = this.#failed(error, ++failures);
-      }
-    } while (await pause(this.#clock, waitMs, signal));
+      await this.#sync(signal);
+    } while (await pause(this.#clock, jitter(this.#random, RENEWAL.ms, JITTER_FACTOR), signal));
 
     // An unreachable store must not delay shutdown.
     const removal = this.#remove(this.#name, () => true);
@@ -74,18 +67,49 @@ export class IdentityLease {
     await Promise.race([logged, this.#clock.sleep(REMOVAL_MS_MAX)]);
   }
 
-  /** @returns the wait until the next attempt */
-  #failed(err: unknown, failures: number): number {
+  /** Five updates, then reads until one succeeds, and five more updates. The first renewal ends it. */
+  async #sync(signal: AbortSignal): Promise<void> {
     const { logger } = this.#server.registry;
-    if (failures > ATTEMPTS_WITHOUT_BACKOFF) {
-      logger.warn({ err }, 'Failed to ensure lease exists, will retry');
-      return exponentialBackoffMs(BACKOFF_MS_FIRST, BACKOFF_MS_MAX, failures - ATTEMPTS_WITHOUT_BACKOFF - 1);
+    const err = `failed ${UPDATES_MAX} attempts to update lease`;
+    if (await this.#update(signal)) return;
+    logger.info({ err }, 'failed to update lease using latest lease, fallback to ensure lease');
+    await this.#read(signal);
+    if (await this.#update(signal)) return;
+    logger.warn({ err }, 'Will retry updating lease');
+  }
+
+  /** @returns false if all attempts have failed */
+  async #update(signal: AbortSignal): Promise<boolean> {
+    for (let attempt = 0; attempt < UPDATES_MAX && !signal.aborted; attempt++) {
+      try {
+        await this.#within(WRITE_MS_MAX, this.renew(), signal);
+        return true;
+      } catch (error) {
+        this.#server.registry.logger.warn({ err: error }, 'Failed to update lease');
+      }
     }
-    logger.warn({ err }, 'Failed to update lease');
-    if (failures === ATTEMPTS_WITHOUT_BACKOFF) {
-      logger.info({ err }, 'failed to update lease using latest lease, fallback to ensure lease');
+    return signal.aborted;
+  }
+
+  async #read(signal: AbortSignal): Promise<void> {
+    const { logger, objects } = this.#server.registry;
+    for (let failures = 0; !signal.aborted; failures++) {
+      try {
+        return await this.#within(REQUEST_TIMEOUT.ms, objects.fresh(), signal);
+      } catch (error) {
+        logger.warn({ err: error }, 'Failed to ensure lease exists, will retry');
+        await pause(this.#clock, exponentialBackoffMs(BACKOFF_MS_FIRST, BACKOFF_MS_MAX, failures), signal);
+      }
     }
-    return 0;
+  }
+
+  /** Waits as long as a request of upstream's loopback client may take, or until the signal aborts. */
+  async #within(ms: number, request: Promise<unknown>, signal: AbortSignal): Promise<void> {
+    const answered = new AbortController();
+    const overdue = pause(this.#clock, ms, AbortSignal.any([signal, answered.signal])).then((isOver) => {
+      if (isOver) throw timeout('request did not complete within the allotted timeout');
+    });
+    await Promise.race([request, overdue]).finally(() => answered.abort());
   }
 
   /** The first renewal replaces the Lease of an earlier process. */
