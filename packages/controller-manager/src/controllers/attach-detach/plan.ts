@@ -21,7 +21,7 @@ import {
   neededVolumes,
   recordedVolumes,
 } from './volumes.ts';
-import { ATTACH_BACKOFF, ATTACHER_TIMEOUT, UNMOUNT_WAIT } from './waits.ts';
+import { ATTACHER_TIMEOUT, UNMOUNT_WAIT } from './waits.ts';
 
 export interface AttachInput extends ActualInput, DesiredInput {
   /** Nothing is attached to a deleted node. */
@@ -66,6 +66,8 @@ interface VolumePlan extends NodeVolume {
 const RECHECK_MS = 5_000;
 /** An attempt first looks at its VolumeAttachment after this time. Upstream: pkg/volume/csi/csi_attacher.go. */
 const FIRST_LOOK_MS = 500;
+/** Between attempts, which here only report the failure again. Upstream: pkg/util/goroutinemap/exponentialbackoff. */
+const BACKOFF_MS_FIRST = 500;
 const BACKOFF_MS_MAX = 122_000;
 /** Set by an administrator to confirm that the node is shut down. */
 const OUT_OF_SERVICE_TAINT = 'node.kubernetes.io/out-of-service';
@@ -135,7 +137,7 @@ function followAttacher(
   const failed = (problem: string, attemptMs = FIRST_LOOK_MS): VolumePlan => {
     const { count, nextMs } = before?.failures ?? { count: 0, nextMs: nowMs };
     if (nowMs < nextMs) return { state: 'uncertain', failures: { count, nextMs } };
-    const backoffMs = exponentialBackoffMs(ATTACH_BACKOFF.ms, BACKOFF_MS_MAX, count);
+    const backoffMs = exponentialBackoffMs(BACKOFF_MS_FIRST, BACKOFF_MS_MAX, count);
     const failures = { count: count + 1, nextMs: nowMs + backoffMs + attemptMs };
     const message = `AttachVolume.Attach failed for volume "${volume.metadata.name}" : ${problem}`;
     return { state: 'uncertain', failures, events: pods.map((pod) => failure(pod, message)) };

@@ -25,16 +25,3 @@ export const ATTACHER_TIMEOUT = declareWait({
     why: 'It changes only the events of a pod whose attacher does not answer. Wherry reports it up to 5 s later.',
   },
 });
-
-export const ATTACH_BACKOFF = declareWait({
-  id: 'attachment-back-off',
-  ms: 500,
-  upstream: {
-    source: 'pkg/util/goroutinemap/exponentialbackoff/exponential_backoff.go, initialDurationBeforeRetry',
-    length: '500 ms, doubling up to 2 min 2 s',
-  },
-  standing: {
-    kind: 'differs',
-    why: 'In Wherry it only spaces the reports of a failed attachment. Upstream also notices a success only at its next attempt.',
-  },
-});
