@@ -6,7 +6,7 @@ import type { RecordedRun } from '../runner/record.ts';
 export const LATEST_RELEASE = 'cc358777';
 
 /** The commit that has all planned changes to the code of the next release. Earlier passes do not count. */
-export const CANDIDATE = '4d9a51a3';
+export const CANDIDATE = '980d8dd35';
 
 /** The candidate, and the commits from there to HEAD. */
 export async function commitsSinceCandidate(): Promise<ReadonlySet<string>> {
