@@ -1,16 +1,6 @@
 import { parseArgs } from 'node:util';
 import { RECORD_PATH } from './record.ts';
-import {
-  commandOf,
-  type Group,
-  isGate,
-  isNamed,
-  outsideGate,
-  type Queue,
-  type Sets,
-  type Suite,
-  suitesOf,
-} from './suite.ts';
+import { commandOf, type Group, isGate, outsideGate, type Queue, type Sets, type Suite, suitesOf } from './suite.ts';
 
 export interface Run {
   readonly kind: 'run';
@@ -66,11 +56,11 @@ export function choose(args: readonly string[], sets: Sets): Choice {
       .map(Number) ?? [];
   if (!(shard >= 1 && shard <= shards)) return refused('--shard needs a part and the number of parts, such as 2/6.');
   const excluded = [values.without ?? []].flat().flatMap((list) => String(list).split(','));
-  const missing = [...positionals, ...excluded].find((name) => !suitesOf(sets).some((suite) => isNamed(suite, name)));
+  const missing = [...positionals, ...excluded].find((name) => !suitesOf(sets).some((suite) => suite.name === name));
   if (missing !== undefined) return refused(`There is no suite ${JSON.stringify(missing)}.`);
 
   const hasNames = positionals.length > 0;
-  const isAmong = (suite: Suite, names: readonly string[]): boolean => names.some((name) => isNamed(suite, name));
+  const isAmong = (suite: Suite, names: readonly string[]): boolean => names.includes(suite.name);
   const named = suitesOf(sets).filter((suite) => isAmong(suite, positionals));
   const isOwn = named.every((suite) => sets[group].flat().includes(suite));
   const candidates = (isOldestFirst || isForRelease) && group === 'full' ? [outsideGate(sets)] : sets[group];

@@ -27,22 +27,20 @@ describe('choose', () => {
     ],
     [['--serial', 'unit', 'lint'], [['unit', 'lint']]],
     [
-      ['--system', 'console', 'nodes'],
+      ['--system', 'lab/console', 'containers/nodes'],
       [['containers/nodes'], ['lab/console']],
     ],
-    [['--system', 'hosts', 'nodes'], [['containers/nodes', 'containers/hosts']]],
-    [['--full', 'hosts', 'unit'], [['unit', 'containers/hosts']]],
-    [['--full', 'console', 'nodes'], [['containers/nodes', 'lab/console']]],
+    [['--system', 'containers/hosts', 'containers/nodes'], [['containers/nodes', 'containers/hosts']]],
+    [['--full', 'containers/hosts', 'unit'], [['unit', 'containers/hosts']]],
+    [['--full', 'lab/console', 'containers/nodes'], [['containers/nodes', 'lab/console']]],
     [['--long', 'lab/bugs.long'], [['lab/bugs.long']]],
     [['--full', '--oldest', 'lab/bugs.long', 'slow'], [['slow', 'lab/bugs.long']]],
-    [['--system', 'console', 'nodes', '--without', 'nodes,hosts'], [['lab/console']]],
-    [['--full', 'lab/facts', 'lab-faults'], [['lab/facts', 'lab/faults', 'lab/limits']]],
+    [
+      ['--system', 'lab/console', 'containers/nodes', '--without', 'containers/nodes,containers/hosts'],
+      [['lab/console']],
+    ],
   ])('makes of %j the queues %j', (args, names) => {
     expect(choose(args, sets).queues.map((queue) => queue.map(({ name }) => name))).toEqual(names);
-  });
-
-  it('takes "long" for all suites of test:long', () => {
-    expect(choose(['--full', 'long'], sets).queues).toEqual(sets.long);
   });
 
   it('puts each suite of test:full into one shard, also those of test:long', () => {

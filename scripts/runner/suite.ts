@@ -21,8 +21,6 @@ export interface Suite {
    * vitest.config.ts that belong to no other suite.
    */
   readonly name: string;
-  /** Its name in an earlier release, which commands still take. */
-  readonly formerName?: string;
   /** What it tests, for tests/SUITES.md. */
   readonly what: string;
   /** The vitest configuration of a suite that has no single place. */
@@ -63,8 +61,6 @@ export const suitesOf = (sets: Sets): readonly Suite[] => [...new Set(Object.val
 
 /** The suites of which the record has the latest run. */
 export const outsideGate = ({ full, vm }: Sets): Queue => [full, vm].flat(2);
-
-export const isNamed = (suite: Suite, name: string): boolean => name === suite.name || name === suite.formerName;
 
 const exists = (path: string): boolean => existsSync(join(repository, path));
 

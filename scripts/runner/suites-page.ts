@@ -5,18 +5,18 @@ export const suitesPagePath = 'tests/SUITES.md';
 const HEAD = `# Suites
 
 A suite's name is its place below \`tests\`, and every command but \`test:vm\` takes the name of any suite. [Tests](README.md) says how to run and add
-them. \`npm run test:long\` runs the suites that are also called \`long\`. \`npm run reference\` writes this page from \`scripts/runner/suites.ts\`.
+them. \`npm run test:long\` runs the suites whose names end in \`long\`. \`npm run reference\` writes this page from \`scripts/runner/suites.ts\`.
 `;
 
 /** One table for each command. */
 export function renderSuitesPage(sets: Sets): string {
   const tables = (['test', 'system', 'full', 'vm'] as const).map((group) => {
     const rows = sets[group].flat().map(rowOf);
-    return `## ${commandOf[group]}\n\n| Suite | What it tests | Also called |\n|---|---|---|\n${rows.join('')}`;
+    return `## ${commandOf[group]}\n\n| Suite | What it tests |\n|---|---|\n${rows.join('')}`;
   });
   return [HEAD, ...tables].join('\n');
 }
 
-function rowOf({ name, what, formerName = '' }: Suite): string {
-  return `| \`${name}\` | ${what} | ${formerName} |\n`;
+function rowOf({ name, what }: Suite): string {
+  return `| \`${name}\` | ${what} |\n`;
 }

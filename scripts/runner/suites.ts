@@ -25,18 +25,15 @@ const largeUnit: Suite = {
 };
 const identityOracle: Suite = {
   name: 'oracles/identity',
-  formerName: 'identity-oracle',
   what: 'who a client is and what it may do, here and on the official programs',
 };
 const simulations: Queue = [
   {
     name: 'simulation/store',
-    formerName: 'simulation',
     what: 'the store under random faults, and planted mistakes that must be found',
   },
   {
     name: 'simulation/control-plane',
-    formerName: 'control-plane',
     what: "scenarios with upstream's timings, and random load and faults",
   },
 ];
@@ -58,7 +55,6 @@ const test: readonly Queue[] = [
     },
     {
       name: 'processes/cluster',
-      formerName: 'processes',
       what: 'one cluster with a hollow node, whose daemons are killed, paused and started',
     },
   ],
@@ -70,14 +66,12 @@ const system: readonly Queue[] = [
   [
     {
       name: 'containers/nodes',
-      formerName: 'nodes',
       what: 'a Deployment on three Docker nodes is updated, and outlives each daemon and a node',
       packages: nodes,
       needsKubectl: true,
     },
     {
       name: 'oracles/kubelet',
-      formerName: 'kubelet-oracle',
       what: "eight pods on Wherry's kubelet and on the official one",
       packages: [...nodes, 'containerd', 'openssl'],
       needsKubectl: true,
@@ -88,14 +82,12 @@ const system: readonly Queue[] = [
     // Chromium aborts its requests when an address of its machine changes, and the first queue's nodes change them.
     {
       name: 'lab/console',
-      formerName: 'console',
       what: 'the console, a report and `lab watch` in Chromium',
       inside: ownEngine('console'),
       packages: [...nodes, 'chromium'],
     },
     {
       name: 'lab/playground/tour',
-      formerName: 'playground-tour',
       what: 'a first visit to the playground',
       inside: ownEngine('playground-tour'),
       packages: [...nodes, 'chromium'],
@@ -103,13 +95,11 @@ const system: readonly Queue[] = [
     identityOracle,
     {
       name: 'oracles/apiserver',
-      formerName: 'oracle',
       what: 'the same requests to both API servers',
       needsKubectl: true,
     },
     {
       name: 'oracles/controllers',
-      formerName: 'controller-oracle',
       what: "six scenarios with Wherry's and the official controllers and scheduler",
       needsKubectl: true,
     },
@@ -126,7 +116,6 @@ const system: readonly Queue[] = [
     },
     {
       name: 'lab/verdicts',
-      formerName: 'lab-verdicts',
       what: 'one experiment holds, and a bug makes another one fail',
     },
     {
@@ -140,7 +129,6 @@ const system: readonly Queue[] = [
 
 const drillSuite = (part: string, what: string): Suite => ({
   name: `lab/drills/${part}`,
-  formerName: 'lab/drills',
   what,
   load: 'waits',
   packages: machines,
@@ -157,24 +145,20 @@ const full: Queue = [
   },
   {
     name: 'lab/facts',
-    formerName: 'lab-facts',
     what: 'simulated experiments show the facts that the official programs showed',
   },
   ...simulations,
   {
     name: 'simulation/control-plane/more-scenarios',
-    formerName: 'scenarios',
     what: 'workloads, dual stack, and failures of servers',
   },
   {
     name: 'simulation/control-plane/replay',
-    formerName: 'replay',
     what: '25 seeds have the same traces in a second process',
   },
   identityOracle,
   {
     name: 'oracles/apiserver/extremes',
-    formerName: 'oracle-extremes',
     what: 'the largest and deepest requests, and random blanks, to both API servers',
     needsKubectl: true,
   },
@@ -193,77 +177,65 @@ const full: Queue = [
     name: 'oracles/files/damage',
     what: 'every file of every daemon is damaged, before its start and while it runs; needs root',
   },
-  { name: 'oracles/identity/go', formerName: 'x509-oracle', what: '10,000 odd certificates, read by Wherry and by Go' },
+  { name: 'oracles/identity/go', what: '10,000 odd certificates, read by Wherry and by Go' },
   {
     name: 'lab/browser',
-    formerName: 'browser',
     what: "the simulation gives the same traces in Chromium and in Node.js; the manual's site",
     packages: ['chromium'],
   },
   {
     name: 'lab/playground',
-    formerName: 'playground',
     what: "the playground's links, editor, terminal and replay",
     packages: ['chromium'],
   },
   {
     name: 'lab/course',
-    formerName: 'course',
     what: 'every lesson, challenge and tutorial in the playground',
     packages: ['chromium'],
   },
   {
     name: 'lab/course/other-browsers',
-    formerName: 'other-browsers',
     what: 'a lesson, a challenge and the trace of a link in WebKit and Firefox',
     packages: ['webkit2gtk-driver', 'xvfb', 'firefox-esr'],
   },
-  { name: 'lab/exercises', formerName: 'exercises', what: "the book's exercises, and the output of its commands" },
+  { name: 'lab/exercises', what: "the book's exercises, and the output of its commands" },
   {
     name: 'processes/integration',
-    formerName: 'integration',
     what: 'daemons as processes, without containers',
     needsKubectl: true,
   },
-  { name: 'processes/integration/hollow', formerName: 'hollow', what: 'fifty hollow nodes', needsKubectl: true },
+  { name: 'processes/integration/hollow', what: 'fifty hollow nodes', needsKubectl: true },
   {
     name: 'processes/robustness',
-    formerName: 'robustness',
     what: 'store members are killed, paused and cut off under load',
   },
   {
     name: 'processes/recovery',
-    formerName: 'recovery',
     what: 'damaged files and copied folders',
   },
   {
     name: 'processes/recovery/interrupted',
-    formerName: 'recovery',
     what: 'commands are killed at each write, or find the disk full; the seed chooses which',
     minutesMax: 60,
   },
   { name: 'processes/mac', what: "the README's tour through the branches for macOS", packages: ['procps'] },
   {
     name: 'processes/clients',
-    formerName: 'clients',
     what: 'kubectl, Helm and the JavaScript client, unmodified',
     needsKubectl: true,
   },
   {
     name: 'oracles/kubectl',
-    formerName: 'kubectl-oracle',
     what: 'the same command lines with `wherry` and with kubectl',
     needsKubectl: true,
   },
-  { name: 'processes/package', formerName: 'package', what: 'the packed and installed package' },
+  { name: 'processes/package', what: 'the packed and installed package' },
   {
     name: 'processes/package/library',
-    formerName: 'library',
     what: '`startCluster`, `with-cluster` and `playground` of the installed package',
   },
   {
     name: 'oracles/controllers/changes',
-    formerName: 'controller-changes',
     what: 'random changes to settled objects, under both sets of controllers',
     load: 'waits',
   },
@@ -285,7 +257,6 @@ const full: Queue = [
   },
   {
     name: 'lab/faults',
-    formerName: 'lab-faults',
     what: 'each fault of a daemon takes effect, outlasts its restarts, and ends',
     load: 'waits',
   },
@@ -294,50 +265,43 @@ const full: Queue = [
     what: 'however a run ends, it leaves a cluster as it found it, or removes its own',
     load: 'waits',
   },
-  { name: 'lab/limits', formerName: 'lab-faults', what: 'limits of CPU and memory take effect and end', load: 'alone' },
+  { name: 'lab/limits', what: 'limits of CPU and memory take effect and end', load: 'alone' },
   {
     name: 'lab/explore',
-    formerName: 'explore',
     what: 'the search finds each `--bug` and each planted bug, and nothing without one',
     minutesMax: 90,
   },
   {
     name: 'lab/simulated',
-    formerName: 'lab-simulated',
     what: 'every `--bug` and `--mitigation` changes its experiment',
   },
   { name: 'lab/counterfactual', what: 'the parts of drawn experiments hold when a fault or a setting is changed' },
   { name: 'lab/studies', what: 'studies: their traces, crashes, Ctrl-C, a search, and one on real processes' },
   {
     name: 'lab/agreement',
-    formerName: 'lab-agreement',
     what: 'three of ten experiments have the same events in the simulation and on processes',
     load: 'alone',
   },
   {
     name: 'lab/real-facts',
-    formerName: 'lab-real-facts',
     what: 'six experiments on processes show the facts that the official programs showed',
     load: 'alone',
     packages: nodes,
   },
   {
     name: 'lab/unsimulated-facts',
-    formerName: 'lab-real-facts',
     what: 'the same for the experiments that cannot be simulated, without the floods',
     load: 'alone',
     packages: nodes,
   },
   {
     name: 'lab/floods',
-    formerName: 'lab-real-facts',
     what: 'the experiments that flood a real API server; they need all cores',
     load: 'alone',
     packages: nodes,
   },
   {
     name: 'lab/challenges',
-    formerName: 'challenges',
     what: "each challenge's check fails, and passes after its solution",
     load: 'waits',
   },
@@ -348,20 +312,17 @@ const full: Queue = [
   drillSuite('official', "two drills on upstream's programs"),
   {
     name: 'processes/api-servers',
-    formerName: 'api-servers',
     what: "the official API server on Wherry's store, encryption at rest, load, and upstream's TLS and list flags",
     needsKubectl: true,
   },
   {
     name: 'containers/docker',
-    formerName: 'docker',
     what: 'a dual-stack cluster of three nodes, driven by kubectl',
     packages: nodes,
     needsKubectl: true,
   },
   {
     name: 'containers/add-ons',
-    formerName: 'add-ons',
     what: "Traefik and CoreDNS in the place of Wherry's add-ons",
     load: 'waits',
     packages: nodes,
@@ -369,20 +330,17 @@ const full: Queue = [
   },
   {
     name: 'containers/kubelet',
-    formerName: 'kubelet',
     what: 'every `*.docker.test.ts`: the kubelet on a real engine, and the `docker` command',
     inside: ownEngine('kubelet'),
     packages: nodes,
   },
   {
     name: 'containers/engines',
-    formerName: 'engines',
     what: 'pulling images from a registry on loopback, and loading them',
     packages: nodes,
   },
   {
     name: 'containers/runtimes',
-    formerName: 'runtimes',
     what: 'the kubelet on containerd, and CNI plugins',
     inside: ownEngine('runtimes'),
     packages: [...nodes, 'containerd', 'containernetworking-plugins'],
@@ -390,7 +348,6 @@ const full: Queue = [
   },
   {
     name: 'containers/runtimes/containerd-2',
-    formerName: 'containerd-2',
     what: 'the same on containerd 2',
     inside: ownEngine('containerd-2'),
     fetch: containerd2,
@@ -399,7 +356,6 @@ const full: Queue = [
   },
   {
     name: 'containers/tilt',
-    formerName: 'tilt',
     what: 'Tilt builds, deploys and updates examples/tilt',
     inside: ownEngine('tilt'),
     fetch: () => Promise.all([tiltFolder(), registryProgram()]),
@@ -407,7 +363,6 @@ const full: Queue = [
   },
   {
     name: 'oracles/kubelet/changes',
-    formerName: 'kubelet-changes',
     what: 'random changes to running pods, on both kubelets',
     load: 'waits',
     packages: [...nodes, 'containerd', 'openssl'],
@@ -428,7 +383,6 @@ const full: Queue = [
   },
   {
     name: 'oracles/kubelet/cloud-provider',
-    formerName: 'cloud-provider',
     what: 'both kubelets with `--cloud-provider=external`',
     load: 'waits',
     packages: [...nodes, 'containerd', 'openssl'],
@@ -436,14 +390,12 @@ const full: Queue = [
   },
   {
     name: 'containers/netns',
-    formerName: 'netns',
     what: 'every `*.netns.test.ts`: Service rules and policies in a real kernel',
     load: 'waits',
     packages: ['nftables', 'iptables', 'iproute2', 'conntrack'],
   },
   {
     name: 'containers/monitoring',
-    formerName: 'monitoring',
     what: 'Prometheus in a pod scrapes every component',
     load: 'waits',
     packages: nodes,
@@ -451,7 +403,6 @@ const full: Queue = [
   },
   {
     name: 'containers/firewalls',
-    formerName: 'firewalls',
     what: 'different versions of nft, and flushed rules',
     load: 'waits',
     packages: nodes,
@@ -471,7 +422,6 @@ const full: Queue = [
   },
   {
     name: 'containers/compose/tour',
-    formerName: 'compose-tour',
     what: 'docker-compose.yml starts and serves a Deployment',
     load: 'waits',
     packages: nodes,
@@ -479,7 +429,6 @@ const full: Queue = [
   },
   {
     name: 'containers/compose',
-    formerName: 'compose',
     what: 'the cluster of docker-compose.yml under faults',
     load: 'waits',
     packages: nodes,
@@ -528,13 +477,11 @@ const full: Queue = [
   },
   {
     name: 'containers/in-container',
-    formerName: 'containers',
     what: 'clusters inside a container, also on remote engines',
     packages: nodes,
   },
   {
     name: 'containers/in-container/restricted-network',
-    formerName: 'restricted-network',
     what: 'a proxy, a mirror, a private CA and a small MTU',
     inside: ownEngine('restricted-network'),
     fetch: registryProgram,
@@ -542,7 +489,6 @@ const full: Queue = [
   },
   {
     name: 'containers/in-container/podman',
-    formerName: 'podman',
     what: 'a cluster on Podman',
     inside: ownEngine('podman'),
     fetch: podmanFolders,
@@ -550,7 +496,6 @@ const full: Queue = [
   },
   {
     name: 'containers/hosts',
-    formerName: 'hosts',
     what: 'three hosts as network namespaces',
     load: 'waits',
     packages: nodes,
@@ -558,7 +503,6 @@ const full: Queue = [
   },
   {
     name: 'containers/hosts/vxlan',
-    formerName: 'vxlan',
     what: 'the pod network of hosts in two subnets',
     load: 'waits',
     packages: nodes,
@@ -566,7 +510,6 @@ const full: Queue = [
   },
   {
     name: 'containers/hosts/haproxy',
-    formerName: 'haproxy',
     what: 'three API servers behind HAProxy',
     load: 'waits',
     packages: [...nodes, 'haproxy'],
@@ -574,7 +517,6 @@ const full: Queue = [
   },
   {
     name: 'containers/hosts/rolling-upgrade',
-    formerName: 'rolling-upgrade',
     what: 'three hosts are upgraded in turn, under traffic',
     load: 'waits',
     packages: nodes,
@@ -588,7 +530,6 @@ const full: Queue = [
   },
   {
     name: 'containers/faults',
-    formerName: 'faults',
     what: 'the daemons of a cluster in use are killed and paused',
     load: 'alone',
     inside: ['tests/containers/faults/inside.ts'],
@@ -597,7 +538,6 @@ const full: Queue = [
   },
   {
     name: 'lab/experiments',
-    formerName: 'lab',
     what: 'the main experiments with their times, and each invariant violated by a bug',
     load: 'alone',
     inside: ownEngine('lab'),
@@ -605,14 +545,12 @@ const full: Queue = [
   },
   {
     name: 'lab/node-faults',
-    formerName: 'lab-nodes',
     what: 'each fault of a node or its engine takes effect and ends',
     load: 'waits',
     packages: nodes,
   },
   {
     name: 'processes/etcd',
-    formerName: 'etcd',
     what: 'the store beside etcd and under etcdctl, and the API server on etcd',
     packages: ['etcd-server', 'etcd-client'],
     needsKubectl: true,
@@ -623,26 +561,22 @@ const full: Queue = [
   },
   {
     name: 'processes/integration/official-programs',
-    formerName: 'official',
     what: 'a cluster of `--official all`',
     packages: ['etcd-server', 'etcd-client'],
     needsKubectl: true,
   },
   {
     name: 'processes/integration/node-shutdown',
-    formerName: 'logind',
     what: 'node shutdown, with a mock of systemd-logind',
     packages: ['dbus', 'systemd', 'python3-dbusmock'],
   },
   {
     name: 'processes/with-cluster',
-    formerName: 'with-cluster',
     what: '`wherry envtest`, and controllers in three languages under `with-cluster`',
     packages: ['python3-kubernetes', 'openssl'],
   },
   {
     name: 'processes/clients/more',
-    formerName: 'more-clients',
     what: 'older kubectl, and clients in Go, Python and Ruby',
     packages: ['python3-kubernetes', 'ruby-kubeclient'],
     needsKubectl: true,
@@ -651,7 +585,6 @@ const full: Queue = [
 
 const longSuite = (name: string, what: string): Suite => ({
   name,
-  formerName: 'long',
   what,
   config: 'tests/long.config.ts',
   minutesMax: Number.POSITIVE_INFINITY,
