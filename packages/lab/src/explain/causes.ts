@@ -65,7 +65,7 @@ function inputOf(evidence: Evidence, point: Point): Cause | undefined {
   if (answered !== undefined) {
     return evidence.causeAt(answered);
   }
-  const untilMs = event === undefined ? atMs + TIMESTAMP_MS : atMs;
+  const untilMs = atMs + (event === undefined ? TIMESTAMP_MS : SLACK_MS);
   const input = latest(inputs.filter((write) => write.atMs <= untilMs));
   if (input === undefined || input.atMs <= atMs + SLACK_MS || controller !== 'kubelet') {
     return input && evidence.causeAt(input);

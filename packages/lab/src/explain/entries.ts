@@ -57,6 +57,9 @@ function linksWithin(evidence: Evidence, wait: RecordedWait, atEnd: Point): read
       // An attempt meets only one of its obstacles, so the earlier attempts tell of the others.
       const attempts = [wait, ...evidence.waitsOfKey(atEnd).filter(({ id }) => id === wait.id)];
       const awaited = new Set(attempts.map((attempt) => attempt.awaits));
+      if (hasMissedWrite(evidence, atEnd, fromMs)) {
+        awaited.add('api');
+      }
       return [...awaited].flatMap((each) => obtained(evidence, { ...atEnd, awaits: each }, fromMs));
     }
     case 'period':
@@ -82,6 +85,12 @@ function obtained(evidence: Evidence, atEnd: Point, fromMs: number): readonly Ca
   const releases = atEnd.awaits === undefined ? [] : releasesOf(evidence, atEnd, fromMs);
   // The timeout of another request has freed only that.
   return releases.filter(({ wait }) => wait?.kind !== 'timeout' || wait.awaits !== undefined);
+}
+
+/** An attempt that failed after the last write to the objects that it awaits had not got that write from the API. */
+function hasMissedWrite(evidence: Evidence, atEnd: Point, failedMs: number): boolean {
+  const writes = typeof atEnd.awaits === 'object' ? releasesOf(evidence, atEnd, Number.NEGATIVE_INFINITY) : [];
+  return writes.length > 0 && writes.every(({ atMs }) => atMs <= failedMs);
 }
 
 /** A daemon that has just begun to lead has had no earlier check, and has heard no earlier heartbeat. */

@@ -353,6 +353,16 @@ test.each([
 });
 
 test.each([
+  ['before a back-off counts from the end of a partition', 2_000, 4_000],
+  ['within a back-off counts from that write', 5_000, 5_000],
+])('the wait for an object that was written %s', (_, atMs, backOffMs) => {
+  const backOff = wait('retry', 'back-off', 3_000, 10_000, { awaits: ['configmaps/default/a'] });
+  const outages = [fault('partition', [MANAGER, 'apiserver-1'], 0, 6_000)];
+  const parts = partsOf([backOff, request(atMs, 'admin', 'configmaps/default/a'), taint], { outages });
+  expect(parts.at(-1)).toEqual([backOffMs, 'back-off']);
+});
+
+test.each([
   ['deletecollection', 4_000],
   ['create', 7_000],
 ])('a request to %s the collection of an awaited object leaves %i ms of the back-off', (verb, ms) => {
@@ -373,6 +383,12 @@ describe('a request without a plan answers', () => {
     const { expectations, timers } = explained([...bound, ...others, reported]);
     expect(expectations[0].parts.map(({ ms }) => ms)).toEqual([10_000, 100]);
     expect(timers).toMatchObject([{ reason: 'before the binding' }]);
+  });
+
+  test('a plan with an earlier revision that was logged after it', () => {
+    const deleted = plan(10_001, 'binding', 'default/a', [], ['7']);
+    const answer = { ...request(10_000, KUBELET, 'pods/default/a'), wrote: ['8'] };
+    expect(partsOf([bound[0], deleted, answer])).toEqual([[10_000, 'before the binding']]);
   });
 
   test('the plan of its own kubelet for that pod, and none of another controller', () => {

@@ -1,6 +1,6 @@
 import { getOrInsert } from '@wherry/formats';
 import { isOfUser, type TimelineEvent } from '../record/event.ts';
-import type { Point } from './chain.ts';
+import { type Point, SLACK_MS } from './chain.ts';
 import type { Needs } from './needs.ts';
 import { Writers } from './writers.ts';
 
@@ -90,9 +90,11 @@ export class Writes {
       return { atMs, lanes: ['lab'], key: request.path, event };
     }
     // Without a plan, it is known only to answer what others have written to its object.
+    const isEarlier = (write: TimelineEvent) =>
+      this.isBefore(write, { atMs, lanes: [], event }) || this.#isLoggedLate(write, event);
     const inputs = objects
       .flatMap((object) => this.ofPath(object))
-      .filter((write) => this.isBefore(write, { atMs, lanes: [], event }) && write.request?.user !== request.user);
+      .filter((write) => isEarlier(write) && write.request?.user !== request.user);
     return {
       atMs,
       lanes: this.#needs.lanesOfClient(request.user),
@@ -100,5 +102,12 @@ export class Writes {
       inputs,
       event,
     };
+  }
+
+  /** A plan is logged when its requests are answered, and another daemon may have answered its write by then. */
+  #isLoggedLate(write: TimelineEvent, next: TimelineEvent): boolean {
+    const [nextRevision] = next.wrote ?? [];
+    const earlier = (write.wrote ?? []).filter((revision) => Number(revision) < Number(nextRevision));
+    return write.atMs <= next.atMs + SLACK_MS && this.ofRevisions(earlier).includes(write);
   }
 }
