@@ -370,7 +370,7 @@ const full: Queue = [
   },
   {
     name: 'oracles/kubelet/takeover',
-    what: "a node changes between Wherry's kubelet, the official one and that of 0.5.0, and its pods live on",
+    what: "a node changes between Wherry's kubelet, the official one and that of the latest release, and its pods live on",
     load: 'waits',
     packages: [...nodes, 'containerd', 'openssl'],
     minutesMax: 60,

@@ -146,7 +146,7 @@ export async function startContainer(
   let created: string;
   try {
     await writeHostsFile(pod, inputs.podIps, environment);
-    const hasResolvConf = await environment.runtime.providesResolvConf?.(inputs.sandboxId);
+    const hasResolvConf = environment.runtime.providesResolvConf;
     const run = { attempt, hasResolvConf, notOlderThanMs: state.changedAtMs };
     const spec = await environment.makeSpec({ ...inputs, ...resolved, ...run });
     signal.throwIfAborted();

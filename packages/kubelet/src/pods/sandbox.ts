@@ -142,7 +142,7 @@ async function createSandbox(pod: BoundPod, attempt: number, environment: PodEnv
   const resolver = await sandboxResolver(pod, environment);
   const id = await runtime.createSandbox({ ...sandboxSpec(pod, attempt, ips, dns.domain, handler), resolver }, signal);
   try {
-    await writeResolvConf(pod, id, resolver, environment);
+    await writeResolvConf(pod, resolver, environment);
     // Containers need the addresses for their environment, so they wait for CNI plugins.
     let wired = await runtime.wiredAddresses?.(id);
     if (wired !== undefined) await network?.adopt(uid, wired);
@@ -192,11 +192,10 @@ async function sandboxResolver(pod: BoundPod, environment: PodEnvironment): Prom
 /** Writes the file for a new sandbox, unless the runtime does. */
 async function writeResolvConf(
   pod: BoundPod,
-  sandboxId: string,
   resolver: ResolverConfig | undefined,
   { files, runtime }: PodEnvironment,
 ): Promise<void> {
-  if (resolver === undefined || (await runtime.providesResolvConf?.(sandboxId)) === true) return;
+  if (resolver === undefined || runtime.providesResolvConf === true) return;
   await files?.write(pod.metadata.uid, 'resolvConf', formatResolvConf(resolver));
 }
 

@@ -243,8 +243,8 @@ export interface Runtime {
   startSandbox(id: string, signal?: AbortSignal): Promise<number>;
   /** The addresses of a sandbox that the runtime has connected with its own CNI plugins; undefined if it has not. */
   wiredAddresses?(id: string): Promise<readonly string[] | undefined>;
-  /** Whether the runtime gives the sandbox's containers their /etc/resolv.conf. Otherwise the kubelet mounts a file. */
-  providesResolvConf?(sandboxId: string): Promise<boolean>;
+  /** Whether the runtime gives containers their /etc/resolv.conf. Otherwise the kubelet mounts a file. */
+  readonly providesResolvConf?: boolean;
   /** Kills what still runs in it. The sandbox stays listed until removed. */
   stopSandbox(id: string): Promise<void>;
   createContainer(spec: ContainerSpec, signal?: AbortSignal): Promise<string>;

@@ -12,6 +12,11 @@ it('a hostPath volume without a type need not exist, but a local one must', asyn
   await expect(localVolume({ spec: { local: { path: absent } } }, false, mounter)).rejects.toThrow('does not exist');
 });
 
+it('refuses a local volume that is a regular file, as upstream does', async () => {
+  const volume = { spec: { local: { path: import.meta.filename } } };
+  await expect(localVolume(volume, false, mounter)).rejects.toThrow('only directory and block device are supported');
+});
+
 it.each([
   [[], tmpdir(), false],
   [['noexec'], '/bound', false],

@@ -56,8 +56,9 @@ export async function localVolume(
   if (stats.isBlockDevice()) {
     return at(await mount.device({ name: metadata.name, device: path, fsType: spec?.local?.fsType, mountOptions }));
   }
+  if (!stats.isDirectory()) throw new VolumeError('only directory and block device are supported');
   const isBound = mountOptions.length > 0 || mount.bindsAll === true;
-  return at(stats.isDirectory() && isBound ? await mount.directory(path, mountOptions) : path);
+  return at(isBound ? await mount.directory(path, mountOptions) : path);
 }
 
 /**

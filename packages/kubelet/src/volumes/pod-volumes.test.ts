@@ -76,7 +76,7 @@ async function configMapVolume(items: readonly { key: string; path: string }[]) 
 it.runIf(process.platform === 'linux').each([
   ["where upstream has it, on a tmpfs, under upstream's name", true, undefined, 'own', ['mount']],
   ['where the official kubelet has written it', true, 'own', 'own', []],
-  ['where release 0.4 has written it', true, 'shared', 'shared', []],
+  ['where a kubelet without --adopt-pods has written it', true, 'shared', 'shared', []],
   ['on the shared tmpfs otherwise', false, undefined, 'shared', []],
 ])('DiskVolumes keeps a Secret %s', async (_, hasUpstreamFiles, before, expected, commands) => {
   const rootDirectory = await mkdtemp(join(tmpdir(), 'wherry-volumes-'));

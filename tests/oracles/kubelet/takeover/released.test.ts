@@ -1,7 +1,8 @@
-// Release 0.5.0 kept some of a pod's state in other places than upstream. Its pods may still run.
+// The pods of the latest release keep running when its kubelet is replaced.
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { LATEST_RELEASE } from '../../../../scripts/release/readiness.ts';
 import { tarballOf } from '../../../containers/hosts/releases.ts';
 import { eventually } from '../../../harness/eventually.ts';
 import { succeed } from '../../../harness/run.ts';
@@ -10,10 +11,8 @@ import { canRun } from '../nodes.ts';
 import type { Life } from './life.ts';
 import { SLOW } from './node.ts';
 import { Observer } from './observe.ts';
-import { KUBELET_ROOT } from './pods.ts';
 import { kubeletOf, officialKubelet, Stage, wherry } from './stage.ts';
 
-const RELEASE = '44011726';
 const prefix = testFolder('takeover-release');
 const stage = new Stage(1);
 let life: Life;
@@ -22,10 +21,10 @@ let resolver: string;
 /** Kubelets write its lines in different orders. */
 const resolverOf = async (pod: string) => (await life.run(pod, 'sort /etc/resolv.conf')).trim();
 
-describe.skipIf(!canRun)('after the kubelet of release 0.5.0 (cgroup v1 only)', () => {
+describe.skipIf(!canRun)('after the kubelet of the latest release (cgroup v1 only)', () => {
   beforeAll(async () => {
     mkdirSync(prefix, { recursive: true });
-    await succeed('npm', ['install', '--prefix', prefix, await tarballOf(RELEASE)], SLOW);
+    await succeed('npm', ['install', '--prefix', prefix, await tarballOf(LATEST_RELEASE)], SLOW);
     [life] = await stage.open();
     await life.begin(await officialKubelet());
     await life.arrive('official', ['files']);
@@ -69,8 +68,6 @@ describe.skipIf(!canRun)('after the kubelet of release 0.5.0 (cgroup v1 only)', 
     await life.delete((await life.pods()).map(({ metadata }) => metadata.name));
     const observer = new Observer(life);
     const left = async () => (await observer.observe()).filter((line) => line !== '');
-    // That release has mounted a tmpfs for the whole kubelet.
-    const expected = [`mounted ${KUBELET_ROOT}/memory tmpfs`, 'volumes in use: '];
-    await eventually('nothing is left', async () => expect(await left()).toEqual(expected), SLOW);
+    await eventually('nothing is left', async () => expect(await left()).toEqual(['volumes in use: ']), SLOW);
   });
 });

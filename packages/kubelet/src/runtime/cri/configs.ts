@@ -71,7 +71,6 @@ function baseConfig(settings: CriSettings, spec: SandboxFacts, cgroupParent: str
     metadata: { ...spec.pod, attempt: spec.attempt },
     hostname: spec.hostNetwork ? '' : spec.hostname,
     logDirectory: podLogDirectory(settings, spec.pod),
-    /** In a sandbox without it, the kubelet mounts a resolv.conf of its own. */
     resolver: spec.resolver,
     linux: { cgroupParent, security, sysctls: spec.sysctls },
   };

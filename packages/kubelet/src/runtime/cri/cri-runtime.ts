@@ -64,6 +64,7 @@ const OUTPUT_BYTES_MAX = 10 * 1024;
 export class CriRuntime extends CriImages implements Runtime {
   readonly name: string;
   readonly ownsMachine: boolean;
+  readonly providesResolvConf = true;
   readonly hasGroupsPolicy: boolean;
   networkProblem: string | undefined;
   readonly #options: CriRuntimeOptions;
@@ -207,11 +208,6 @@ export class CriRuntime extends CriImages implements Runtime {
   async wiredAddresses(id: string): Promise<readonly string[] | undefined> {
     const { sandbox } = await this.#statuses.cachedSandbox(id);
     return sandbox.isWiredByOthers === true ? sandbox.ips : undefined;
-  }
-
-  async providesResolvConf(sandboxId: string): Promise<boolean> {
-    const { config } = await this.#statuses.cachedSandbox(sandboxId);
-    return config.resolver !== undefined;
   }
 
   async stopSandbox(id: string): Promise<void> {

@@ -116,17 +116,12 @@ it('finds the termination log and the preStop hook of a container by the annotat
   expect(pod.containers).toMatchObject([{ terminationLog: mounts[0].hostPath, preStop }]);
 });
 
-it('leaves resolv.conf to the runtime, except in a sandbox of release 0.5.0', async () => {
+it('leaves resolv.conf to the runtime', () => {
   const owner = { cluster: 'c', node: 'n' };
-  const labels = { 'io.wherry.cluster': 'c', 'io.wherry.node': 'n', 'io.wherry.role': 'sandbox' };
-  const configWith = (resolver) => sandboxConfig({ owner, podLogsDirectory: '/' }, { ...sandboxSpec, resolver }, '');
-  const provides = ({ annotations }) =>
-    containerd({ labels, ofSandbox: { annotations } }).runtime.providesResolvConf('s');
   const resolver = { nameservers: ['10.96.0.10'], searches: ['svc'], options: ['ndots:5'] };
-  expect(throughWire('SandboxConfig', configWith(resolver)).resolver).toEqual(resolver);
-  expect(await provides(configWith(resolver))).toBe(true);
-  expect(await provides(configWith(undefined))).toBe(false);
-  expect(await containerd().runtime.providesResolvConf('s')).toBe(true);
+  const config = sandboxConfig({ owner, podLogsDirectory: '/' }, { ...sandboxSpec, resolver }, '');
+  expect(throughWire('SandboxConfig', config).resolver).toEqual(resolver);
+  expect(containerd().runtime.providesResolvConf).toBe(true);
 });
 
 it("knows the official kubelet's slice by the name of its unit", () => {
