@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { clusterLayout } from '../state/layout.ts';
-import { LogFollower, lastLogMessage, lastWarning, logPath, withoutLogPaths } from './logs.ts';
+import { exitReason, LogFollower, lastLogMessage, lastWarning, logPath, withoutLogPaths } from './logs.ts';
 
 function withLog(text) {
   const home = mkdtempSync(join(tmpdir(), 'last-log-'));
@@ -32,6 +32,11 @@ test.each([
   [['{"level":30,"msg":"idle"}', 'null', 'not a record'], undefined],
 ])('the last warning of %j is %j', async (lines, warning) => {
   expect(await lastWarning(withLog(lines.join('\n')), 'store-1')).toBe(warning);
+});
+
+test('the end of a record at which the last part of a long log begins is not the reason of an exit', async () => {
+  const log = '{"level":30,"msg":"idle"}\n'.repeat(1_000);
+  expect(await exitReason(withLog(log), 'store-1')).toBe('it logged no error');
 });
 
 test.each([

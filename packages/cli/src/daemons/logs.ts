@@ -100,7 +100,9 @@ async function lastLines(path: string): Promise<readonly string[]> {
     const { size } = await file.stat();
     const length = Math.min(size, TAIL_BYTES);
     const { buffer } = await file.read(Buffer.alloc(length), 0, length, size - length);
-    return buffer.toString('utf8').trim().split('\n');
+    const lines = buffer.toString('utf8').trim().split('\n');
+    // The end of a record would look like a line of plain text.
+    return size > length && lines.length > 1 ? lines.slice(1) : lines;
   } finally {
     await file.close();
   }
