@@ -14,13 +14,14 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { systemClock } from '@wherry/daemon';
-import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { findOrigin, rejectCopy } from '../daemons/origin.ts';
 import { writeRecord } from '../daemons/records.ts';
 import { identify, stateOf } from '../host/process-identity.ts';
 import { defaultPorts } from '../state/config.ts';
 import { clusterLayout } from '../state/layout.ts';
 import { writeLocation } from '../state/location.ts';
+import { withLock } from '../state/lock.ts';
 import { writeConfig } from '../state/stored-config.ts';
 import { runDown } from './down.ts';
 
@@ -98,6 +99,19 @@ describe.each(['this', '0.2.0'])('a running cluster of release %s', (release) =>
     await down('two', false);
     expect(state()).toBe('gone');
   });
+});
+
+test('down waits while a daemon is being restarted', async () => {
+  const layout = await makeCluster('one');
+  const state = await startDaemon(layout);
+  const { stopped } = await withLock(layout, process.pid, async () => {
+    const stopped = down('one', false);
+    await vi.waitUntil(() => said.some((line) => line.includes('waiting for another command')), 10_000);
+    expect(state()).toBe('running');
+    return { stopped };
+  });
+  await stopped;
+  expect(state()).toBe('gone');
 });
 
 test('a copy is told from its original when that has moved', async () => {

@@ -20,7 +20,7 @@ import { isForeignFolder, rejectSecondLink } from '../state/foreign-folder.ts';
 import { unlessDamaged } from '../state/format-version.ts';
 import { similarCluster } from '../state/kubeconfig-cluster.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { withLock } from '../state/lock.ts';
+import { withLockInTurn } from '../state/lock.ts';
 
 /** `wherry down`, for a cluster on this host or inside a container. */
 export async function runDown(context: Context, name: string, remove: boolean): Promise<void> {
@@ -61,7 +61,7 @@ export async function runDown(context: Context, name: string, remove: boolean): 
     const killed = await down(context, layout, remove, progress);
     if (killed.length > 0) terminal.err(`  ! did not exit on SIGTERM, and were killed: ${killed.join(', ')}`);
   };
-  await withLock(layout, context.pid, stopCluster, { freesSpace: true });
+  await withLockInTurn(context, layout, stopCluster, { freesSpace: true });
   if (!hasFolder) terminal.err(noCluster + similarCluster(layout));
   else
     terminal.err(

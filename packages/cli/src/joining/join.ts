@@ -21,7 +21,7 @@ import { holdsCluster } from '../state/folder-contents.ts';
 import { unlessDamaged } from '../state/format-version.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { writeLocation } from '../state/location.ts';
-import { withLock } from '../state/lock.ts';
+import { withLockInTurn } from '../state/lock.ts';
 import { hasCertificate, writeBootstrapFiles } from './bootstrap-files.ts';
 import { parseToken, type TokenText, tokenText } from './bootstrap-token.ts';
 import { discover } from './discovery.ts';
@@ -62,9 +62,12 @@ export async function join(context: Context, target: string, flags: JoinFlags): 
   const attempt: Attempt = { endpoint, token, name, flags, progress };
   if (flags.out !== undefined) return writeJoinFiles(context, attempt, resolve(flags.out));
   const layout = clusterLayout(context.home, flags.name);
-  if (holdsCluster(layout))
-    throw new Failure(`${layout.folder} holds a cluster of this machine: choose another name with --name`);
-  await withLock(layout, context.pid, () => joinHere(context, attempt, layout));
+  await withLockInTurn(context, layout, () => {
+    if (holdsCluster(layout)) {
+      throw new Failure(`${layout.folder} holds a cluster of this machine: choose another name with --name`);
+    }
+    return joinHere(context, attempt, layout);
+  });
 }
 
 interface Attempt {

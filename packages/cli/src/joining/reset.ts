@@ -15,18 +15,15 @@ import { type JoinedNode, readJoined } from '../specs/joined-node.ts';
 import { holdsCluster } from '../state/folder-contents.ts';
 import { isForeignFolder, rejectSecondLink } from '../state/foreign-folder.ts';
 import { unlessDamaged } from '../state/format-version.ts';
-import { clusterLayout } from '../state/layout.ts';
-import { withLock } from '../state/lock.ts';
+import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
+import { withLockInTurn } from '../state/lock.ts';
 import { removeNetworkTraces } from './host.ts';
 
 /** `wherry reset`: removes the node's daemons, pods and files from this host. It does not delete the Node object. */
 export async function reset(context: Context, name: string, force: boolean): Promise<void> {
   const { terminal, clock } = context;
   const layout = clusterLayout(context.home, name);
-  if (holdsCluster(layout))
-    throw new Failure(
-      `${layout.folder} holds a cluster of this machine: ${hintFor(layout, 'down --delete')} removes it`,
-    );
+  rejectCluster(layout);
   if (!existsSync(layout.folder)) {
     terminal.err(`This host has not joined a cluster as "${name}"`);
     return;
@@ -41,6 +38,8 @@ export async function reset(context: Context, name: string, force: boolean): Pro
     throw new Failure(`This ends the pods of node "${node?.name ?? name}" and removes its files: add --force`);
   const progress = new Progress(terminal, clock);
   const removeNode = async (): Promise<void> => {
+    // The command that held the lock may have made one.
+    rejectCluster(layout);
     await progress.step(
       'stopping daemons',
       async () => {
@@ -52,12 +51,20 @@ export async function reset(context: Context, name: string, force: boolean): Pro
     if (node?.runtime === 'docker') await removePods(context, node, (origin?.layout ?? layout).name, progress);
     await removeClusterFolder(context, layout, isCopy);
   };
-  await withLock(layout, context.pid, removeNode, { freesSpace: true });
+  await withLockInTurn(context, layout, removeNode, { freesSpace: true });
   terminal.err(
     node === undefined
       ? `${layout.folder} is removed`
       : `Node "${node.name}" is reset. "kubectl delete node ${node.name}" makes the cluster forget it`,
   );
+}
+
+function rejectCluster(layout: ClusterLayout): void {
+  if (holdsCluster(layout)) {
+    throw new Failure(
+      `${layout.folder} holds a cluster of this machine: ${hintFor(layout, 'down --delete')} removes it`,
+    );
+  }
 }
 
 function removePods(context: Context, node: JoinedNode, cluster: string, progress: Progress): Promise<void> {

@@ -13,7 +13,7 @@ import { removeFaultRecords } from '../state/fault-records.ts';
 import { rejectSecondLink } from '../state/foreign-folder.ts';
 import { unlessDamaged } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-import { withLock } from '../state/lock.ts';
+import { withLockInTurn } from '../state/lock.ts';
 import { hasMachineData, machinesPrefix, removeMachines, stopMachines } from './containers.ts';
 import { requireEngine } from './engine.ts';
 import { readMachinesRecord } from './record.ts';
@@ -40,7 +40,7 @@ export async function downMachines(context: Context, layout: ClusterLayout, remo
       () => (remove ? 'machines removed with their volumes' : 'machines shut down'),
     );
   };
-  await withLock(layout, context.pid, down, { freesSpace: true });
+  await withLockInTurn(context, layout, down, { freesSpace: true });
 }
 
 /** @param name as the user gave it; the layout may be that of a link's target */

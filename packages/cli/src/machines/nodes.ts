@@ -4,7 +4,7 @@ import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { connectEngine } from '../engine/docker.ts';
 import { parseOfficial } from '../official/outside-programs.ts';
-import { withLock } from '../state/lock.ts';
+import { withLockInTurn } from '../state/lock.ts';
 import type { OfficialFlags } from '../state/official.ts';
 import { ensureBalancer, ensureMachineNetwork } from './containers.ts';
 import { machineEngine } from './engine.ts';
@@ -20,7 +20,7 @@ export async function killMachine(cluster: MachineCluster, node: string): Promis
 /** Waits for the boot only: a control plane cannot become healthy before a quorum of them runs. */
 export async function startMachine(cluster: MachineCluster, node: string): Promise<void> {
   const machine = cluster.machine(node);
-  await withLock(cluster.layout, cluster.context.pid, async () => {
+  await withLockInTurn(cluster.context, cluster.layout, async () => {
     if ((await machine.state()) === 'missing')
       throw new Failure(`The container of ${node} is gone: ${cluster.quote('up')} creates it again`);
     await ensureMachineNetwork(cluster);

@@ -14,7 +14,7 @@ import { knownSpecs, requireKnown } from '../specs/joined-node.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { finishDataSwitch } from '../state/data-switch.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { withLock } from '../state/lock.ts';
+import { withLockInTurn } from '../state/lock.ts';
 import { setAsideData } from '../store/membership.ts';
 import { warnOfFaults } from './active-faults.ts';
 import { allDaemons } from './all-daemons.ts';
@@ -60,7 +60,7 @@ export async function start(context: Context, cluster: string, name: string): Pr
   const find = () => select(knownSpecs(layout, readHostInfo(context)), name, layout);
   const { name: own } = find();
   rejectHeld(context, layout, find(), findDaemon(layout, own)?.state ?? 'gone');
-  const started = await withLock(layout, context.pid, async () => {
+  const started = await withLockInTurn(context, layout, async () => {
     await finishDataSwitch(layout);
     // A process that has lost its record still holds the ports.
     const earlier = allDaemons(context, layout).find(({ record }) => record.spec.name === own);

@@ -16,7 +16,7 @@ import { daemonSpecs } from '../specs/specs.ts';
 import { type ClusterConfig, nodeAddresses, nodeNames } from '../state/config.ts';
 import { faultsInForce } from '../state/fault-records.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { withLock } from '../state/lock.ts';
+import { withLockInTurn } from '../state/lock.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { warnOfFaults } from './active-faults.ts';
 
@@ -56,7 +56,7 @@ export async function startNodeAndWait(context: Context, cluster: string, node: 
 export async function startNode(context: Context, cluster: string, node: string): Promise<void> {
   const { config, layout } = requireNode(context, cluster, node);
   const host = dockerHost(context);
-  await withLock(layout, context.pid, async () => {
+  await withLockInTurn(context, layout, async () => {
     const addresses = nodeAddresses(config, nodeNames(config).indexOf(node));
     const anchor = addresses.length > 0 ? await bootNode(context, dockerAt(host), layout, node, addresses) : 0;
     const specs = daemonSpecs(config, layout, readHostInfo(context)).filter((spec) => spec.node === node);

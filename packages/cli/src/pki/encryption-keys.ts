@@ -19,7 +19,7 @@ import {
   writeEncryptionKeys,
 } from '../state/encryption-config.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { withLock } from '../state/lock.ts';
+import { withLockInTurn } from '../state/lock.ts';
 import { requireConfig } from '../state/stored-config.ts';
 
 const PAGE_SECRETS = 500;
@@ -41,7 +41,7 @@ export async function showEncryption({ home, terminal }: Context, name: string):
 export async function rotateEncryptionKeys(context: Context, name: string): Promise<void> {
   const { terminal, clock, random, signal } = context;
   const layout = clusterLayout(context.home, name);
-  await withLock(layout, context.pid, async () => {
+  await withLockInTurn(context, layout, async () => {
     const old = await readKeys(layout);
     if (old === undefined)
       throw new Failure(`Cannot rotate the key: run ${hintFor({ name }, 'up --secrets-encryption')} first`);

@@ -11,7 +11,7 @@ import { up } from '../lifecycle/up.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
 import { type ClusterConfig, nodeNames } from '../state/config.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { withLock } from '../state/lock.ts';
+import { withLockInTurn } from '../state/lock.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { waitForPublishedAuthority } from './published-authority.ts';
 
@@ -32,7 +32,7 @@ const goals: Readonly<Record<RotationPhase, string>> = {
 export async function rotateAuthorities(context: Context, options: RotateOptions): Promise<void> {
   const { terminal, clock } = context;
   const layout = clusterLayout(context.home, options.name);
-  await withLock(layout, context.pid, async () => {
+  await withLockInTurn(context, layout, async () => {
     const config = requireConfig(layout);
     // An external etcd may trust `etcd/ca`, and wherry cannot restart it, so that CA is kept.
     const rotated = authorities.filter(({ name }) => config.etcd === undefined || name !== 'etcd/ca');

@@ -10,6 +10,11 @@ import type { ClusterLayout } from './layout.ts';
 
 type Lockable = Pick<ClusterLayout, 'name' | 'folder' | 'lock'>;
 
+interface LockOptions {
+  /** If nobody holds the lock and the disk has no room even for it, the work runs without. */
+  readonly freesSpace?: boolean;
+}
+
 const ATTEMPTS_MAX = 5;
 const POLL_MS = 200;
 
@@ -18,7 +23,6 @@ export class Locked extends Failure {}
 
 /**
  * Runs `work` while holding the cluster's lock. A lock whose process has exited is taken over.
- * @param options `freesSpace`: if nobody holds the lock and the disk has no room even for it, run without
  * @throws Locked when another command holds the lock
  * @throws UnknownFormat before anything is written
  */
@@ -26,7 +30,7 @@ export async function withLock<T>(
   layout: Lockable,
   pid: number,
   work: () => Promise<T>,
-  options: { readonly freesSpace?: boolean } = {},
+  options: LockOptions = {},
 ): Promise<T> {
   checkFormat(layout.folder);
   try {
@@ -49,17 +53,23 @@ export async function withLock<T>(
   }
 }
 
-/** Like `withLock`, but first waits for the command that holds the lock. */
-export async function withLockInTurn<T>(context: Context, layout: Lockable, work: () => Promise<T>): Promise<T> {
+/** Like `withLock`, but first waits for the lock's holder. That may be the restart of a daemon, which no user sees. */
+export async function withLockInTurn<T>(
+  context: Context,
+  layout: Lockable,
+  work: () => Promise<T>,
+  options: LockOptions = {},
+): Promise<T> {
   const { clock } = context;
   const deadlineMs = clock.monotonicMs() + waitLimitMs(context, STEP_MS_MAX);
   for (let isFirst = true; ; isFirst = false) {
     let hasBegun = false;
+    const begin = (): Promise<T> => {
+      hasBegun = true;
+      return work();
+    };
     try {
-      return await withLock(layout, context.pid, () => {
-        hasBegun = true;
-        return work();
-      });
+      return await withLock(layout, context.pid, begin, options);
     } catch (error) {
       if (hasBegun || !(error instanceof Locked) || clock.monotonicMs() > deadlineMs) throw error;
       if (isFirst) context.terminal.err(`  · waiting for another command that is changing cluster "${layout.name}"`);

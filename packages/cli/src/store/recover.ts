@@ -25,7 +25,7 @@ import { knownSpecs } from '../specs/joined-node.ts';
 import { flagValue } from '../state/daemon-spec.ts';
 import { finishDataSwitch, switchData } from '../state/data-switch.ts';
 import { clusterLayout } from '../state/layout.ts';
-import { withLock } from '../state/lock.ts';
+import { withLockInTurn } from '../state/lock.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { type StoreConnection, storeConnection } from './connection.ts';
 import { readSlots, storeSlots } from './membership.ts';
@@ -41,7 +41,7 @@ export async function recoverStore(context: Context, site: StoreSite, flags: Rec
 /** For a cluster on this machine, where all data directories can be inspected and wherry manages the processes. */
 async function recoverCluster(context: Context, site: StoreSite, flags: RecoverFlags): Promise<void> {
   const layout = clusterLayout(context.home, flags.name);
-  await withLock(layout, context.pid, () => finishDataSwitch(layout));
+  await withLockInTurn(context, layout, () => finishDataSwitch(layout));
   const config = requireConfig(layout);
   refuseOnOfficialEtcd(config, 'recover');
   const { etcd } = config;
@@ -58,7 +58,7 @@ async function recoverCluster(context: Context, site: StoreSite, flags: RecoverF
   );
   const statuses = await fetchStatuses(context, storeConnection(context, flags));
   const newest = await confirmRecovery(site, flags, dataDirs, statuses, true);
-  await withLock(layout, context.pid, async () => {
+  await withLockInTurn(context, layout, async () => {
     for (const daemon of observeDaemons(layout)) {
       if (daemon.record.spec.kind === 'store') await stopDaemon(context, daemon);
     }

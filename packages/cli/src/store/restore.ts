@@ -16,7 +16,7 @@ import { flagValue } from '../state/daemon-spec.ts';
 import { finishDataSwitch, switchData } from '../state/data-switch.ts';
 import type { EncryptionKey } from '../state/encryption-config.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { withLock } from '../state/lock.ts';
+import { withLockInTurn } from '../state/lock.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { addBackupKeys, ENCRYPTED_VALUE, findBackupKeys, keysOfBackup } from './backup-keys.ts';
 import { type Restored, type RestoreTarget, restoreWithEtcd } from './restore-etcd.ts';
@@ -29,7 +29,7 @@ export async function restoreSnapshot(context: Context, file: string, flags: Res
   if (flags.dataDir !== undefined)
     return reportRestore(context.terminal, file, await restoreInto(context, file, flags, memberTarget(flags), {}));
   const layout = clusterLayout(context.home, flags.name);
-  await withLock(layout, context.pid, () => restoreCluster(context, layout, file, flags));
+  await withLockInTurn(context, layout, () => restoreCluster(context, layout, file, flags));
 }
 
 function restoreInto(

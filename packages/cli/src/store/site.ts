@@ -6,7 +6,7 @@ import type { Context } from '../context/context.ts';
 import { operate } from '../daemons/operate.ts';
 import { quoted } from '../host/shell-quote.ts';
 import { clusterLayout } from '../state/layout.ts';
-import { withLock } from '../state/lock.ts';
+import { withLockInTurn } from '../state/lock.ts';
 import { saveBackupKeys } from './backup-keys.ts';
 import { storeConnection } from './connection.ts';
 import { readSlots, recordMembers, setAsideData } from './membership.ts';
@@ -23,7 +23,7 @@ export function storeSite(context: Context, flags: StoreFlags): StoreSite {
     pathOf: (file) => resolve(file),
     commandFor: (words) => commandFor(layout(), words),
     slots: () => (isOwn ? readSlots(layout()) : []),
-    withLock: (work) => withLock(layout(), context.pid, work),
+    withLock: (work) => withLockInTurn(context, layout(), work),
     recordMembers: (isMember) => recordMembers(layout(), isMember),
     setAsideData: (name) => setAsideData(context, flags.name, name),
     async saveKeys(backup, keysFile) {

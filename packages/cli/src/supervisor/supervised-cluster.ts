@@ -28,10 +28,6 @@ const conflict = /EADDRINUSE|is in use by another process|already allocated|addr
 const STARTS_MAX = 5;
 const IDLE_MS_MAX = 60_000;
 
-/** How long to wait for a command of the user that holds the cluster's lock. */
-const REMOVAL_MS_MAX = 60_000;
-const REMOVAL_RETRY_MS = 500;
-
 /** `sun_path` holds 104 bytes on macOS, including the terminating zero. On Linux `shortSocketPath` lifts the limit. */
 const SOCKET_PATH_BYTES_MAX = 103;
 
@@ -139,16 +135,7 @@ export class SupervisedCluster {
 
   async #down(): Promise<void> {
     const context = { ...this.#context, signal: new AbortController().signal };
-    const deadlineMs = context.clock.monotonicMs() + REMOVAL_MS_MAX;
-    for (;;) {
-      try {
-        await runCommand(context, ['down', '--delete'], '/');
-        return;
-      } catch (error) {
-        if (!describeError(error).includes('Another command') || context.clock.monotonicMs() > deadlineMs) throw error;
-      }
-      await context.clock.sleep(REMOVAL_RETRY_MS);
-    }
+    await runCommand(context, ['down', '--delete'], '/');
   }
 
   async #start(request: StartRequest): Promise<void> {
