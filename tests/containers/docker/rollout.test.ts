@@ -27,6 +27,14 @@ describe('scaling and rolling updates', () => {
     });
   };
 
+  /** "rollout status" does not wait for terminating pods, which answer until the proxy's next sync. */
+  const waitForRollout = async (replicas: number) => {
+    await cluster.kubectlOk(['rollout', 'status', 'deployment/echo', '-n', namespace, '--timeout=120s']);
+    await eventually('the old pods are gone', async () => {
+      expect(await echoPods(cluster, namespace)).toHaveLength(replicas);
+    });
+  };
+
   it('scales 3 → 5 → 2 without a failed request', async () => {
     const load = new Load(url, 4);
     await scaleTo(5);
@@ -40,11 +48,10 @@ describe('scaling and rolling updates', () => {
     await scaleTo(3);
     const load = new Load(url, 4);
     await cluster.kubectlOk(['set', 'image', 'deployment/echo', 'echo=wherry/echo:2', '-n', namespace]);
-    await cluster.kubectlOk(['rollout', 'status', 'deployment/echo', '-n', namespace, '--timeout=120s']);
-    await eventually('the new version answers', async () => expect(await fetchText(url)).toContain('version 2'));
+    await waitForRollout(3);
     await holds(async () => expect(await fetchText(url)).toContain('version 2'), 2_000);
     await cluster.kubectlOk(['rollout', 'undo', 'deployment/echo', '-n', namespace]);
-    await cluster.kubectlOk(['rollout', 'status', 'deployment/echo', '-n', namespace, '--timeout=120s']);
+    await waitForRollout(3);
     await holds(async () => expect(await fetchText(url)).toContain('version 1'), 2_000);
     await load.stop();
     expect(load.failures).toEqual([]);
