@@ -1,4 +1,4 @@
-import type { Deployment, NodeList, Service } from '@wherry/api';
+import { type Deployment, type NodeList, resources, type Service } from '@wherry/api';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { eventually, holds } from '../../harness/eventually.ts';
 import { deployEcho, echoPods, fetchText, isReady } from './echo-app.ts';
@@ -31,7 +31,8 @@ describe('scaling and rolling updates', () => {
   const waitForRollout = async (replicas: number) => {
     await cluster.kubectlOk(['rollout', 'status', 'deployment/echo', '-n', namespace, '--timeout=120s']);
     await eventually('the old pods are gone', async () => {
-      expect(await echoPods(cluster, namespace)).toHaveLength(replicas);
+      const { items } = await cluster.withClient((client) => client.list(resources.pods, { namespace }));
+      expect(items).toHaveLength(replicas);
     });
   };
 
