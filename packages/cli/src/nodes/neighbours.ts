@@ -18,8 +18,9 @@ const MANGLE = ['-w', '5', '-t', 'mangle'];
 const localLinks = ['lo', 'docker0'];
 
 /**
- * Drops what reaches these ranges by another link than the cluster's bridge. The rules see a packet before its address is
- * translated, so the replies to pods pass.
+ * Drops what reaches these ranges by another link than the cluster's bridge, except for translated connections: the replies
+ * to pods, and published ports. The rules apply after routing. With br_netfilter, the hook before it also sees what other
+ * bridges only pass on, such as the traffic between the pods of machines or of kind, which have the same range.
  * @throws Failure if neither nft nor iptables takes the rules
  */
 export async function keepOutNeighbours(
@@ -29,28 +30,19 @@ export async function keepOutNeighbours(
   ranges: readonly string[],
 ): Promise<void> {
   const links = [...localLinks, bridge];
-  if (await tryNft(context, tableScript(cluster, links, ranges))) {
+  if (await tryNft(context, tableScript(cluster, bridge, links, ranges))) {
     return;
   }
   await removeIptablesRules(context, cluster);
   for (const cidr of ranges) {
-    const program = iptablesPrograms[familyOf(cidr)];
-    const insert = (...rule: readonly string[]) =>
-      run(context, program, [
-        ...MANGLE,
-        '-I',
-        'PREROUTING',
-        '-d',
-        cidr,
-        '-m',
-        'comment',
-        '--comment',
-        nameOf(cluster),
-        ...rule,
-      ]);
-    await insert('-j', 'DROP');
-    for (const link of links) {
-      await insert('-i', link, '-j', 'ACCEPT');
+    for (const chain of [['INPUT'], ['FORWARD', '-o', bridge]]) {
+      const selector = [...chain, '-d', cidr, '-m', 'comment', '--comment', nameOf(cluster)];
+      const insert = (...rule: readonly string[]) =>
+        run(context, iptablesPrograms[familyOf(cidr)], [...MANGLE, '-I', ...selector, ...rule]);
+      await insert('-m', 'conntrack', '!', '--ctstate', 'SNAT,DNAT', '-j', 'DROP');
+      for (const link of links) {
+        await insert('-i', link, '-j', 'ACCEPT');
+      }
     }
   }
 }
@@ -66,16 +58,19 @@ export async function admitNeighbours(context: Context, cluster: string): Promis
 const removalScript = (cluster: string): string =>
   `add table inet ${nameOf(cluster)}\ndelete table inet ${nameOf(cluster)}`;
 
-function tableScript(cluster: string, links: readonly string[], ranges: readonly string[]): string {
+function tableScript(cluster: string, bridge: string, links: readonly string[], ranges: readonly string[]): string {
   const table = `inet ${nameOf(cluster)}`;
   return [
     removalScript(cluster),
     `add table ${table}`,
-    `add chain ${table} prerouting { type filter hook prerouting priority -150; }`,
-    ...links.map((link) => `add rule ${table} prerouting iifname "${link}" accept`),
-    ...ranges.map(
-      (cidr) => `add rule ${table} prerouting ${familyOf(cidr) === 'IPv4' ? 'ip' : 'ip6'} daddr ${cidr} drop`,
-    ),
+    `add chain ${table} ranges`,
+    ...links.map((link) => `add rule ${table} ranges iifname "${link}" accept`),
+    `add rule ${table} ranges ct status snat,dnat accept`,
+    ...ranges.map((cidr) => `add rule ${table} ranges ${familyOf(cidr) === 'IPv4' ? 'ip' : 'ip6'} daddr ${cidr} drop`),
+    `add chain ${table} input { type filter hook input priority -150; }`,
+    `add rule ${table} input jump ranges`,
+    `add chain ${table} forward { type filter hook forward priority -150; }`,
+    `add rule ${table} forward oifname "${bridge}" jump ranges`,
   ].join('\n');
 }
 
@@ -92,7 +87,7 @@ async function tryNft(context: Context, script: string): Promise<boolean> {
 
 async function removeIptablesRules(context: Context, cluster: string): Promise<void> {
   for (const program of Object.values(iptablesPrograms)) {
-    const listed = await run(context, program, [...MANGLE, '-S', 'PREROUTING']).catch((error: unknown) => {
+    const listed = await run(context, program, [...MANGLE, '-S']).catch((error: unknown) => {
       // A table that cannot be listed has taken no rule either.
       if (error instanceof Failure) return '';
       throw error;
