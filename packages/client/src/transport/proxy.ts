@@ -7,7 +7,7 @@ import { unescape as percentDecoded } from 'node:querystring';
 import type { FaultInjector, TlsClient } from '@wherry/daemon';
 import { formatHostPort, messageOf } from '@wherry/formats';
 import { type Address, addressOf } from './proxy-rules.ts';
-import { type Credentials, socksConnect } from './socks.ts';
+import type { Credentials } from './socks.ts';
 import { connectionError } from './transport.ts';
 
 interface ProxyOptions {
@@ -49,8 +49,10 @@ export class ProxyDialer {
   }
 
   /** A connection whose bytes the proxy passes to the target. The proxy resolves the target's name. */
-  tunnel(target: Address): Promise<Socket> {
+  async tunnel(target: Address): Promise<Socket> {
     if (this.isHttp) return this.#dial((socket) => this.#httpConnect(socket, target));
+    // Loaded on demand, since few clients have such a proxy.
+    const { socksConnect } = await import('./socks.ts');
     const route = { proxy: addressOf(this.#url), target, timeoutMs: this.#options.timeoutMs };
     return this.#dial((socket) => socksConnect(socket, route, this.#credentials));
   }

@@ -1,6 +1,7 @@
 // The client's side of SOCKS5 (RFC 1928), with the login of RFC 1929.
 import type { Socket } from 'node:net';
 import { messageOf } from '@wherry/formats';
+import { SocksClient } from 'socks';
 import type { Address } from './proxy-rules.ts';
 import { connectionError } from './transport.ts';
 
@@ -28,7 +29,6 @@ export async function socksConnect(
   ) {
     throw new Error(`a name or password has more than ${TEXT_BYTES_MAX} bytes`);
   }
-  const { SocksClient } = await import('socks');
   if (!socket.readable) throw closedByProxy();
   const login = credentials && { userId: credentials.user, password: credentials.password };
   try {
