@@ -22,8 +22,8 @@ const instant = /\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/g;
 const clusterAddress = /\b(?:10\.(?:9[6-9]|1[01]\d)\.\d{1,3}\.\d{1,3}|fd00:10:96::[\da-f:]*[\da-f])\b/g;
 const nodePort = /\b3[0-2]\d{3}\b/g;
 
-/** Upstream returns these lists in varying order. */
-const unordered = new Set(['resourceRules', 'nonResourceRules', 'managedFields']);
+/** Upstream returns these lists in varying order. The `resourceRules` of an admission policy keep theirs. */
+const unordered = new Set(['status.resourceRules', 'status.nonResourceRules', 'metadata.managedFields']);
 
 export interface Circumstances {
   /** The request was built from the server's earlier responses, so the client chose none of its values. */
@@ -83,7 +83,7 @@ function parsed(text: string, type: string, mayBeEvents: boolean): unknown {
 
 const parseJson = (text: string): unknown => JSON.parse(text);
 
-function plain(value: unknown, name: string, asked: string): unknown {
+function plain(value: unknown, name: string, asked: string, parent = ''): unknown {
   if (name === 'resourceVersion' && typeof value === 'string' && /^[1-9]\d*$/.test(value)) return '<revision>';
   if (name === 'goVersion') return '<runtime>';
   if (typeof value === 'string') return plainText(value, asked);
@@ -93,10 +93,10 @@ function plain(value: unknown, name: string, asked: string): unknown {
       .filter((item) => isTelling(item) && !isServersStatusWrite(item))
       .map((item) => plain(comparedPart(item, name), name, asked));
     // Entries of the same second are sorted by name, so their order depends on timing.
-    return unordered.has(name) ? items.sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1)) : items;
+    return unordered.has(`${parent}.${name}`) ? items.sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1)) : items;
   }
   if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, plain(item, key, asked)]));
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, plain(item, key, asked, name)]));
 }
 
 const portless = (value: number): unknown => (value >= 30_000 && value < 32_800 ? '<node port>' : value);
