@@ -17,6 +17,10 @@ function withLog(text) {
 test.each([
   ['{"level":30,"msg":"leader changed"}', 'it logged no error; last message: leader changed'],
   ['{"level":50,"msg":"cannot start","err":{"message":"EADDRINUSE"}}', 'cannot start: EADDRINUSE'],
+  [
+    '{"level":30,"reason":"Leaderelection lost","code":1,"msg":"stopping"}\n{"level":30,"code":1,"msg":"stopped"}',
+    'it logged no error; last message: stopping: Leaderelection lost',
+  ],
   ['unknown flag --x', 'unknown flag --x'],
   ['kubelet: unrecognized feature gate: A\nSee kubelet --help', 'kubelet: unrecognized feature gate: A'],
 ])('the last log line %s is reported as "%s"', async (line, message) => {

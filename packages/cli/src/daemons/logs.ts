@@ -30,8 +30,8 @@ export async function rotateLargeLog(path: string): Promise<void> {
 /** The last message in a daemon's log, with the log's path. */
 export async function lastLogMessage(layout: ClusterLayout, daemon: string): Promise<string> {
   const path = logPath(layout, daemon);
-  // After an invalid flag or field, the reason is the line before the hint.
-  const line = (await lastLines(path)).findLast((each) => !/^See \S+ --help$/.test(each)) ?? '';
+  // The reason is the line before the hint for an invalid flag or field, and the one before "stopped".
+  const line = (await lastLines(path)).findLast((each) => !/^See \S+ --help$|"msg":"stopped"\}$/.test(each)) ?? '';
   if (line === '') return `it wrote nothing to ${path}`;
   const { level = ERROR_LEVEL, message } = parseLine(line);
   // The last message of a daemon that was killed is not the reason.
