@@ -383,7 +383,8 @@ describe.each(DATAPLANES)('%s', (mode) => {
     });
 
     if (mode !== 'userspace') {
-      it('redirects a connection that a dead endpoint never answered', async () => {
+      // Upstream's CleanStaleEntries, in pkg/proxy/conntrack, deletes only entries of UDP.
+      it('leaves a connection with the dead endpoint that never answered, and sends new ones elsewhere', async () => {
         const dead = family === 'IPv4' ? '192.0.2.9' : '2001:db8:2::9';
         const before = rule({ kind: 'forward', endpoints: [{ ip: dead, port: 8080 }] });
         await world.call('resync', [before]);
@@ -393,7 +394,8 @@ describe.each(DATAPLANES)('%s', (mode) => {
           .poll(() => String(execFileSync('ip', list, { stdio: 'pipe' })), { timeout: 5_000 })
           .toContain(dead);
         await world.call('apply', ruleChanges([before], [rule(to('pod2'))]));
-        expect(await answers).toEqual([expect.stringContaining('pod2')]);
+        expect(await world.probe('pod3', 'tcp', clusterIp, 80, 1)).toEqual([expect.stringContaining('pod2')]);
+        expect(await answers).toEqual(['timeout']);
       }, 15_000);
     }
 
