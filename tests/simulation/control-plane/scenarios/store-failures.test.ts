@@ -37,6 +37,8 @@ async function storeScenario(stores, mitigations = []) {
 
 it('a frozen follower holds a third of the writes until their timeout, and is dropped after 40 s', async () => {
   const { creates, followers, pause, advance } = await storeScenario(3);
+  // The keepalive counts from the member's last answer.
+  await creates(3);
   pause(followers[0]);
   const first = await creates(6);
   expect(first.map(({ code, seconds }) => `${code} ${seconds}`).sort()).toEqual([
