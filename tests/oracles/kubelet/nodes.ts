@@ -35,6 +35,11 @@ interface NodeStatus {
   readonly conditions: readonly { readonly type: string; readonly status: string }[];
 }
 
+interface ReadNode {
+  readonly spec: { readonly taints?: readonly object[] };
+  readonly status: NodeStatus;
+}
+
 interface Needs {
   readonly official: boolean;
   readonly containerd2?: boolean;
@@ -96,9 +101,11 @@ async function prepare(side: Side): Promise<NodeStatus> {
   await makeNamespace(side);
   for (const object of fixtures) await create(side, object);
   const isUsable = async (): Promise<NodeStatus> => {
-    const node = (await send(side, { method: 'GET', path: `/api/v1/nodes/${side.node}` })) as { status: NodeStatus };
+    const node = (await send(side, { method: 'GET', path: `/api/v1/nodes/${side.node}` })) as ReadNode;
     const ready = node.status.conditions.find(({ type }) => type === 'Ready');
     if (ready?.status !== 'True') throw new Error(JSON.stringify(ready));
+    // The NoExecute taint of a node that was not Ready stays until the next check of the nodes.
+    if (node.spec.taints !== undefined) throw new Error(JSON.stringify(node.spec.taints));
     return node.status;
   };
   return eventually(`${side.node} is Ready`, isUsable);
