@@ -14,7 +14,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { systemClock } from '@wherry/daemon';
-import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { findOrigin, rejectCopy } from '../daemons/origin.ts';
 import { writeRecord } from '../daemons/records.ts';
 import { identify, stateOf } from '../host/process-identity.ts';
@@ -106,7 +106,7 @@ test('down waits while a daemon is being restarted', async () => {
   const state = await startDaemon(layout);
   const { stopped } = await withLock(layout, process.pid, async () => {
     const stopped = down('one', false);
-    await vi.waitUntil(() => said.some((line) => line.includes('waiting for another command')), 10_000);
+    await expect.poll(() => said.join()).toContain('waiting for another command');
     expect(state()).toBe('running');
     return { stopped };
   });
