@@ -1,7 +1,7 @@
 // What the subjects of the API server share: a store, a mock, users, and both servers' flags.
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseFlags } from '@wherry/daemon';
+import { type Host, parseFlags } from '@wherry/daemon';
 import { flags } from '../../../packages/apiserver/src/boot/flags.ts';
 import { nodePlatform } from '../../../packages/apiserver/src/boot/node-platform.ts';
 import { startApiserver } from '../../../packages/apiserver/src/boot/start.ts';
@@ -31,6 +31,9 @@ export const FASTER_START = [
   '--enable-priority-and-fairness=false',
   `--runtime-config=${UNUSED_GROUPS.map((group) => `${group}=false`).join(',')}`,
 ];
+
+/** Otherwise each start of Wherry's server takes as long as the official one's. */
+const NO_WAITS = '--max-startup-wait=0s';
 
 export interface Server {
   readonly api: Api;
@@ -86,9 +89,10 @@ async function open(subject: ServerSubject, side: Side): Promise<Site> {
     mock.calls.length = 0;
     await using api = new Api(`https://127.0.0.1:${port}`, join(folder, 'pki'));
     const observer = { hasStarted: () => api.isReady(), probe: () => probe({ api, mock, store, folder }) };
+    const start = (host: Host) => startApiserver(parseFlags(flags, [...args, NO_WAITS]), host, nodePlatform(host));
     const outcome =
       program === undefined
-        ? await runWherry((host) => startApiserver(parseFlags(flags, args), host, nodePlatform(host)), observer)
+        ? await runWherry(start, observer)
         : await runOfficial([program, ...args, ...FASTER_START], observer);
     return outcome.kind === 'exits' ? { ...outcome, message: places.hide(outcome.message) } : outcome;
   }
