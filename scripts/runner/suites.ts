@@ -76,7 +76,7 @@ const system: readonly Queue[] = [
       packages: [...nodes, 'containerd', 'openssl'],
       needsKubectl: true,
     },
-    { name: 'upgrade', what: 'the folders, backups and links of earlier releases open whole' },
+    { name: 'upgrade', what: 'the folders, backups and links of each stored format open whole' },
   ],
   [
     // Chromium aborts its requests when an address of its machine changes, and the first queue's nodes change them.
@@ -177,6 +177,7 @@ const full: Queue = [
     name: 'oracles/files/damage',
     what: 'every file of every daemon is damaged, before its start and while it runs; needs root',
   },
+  { name: 'upgrade/other-releases', what: 'what the releases without a new format stored opens whole' },
   { name: 'oracles/identity/go', what: '10,000 odd certificates, read by Wherry and by Go' },
   {
     name: 'lab/browser',
