@@ -114,6 +114,20 @@ test('down waits while a daemon is being restarted', async () => {
   expect(state()).toBe('gone');
 });
 
+test.each([
+  ['joined.json', 'is a node that joined a cluster elsewhere'],
+  ['machines.json', 'has become a cluster of machines'],
+])('down leaves a folder to which the command before it has added %s', async (record, message) => {
+  const { stopped } = await withLock(clusterLayout(home, 'one'), process.pid, async () => {
+    const stopped = down('one');
+    await expect.poll(() => said.join()).toContain('waiting for another command');
+    writeFileSync(at(`one/${record}`), '{}');
+    return { stopped };
+  });
+  await expect(stopped).rejects.toThrow(message);
+  expect(existsSync(at(`one/${record}`))).toBe(true);
+});
+
 test('a copy is told from its original when that has moved', async () => {
   const layout = await makeCluster('one');
   cpSync(at('one'), at('backup'), { recursive: true });

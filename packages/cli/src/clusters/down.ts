@@ -26,8 +26,7 @@ import { withLockInTurn } from '../state/lock.ts';
 export async function runDown(context: Context, name: string, remove: boolean): Promise<void> {
   const { terminal, clock } = context;
   const layout = clusterLayout(context.home, name);
-  if (hasRecord(layout, 'joined'))
-    throw new Failure(`"${name}" is a node that joined a cluster elsewhere: ${hintFor({ name }, 'reset')} undoes that`);
+  rejectOtherKinds(layout, name);
   const noCluster = `There is no cluster "${name}" in ${context.home}`;
   const isForeign = isForeignFolder(layout);
   if (isForeign && remove) throw new Failure(`${noCluster}: ${layout.folder} is not a cluster's folder, and stays`);
@@ -43,6 +42,8 @@ export async function runDown(context: Context, name: string, remove: boolean): 
   const isCopy = origin?.kind === 'copied' || (origin?.kind === 'restored' && hasRecord(layout, 'container'));
   const progress = new Progress(terminal, clock);
   const stopCluster = async (): Promise<void> => {
+    // The command that held the lock may have made the folder.
+    rejectOtherKinds(layout, name);
     // A folder without location.json has its path only in the daemons' records, which are about to go.
     if (!remove && origin === undefined && observeDaemons(layout).length > 0) await recordLocation(layout, progress);
     if (isCopy) progress.note(`this folder is a copy of ${origin.layout.folder}, whose cluster is left alone`);
@@ -67,6 +68,13 @@ export async function runDown(context: Context, name: string, remove: boolean): 
     terminal.err(
       remove ? `Cluster "${name}" is removed` : `Cluster "${name}" is down; ${hintFor({ name }, 'up')} resumes it`,
     );
+}
+
+function rejectOtherKinds(layout: ClusterLayout, name: string): void {
+  if (hasRecord(layout, 'joined'))
+    throw new Failure(`"${name}" is a node that joined a cluster elsewhere: ${hintFor({ name }, 'reset')} undoes that`);
+  if (hasRecord(layout, 'machines'))
+    throw new Failure(`"${name}" has become a cluster of machines: run the command again`);
 }
 
 /** @param former where the folder was when the cluster last started */

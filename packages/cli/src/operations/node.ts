@@ -54,9 +54,11 @@ export async function startNodeAndWait(context: Context, cluster: string, node: 
 }
 
 export async function startNode(context: Context, cluster: string, node: string): Promise<void> {
-  const { config, layout } = requireNode(context, cluster, node);
+  const { layout } = requireNode(context, cluster, node);
   const host = dockerHost(context);
   await withLockInTurn(context, layout, async () => {
+    // The command that held the lock may have changed the nodes or their flags.
+    const { config } = requireNode(context, cluster, node);
     const addresses = nodeAddresses(config, nodeNames(config).indexOf(node));
     const anchor = addresses.length > 0 ? await bootNode(context, dockerAt(host), layout, node, addresses) : 0;
     const specs = daemonSpecs(config, layout, readHostInfo(context)).filter((spec) => spec.node === node);
