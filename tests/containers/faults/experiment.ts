@@ -38,8 +38,6 @@ export interface Outcome extends Injected {
 export interface ExperimentOptions {
   readonly profile: 'fast' | 'upstream';
   readonly log: (text: string) => void;
-  /** Further flags of `wherry up`. */
-  readonly moreFlags?: readonly string[];
 }
 
 const holdsUpWrites = (target: FaultTarget): boolean =>
@@ -77,10 +75,10 @@ export class Experiment {
   #admin: ApiClient | undefined;
   #writer: NumberedWriter | undefined;
 
-  constructor({ profile, log, moreFlags = [] }: ExperimentOptions) {
+  constructor({ profile, log }: ExperimentOptions) {
     if (process.env[INSIDE] !== 'true')
       throw new Error('The fault tests run in a place of their own: node tests/containers/faults/inside.ts <script>');
-    const profiled = ['--runtime', 'docker', '--profile', profile, ...flags, ...moreFlags];
+    const profiled = ['--runtime', 'docker', '--profile', profile, ...flags];
     this.cluster = new Cluster({ name: clusterName, nodes: 3, port: 36543, flags: profiled });
     this.#log = log;
     this.supervisor = new Supervisor(this.cluster, this.daemons, this.engine, log);
@@ -246,15 +244,15 @@ export class Experiment {
     return outcome;
   }
 
-  /** Starts a watcher on each API server, so that their histories can be compared. */
+  /** Starts a watcher on each API server, so that their histories can be compared. After a restart it gets 410, and lists. */
   async #startWatching(): Promise<void> {
     const text = readFileSync(this.cluster.kubeconfig, 'utf8');
     const { connection } = loadKubeconfig(text, (path) => readFileSync(path, 'utf8'));
     for (const { name, addresses } of this.daemons.all().filter(({ kind }) => kind === 'apiserver')) {
       const client = createClient({ ...connection, server: `https://${addresses[0]}` });
       this.#clients.push(client);
-      this.#podHistories.push(new WatchHistory(name, client, resources.pods, systemClock));
-      this.#eventHistories.push(new WatchHistory(name, client, resources.events, systemClock));
+      this.#podHistories.push(new WatchHistory(name, client, resources.pods, systemClock, true));
+      this.#eventHistories.push(new WatchHistory(name, client, resources.events, systemClock, true));
     }
     await Promise.all([...this.#podHistories, ...this.#eventHistories].map((history) => history.start()));
     this.#observer.start();

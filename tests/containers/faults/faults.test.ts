@@ -18,8 +18,6 @@ const AWAY_MS = 1_000;
 const experiment = new Experiment({
   profile: 'fast',
   log: (text) => process.stdout.write(`faults: ${text}\n`),
-  // The watchers must resume after a restart, which a compaction prevents. Only a slow host would reach the first one.
-  moreFlags: ['--kube-apiserver-arg=etcd-compaction-interval=0s'],
 });
 
 /** The nodes and containers of all pods. Control plane faults must not change them. */
@@ -60,6 +58,8 @@ describe('a cluster under load: three stores, two of each server, three nodes wi
       process.kill(pid, 'SIGKILL');
     }
     try {
+      // A request that is sent before the kills are noticed fails with its connection instead.
+      await expect.poll(() => daemons.isWell(others[1].name)).toBe(false);
       const name = 'without-quorum';
       const refusal = /no leader|no endpoint is reachable|request timed out|did not complete within|leader changed/;
       await expect(admin.create(resources.configmaps, { metadata: { name } }, { namespace })).rejects.toThrow(refusal);

@@ -1,6 +1,6 @@
 import { type ApiObject, objectKey } from '@wherry/api';
 import { jsonEqual } from '@wherry/formats';
-import type { ObservedEvent, WatchHistory } from './watch-history.ts';
+import { covers, type ObservedEvent, type Watched } from './watch-history.ts';
 
 /** A write as the store has it. Values are JSON. */
 export interface StoredChange {
@@ -42,14 +42,13 @@ export function dueEvents(changes: readonly StoredChange[], selects: (object: Ap
 
 /** Compares what a watcher received with what was due, in the revisions that its watches and the history both cover. */
 export function watchGaps(
-  { name, events, periods }: Pick<WatchHistory<ApiObject>, 'name' | 'events' | 'periods'>,
+  watched: Watched,
   due: readonly Due[],
   { afterRevision, untilRevision }: Omit<StoredHistory, 'changes'>,
 ): readonly string[] {
+  const { name, events } = watched;
   const isCovered = ({ revision }: Due): boolean =>
-    revision > afterRevision &&
-    revision <= untilRevision &&
-    periods.some(({ after, until }) => revision > after && revision <= until);
+    revision > afterRevision && revision <= untilRevision && covers(watched, revision);
   const byName = (all: readonly Due[]) =>
     new Map(all.filter(isCovered).map((each) => [`${each.type} ${objectKey(each.object)} at ${each.revision}`, each]));
   const wanted = byName(due);

@@ -59,6 +59,24 @@ it('differences compares two watchers as far as both have seen', async () => {
   ]);
 });
 
+it('differences leaves out the revisions that a relist has skipped, and what it has listed', () => {
+  const event = (revision, isListed) => ({ type: 'ADDED', key: `/c${revision}`, revision, isListed });
+  const whole = {
+    name: 'a',
+    events: [11n, 14n, 16n].map((each) => event(each)),
+    periods: [{ after: 10n, until: 20n }],
+  };
+  const periods = [
+    { after: 10n, until: 12n },
+    { after: 15n, until: 20n },
+  ];
+  const untilRelist = [event(11n), event(11n, true), event(14n, true)];
+  expect(differences(whole, { name: 'b', events: [...untilRelist, event(16n)], periods })).toEqual([]);
+  expect(differences(whole, { name: 'b', events: untilRelist, periods })).toEqual([
+    'a and b differ: "ADDED /c16 at 16" against "nothing"',
+  ]);
+});
+
 it('WatchHistory records the deletions that a relist after 410 has skipped', async () => {
   const pod = (name, uid, resourceVersion) => ({ metadata: { name, uid, resourceVersion } });
   const lists = [

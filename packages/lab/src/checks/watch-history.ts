@@ -225,13 +225,17 @@ export class WatchHistory<T extends ApiObject> {
   }
 }
 
+/** What a watcher has received, and the revisions in which that must be every change. */
+export type Watched = Pick<WatchHistory<ApiObject>, 'name' | 'events' | 'periods'>;
+
+export const covers = ({ periods }: Watched, revision: bigint): boolean =>
+  periods.some(({ after, until }) => revision > after && revision <= until);
+
 /** Compares two watchers of one resource over the revisions that both have covered. */
-export function differences<T extends ApiObject>(left: WatchHistory<T>, right: WatchHistory<T>): readonly string[] {
-  const from = left.firstRevision > right.firstRevision ? left.firstRevision : right.firstRevision;
-  const to = left.revision < right.revision ? left.revision : right.revision;
-  const describe = (history: WatchHistory<T>): readonly string[] =>
-    history.events
-      .filter(({ revision }) => revision > from && revision <= to)
+export function differences(left: Watched, right: Watched): readonly string[] {
+  const describe = ({ events }: Watched): readonly string[] =>
+    events
+      .filter(({ revision, isListed }) => !isListed && covers(left, revision) && covers(right, revision))
       .map(({ type, revision, key }) => `${type} ${key} at ${revision}`);
   const first = describe(left);
   const second = describe(right);
