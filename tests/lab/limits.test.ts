@@ -1,5 +1,5 @@
 // `limit-cpu` and `limit-memory` with the kernel's cgroups. Needs root.
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, globSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { eventually } from '../harness/eventually.ts';
@@ -16,8 +16,8 @@ const cgroupsOf = (daemon) => readFileSync(`/proc/${pidOf(daemon)}/cgroup`, 'utf
 const statusOf = async (daemon) =>
   JSON.parse(await wherry('status', '-o', 'json')).daemons.find(({ name }) => name === daemon);
 const limitFolders = () =>
-  readdirSync(join(home, 'default/faults')).flatMap((file) =>
-    read(`faults/${file}`).steps.map(({ step }) => step.cgroup.folder),
+  globSync('faults/*.json', { cwd: join(home, 'default') }).flatMap((file) =>
+    read(file).steps.map(({ step }) => step.cgroup.folder),
   );
 
 beforeAll(async () => {
@@ -66,6 +66,9 @@ test('an up that fails under a memory limit names the fault, as doctor does, and
 });
 
 test('a daemon with a memory limit that the user kills stays dead, and "down" removes its cgroup', async () => {
+  // The scheduler has exited while the API server was away. This one has never exited.
+  await wherry('down');
+  await wherry('up');
   await wherry('fault', 'add', 'limit-memory', 'scheduler', '--memory=+500Mi', '--for=10m');
   const { restarter } = read('run/scheduler-1.json');
   process.kill(pidOf('scheduler-1'), 'SIGKILL');
