@@ -195,6 +195,23 @@ describe('multiplexed requests', () => {
       expect(await first(again.body)).toBe('one\n');
     });
 
+    it('stay open on a server that is stopping, until it no longer answers', async () => {
+      const { body } = (await connections.request(watch)) as ApiResponse;
+      const [session] = sessions;
+      // The client answers this after it has read all that was sent before.
+      const roundTrip = () => new Promise((answered) => session.settings({}, answered));
+      session.close();
+      await roundTrip();
+      for (let round = 0; round < 2; round++) {
+        await Promise.all([once(session, 'remoteSettings'), clock.advance(30_000)]);
+        await roundTrip();
+      }
+      silence();
+      const ended = expect(text(body)).rejects.toThrow('http2: client connection lost');
+      await clock.advance(45_000);
+      await ended;
+    });
+
     it('fail soon when a write meets a reset, which node:http2 does not report', async () => {
       const patient = transportTo(relay.address() as AddressInfo);
       onTestFinished(() => patient.close());

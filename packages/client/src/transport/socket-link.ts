@@ -53,11 +53,17 @@ export class SocketLink implements Link {
     if (this.http2.destroyed) {
       return;
     }
-    this.http2.ping((error) => {
+    const answered = (error: Error | null): void => {
       if (error === null) {
         onAnswer();
       }
-    });
+    };
+    // After a GOAWAY, Node sends no PING, although watches stay open. A server acknowledges SETTINGS as well.
+    if (this.http2.closed) {
+      this.http2.settings({}, answered);
+    } else {
+      this.http2.ping(answered);
+    }
   }
 
   /** Destroys the socket, because a session waits forever for writes that a broken socket cannot flush. */
