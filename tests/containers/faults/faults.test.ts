@@ -14,6 +14,8 @@ const PAUSE_MS = 7_000;
 const KILL_MS = 1_000;
 /** How long a stopped daemon stays down: long enough to affect requests. */
 const AWAY_MS = 1_000;
+/** How long a stopping API server serves its open watches. */
+const OPEN_WATCHES_MS = 60_000;
 
 const experiment = new Experiment({
   profile: 'fast',
@@ -63,7 +65,9 @@ describe('a cluster under load: three stores, two of each server, three nodes wi
       const name = 'without-quorum';
       const refusal = /no leader|no endpoint is reachable|request timed out|did not complete within|leader changed/;
       await expect(admin.create(resources.configmaps, { metadata: { name } }, { namespace })).rejects.toThrow(refusal);
-      await expect(admin.list(resources.nodes)).rejects.toThrow(refusal);
+      // After 30 s without a leader the watch cache gives up, and refuses lists itself.
+      const listRefusal = new RegExp(`${refusal.source}|storage is \\(re\\)initializing`);
+      await expect(admin.list(resources.nodes)).rejects.toThrow(listRefusal);
       await holds(() => expect(experiment.requests.lost.length).toBe(lostBefore), 5_000);
       expect(experiment.requests.answered).toBeGreaterThan(answeredBefore + 100);
     } finally {
@@ -99,7 +103,7 @@ describe('a cluster under load: three stores, two of each server, three nodes wi
       const lostBefore = experiment.requests.lost.length;
       const { exitCode, tookMs, said } = await stopAndResume(experiment, name, () => sleep(AWAY_MS));
       expect(exitCode).toBe(0);
-      expect(tookMs).toBeLessThan(GRACE_MS);
+      expect(tookMs).toBeLessThan(GRACE_MS + (name === 'apiserver-1' ? OPEN_WATCHES_MS : 0));
       expect(said.find(({ msg }) => msg === 'stopping')).toMatchObject({ reason: 'SIGTERM', code: 0 });
       expect(said.at(-1)).toMatchObject({ msg: 'stopped', code: 0 });
       await experiment.convergence(Date.now());
