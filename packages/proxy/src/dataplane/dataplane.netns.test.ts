@@ -383,8 +383,10 @@ describe.each(DATAPLANES)('%s', (mode) => {
     });
 
     if (mode !== 'userspace') {
-      // Upstream's CleanStaleEntries, in pkg/proxy/conntrack, deletes only entries of UDP.
-      it('leaves a connection with the dead endpoint that never answered, and sends new ones elsewhere', async () => {
+      // Upstream's CleanStaleEntries, in pkg/proxy/conntrack, deletes only entries of UDP. But with upstream's
+      // expire_nodest_conn, IPVS itself schedules a repeated SYN anew when its endpoint has the weight 0.
+      const unanswered = mode === 'ipvs' ? 'pod2' : 'timeout';
+      it(`ends a connection that a dead endpoint never answered with ${unanswered}, and sends new ones elsewhere`, async () => {
         const dead = family === 'IPv4' ? '192.0.2.9' : '2001:db8:2::9';
         const before = rule({ kind: 'forward', endpoints: [{ ip: dead, port: 8080 }] });
         await world.call('resync', [before]);
@@ -395,7 +397,7 @@ describe.each(DATAPLANES)('%s', (mode) => {
           .toContain(dead);
         await world.call('apply', ruleChanges([before], [rule(to('pod2'))]));
         expect(await world.probe('pod3', 'tcp', clusterIp, 80, 1)).toEqual([expect.stringContaining('pod2')]);
-        expect(await answers).toEqual(['timeout']);
+        expect((await answers).map((answer) => answer.split(' ')[0])).toEqual([unanswered]);
       }, 15_000);
     }
 
