@@ -6,7 +6,7 @@ import { down, up } from './tour.ts';
 /** `wherry up` in IPVS mode, over VXLAN. */
 export async function ipvsCluster(cluster: GuestCluster, report: Report): Promise<void> {
   const inNode = (command: string) =>
-    cluster.sh(`nsenter -n -t "$(pgrep -f '[p]roxy.* --hostname-override=node-1' | head -1)" ${command}`);
+    cluster.sh(`nsenter -n -t "$(docker inspect -f '{{.State.Pid}}' wherry-default-node-1)" ${command}`);
   const flags = '--proxy-mode ipvs --ipvs-scheduler lc --pod-network vxlan';
   if (!(await report.step('the cluster starts', () => up(cluster, flags)))) return;
   await report.step('IPVS leads the NodePort to the pods of both nodes', async () => {
