@@ -77,6 +77,10 @@ const system: readonly Queue[] = [
       needsKubectl: true,
     },
     { name: 'upgrade', what: 'the folders, backups and links of each stored format open whole' },
+    {
+      name: 'lab/verdicts',
+      what: 'one experiment holds, and a bug makes another one fail',
+    },
   ],
   [
     // Chromium aborts its requests when an address of its machine changes, and the first queue's nodes change them.
@@ -113,10 +117,6 @@ const system: readonly Queue[] = [
     {
       name: 'oracles/files',
       what: "a sample of mistaken configuration files, against the official programs' recorded answers",
-    },
-    {
-      name: 'lab/verdicts',
-      what: 'one experiment holds, and a bug makes another one fail',
     },
     {
       name: 'host',
