@@ -66,7 +66,7 @@ test('an up that fails under a memory limit names the fault, as doctor does, and
 });
 
 test('a daemon with a memory limit that the user kills stays dead, and "down" removes its cgroup', async () => {
-  // The scheduler has exited while the API server was away. This one has never exited.
+  // The scheduler lost its Lease in the test before. A new start of the cluster clears its record of exits.
   await wherry('down');
   await wherry('up');
   await wherry('fault', 'add', 'limit-memory', 'scheduler', '--memory=+500Mi', '--for=10m');
