@@ -32,7 +32,8 @@ const optionsWith = (settings: object) => ({
   },
 });
 const vagrantWith = (settings: object) => (line: string) => succeed('vagrant', line.split(' '), optionsWith(settings));
-const kubectl = (line: string) => builder.wherry(line, { environment: { KUBECONFIG: kubeconfig } });
+const kubectl = (line: string) =>
+  builder.wherry(line, { environment: { WHERRY_CLUSTER: undefined, KUBECONFIG: kubeconfig } });
 const containerOf = (name: string) => readFileSync(join(folder, '.vagrant/machines', name, 'docker/id'), 'utf8');
 const on = (name: string, script: string) => docker('exec', containerOf(name), 'sh', '-ec', script);
 
