@@ -19,6 +19,8 @@ import { withAdminClient } from './wait.ts';
 
 /** A leader renews its Lease every 2 s. */
 const SILENCE_MS = 3_000;
+/** The default of `--leader-elect-lease-duration`. */
+const USUAL_DURATION_MS = 15_000;
 
 type Role = 'leader' | 'standby' | 'unknown';
 
@@ -112,7 +114,8 @@ async function roleOf({ record, state }: ObservedDaemon): Promise<Role> {
 }
 
 /**
- * Releases the Lease as its holder would have, unless that is a process which the user runs.
+ * Releases the Lease as its holder would have, unless that is a process which the user runs. That only saves the usual
+ * wait: a longer Lease of another host stays, since no restart would end it on a real cluster.
  * @param isHolderGone false if that is not known
  * @returns whether such a process holds it
  */
@@ -130,6 +133,10 @@ async function freeLease(
     holder = lease?.spec?.holderIdentity;
     if (lease === undefined || !holder) {
       return false;
+    }
+    if (!isHeldOnThisHost(lease) && durationMs(lease) > USUAL_DURATION_MS) {
+      progress.note(`${holder} holds the Lease ${name}, so this cluster's ${spec.kind} stands by`);
+      return true;
     }
     if (!isHolderGone) {
       await clock.sleep(untilSilentMs(lease, clock.now()), signal);
@@ -157,9 +164,10 @@ export async function releaseLease(client: ApiClient, lease: Lease, signal: Abor
 
 /** How long the holder still has to show that it is alive. The clock of another host may differ. */
 function untilSilentMs(lease: Lease, nowMs: number): number {
-  const isLocal = lease.spec?.holderIdentity?.startsWith(`${hostname()}_`) === true;
-  return isLocal ? Math.max(0, SILENCE_MS - silentMs(lease, nowMs)) : SILENCE_MS;
+  return isHeldOnThisHost(lease) ? Math.max(0, SILENCE_MS - silentMs(lease, nowMs)) : SILENCE_MS;
 }
+
+const isHeldOnThisHost = ({ spec }: Lease): boolean => spec?.holderIdentity?.startsWith(`${hostname()}_`) === true;
 
 function readLease(client: ApiClient, spec: DaemonSpec, signal: AbortSignal): Promise<Lease | undefined> {
   const namespace = findFlag(spec, 'leader-elect-resource-namespace') ?? 'kube-system';
