@@ -44,13 +44,14 @@ export const podWriteFaults: Moves<Target> = {
       fault: 'delay-requests',
       target: 'user/system:node:node-1',
       verb: 'delete',
-      delay: '4s',
+      delay: '7s',
     });
     run(target, 'delete pod twice --wait=false');
-    script.add({ wait: '3s' });
+    // The kubelet sends its deletion after about 4 s: two of grace at least, and then it has to see the end.
+    script.add({ wait: '6s' });
     run(target, 'delete pod twice --force --grace-period=0');
     apply(target, twice);
-    script.add({ wait: '4s' });
+    script.add({ wait: '7s' });
     end();
   },
 };
