@@ -56,7 +56,7 @@ interface CallerCommand {
   run(words: readonly string[], write: (text: string) => void, signal: AbortSignal): Promise<number>;
 }
 
-export const INSTALL_COMMAND = 'npm pack && npm install -g ./wherry-0.7.0.tgz';
+export const INSTALL_COMMAND = 'npm pack && npm install -g ./wherry-0.8.0.tgz';
 const REAL_HINT = `\nFor a real cluster, run this in a clone of Wherry, with Node.js and Docker:\n  ${INSTALL_COMMAND} && wherry up`;
 const EPILOGUE = `
 A command may begin with kubectl, k or wherry. The shell has pipes, variables,

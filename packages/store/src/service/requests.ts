@@ -33,7 +33,7 @@ import type { LeaseForwarding } from './lease-forwarding.ts';
 import { detached, limitedRange, limitedTxn } from './response-size.ts';
 
 /** This program's version, in `status`. */
-export const STORE_VERSION = '0.7.0';
+export const STORE_VERSION = '0.8.0';
 
 /** --max-request-bytes and --max-txn-ops. As in etcd, they hold for the clients of this member only. */
 export interface RequestLimits {
