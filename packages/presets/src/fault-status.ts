@@ -11,7 +11,9 @@ export const secondsLeft = (endsAtMs: number, nowMs: number): number =>
   Math.max(0, Math.ceil((endsAtMs - nowMs) / 1000));
 
 export const faultLine = ({ id, description, endsInSeconds }: FaultStatus): string =>
-  `Fault ${id} is active for another ${endsInSeconds}s: ${description}`;
+  endsInSeconds > 0
+    ? `Fault ${id} is active for another ${endsInSeconds}s: ${description}`
+    : `Fault ${id} is overdue, and has not ended yet: ${description}`;
 
 /** How many faults a cluster remembers after their end. */
 export const ENDED_FAULTS_MAX = 1_000;

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { type CustomResourceDefinition, resources } from '@wherry/api';
 import { formatDuration } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
@@ -18,7 +19,7 @@ import { waitForStarted } from '../lifecycle/wait-for-started.ts';
 import type { FaultSite } from '../operations/fault-site.ts';
 import { requireKnown } from '../specs/joined-node.ts';
 import { isServer } from '../specs/specs.ts';
-import { damagedFaults, readFaults, removeFaultRecord } from '../state/fault-records.ts';
+import { damagedFaults, filesOfFault, isDue, readFaults } from '../state/fault-records.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
 import { beginFault, endAllFaults, endFault, hitsOf, keepFaults } from './fault-lifecycle.ts';
@@ -73,20 +74,29 @@ export function listKinds({ terminal }: Context): void {
 
 export async function listFaults(context: Context, flags: SiteFlags): Promise<void> {
   const site = selectSite(context, flags);
-  for (const id of damagedFaults(site)) context.terminal.err(`Warning: the record of fault ${id} is damaged`);
+  const damaged = damagedFaults(site).map((id) => [
+    id,
+    'may be active: its record is damaged',
+    '?',
+    '?',
+    HITS_NOT_KNOWN,
+  ]);
   const faults = readFaults(site);
-  if (faults.length === 0) {
+  if (faults.length + damaged.length === 0) {
     context.terminal.out('No faults');
     return;
   }
+  const nowMs = context.clock.now();
   const rows = faults.map(async (fault) => [
     fault.id,
     describeFault(fault.request),
     fault.owner,
-    `${secondsLeft(fault.endsAt, context.clock.now())}s`,
+    isDue(fault, nowMs) ? 'overdue' : `${secondsLeft(fault.endsAt, nowMs)}s`,
     String((await hitsOf(site, fault)) ?? HITS_NOT_KNOWN),
   ]);
-  context.terminal.out(table(['ID', 'FAULT', 'MADE BY', 'ENDS IN', 'HITS'], await Promise.all(rows)));
+  context.terminal.out(
+    table(['ID', 'FAULT', 'MADE BY', 'ENDS IN', 'HITS'], [...(await Promise.all(rows)), ...damaged]),
+  );
 }
 
 /** @throws Failure if `fault clear` names none */
@@ -112,11 +122,16 @@ export async function clearFaults(
     throw new Failure(`There is no fault "${which}": see "wherry fault list ${site.flag}"`);
   }
   const damaged = damagedFaults(site).filter((id) => typeof which !== 'string' || id === which);
-  for (const id of damaged) await removeFaultRecord(site, id);
   if (damaged.length > 0) {
-    throw new Failure(
-      `Cannot undo fault ${damaged.join(', ')}: its record was damaged, and is removed. ${hintFor(flags, 'up')} starts and resumes daemons`,
-    );
+    // A daemon ends whatever it cannot read in the record any more. What else the fault did is not known.
+    for (const { record } of before.filter(readsFaults)) {
+      await site.parts.refreshFaults?.(record.spec.name);
+    }
+    const files = damaged.flatMap((id) => filesOfFault(site, id)).filter(existsSync);
+    const cure = layout
+      ? `${hintFor(flags, 'down')} ends every fault`
+      : `Undo it by hand, and delete ${files.join(', ')}`;
+    throw new Failure(`Cannot undo fault ${damaged.join(', ')}: its record and the copy of it are damaged. ${cure}`);
   }
   if (layout !== undefined) {
     await waitForRecovery(context, layout, before).catch((error: unknown) => {
@@ -127,6 +142,9 @@ export async function clearFaults(
   }
   if (typeof which === 'string') printEnded(which);
 }
+
+const readsFaults = ({ record }: ObservedDaemon): boolean =>
+  record.spec.flags.some((flag) => flag.startsWith('--fault-records='));
 
 /** Waits for the daemons that were started or resumed, and for the API unless something else keeps it down. */
 async function waitForRecovery(

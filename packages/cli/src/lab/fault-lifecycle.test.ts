@@ -8,7 +8,15 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Context } from '../context/context.ts';
 import { down } from '../lifecycle/down.ts';
 import type { FaultSite } from '../operations/fault-site.ts';
-import { faultsFolder, readFaults, recordedFaults, removeFaultRecords, writeFault } from '../state/fault-records.ts';
+import {
+  damagedFaults,
+  faultsFolder,
+  filesOfFault,
+  readFaults,
+  recordedFaults,
+  removeFaultRecords,
+  writeFault,
+} from '../state/fault-records.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { Locked } from '../state/lock.ts';
 import { beginFault, endAllFaults, endFault, hitsOf, keepFaults } from './fault-lifecycle.ts';
@@ -191,4 +199,29 @@ test('of two faults that keep the same daemon down, the later end starts it', as
   expect(started()).toEqual([]);
   await endFault(context, site, second.id);
   expect(started()).toEqual(['a']);
+});
+
+const losses = {
+  'its record is damaged': (id) => writeFile(join(faultsFolder(site), `${id}.json`), '{"id'),
+  'its record is deleted': (id) => rm(join(faultsFolder(site), `${id}.json`)),
+  'the folder of the records is deleted': () => rm(faultsFolder(site), { recursive: true }),
+};
+
+test.each(Object.keys(losses))('a fault is listed until its keeper has undone it, if %s', async (loss) => {
+  begun++;
+  const { id } = await beginFault(context, site, { kind: 'kill', targets: ['a'], forMs: 600_000 }, owner);
+  await losses[loss](id);
+  expect(readFaults(site)).toMatchObject([{ id }]);
+  await keepFaults(context, site);
+  expect(started()).toEqual(['a']);
+  expect([...readFaults(site), ...damagedFaults(site)]).toEqual([]);
+});
+
+test('a fault that nothing tells how to undo stays listed', async () => {
+  const { id } = await begin('a');
+  for (const file of filesOfFault(site, id)) {
+    await writeFile(file, '');
+  }
+  await endFault(context, site, id);
+  expect(damagedFaults(site)).toEqual([id]);
 });

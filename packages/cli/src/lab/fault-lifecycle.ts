@@ -23,7 +23,6 @@ import {
   markEnding,
   readFaults,
   recordedFaults,
-  removeFaultRecord,
   type StoredFault,
   writeFault,
 } from '../state/fault-records.ts';
@@ -178,7 +177,7 @@ function tryEndFault(context: Context, site: FaultSite, id: string): Promise<voi
   return withSiteLock(context, site, `fault-${id}`, async () => {
     // Read under the lock: another process may have ended the fault or stopped the cluster.
     const record = readFaults(site).find((fault) => fault.id === id);
-    if (record === undefined) return removeFaultRecord(site, id);
+    if (record === undefined) return;
     await markEnding(site, record);
     // On a full disk, the fault must end all the same.
     const warn = (error: unknown) =>
@@ -222,7 +221,7 @@ async function endExpiredFaults(context: Context, site: FaultSite): Promise<void
       if (!isDue(record, context.clock.now())) continue;
       await tryEndFault(context, site, record.id).catch((error: unknown) => {
         context.terminal.err(describeError(error));
-        sleepMs = RETRY_MS;
+        sleepMs = error instanceof Locked ? sleepMs : RETRY_MS;
       });
     }
     await context.clock.sleep(sleepMs, context.signal);

@@ -1,5 +1,6 @@
 // A site's folder `faults` has `<id>.json` for each fault in force, which daemons read too, and `<id>.ending` while one
 // is being undone. `ended` has the latest that are over, and `hits` the tallies of them all.
+// `fault-copies` has each record a second time, so that a fault whose record is damaged or deleted can still be undone.
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { faultStepId, renameDurably, talliesFolder, writeAtomically } from '@wherry/daemon';
@@ -14,7 +15,7 @@ import { readJsonFile } from './json-file.ts';
 export interface StoredFault extends FaultRecord {
   /** The fault ends when this process exits. Absent for `wherry fault add`. */
   readonly ownerProcess?: ProcessIdentity;
-  /** Its end has begun, or has failed. */
+  /** Its end has begun or has failed, or only the copy of its record is left. */
   readonly isEnding?: true;
 }
 
@@ -27,12 +28,15 @@ const ENDING = '.ending';
 
 export const faultsFolder = (site: Site): string => join(site.folder, 'faults');
 const endedFolder = (site: Site): string => join(faultsFolder(site), 'ended');
+const copiesFolder = (site: Site): string => join(site.folder, 'fault-copies');
+const copyFile = (site: Site, id: string): string => join(copiesFolder(site), `${id}.json`);
 const recordFile = (site: Site, id: string): string => join(faultsFolder(site), `${id}.json`);
 const endingFile = (site: Site, id: string): string => join(faultsFolder(site), `${id}${ENDING}`);
 const endedFile = (site: Site, id: string): string => join(endedFolder(site), `${id}.json`);
 
 export async function writeFault(site: Site, record: StoredFault): Promise<void> {
   await writeAtomically(recordFile(site, record.id), JSON.stringify(record), 0o600);
+  await writeAtomically(copyFile(site, record.id), JSON.stringify(record), 0o600);
   await mkdir(talliesFolder(faultsFolder(site)), { recursive: true, mode: 0o700 });
 }
 
@@ -61,13 +65,18 @@ export async function markEnded(site: Site, record: StoredFault, nowMs: number):
   }
 }
 
+export const filesOfFault = (site: Site, id: string): readonly string[] =>
+  [copyFile, recordFile, endingFile].map((fileOf) => fileOf(site, id));
+
 export async function removeFaultRecord(site: Site, id: string): Promise<void> {
-  await rm(recordFile(site, id), { force: true, recursive: true });
-  await rm(endingFile(site, id), { force: true, recursive: true });
+  for (const file of filesOfFault(site, id)) {
+    await rm(file, { force: true, recursive: true });
+  }
 }
 
 /** For a cluster that is gone or replaced: there is nothing to undo, and the keeper must not restart its daemons. */
 export async function removeFaultRecords(site: Site): Promise<void> {
+  await rm(copiesFolder(site), { recursive: true, force: true });
   await rm(faultsFolder(site), { recursive: true, force: true });
 }
 
@@ -79,13 +88,23 @@ function readRecord(path: string): StoredFault | 'missing' | 'damaged' {
 }
 
 function readRecords(site: Site) {
-  const ids = visibleNamesIn(faultsFolder(site)).flatMap((name) => /^(.+)\.(?:json|ending)$/.exec(name)?.[1] ?? []);
-  return [...new Set(ids)].map((id) => {
-    const inForce = readRecord(recordFile(site, id));
-    if (inForce !== 'missing') return { id, record: inForce };
-    const ending = readRecord(endingFile(site, id));
-    return { id, record: typeof ending === 'string' ? ending : { ...ending, isEnding: true as const } };
-  });
+  const names = [faultsFolder(site), copiesFolder(site)].flatMap(visibleNamesIn);
+  const ids = names.flatMap((name) => /^(.+)\.(?:json|ending)$/.exec(name)?.[1] ?? []);
+  return [...new Set(ids)].map((id) => ({ id, record: readFault(site, id) }));
+}
+
+function readFault(site: Site, id: string): StoredFault | 'missing' | 'damaged' {
+  const inForce = readRecord(recordFile(site, id));
+  if (typeof inForce !== 'string') {
+    return inForce;
+  }
+  // A daemon that starts now would not apply the fault, so it cannot stay in force.
+  const others = [endingFile(site, id), copyFile(site, id)].map(readRecord);
+  const whole = others.find((record) => typeof record !== 'string');
+  if (whole !== undefined) {
+    return { ...whole, isEnding: true };
+  }
+  return [inForce, ...others].includes('damaged') ? 'damaged' : 'missing';
 }
 
 const oldestFirst = (records: readonly (StoredFault | string)[]): readonly StoredFault[] =>
@@ -96,13 +115,13 @@ export function readFaults(site: Site): readonly StoredFault[] {
   return oldestFirst(readRecords(site).map(({ record }) => record));
 }
 
-/** Whether its time is over, or the process to which it is bound has exited. */
-export const isDue = ({ endsAt, ownerProcess }: StoredFault, nowMs: number): boolean =>
-  nowMs >= endsAt || (ownerProcess !== undefined && stateOf(ownerProcess) === 'gone');
+/** Whether its time is over, its end has begun, or the process to which it is bound has exited. */
+export const isDue = ({ endsAt, isEnding, ownerProcess }: StoredFault, nowMs: number): boolean =>
+  nowMs >= endsAt || isEnding === true || (ownerProcess !== undefined && stateOf(ownerProcess) === 'gone');
 
 /** Those that commands must respect. */
 export function faultsInForce(site: Site, nowMs: number): readonly StoredFault[] {
-  return readFaults(site).filter((fault) => !fault.isEnding && !isDue(fault, nowMs));
+  return readFaults(site).filter((fault) => !isDue(fault, nowMs));
 }
 
 function readEnded(site: Site): readonly StoredFault[] {
@@ -117,6 +136,6 @@ export function recordedFaults(site: Site): readonly StoredFault[] {
   return oldestFirst([...byId.values()]);
 }
 
-/** The IDs of the faults that cannot be undone, because their records are damaged. */
+/** The IDs of the faults that cannot be undone, because their records and the copies of them are damaged. */
 export const damagedFaults = (site: Site): readonly string[] =>
   readRecords(site).flatMap(({ id, record }) => (record === 'damaged' ? [id] : []));
