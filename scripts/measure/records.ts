@@ -18,7 +18,7 @@ import {
   officialRuns,
   readRuns,
 } from '../../packages/cli/src/lab/measured.ts';
-import { checkOfficialExperiment } from '../../packages/cli/src/lab/sites/official-faults.ts';
+import { checkOfficialExperiment } from '../../packages/cli/src/processes/official-faults.ts';
 import { chosenComponents } from '../../packages/cli/src/state/official.ts';
 import { repository } from '../../tests/harness/repository.ts';
 

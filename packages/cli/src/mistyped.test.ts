@@ -2,6 +2,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { findDaemon } from '@wherry/clusters';
 import { nodeMachine } from '@wherry/kubectl';
 import { parseFaultFlags } from '@wherry/lab';
 import { changeBugs, changeFailures } from '@wherry/presets';
@@ -11,7 +12,6 @@ import { adviceForHabit } from './context/habits.ts';
 import { findChallenge } from './lab/challenges/catalog.ts';
 import { findExperiment } from './lab/experiments.ts';
 import { parseOfficial } from './official/outside-programs.ts';
-import { select } from './operations/daemon.ts';
 import { createProgram } from './program.ts';
 import { changeDisabled } from './state/disabled-addons.ts';
 import { clusterLayout } from './state/layout.ts';
@@ -28,7 +28,7 @@ test.each([
   ['partition', () => parseFaultFlags('partiton', [], {})],
   ['apiserver', () => parseOfficial('api-server')],
   ['metrics-server', () => changeDisabled([], ['metric-server'])],
-  ['scheduler', () => select([{ name: 'scheduler-1', kind: 'scheduler' }], 'sheduler', { name: 'a' })],
+  ['scheduler', () => findDaemon([{ name: 'scheduler-1', kind: 'scheduler' }], 'sheduler', { name: 'a' })],
 ])('a misspelling of %s gets that as a suggestion', (meant, mistype) => {
   expect(mistype).toThrow(new RegExp(`"; did you mean "${meant}"\\?$`));
 });

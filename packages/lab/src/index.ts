@@ -1,5 +1,5 @@
 export { type Challenge, readChallenge } from './challenges/challenge.ts';
-export { playCheck, playSetUp } from './challenges/play.ts';
+export { type ChallengeOptions, playCheck, playSetUp } from './challenges/play.ts';
 export { ContainerObserver } from './checks/container-observer.ts';
 export { type ContainerRun, overlaps } from './checks/container-runs.ts';
 export { podProblems, schedulingProblems } from './checks/pod-rules.ts';
@@ -8,9 +8,9 @@ export type { StoreHash } from './checks/store-hashes.ts';
 export type { StoredHistory } from './checks/watch-gaps.ts';
 export { differences, WatchHistory } from './checks/watch-history.ts';
 export { isFlood } from './clients/loop.ts';
-export type { ExperimentCluster } from './cluster/experiment-cluster.ts';
+export type { Cluster, ClusterSetup } from './cluster/cluster.ts';
 export type { ClusterInternals, DaemonProcess, InternalsObserver, StoreWrite } from './cluster/internals.ts';
-export type { DaemonState, LabCluster, Member } from './cluster/lab-cluster.ts';
+export type { ClusterStatus, DaemonStatus, StatusTable } from './cluster/status.ts';
 export type { Drill, DrillScript, DrillSign, DrillSize, DrillStep } from './drills/drill.ts';
 export { readDrill } from './drills/read-drill.ts';
 export { drillOfSeed } from './drills/seed.ts';
@@ -46,7 +46,7 @@ export { migrateFault, migrateFaultName } from './faults/migrate.ts';
 export { beginLoss, endLoss, listLoss, lostPackets } from './faults/packet-loss.ts';
 export { type FaultStep, killsEngine, type PodStep, planFault } from './faults/plan.ts';
 export { planInCompose, planOnHost, planOnMachines } from './faults/plan-external.ts';
-export { type FaultRecord, type Faults, stepsOf } from './faults/record.ts';
+export { type FaultOwner, type FaultPlan, type FaultRecord, type Faults, stepsOf } from './faults/record.ts';
 export {
   allFaultNames,
   checkRequest,
@@ -55,7 +55,7 @@ export {
   faultNames,
   targetedPod,
 } from './faults/request.ts';
-export { type Journal, type JournalEntry, withJournal } from './guest/journal.ts';
+export { type Journal, type JournalEntry, journaledCluster, withJournal } from './guest/journal.ts';
 export { describeObject, type ObjectName } from './guest/object-name.ts';
 export { type Effect, type Reach, reachOf } from './guest/reach.ts';
 export { undoWrites } from './guest/undo-writes.ts';
@@ -66,22 +66,22 @@ export type { Limits, Model, Operation } from './linearizability/model.ts';
 export { nodePortUrl } from './load/node-port-url.ts';
 export { NumberedWriter } from './load/numbered-writer.ts';
 export { Traffic, type Visit } from './load/traffic.ts';
+export type { DaemonState, Member } from './members/member.ts';
 export { asOwnService, isOwnService, type OwnService } from './own-service/experiments.ts';
 export { hazardsOf } from './own-service/hazards.ts';
 export { NoAnswer } from './own-service/no-answer.ts';
 export { type OwnServiceOptions, playOwnService } from './own-service/play-own-service.ts';
 export { type PlayedOptions, playExperiment } from './play/play-experiment.ts';
-export { checkChallenge, type PlayOptions, setUpChallenge } from './real/challenges.ts';
+export { apiAccess } from './real/api-access.ts';
+export { followLogs } from './real/follow-logs.ts';
+export { type LogFile, LogFiles } from './real/log-files.ts';
 export { httpVisit } from './real/node-port.ts';
-export { runExperiment } from './real/real-cluster.ts';
-export { reloadingClient } from './real/reloading-client.ts';
+export { type DaemonLog, readLogs } from './record/daemon-log.ts';
 export { type Deed, deedOf, leadingEvent, withoutInputs } from './record/deeds.ts';
 export { isNotable, type TimelineEvent } from './record/event.ts';
-export { followLogs } from './record/follow-logs.ts';
 export { gapInLog, gapLines } from './record/gaps.ts';
 export { type Cpus, type HostLoad, measureLoad } from './record/host-load.ts';
 export { eventsOfLogs } from './record/log-event.ts';
-export { readLogs } from './record/read-logs.ts';
 export { waitOf } from './record/waits.ts';
 export { compareRuns, controlPlaneOf, describePrograms } from './report/compare.ts';
 export type { PageAssets } from './report/html-page.ts';
@@ -101,7 +101,7 @@ export {
 } from './run/evaluate.ts';
 export { withoutFaults } from './run/fault-log.ts';
 export { OpenRun } from './run/open-run.ts';
-export { type FaultTarget, perform, undo } from './run/perform-fault.ts';
+export { perform, undo } from './run/perform-fault.ts';
 export type { Outage, RunResult, StepResult, TimePart } from './run/result.ts';
 export { stepMs } from './run/result.ts';
 export type { RunOptions } from './run/run-experiment.ts';

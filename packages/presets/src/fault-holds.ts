@@ -1,6 +1,9 @@
 // What the faults in force mean for the commands that start daemons, in a real and in a simulated cluster.
 import { DEFAULT_CLUSTER, hintFor, type NamedCluster } from './hints.ts';
 
+/** How many faults a cluster remembers after their end. */
+export const ENDED_FAULTS_MAX = 1_000;
+
 /** As far as these rules read it. The lab has the whole type. */
 interface Step {
   readonly act: string;

@@ -2,6 +2,8 @@
 
 export interface NamedCluster {
   readonly name: string;
+  /** The flag that selects it, such as `--compose=shop`. Absent if `--name` does. */
+  readonly flag?: string;
 }
 
 export const DEFAULT_CLUSTER: NamedCluster = { name: 'default' };
@@ -14,7 +16,10 @@ const TAKES_NAME =
  * The command line that acts on this cluster.
  * @param program what the user types to run Wherry
  */
-export function commandFor({ name }: NamedCluster, words: string, program = 'wherry'): string {
+export function commandFor({ name, flag }: NamedCluster, words: string, program = 'wherry'): string {
+  if (flag !== undefined) {
+    return `${program} ${words} ${flag}`;
+  }
   if (name === DEFAULT_CLUSTER.name) {
     return `${program} ${words}`;
   }

@@ -2,14 +2,6 @@ export { HOLLOW_USER, hollowNodeNames } from './addons/hollow-nodes.ts';
 export { auditPolicy } from './audit-policy.ts';
 export { bugs, changeBugs } from './bugs.ts';
 export {
-  NOT_HEALTHY_CODE,
-  noDataMessage,
-  notRunningMessage,
-  startMessage,
-  statusColumns,
-  statusRow,
-} from './daemon-commands.ts';
-export {
   changeExtraFlags,
   configFlags,
   type ExtraFlagChanges,
@@ -20,9 +12,16 @@ export {
   replacedValuesOf,
   replaceFlags,
 } from './extra-flags.ts';
-export { type Hold, heldMessage, holdOn, holdOnApi, holdOnNode, isHindered, isUnplugged } from './fault-holds.ts';
-export { faultOptions } from './fault-options.ts';
-export { ENDED_FAULTS_MAX, type FaultStatus, faultLine, secondsLeft } from './fault-status.ts';
+export {
+  ENDED_FAULTS_MAX,
+  type Hold,
+  heldMessage,
+  holdOn,
+  holdOnApi,
+  holdOnNode,
+  isHindered,
+  isUnplugged,
+} from './fault-holds.ts';
 export { commandFor, DEFAULT_CLUSTER, hintFor, type NamedCluster } from './hints.ts';
 export {
   changeFailures,
@@ -32,7 +31,6 @@ export {
   failureFlagsFor,
   failureOptions,
   hasMitigation,
-  MITIGATED_NOTE,
   mitigatedNote,
   mitigations,
 } from './mitigations.ts';

@@ -1,6 +1,6 @@
 import type { FailureMode, Mitigation } from '@wherry/daemon';
 import { didYouMean } from '@wherry/formats';
-import { DEFAULT_CLUSTER, hintFor, type NamedCluster } from './hints.ts';
+import { hintFor, type NamedCluster } from './hints.ts';
 
 export interface MitigationRow {
   readonly name: Mitigation;
@@ -270,9 +270,6 @@ export function hasMitigation({ failures, mitigations: names = [] }: FailureSett
 export function mitigatedNote(cluster: NamedCluster): string {
   return `This cluster is mitigated, so it fails more gently than Kubernetes. ${hintFor(cluster, 'up --failures upstream')} changes that.`;
 }
-
-/** For a simulated cluster, which has no name. */
-export const MITIGATED_NOTE = mitigatedNote(DEFAULT_CLUSTER);
 
 /** The options that choose these settings, for a command that a user can repeat. */
 export function failureOptions({ failures = 'upstream', mitigations: names = [] }: FailureSettings): string {

@@ -15,16 +15,15 @@ import type { Context } from '../context/context.ts';
 import { dockerThrough } from '../engine/docker.ts';
 import * as checks from '../operations/doctor.ts';
 import { engineImage, type ImportOptions, importWith, isArchiveFile, loadArchive } from '../operations/image.ts';
-import { showDaemons } from '../operations/status.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 
-export async function showStatus(
+/** @throws Exit after `status` has run in the container, unless that is stopped */
+export async function forwardStatus(
   context: Context,
   container: ClusterContainer,
-  name: string,
   output: 'json' | undefined,
 ): Promise<void> {
-  if (!(await container.isRunning())) return showDaemons(context, name, output);
+  if (!(await container.isRunning())) return;
   const { record } = container;
   const code = await container.wherry(['status', ...(output === undefined ? [] : ['-o', output])]);
   const published = hostPorts(record).map((port) => `${LOOPBACK}:${port}`);

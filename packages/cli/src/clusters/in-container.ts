@@ -15,12 +15,13 @@ export function inContainer(target: Target, record: ContainerRecord): Provider {
     ...onHost(target),
     joinObstacle:
       'a cluster inside a container is published on 127.0.0.1 only. Start one as root on Linux, with --bind-address 0.0.0.0',
-    status: async (output) => (await outside()).showStatus(context, await container(), name, output),
     doctor: async (output) => (await outside()).doctor(context, await container(), output),
     loadImage: async (source) => (await outside()).loadImage(context, await container(), name, source),
     importFolder: async (...args) => (await outside()).importFolder(context, await container(), name, ...args),
     copyLogs: async (folder) => (await outside()).copyLogs(await container(), folder),
-    async enter({ refusal, ...command } = {}) {
+    cluster: async () => (await import('../processes/process-cluster.ts')).processCluster(context, layout),
+    async enter({ refusal, status, ...command } = {}) {
+      if (status !== undefined) return (await outside()).forwardStatus(context, await container(), status.output);
       if (refusal !== undefined) throw new Failure(refusal);
       rejectCopy(layout);
       const { forward } = await import('../container/forward.ts');

@@ -4,7 +4,6 @@ import { Failure } from '@wherry/kubectl/failure';
 import { hasAnyRecord } from '../state/folder-contents.ts';
 import type { Provider, Target } from './provider.ts';
 
-const nodes = () => import('../operations/node.ts');
 const images = () => import('../operations/image.ts');
 
 /** A cluster whose daemons are processes of this host. It also stands for a joined node, and for no cluster at all. */
@@ -19,7 +18,6 @@ export const onHost = ({ context, name, layout }: Target): Provider => ({
       await (await import('../machines/down.ts')).removeLostMachines(context, layout);
     await (await import('./down.ts')).runDown(context, name, remove);
   },
-  status: async (output) => (await import('../operations/status.ts')).showStatus(context, name, output),
   doctor: async (output) => (await import('../operations/doctor.ts')).doctor(context, layout, output),
   shell() {
     throw new Failure(
@@ -32,9 +30,10 @@ export const onHost = ({ context, name, layout }: Target): Provider => ({
     if (existsSync(layout.logs)) await cp(layout.logs, folder, { recursive: true });
   },
   requireOwnDaemons: async () => undefined,
-  enter: async () => ({
-    kill: async (node) => (await nodes()).killNode(context, name, node),
-    start: async (node) => (await nodes()).startNodeAndWait(context, name, node),
-    makeSamples: async () => (await images()).makeSamples(context, name),
-  }),
+  makeSamples: async () => (await images()).makeSamples(context, name),
+  enter: async () => undefined,
+  async cluster() {
+    (await import('../specs/joined-node.ts')).requireKnown(layout);
+    return (await import('../processes/process-cluster.ts')).processCluster(context, layout);
+  },
 });

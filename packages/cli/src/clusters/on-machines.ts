@@ -3,7 +3,6 @@ import type { Command } from 'commander';
 import { onHost } from './on-host.ts';
 import type { Provider, Target } from './provider.ts';
 
-const nodes = () => import('../machines/nodes.ts');
 const images = () => import('../machines/images.ts');
 
 /** For the advice of commands. */
@@ -25,7 +24,6 @@ export function onMachines(target: Target): Provider {
   return {
     up: async (flags) => (await import('../machines/up.ts')).runMachinesUp(context, layout, flags),
     down: async (remove) => (await import('../machines/down.ts')).runMachinesDown(context, layout, name, remove),
-    status: async (output) => (await import('../machines/status.ts')).showMachineStatus(await withEngine(), output),
     async doctor(output) {
       const checks = await (await import('../machines/doctor.ts')).checkMachines(await machines());
       (await import('../operations/doctor.ts')).showChecks(context, checks, output);
@@ -40,15 +38,8 @@ export function onMachines(target: Target): Provider {
       const shell = (await machines()).quote('node shell control-plane-1');
       throw new Failure(`"${commandPath(command)}" is not for a cluster of kubeadm. In ${shell}, ${instead}`);
     },
-    enter: async () => ({
-      kill: async (node) => (await nodes()).killMachine(await withEngine(), node),
-      start: async (node) => (await nodes()).startMachine(await withEngine(), node),
-      makeSamples: async () => (await images()).makeSamples(await machines()),
-      async faultSite(needsEngine) {
-        const cluster = await (needsEngine ? withEngine() : machines());
-        return (await import('../machines/faults.ts')).machineSite(cluster);
-      },
-      machines: withEngine,
-    }),
+    makeSamples: async () => (await images()).makeSamples(await machines()),
+    enter: async () => undefined,
+    cluster: async () => (await import('../machines/faults.ts')).kubeadmCluster(await withEngine()),
   };
 }

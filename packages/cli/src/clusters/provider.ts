@@ -1,11 +1,9 @@
-// What differs between the kinds of cluster, as in kind's pkg/cluster/internal/providers/provider.go. All else is in the
-// commands, which are written for daemons on the host where they run.
+// The life cycle of a cluster that has a folder in $WHERRY_HOME, and its images. All that a running cluster can do is in `Cluster`.
+import type { Cluster } from '@wherry/lab';
 import type { Command } from 'commander';
 import type { Forwarded } from '../container/forward.ts';
 import type { Context } from '../context/context.ts';
-import type { MachineCluster } from '../machines/machine-cluster.ts';
 import type { MachineFlags } from '../machines/settings.ts';
-import type { FaultSite } from '../operations/fault-site.ts';
 import type { ImportOptions } from '../operations/image.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 
@@ -15,11 +13,11 @@ export interface Provider {
   readonly joinObstacle?: string;
   up(flags: MachineFlags): Promise<void>;
   down(remove: boolean): Promise<void>;
-  status(output: 'json' | undefined): Promise<void>;
   doctor(output: 'json' | undefined): Promise<void>;
   shell(node: string, words: readonly string[]): Promise<void>;
   loadImage(source: string): Promise<void>;
   importFolder(folder: string, reference: string, options: ImportOptions): Promise<void>;
+  makeSamples(): Promise<void>;
   copyLogs(folder: string): Promise<void>;
   /**
    * For a command that needs the daemons and files that `wherry up` manages.
@@ -31,24 +29,17 @@ export interface Provider {
    * For a command that must run on the host of the nodes.
    * @throws Exit if that is a container, after the user's command has run in it
    */
-  enter(entry?: Entry): Promise<Nodes>;
+  enter(entry?: Entry): Promise<void>;
+  /** For a process on the host of the nodes: see `enter`. */
+  cluster(): Promise<Cluster>;
 }
 
 /** How a command runs in a container. By default it has the words that the user typed. */
 export interface Entry extends Partial<Forwarded> {
   /** Why it cannot. */
   readonly refusal?: string;
-}
-
-/** A cluster's nodes, for a process on their host. */
-export interface Nodes {
-  kill(node: string): Promise<void>;
-  start(node: string): Promise<void>;
-  makeSamples(): Promise<void>;
-  /** Absent where faults act on this host's daemons. */
-  faultSite?(needsEngine: boolean): Promise<FaultSite>;
-  /** Only for the console, whose view of machines cannot be in this layer. */
-  machines?(): Promise<MachineCluster>;
+  /** It is `status`, which also tells of the container, and runs outside if that is stopped. */
+  readonly status?: { readonly output?: 'json' };
 }
 
 /** The cluster that a command acts on. */

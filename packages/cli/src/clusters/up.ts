@@ -141,7 +141,7 @@ async function upOnHost(
   findEngine: FindEngine,
 ): Promise<UpSummary> {
   // First, since a fault may make the start wait, and again afterwards, since the cluster is not whole.
-  for (const line of await faultLines(context, layout)) progress.note(line);
+  for (const line of faultLines(context, layout)) progress.note(line);
   const start = () => upWithReadableSecrets(context, layout, flags, progress, findEngine);
   const result = await start()
     .catch(async (error: unknown) => {

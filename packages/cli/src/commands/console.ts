@@ -13,9 +13,8 @@ export const consoleCommand: CommandDefinition = (parent, context) => {
     .option('--open', 'open the page in a browser')
     .addHelpText('after', "\nThe printed link gives an administrator's rights until the command ends.")
     .action(async (flags: ConsoleFlags, command) => {
-      const { machines } = await openCluster(context, command).enter(inContainer(context, flags));
-      if (machines === undefined) await (await import('../console/run-console.ts')).runConsole(context, flags);
-      else await (await import('../console/machine-console.ts')).runMachineConsole(await machines(), flags);
+      await openCluster(context, command).enter(inContainer(context, flags));
+      await (await import('../console/run-console.ts')).runConsole(context, flags);
     });
 };
 

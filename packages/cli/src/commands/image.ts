@@ -26,7 +26,11 @@ export const imageCommands: CommandDefinition = (parent, context) => {
     group,
     'samples',
     'build the sample images wherry/echo:1 and :2, wherry/client:1 and wherry/webhook:1',
-  ).action(async (_, command) => (await openCluster(context, command).enter()).makeSamples());
+  ).action(async (_, command) => {
+    const provider = openCluster(context, command);
+    await provider.enter();
+    await provider.makeSamples();
+  });
   clusterCommand(
     group,
     'load <image-or-archive>',

@@ -1,9 +1,9 @@
 import { collect, collectArray } from '@wherry/kubectl';
 import { Option } from 'commander';
 import { openCluster } from '../clusters/open.ts';
+import { clusterOption } from '../clusters/select.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { JoinFlags } from '../joining/join.ts';
-import { clusterOption } from './options.ts';
 
 /** `wherry join`: like `kubeadm join`, for worker nodes. */
 export const joinCommand: CommandDefinition = (parent, context) => {

@@ -1,21 +1,16 @@
+import { nodeCommands as defineNode } from '@wherry/clusters/commands';
 import { type Command, Option } from 'commander';
 import { openCluster } from '../clusters/open.ts';
+import { commandHost } from '../clusters/select.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { InstallFlags } from '../machines/installer/install.ts';
 import type { ImageFlags } from '../machines/nodes.ts';
 import { clusterCommand, officialOptions } from './options.ts';
 
-/** `wherry node`: operations on whole nodes. */
+/** `wherry node`, with the subcommands that only real machines have. */
 export const nodeCommands: CommandDefinition = (parent, context) => {
-  const group = parent
-    .command('node')
-    .description('kill and start whole nodes; open a shell on a machine, or prepare one');
-  clusterCommand(group, 'kill <node>', "kill a node's kubelet, proxy and containers, like a power failure").action(
-    async (node: string, _, command) => (await openCluster(context, command).enter()).kill(node),
-  );
-  clusterCommand(group, 'start <node>', 'restart a killed node with the same name and address').action(
-    async (node: string, _, command) => (await openCluster(context, command).enter()).start(node),
-  );
+  const group = defineNode(parent, commandHost(context));
+  group.description('kill and start whole nodes; open a shell on a machine, or prepare one');
   clusterCommand(
     group,
     'shell <node> [command...]',

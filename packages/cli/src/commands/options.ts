@@ -1,10 +1,6 @@
 import { collect } from '@wherry/kubectl';
 import { type Command, type CommandOptions, InvalidArgumentError, Option } from 'commander';
-
-/** The `--name` option, which selects a cluster. */
-export function clusterOption(): Option {
-  return new Option('--name <cluster>', 'name of the cluster').default('default').env('WHERRY_CLUSTER');
-}
+import { clusterOption } from '../clusters/select.ts';
 
 export interface ClusterFlag {
   readonly name: string;

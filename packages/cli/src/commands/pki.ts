@@ -3,6 +3,7 @@ import { collect } from '@wherry/kubectl';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';
 import { type ReachOptions, reachDaemons } from '../clusters/open.ts';
+import { clusterOption } from '../clusters/select.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { PkiFolderOptions } from '../pki/folder.ts';
 import type { InitOptions } from '../pki/init.ts';
@@ -11,7 +12,7 @@ import type { NodeOptions } from '../pki/node.ts';
 import type { RenewOptions } from '../pki/renew.ts';
 import type { RotateOptions } from '../pki/rotate.ts';
 import type { MemberOptions } from '../pki/store.ts';
-import { clusterCommand, clusterOption } from './options.ts';
+import { clusterCommand } from './options.ts';
 
 const USE_CERTS_PHASE = 'use "kubeadm init phase certs" and the files in /etc/kubernetes/pki';
 

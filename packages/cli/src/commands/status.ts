@@ -1,18 +1,9 @@
+import { statusCommand as defineStatus } from '@wherry/clusters/commands';
 import { Option } from 'commander';
-import { openCluster } from '../clusters/open.ts';
+import { commandHost } from '../clusters/select.ts';
 import type { CommandDefinition } from '../context/context.ts';
-import { clusterCommand } from './options.ts';
 
-export const statusCommand: CommandDefinition = (parent, context) => {
-  clusterCommand(parent, 'status', 'show every daemon of a cluster and whether it is healthy, and the active faults')
-    .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
-    .addHelpText('after', exitCodes)
-    .action(({ output }, command) => openCluster(context, command).status(output));
-};
-
-const exitCodes = `
-Exit code: 0 when every daemon is healthy, 2 when one is not, a certificate has expired or the cluster is down,
-1 when there is no such cluster. With -o json the exit code is 0, and the field "healthy" holds the result.`;
+export const statusCommand: CommandDefinition = (parent, context) => defineStatus(parent, commandHost(context));
 
 export const clustersCommand: CommandDefinition = (parent, context) => {
   parent

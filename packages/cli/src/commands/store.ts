@@ -3,9 +3,9 @@ import { hintFor } from '@wherry/presets';
 import { MANIFESTS } from '../clusters/on-machines.ts';
 import { reachDaemons } from '../clusters/open.ts';
 import type { Entry } from '../clusters/provider.ts';
+import { clusterOption } from '../clusters/select.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import { clusterLayout, keysFileOf } from '../state/layout.ts';
-import { clusterOption } from './options.ts';
 
 const ETCDCTL =
   'etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key';

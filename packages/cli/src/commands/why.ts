@@ -1,15 +1,26 @@
 import * as kubectl from '@wherry/kubectl';
 import { providerOf, targetOfKubeconfig } from '../clusters/open.ts';
+import { type OtherClusterFlags, otherCluster, withOtherClusterFlags } from '../clusters/select.ts';
 import type { CommandDefinition } from '../context/context.ts';
 
-export const whyCommand: CommandDefinition = (parent, context) =>
-  kubectl.whyCommand(
+/** As kubectl's commands, `why` finds its cluster by a kubeconfig. */
+export const whyCommand: CommandDefinition = (parent, context) => {
+  const command = kubectl.whyCommand(
     parent,
     context,
-    async (flags) => (await import('../why/why-site.ts')).whySite(context, flags),
+    async (flags) => (await import('../clusters/why-site.ts')).openWhySite(context, flags),
     async (flags, _, here) => {
-      const target = await targetOfKubeconfig(context, flags);
-      if (target !== undefined) await providerOf(target).enter();
+      const other = await otherCluster(context, command.opts<OtherClusterFlags>());
+      if (other === undefined) {
+        const target = await targetOfKubeconfig(context, flags);
+        if (target !== undefined) {
+          await providerOf(target).enter();
+        }
+      } else if (flags.kubeconfig === undefined) {
+        command.setOptionValue('kubeconfig', other.kubeconfig);
+      }
       await here();
     },
   );
+  withOtherClusterFlags(command);
+};

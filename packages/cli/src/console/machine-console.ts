@@ -6,7 +6,7 @@ import { httpVisit, nodePortUrl } from '@wherry/lab';
 import { commandFor, describeFailures } from '@wherry/presets';
 import { allExperiments } from '../lab/experiments.ts';
 import { hostCpus } from '../lab/host-cpus.ts';
-import { machineSite, memberState } from '../machines/faults.ts';
+import { kubeadmCluster, memberState } from '../machines/faults.ts';
 import type { MachineCluster } from '../machines/machine-cluster.ts';
 import { isUnit, type MachineStatus, nodePrograms, type ProgramStatus } from '../machines/observe.ts';
 import { observeCluster } from '../machines/status.ts';
@@ -30,7 +30,7 @@ export async function runMachineConsole(cluster: MachineCluster, flags: ConsoleF
 function machineConsole(cluster: MachineCluster, client: ApiClient): ConsoleCluster {
   const { context, layout } = cluster;
   const { clock } = context;
-  const site = machineSite(cluster);
+  const site = kubeadmCluster(cluster);
   const lacks = ['virtual nodes'];
   const experiments = allExperiments(context).map(({ name, title, description }) => ({
     name,
@@ -63,15 +63,15 @@ function machineConsole(cluster: MachineCluster, client: ApiClient): ConsoleClus
       const programs = sample.flatMap((machine) => machine.programs.map((each) => daemonView(cluster, machine, each)));
       return [...programs, ...balancer];
     },
-    ...consoleFaults(context, layout, site),
+    ...consoleFaults(layout, site),
     revive: (daemon) =>
       refusing(async () => {
         if (daemon === cluster.balancer.name) return cluster.balancer.start();
         const { node, state, program } = requireProgram(daemon);
         const machine = cluster.machine(node);
         if ((await machine.state()) !== 'running') return machine.start();
-        if (state === 'paused') return site.parts.resume(daemon);
-        if (isUnit(program)) return site.parts.start(daemon);
+        if (state === 'paused') return site.resume(daemon);
+        if (isUnit(program)) return site.start(daemon);
         throw new Failure(
           `Only the kubelet starts ${program}: find out why it does not in ${cluster.quote(`node shell ${node}`)}`,
         );

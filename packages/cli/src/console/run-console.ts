@@ -1,14 +1,14 @@
 import { readFile } from 'node:fs/promises';
-import type { ApiClient } from '@wherry/client';
+import { ApiClient } from '@wherry/client';
 import { type ConsoleCluster, consoleServer, Monitor } from '@wherry/console';
 import { describeError } from '@wherry/kubectl/failure';
-import { reloadingClient } from '@wherry/lab';
 import { mitigatedNote } from '@wherry/presets';
 import { programFile } from '../bundles/programs.ts';
 import type { Context } from '../context/context.ts';
 import { openSecretLink } from '../lab/open-browser.ts';
 import { servePage } from '../lab/serve-page.ts';
-import { labCluster } from '../lab/sites/lab-cluster.ts';
+import { processCluster } from '../processes/process-cluster.ts';
+import { hasRecord } from '../state/folder-contents.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { consoleCluster } from './console-cluster.ts';
@@ -22,6 +22,10 @@ export interface ConsoleFlags {
 /** `wherry console`: serves the page until interrupted. The keeper then ends the faults that were made on it. */
 export async function runConsole(context: Context, flags: ConsoleFlags): Promise<void> {
   const layout = clusterLayout(context.home, flags.name);
+  if (hasRecord(layout, 'machines')) {
+    const { MachineCluster } = await import('../machines/machine-cluster.ts');
+    return (await import('./machine-console.ts')).runMachineConsole(new MachineCluster(context, layout), flags);
+  }
   const { failures } = requireConfig(layout);
   const note = failures === 'mitigated' ? mitigatedNote(layout) : undefined;
   await serveConsole(context, layout, flags, (client) => consoleCluster(context, layout, client), note);
@@ -38,7 +42,7 @@ export async function serveConsole(
   const { terminal, clock, signal } = context;
   const file = await programFile(context.root, 'console-page');
   const page = { script: await readFile(file, 'utf8'), style: await readFile(file.replace(/mjs$/, 'css'), 'utf8') };
-  const client = await reloadingClient(labCluster(context, layout), clock);
+  const client = new ApiClient(await processCluster(context, layout).connect());
   try {
     const monitor = new Monitor(clusterOf(client), client, clock);
     const link = await servePage(context, port, (token) => consoleServer(token, monitor, page));

@@ -13,6 +13,7 @@ import { isBackingOff, type ObservedDaemon } from './records.ts';
 export interface DaemonStatus extends Restarts {
   readonly name: string;
   readonly kind: DaemonSpec['kind'];
+  readonly state: ObservedDaemon['state'];
   /** 0 if it is not running. */
   readonly pid: number;
   /** The addresses that it listens on. */
@@ -43,7 +44,17 @@ export function daemonStatuses(
         state === 'running' ? await Promise.all([requestHealth(probe, timeoutMs), isLeader(probe, timeoutMs)]) : [];
       const pid = state === 'gone' ? 0 : record.process.pid;
       const healthy = health?.status === 200 && !hasLostNode(daemon);
-      return { name, kind, pid, addresses, healthy, leader, ...(official && { official }), ...restartsOf(daemon) };
+      return {
+        name,
+        kind,
+        state,
+        pid,
+        addresses,
+        healthy,
+        leader,
+        ...(official && { official }),
+        ...restartsOf(daemon),
+      };
     }),
   );
 }

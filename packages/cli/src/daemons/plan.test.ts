@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import type { ProcessState } from '../host/process-identity.ts';
-import { select } from '../operations/daemon.ts';
 import type { DaemonKind, DaemonSpec } from '../state/daemon-spec.ts';
 import { type DesiredDaemon, meansOutage, planDaemons } from './plan.ts';
 import type { ObservedDaemon } from './records.ts';
@@ -62,18 +61,6 @@ test.each([
   { name: 'not wanted and dead', wanted: [], found: [observed('x', 'gone')], plan: [] },
 ])('planDaemons: $name', ({ wanted, found, plan }) => {
   expect(summary(wanted, found)).toEqual(plan);
-});
-
-test('select accepts a name, or a kind with only one daemon', () => {
-  const specs = [spec('store-1', 'store'), spec('kubelet-node-1'), spec('kubelet-node-2')];
-  const layout = { name: 'lab' };
-  expect(select(specs, 'kubelet-node-2', layout).name).toBe('kubelet-node-2');
-  expect(select(specs, 'store', layout).name).toBe('store-1');
-  expect(() => select(specs, 'kubelet', layout)).toThrow(
-    'several of kind "kubelet": name one of kubelet-node-1, kubelet-node-2',
-  );
-  expect(() => select(specs, 'nonsense', layout)).toThrow('has no daemon "nonsense": it has store-1, kubelet-node-1');
-  expect(() => select([], 'store', layout)).toThrow('has no daemon "store": it is down');
 });
 
 test.each([

@@ -1,9 +1,8 @@
 import { readConnection } from '@wherry/client';
-import { nodeMachine } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import { allSteps, type Experiment, type Faults, type LabCluster, withoutFaults } from '@wherry/lab';
+import { allSteps, type Cluster, type Experiment } from '@wherry/lab';
+import { apiCluster } from '../connection/api-cluster.ts';
 import type { Context } from '../context/context.ts';
-import { runWherry } from './sites/lab-cluster.ts';
 
 /** Commands that work only on a cluster managed by wherry. */
 const WHERRY_ONLY = /^(store|daemon|node|pki|up|down)\b/;
@@ -19,35 +18,11 @@ export const worksAnywhere = ({ steps }: Experiment): boolean =>
       : !('daemon' in condition || 'leader' in condition || 'event' in condition);
   });
 
-const NOT_OWN = 'Only daemons that "wherry up" started can be broken: this is another cluster';
-
-const unsupported = (): never => {
-  throw new Failure(NOT_OWN);
-};
-
-export const noFaults: Faults = withoutFaults(NOT_OWN);
-
-/** Any Kubernetes cluster, reached through its API only. It supports no faults and provides no logs. */
-export function foreignCluster(context: Context, kubeconfig: string, folder: string): LabCluster {
+/** Any Kubernetes cluster, reached through its API only. */
+export function foreignCluster(context: Context, kubeconfig: string, folder: string): Cluster {
   // Read once, because the user may choose another context during the run.
   const connection = readConnection(kubeconfig);
-  return {
-    name: kubeconfig,
-    folder,
-    members: async () => [],
-    kill: unsupported,
-    readdress: unsupported,
-    pause: unsupported,
-    resume: unsupported,
-    start: unsupported,
-    killNode: unsupported,
-    startNode: unsupported,
-    plug: unsupported,
-    command: (words) => runWherry(context, [`--kubeconfig=${kubeconfig}`, ...words], {}),
-    readSource: (source, recursive) => nodeMachine.readSource(source, recursive, context.environment),
-    connection: async () => connection,
-    logs: async () => [],
-  };
+  return apiCluster(context, { name: kubeconfig, folder, kubeconfig, connection: () => connection });
 }
 
 /** @throws Failure for an experiment that needs more than the Kubernetes API */

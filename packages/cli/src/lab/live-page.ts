@@ -4,10 +4,10 @@ import { pause } from '@wherry/daemon';
 import { followLogs, renderLive, type TimelineEvent, Writers } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
+import { listLogs } from '../processes/process-cluster.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { pageAssets } from './runs.ts';
 import { servePage } from './serve-page.ts';
-import { listLogs } from './sites/lab-cluster.ts';
 
 const FLUSH_MS = 250;
 /** A browser with more unsent data than this is disconnected; it then reconnects. */

@@ -1,6 +1,6 @@
 import { readExperiment } from '@wherry/lab';
 import { expect, test } from 'vitest';
-import { checkOfficialExperiment } from './sites/official-faults.ts';
+import { checkOfficialExperiment } from '../processes/official-faults.ts';
 
 const slowDisk = { fault: 'slow-disk', target: 'store', delay: '1s', for: '1m' };
 const partition = { fault: 'partition', target: ['controller-manager-leader', 'apiserver'], for: '1m' };

@@ -4,21 +4,21 @@ import { formatDuration, omit, withoutUndefined } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import {
   allSteps,
+  type Cluster,
   describeMode,
   type Experiment,
-  type Faults,
   hasLimits,
   isOwnService,
   type Journal,
+  journaledCluster,
   killsEngine,
-  type LabCluster,
   ManifestRecord,
   missingFlags,
   parseSettings,
+  playExperiment,
   type RunOptions,
   reachOf,
   rejectRanges,
-  runExperiment,
   SecretValues,
   type StepResult,
 } from '@wherry/lab';
@@ -29,13 +29,15 @@ import type { Entry } from '../clusters/provider.ts';
 import type { Context } from '../context/context.ts';
 import { requireOwnEngine } from '../engine/crash.ts';
 import { shellWord } from '../host/shell-quote.ts';
+import { requireCgroups } from '../processes/limit-faults.ts';
+import { checkOfficialExperiment } from '../processes/official-faults.ts';
+import { processCluster } from '../processes/process-cluster.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { chosenComponents, officialVersions } from '../state/official.ts';
 import { readConfig, requireConfig } from '../state/stored-config.ts';
 import { clusterNameFor, experimentOf, findExperimentFile, isExperimentFile } from './experiments.ts';
-import { faultsOfSite } from './fault-lifecycle.ts';
-import { foreignCluster, noFaults, requireWorksAnywhere } from './foreign-cluster.ts';
+import { foreignCluster, requireWorksAnywhere } from './foreign-cluster.ts';
 import { effectsOn, namespaceOf, requireConsent } from './guest/consent.ts';
 import { withEveryEnding } from './guest/endings.ts';
 import { withOwnCluster } from './guest/own-cluster.ts';
@@ -60,10 +62,6 @@ import { stepLine } from './print-result.ts';
 import { announce, announceOwn, type RunRequest, type RunSetting, report, showProgress } from './report-run.ts';
 import { runOwnService, simulateOwnService } from './run-own-service.ts';
 import { chooseSeed, removeOldest } from './runs.ts';
-import { labCluster } from './sites/lab-cluster.ts';
-import { requireCgroups } from './sites/limit-faults.ts';
-import { ownSite } from './sites/local-cluster.ts';
-import { checkOfficialExperiment } from './sites/official-faults.ts';
 
 const PROGRESS_EVERY_MS = 5_000;
 
@@ -163,8 +161,6 @@ async function runOn(
   journal?: Journal,
 ): Promise<void> {
   const { flags } = run;
-  // Ctrl-C aborts the experiment, but not the end of its faults.
-  const cleanupContext: Context = { ...forPeople(context, flags), signal: new AbortController().signal };
   const { profile, bugs = [], official, failures = 'upstream', mitigations } = requireConfig(layout);
   const mode = { failures, ...(mitigations && { mitigations }) };
   if (journal !== undefined) {
@@ -184,8 +180,7 @@ async function runOn(
   if (allSteps(experiment.steps).some((step) => step.kind === 'fault' && killsEngine(step.request)))
     requireOwnEngine(context);
   await execute(context, inMode(experiment, mode), run, {
-    cluster: labCluster(context, layout),
-    faults: experimentFaults(cleanupContext, layout, experiment),
+    cluster: processCluster(forPeople(context, flags), layout),
     profile,
     mode,
     bugs,
@@ -246,7 +241,7 @@ async function runElsewhere(
   const where = `--kubeconfig ${shellWord(kubeconfig)}`;
   await withVisit(context, resolve(kubeconfig), experiment, ({ journal, ...stay }) => {
     const cluster = foreignCluster(stay.context, resolve(kubeconfig), stay.folder);
-    return execute(context, experiment, run, { cluster, faults: noFaults, profile: 'upstream', where, journal });
+    return execute(context, experiment, run, { cluster, profile: 'upstream', where, journal });
   });
 }
 
@@ -291,30 +286,32 @@ function checkCluster(context: Context, layout: ClusterLayout, experiment: Exper
     throw new Failure(`Cluster "${layout.name}" is too small for this experiment: it needs ${flags.join(' ')}`);
 }
 
-function experimentFaults(context: Context, layout: ClusterLayout, experiment: Experiment): Faults {
-  return faultsOfSite(context, ownSite(context, layout), { name: `lab ${experiment.name}`, bound: true });
-}
-
 interface RunTarget extends RunSetting {
-  readonly cluster: LabCluster;
-  readonly faults: Faults;
+  readonly cluster: Cluster;
   readonly profile: 'upstream' | 'fast';
   /** For a cluster that the run did not make. */
   readonly journal?: Journal | undefined;
 }
 
 function execute(context: Context, experiment: Experiment, run: RunRequest, target: RunTarget): Promise<void> {
-  const { cluster, faults, profile, official, journal } = target;
-  const parts = { cluster, faults, profile, clock: context.clock, cpus: hostCpus(), random: seededRandom(run.seed) };
+  const { profile, official, journal } = target;
+  const cluster = journal === undefined ? target.cluster : journaledCluster(target.cluster, journal);
+  const parts = { cluster, profile, clock: context.clock, cpus: hostCpus(), random: seededRandom(run.seed) };
   const onWait = (what: string, waitedMs: number) =>
     showProgress(context, run.flags, `  … ${what} (${formatDuration(waitedMs)} so far)`);
-  const options = { ...parts, onWait, journal, isOfficial: official !== undefined, ...target.mode };
+  const options = {
+    ...parts,
+    onWait,
+    isGuest: journal !== undefined,
+    isOfficial: official !== undefined,
+    ...target.mode,
+  };
   if (isOwnService(experiment)) {
     const { seed, secrets, flags } = run;
     const onStep = (step: StepResult) => showProgress(context, flags, stepLine(step));
     const common = { seed, secrets, command: '', node: process.version, signal: context.signal, onStep };
-    const play = (part: Experiment) => runExperiment(part, { ...common, ...options });
+    const play = (part: Experiment) => playExperiment(part, { ...common, ...options });
     return runOwnService(context, experiment, run, target, { parallel: 1, isSimulated: false, play });
   }
-  return report(context, run, target, (common) => runExperiment(experiment, { ...common, ...options }));
+  return report(context, run, target, (common) => playExperiment(experiment, { ...common, ...options }));
 }

@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { followLogs, isNotable, type TimelineEvent } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
+import { listLogs } from '../processes/process-cluster.ts';
 import { requireKnown } from '../specs/joined-node.ts';
 import { clusterLayout } from '../state/layout.ts';
-import { listLogs } from './sites/lab-cluster.ts';
 
 const LANE_CHARACTERS = 22;
 

@@ -11,7 +11,7 @@ const IDLE_MS_MAX = 5_000;
 /**
  * Waits until daemons that were just started are healthy, except those that a fault keeps down or paused.
  * @param isClusterWhole nothing that they depend on is known to be down, so they must get healthy
- * @returns whether they are. The problem of one that runs and is not healthy is printed.
+ * @returns a sentence for each that runs and is not healthy
  * @throws Failure if one has ended, or is not healthy in a whole cluster
  */
 export async function waitForStarted(
@@ -19,7 +19,7 @@ export async function waitForStarted(
   layout: ClusterLayout,
   names: readonly string[],
   isClusterWhole = false,
-): Promise<boolean> {
+): Promise<readonly string[]> {
   const daemons = observeDaemons(layout).map(({ record }) => record.spec);
   const held = daemons.filter((spec) => holdOf(context, layout, spec) !== undefined).map(({ name }) => name);
   const wait = {
@@ -31,7 +31,6 @@ export async function waitForStarted(
     const { name, problem } = each;
     if (findDaemon(layout, name)?.state === 'gone') throw new Failure(`${name} ${problem}`);
     if (isClusterWhole && !isStoreAlarm(each)) throw new Failure(`${name} is not healthy: ${problem}`);
-    context.terminal.err(`  ! ${name} runs, but is not healthy: ${problem}`);
   }
-  return problems.length === 0;
+  return problems.map(({ name, problem }) => `${name} runs, but is not healthy: ${problem}`);
 }

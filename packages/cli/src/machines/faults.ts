@@ -1,40 +1,49 @@
 import { createRequest } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
-import { type Member, planOnMachines } from '@wherry/lab';
+import { type Cluster, type Member, planOnMachines } from '@wherry/lab';
+import { folderCluster } from '../connection/folder-cluster.ts';
 import { asUserError } from '../context/user-error.ts';
-import { type FaultSite, lossScripts } from '../operations/fault-site.ts';
+import { withFaults } from '../faults/fault-lifecycle.ts';
+import { lossScripts } from '../faults/outside.ts';
 import type { Machine, MachineState } from './machine.ts';
-import type { MachineCluster } from './machine-cluster.ts';
+import { MachineCluster } from './machine-cluster.ts';
+import { killMachine, startMachine } from './nodes.ts';
 import { isUnit, type MachineStatus, processName } from './observe.ts';
-import { observeCluster } from './status.ts';
+import { machineStatus, observeCluster } from './status.ts';
 
 /** Machines are killed, paused, or lose packets. Single programs are killed and paused. */
-export function machineSite(cluster: MachineCluster): FaultSite {
-  const { name, folder } = cluster.layout;
-  return {
-    name,
-    folder,
-    flag: `--name=${name}`,
-    parts: {
+export function kubeadmCluster({ context: caller, layout, record }: MachineCluster): Cluster {
+  return withFaults(caller, (context) => {
+    const cluster = new MachineCluster(context, layout, record);
+    const members = async () => (await observeCluster(cluster)).flatMap((machine) => machine.programs);
+    return {
+      ...folderCluster(context, layout),
+      setup: async () => ({ profile: 'upstream', failures: 'upstream' }),
+      daemons: members,
+      members,
+      status: () => machineStatus(cluster),
       kill: (member) => act(cluster, 'kill', member),
       async start(member) {
         await act(cluster, 'start', member);
-        for (const script of await lossScripts(cluster.context, folder, member)) {
+        for (const script of lossScripts(context, layout.folder, member)) {
           await nft(cluster, containerOf(cluster, member), script);
         }
+        return true;
       },
       pause: (member) => act(cluster, 'pause', member),
       resume: (member) => act(cluster, 'resume', member),
+      killNode: (node) => killMachine(cluster, node),
+      startNode: (node) => startMachine(cluster, node),
       nft: (node, script) => nft(cluster, containerOf(cluster, node), script),
-    },
-    async plan(request, id) {
-      const observed = await observeCluster(cluster);
-      const machines = await Promise.all(observed.map((status) => toMember(cluster, status)));
-      const programs = observed.flatMap((machine) => machine.programs);
-      machines.push(await balancerMember(cluster.balancer));
-      return { steps: asUserError(() => planOnMachines(request, machines, programs, id)) };
-    },
-  };
+      async planFault(request, id) {
+        const observed = await observeCluster(cluster);
+        const machines = await Promise.all(observed.map((status) => toMember(cluster, status)));
+        const programs = observed.flatMap((machine) => machine.programs);
+        machines.push(await balancerMember(cluster.balancer));
+        return { steps: asUserError(() => planOnMachines(request, machines, programs, id)) };
+      },
+    };
+  });
 }
 
 const containerOf = (cluster: MachineCluster, name: string): Machine =>

@@ -12,9 +12,8 @@ import type { MachineCluster } from './machine-cluster.ts';
 import { ensureMachineImage } from './machine-image.ts';
 import { waitForBoot } from './wait.ts';
 
-export async function killMachine(cluster: MachineCluster, node: string): Promise<void> {
+export async function killMachine(cluster: MachineCluster, node: string): Promise<undefined> {
   await cluster.machine(node).kill();
-  cluster.context.terminal.out(`node ${node} killed`);
 }
 
 /** Waits for the boot only: a control plane cannot become healthy before a quorum of them runs. */
@@ -28,7 +27,6 @@ export async function startMachine(cluster: MachineCluster, node: string): Promi
     await machine.start();
   });
   await waitForBoot(cluster, machine);
-  cluster.context.terminal.out(`node ${node} started`);
 }
 
 export interface ImageFlags extends OfficialFlags {

@@ -53,7 +53,7 @@ export async function runMachinesUp(context: Context, layout: ClusterLayout, fla
   const startedMs = clock.monotonicMs();
   terminal.err(`Cluster "${layout.name}" in ${layout.folder}`);
   const { cluster, hasKubeconfig } = await upMachines(context, layout, flags, new Progress(terminal, clock));
-  await warnOfFaults(context, layout);
+  warnOfFaults(context, layout);
   terminal.err(`Cluster "${layout.name}" is up (${((clock.monotonicMs() - startedMs) / 1000).toFixed(1)} s)\n`);
   const { official, upgradable } = cluster.record;
   if (upgradable) terminal.err(`${await upgradeAdvice(cluster)}\n`);

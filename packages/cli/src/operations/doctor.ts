@@ -1,3 +1,4 @@
+import { faultCure } from '@wherry/clusters';
 import { Exit } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import { type Check, describeCheck, fail, ok, skip, warn } from '../checks/check.ts';
@@ -25,7 +26,7 @@ import { hasClusterData } from '../state/folder-contents.ts';
 import { Damaged } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { readConfig, requireConfig } from '../state/stored-config.ts';
-import { faultCure, faultLines } from './active-faults.ts';
+import { faultLines } from './active-faults.ts';
 import { allDaemons } from './all-daemons.ts';
 import { checkCertificates, checkCluster, checkDaemons } from './cluster-checks.ts';
 import { silentNodes } from './outages.ts';
@@ -120,7 +121,7 @@ async function checkAddresses(
 
 /** A cluster without faults has no such line. */
 export async function checkFaults(context: Context, layout: ClusterLayout): Promise<readonly Check[]> {
-  const lines = await faultLines(context, layout);
+  const lines = faultLines(context, layout);
   return lines.length === 0 ? [] : [warn('faults', lines.join('. '), faultCure(layout))];
 }
 

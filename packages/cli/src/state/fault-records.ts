@@ -3,9 +3,9 @@
 // `fault-copies` has each record a second time, so that a fault whose record is damaged or deleted can still be undone.
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { faultStepId, renameDurably, talliesFolder, writeAtomically } from '@wherry/daemon';
+import { type Clock, faultStepId, renameDurably, talliesFolder, writeAtomically } from '@wherry/daemon';
 import type { Shape } from '@wherry/formats';
-import { type FaultRecord, migrateFault } from '@wherry/lab';
+import { type FaultRecord, type Faults, migrateFault } from '@wherry/lab';
 import { ENDED_FAULTS_MAX } from '@wherry/presets';
 import { type ProcessIdentity, stateOf } from '../host/process-identity.ts';
 import { jsonNamesIn, visibleNamesIn } from './folder-contents.ts';
@@ -19,7 +19,7 @@ export interface StoredFault extends FaultRecord {
   readonly isEnding?: true;
 }
 
-/** A cluster's layout, or another `FaultSite`. */
+/** A `Cluster`, or its layout. */
 interface Site {
   readonly folder: string;
 }
@@ -139,3 +139,11 @@ export function recordedFaults(site: Site): readonly StoredFault[] {
 /** The IDs of the faults that cannot be undone, because their records and the copies of them are damaged. */
 export const damagedFaults = (site: Site): readonly string[] =>
   readRecords(site).flatMap(({ id, record }) => (record === 'damaged' ? [id] : []));
+
+/** The part of a cluster's `Faults` that only reads the record. */
+export function faultListing(site: Site, clock: Clock): Pick<Faults, 'listed' | 'damaged'> {
+  return {
+    listed: () => readFaults(site).map((fault) => ({ ...fault, isDue: isDue(fault, clock.now()) })),
+    damaged: () => damagedFaults(site),
+  };
+}

@@ -77,7 +77,9 @@ async function recoverCluster(context: Context, site: StoreSite, flags: RecoverF
     const [alone] = knownSpecs(layout, readHostInfo(context)).filter(({ kind }) => kind === 'store');
     if (alone !== undefined) await restartDaemon(context, layout, alone);
   });
-  await waitForStarted(context, layout, [newest.name], true);
+  for (const problem of await waitForStarted(context, layout, [newest.name], true)) {
+    context.terminal.err(`  ! ${problem}`);
+  }
   reportRecovery(site, readSlots(layout), newest.name);
 }
 

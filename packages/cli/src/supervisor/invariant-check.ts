@@ -1,15 +1,13 @@
 // `startCluster({ invariants: true })`: the lab's load and checks run beside a test.
 import { seededRandom } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
-import { OpenRun, type RunResult, runExperiment } from '@wherry/lab';
+import { OpenRun, playExperiment, type RunResult } from '@wherry/lab';
 import type { SimulatedCluster } from '@wherry/simulation';
 import type { Simulation } from '../bundles/simulation.ts';
 import type { Context } from '../context/context.ts';
-import { faultsOfSite } from '../lab/fault-lifecycle.ts';
 import { saveRun } from '../lab/runs.ts';
-import { labCluster } from '../lab/sites/lab-cluster.ts';
-import { ownSite } from '../lab/sites/local-cluster.ts';
 import type { CheckResult } from '../library/types.ts';
+import { processCluster } from '../processes/process-cluster.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
 
@@ -22,7 +20,7 @@ export function openRealRun(context: Context, layout: ClusterLayout): OpenRun {
   const { profile, failures = 'upstream', mitigations } = config;
   const mode = { failures, ...(mitigations && { mitigations }) };
   const { clock, signal } = context;
-  const cluster = labCluster(context, layout);
+  const cluster = processCluster(context, layout);
   const options = {
     ...common,
     cluster,
@@ -31,11 +29,10 @@ export function openRealRun(context: Context, layout: ClusterLayout): OpenRun {
     profile,
     ...mode,
     seed: 0,
-    faults: faultsOfSite(context, ownSite(context, layout), { name: 'startCluster', bound: true }),
     random: seededRandom(0),
   };
   return new OpenRun({
-    play: async (experiment, outside) => ({ ...(await runExperiment(experiment, { ...options, outside })), ...mode }),
+    play: async (experiment, outside) => ({ ...(await playExperiment(experiment, { ...options, outside })), ...mode }),
     nowMs: () => clock.now(),
   });
 }

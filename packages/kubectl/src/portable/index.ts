@@ -50,5 +50,6 @@ export { confirmRecovery, inspectDataDir, reportRecovery, reportRestore } from '
 export type { RecoverFlags, RestoreFlags, Slot, StoreFlags, StoreSite } from '../store/site.ts';
 export type { MemberHealth, Survivor } from '../store/survivors.ts';
 export { escapeControls } from '../terminal/escape.ts';
-export { table } from '../terminal/table.ts';
+export { fitTable, table } from '../terminal/table.ts';
 export { textTerminal } from '../terminal/text-terminal.ts';
+export { columnsOf, wrapAfter } from '../terminal/wrap.ts';

@@ -52,7 +52,7 @@ async function withRunner<T>(options: ChallengeOptions, work: (runner: StepRunne
     events: () => recorder.logged(),
     ...options,
     client,
-    faults: noFaults,
+    cluster: { ...cluster, faults: noFaults },
     profile: 'upstream',
     onStep: () => undefined,
   });

@@ -1,5 +1,5 @@
 import { type Clock, pause } from '@wherry/daemon';
-import type { DaemonState } from '../cluster/lab-cluster.ts';
+import type { DaemonState } from '../members/member.ts';
 
 /** Far below the 10 s after which a daemon that has exited is restarted. */
 const POLL_MS = 500;
@@ -21,27 +21,28 @@ export interface Absence {
 export class AbsenceObserver {
   /** The first `ABSENCES_MAX`. */
   readonly absences: Absence[] = [];
-  readonly #daemons: () => readonly DaemonState[];
+  readonly #daemons: () => Promise<readonly DaemonState[]>;
   readonly #clock: Clock;
   readonly #aliveMs = new Map<string, number>();
   /** Gone at the last poll only. A command that restarts a daemon leaves it so for a moment. */
   readonly #suspected = new Map<string, Absence>();
   readonly #absent = new Map<string, Absence>();
 
-  constructor(daemons: () => readonly DaemonState[], clock: Clock) {
+  constructor(daemons: () => Promise<readonly DaemonState[]>, clock: Clock) {
     this.#daemons = daemons;
     this.#clock = clock;
   }
 
   async run(signal: AbortSignal): Promise<void> {
     do {
-      this.poll();
+      await this.poll();
     } while (await pause(this.#clock, POLL_MS, signal));
   }
 
-  poll(): void {
+  async poll(): Promise<void> {
+    const daemons = await this.#daemons();
     const nowMs = this.#clock.now();
-    for (const { name, kind, state } of this.#daemons()) {
+    for (const { name, kind, state } of daemons) {
       if (state === 'gone') this.#onGone(name, kind, nowMs);
       else this.#onAlive(name, nowMs);
     }

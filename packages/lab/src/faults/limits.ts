@@ -1,6 +1,6 @@
 // The faults `limit-cpu` and `limit-memory`.
 import { quantityValue } from '@wherry/api';
-import type { Member } from '../cluster/lab-cluster.ts';
+import type { Member } from '../members/member.ts';
 
 /** A limit of one daemon. Like that of a container, it also applies to each process that is started while it lasts. */
 export interface LimitStep {

@@ -1,6 +1,6 @@
 // The faults `cut`, `delay` and `drop` between the daemons of one cluster.
 import type { Fault } from '@wherry/daemon';
-import type { Member } from '../cluster/lab-cluster.ts';
+import type { Member } from '../members/member.ts';
 import type { PacketLoss } from './packet-loss.ts';
 import type { FaultRequest } from './request.ts';
 import { select, withMachines } from './select.ts';

@@ -1,4 +1,4 @@
-import type { Member } from '../cluster/lab-cluster.ts';
+import type { Member } from '../members/member.ts';
 import { withBalancer } from './links.ts';
 import type { PacketLoss } from './packet-loss.ts';
 import type { FaultStep } from './plan.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Member } from '../cluster/lab-cluster.ts';
+import type { Member } from '../members/member.ts';
 import { planFault } from './plan.ts';
 import type { FaultRequest } from './request.ts';
 

@@ -1,5 +1,5 @@
 import type { Fault } from '@wherry/daemon';
-import type { Member } from '../cluster/lab-cluster.ts';
+import type { Member } from '../members/member.ts';
 import { clientFaultsOf } from './client-faults.ts';
 import { type LimitStep, memoryLimit } from './limits.ts';
 import { DOCKER, engineLinkSteps, type LinkStep, linkSteps } from './links.ts';

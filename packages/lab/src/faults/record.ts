@@ -1,4 +1,4 @@
-import type { Member } from '../cluster/lab-cluster.ts';
+import type { Member } from '../members/member.ts';
 import type { FaultStep } from './plan.ts';
 import type { FaultRequest } from './request.ts';
 
@@ -17,15 +17,33 @@ export interface FaultRecord {
   readonly endsAt: number;
   /** The steps that were performed, or are about to be. */
   readonly steps: readonly { readonly step: FaultStep }[];
-  /** The daemons just before it, which say what `store-leader` and the like meant. Absent where no run can play. */
+  /** The daemons just before it, which say what `store-leader` and the like meant. */
   readonly members?: readonly Member[];
 }
 
-/** The faults of a cluster. One that is begun here ends with this process at the latest. */
+export interface FaultPlan extends Pick<FaultRecord, 'members'> {
+  readonly steps: readonly FaultStep[];
+}
+
+export interface FaultOwner {
+  readonly name: string;
+  /** Whether the fault ends with this process. */
+  readonly bound: boolean;
+}
+
+/** A cluster's record of its faults. */
 export interface Faults {
-  begin(request: FaultRequest): Promise<FaultRecord>;
-  /** Does nothing if the fault has ended. */
+  /** @throws Error if it cannot be planned, or a step fails. The steps before that one are undone */
+  begin(request: FaultRequest, owner: FaultOwner): Promise<FaultRecord>;
+  /**
+   * Does nothing if the fault has ended.
+   * @throws Error if it cannot be undone now; it stays listed
+   */
   end(id: string): Promise<void>;
+  /** Those that have not been undone, oldest first. One that is due holds nothing any more, and should have ended. */
+  listed(): readonly (FaultRecord & { readonly isDue: boolean })[];
+  /** The IDs of those whose records cannot be read. */
+  damaged(): readonly string[];
   /** Those in force and those that have ended, oldest first. */
   recorded(): readonly FaultRecord[];
   /** @returns undefined if that is not known */

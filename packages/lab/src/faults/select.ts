@@ -1,5 +1,5 @@
 import { didYouMean } from '@wherry/formats';
-import type { Member } from '../cluster/lab-cluster.ts';
+import type { Member } from '../members/member.ts';
 
 /**
  * Resolves a comma-separated list of targets. Each is a daemon (`store-2`), a kind (`store`), a node (`node-1`), a

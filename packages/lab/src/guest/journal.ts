@@ -2,7 +2,7 @@
 import type { ApiObject, StatefulSet } from '@wherry/api';
 import { type ApiRequest, type ApiResponse, readBody, readDocuments, type Transport } from '@wherry/client';
 import { withoutUndefined } from '@wherry/formats';
-import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import { NAMESPACE } from '../run/invariant-checker.ts';
 import { reversePatch } from './reverse-patch.ts';
 
@@ -50,7 +50,7 @@ const SERVER_ERROR = 500;
 const isSuccess = ({ status }: ApiResponse): boolean => status >= 200 && status < 300;
 
 /** The writes of its commands are not noted here, because other processes send them. */
-export function journaledCluster(cluster: ExperimentCluster, journal: Journal): ExperimentCluster {
+export function journaledCluster(cluster: Cluster, journal: Journal): Cluster {
   return { ...cluster, connect: async (options) => withJournal(await cluster.connect(options), journal) };
 }
 

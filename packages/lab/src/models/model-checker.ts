@@ -75,7 +75,7 @@ export class ModelChecker {
     for (const follower of this.#epoch.followers.values()) follower.stop();
   }
 
-  /** `ExperimentCluster.storedHistory`, which no compaction shortens. Undefined if the history has a gap. */
+  /** `Cluster.storedHistory`, which no compaction shortens. Undefined if the history has a gap. */
   get storedHistory(): ((prefixes: readonly string[], afterRevision: number) => Promise<StoredHistory>) | undefined {
     if (this.#isFull || this.#epochs.length > 1) return undefined;
     const { history } = this.#epoch;

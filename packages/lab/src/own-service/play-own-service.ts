@@ -1,6 +1,6 @@
 // `own-service`: plays short experiments until each workload has met its own worst drain, node and zone.
 import type { ApiObject, StatefulSet } from '@wherry/api';
-import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import type { Experiment, PreparedLoad } from '../experiments/experiment.ts';
 import type { RunResult } from '../run/result.ts';
 import { Assumptions } from '../workloads/assumptions.ts';
@@ -13,9 +13,9 @@ import { experimentFor, longestOf, type OwnService, type Part, WORKERS } from '.
 import { NoAnswer } from './no-answer.ts';
 
 export interface OwnServiceOptions {
-  readonly readSource: NonNullable<ExperimentCluster['readSource']>;
+  readonly readSource: NonNullable<Cluster['readSource']>;
   /** Only a simulation has it. There each run has a cluster of its own. */
-  readonly whatIsNotSimulated?: ExperimentCluster['whatIsNotSimulated'];
+  readonly whatIsNotSimulated?: Cluster['whatIsNotSimulated'];
   /** Set for a cluster that was not made as the parameters say. */
   readonly isGuest?: boolean;
   /** How many runs may go on at once. */

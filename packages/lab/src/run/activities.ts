@@ -3,15 +3,14 @@ import type { Clock, Random } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { ApiLoad } from '../clients/api-load.ts';
 import type { ApiLoadRequest } from '../clients/request.ts';
-import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
-import type { Member } from '../cluster/lab-cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import type { Step } from '../experiments/experiment.ts';
 import type { Observations } from '../facts/observations.ts';
 import { observedClients } from '../facts/observed-transport.ts';
-import type { Faults } from '../faults/record.ts';
 import type { FaultRequest } from '../faults/request.ts';
 import { FULL_RATE_MS } from '../load/pace.ts';
 import { Traffic } from '../load/traffic.ts';
+import type { Member } from '../members/member.ts';
 import type { Loader } from '../workloads/loader.ts';
 import { FaultLog } from './fault-log.ts';
 import type { Outage } from './result.ts';
@@ -22,10 +21,11 @@ const FIRST_ANSWERS_MS_MAX = 20_000;
 const kindsWithLeader = ['store', 'scheduler', 'controller-manager'];
 
 export interface ActivityOptions {
-  readonly cluster: ExperimentCluster;
+  readonly cluster: Cluster;
   readonly client: ApiClient;
   readonly clock: Clock;
-  readonly faults: Faults;
+  /** The name under which its faults are listed. */
+  readonly owner?: string;
   /** For virtual time: the background load becomes rarer while a step lasts, and polls more so than in real time. */
   readonly slowsDown?: boolean;
   /** Takes the error codes that `clients` steps get. */
@@ -58,20 +58,21 @@ export class Activities {
   constructor(options: ActivityOptions, loader: Loader) {
     this.#options = options;
     this.#loader = loader;
-    this.faultLog = new FaultLog(options.faults, options.clock.now());
+    this.faultLog = new FaultLog(options.cluster.faults, options.clock.now());
     this.outages = this.faultLog.outages;
   }
 
   /** @returns when it began */
   async beginFault(request: FaultRequest, { name, optional }: Step): Promise<number> {
-    const { cluster, clock, faults } = this.#options;
+    const { cluster, clock, owner = 'the lab' } = this.#options;
+    const { faults } = cluster;
     const members = await cluster.members();
     this.members = members;
     for (const kind of kindsWithLeader) {
       const leader = members.find((member) => member.kind === kind && member.leader);
       if (leader !== undefined) this.ledBefore.set(kind, leader.name);
     }
-    const { id, startedAt } = await faults.begin(request);
+    const { id, startedAt } = await faults.begin(request, { name: owner, bound: true });
     this.faultLog.update();
     if (optional !== true) this.faultLog.require(id);
     this.#active.set(name ?? id, async () => {

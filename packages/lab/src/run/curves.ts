@@ -2,7 +2,7 @@ import { type Clock, pause } from '@wherry/daemon';
 import { getOrInsert } from '@wherry/formats';
 import type { ApiLoad } from '../clients/api-load.ts';
 import type { Totals } from '../clients/tally.ts';
-import type { DaemonState } from '../cluster/lab-cluster.ts';
+import type { DaemonState } from '../members/member.ts';
 import type { Curve } from './result.ts';
 
 const SAMPLE_EVERY_MS = 1_000;
@@ -14,7 +14,7 @@ interface Sources {
   /** By the name of their step. */
   readonly clients: ReadonlyMap<string, Pick<ApiLoad, 'tally' | 'isStopped'>>;
   /** The daemons whose memory is of interest. */
-  readonly daemons: () => readonly DaemonState[];
+  readonly daemons: () => Promise<readonly DaemonState[]>;
 }
 
 /**
@@ -38,10 +38,10 @@ export class CurveSampler {
   }
 
   async run(signal: AbortSignal): Promise<void> {
-    while (await pause(this.#sources.clock, SAMPLE_EVERY_MS, signal)) this.sample();
+    while (await pause(this.#sources.clock, SAMPLE_EVERY_MS, signal)) await this.sample();
   }
 
-  sample(): void {
+  async sample(): Promise<void> {
     const { clock, clients, daemons } = this.#sources;
     const seconds = Math.max(1, clock.now() - this.#lastMs) / 1000;
     this.#lastMs = clock.now();
@@ -62,7 +62,7 @@ export class CurveSampler {
       this.#add(name, 'rejected', (totals.rejected - before.rejected) / seconds);
       this.#add(name, 'failed', failed / seconds);
     }
-    for (const { name, memoryBytes } of daemons()) this.#add(name, 'memory', memoryBytes ?? null);
+    for (const { name, memoryBytes } of await daemons()) this.#add(name, 'memory', memoryBytes ?? null);
   }
 
   #add(of: string, kind: Curve['kind'], value: number | null): void {

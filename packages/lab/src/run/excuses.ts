@@ -1,6 +1,7 @@
 // What the faults of a run explain, so that it is no violation.
-import type { Member } from '../cluster/lab-cluster.ts';
+
 import type { Exit } from '../facts/facts.ts';
+import type { Member } from '../members/member.ts';
 import { deedOf, isStop } from '../record/deeds.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { tellsOfRemoval } from '../record/life-deeds.ts';

@@ -74,6 +74,8 @@ export function withoutFaults(reason: string): Faults {
   return {
     begin: () => Promise.reject(new Error(reason)),
     end: async () => undefined,
+    listed: () => [],
+    damaged: () => [],
     recorded: () => [],
     hitsOf: async () => undefined,
   };

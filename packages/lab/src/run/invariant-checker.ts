@@ -10,8 +10,7 @@ import { podProblems } from '../checks/pod-rules.ts';
 import { areComparable, hashProblems, type StoreHash } from '../checks/store-hashes.ts';
 import { surplusPods } from '../checks/surplus-pods.ts';
 import { type WatchHistory, withoutReplays } from '../checks/watch-history.ts';
-import type { ContainerRuns, ExperimentCluster } from '../cluster/experiment-cluster.ts';
-import type { Member } from '../cluster/lab-cluster.ts';
+import type { Cluster, ContainerRuns } from '../cluster/cluster.ts';
 import type { Exit } from '../facts/facts.ts';
 import { REVISION_WENT_BACK, WATCH_ENDED, WATCH_EXPIRED } from '../facts/names.ts';
 import type { Observations } from '../facts/observations.ts';
@@ -22,6 +21,7 @@ import { type Pace, REQUEST_TIMEOUT_MS } from '../load/pace.ts';
 import { PodWriter } from '../load/pod-writer.ts';
 import { Reader } from '../load/reader.ts';
 import type { TrafficRequest } from '../load/traffic.ts';
+import type { Member } from '../members/member.ts';
 import { ModelChecker } from '../models/model-checker.ts';
 import { actionsOf } from '../record/deeds.ts';
 import type { TimelineEvent } from '../record/event.ts';
@@ -85,11 +85,11 @@ export class InvariantChecker {
   /** The clients of the readers that bypass the balancer. */
   readonly #directClients: ApiClient[] = [];
   readonly containers: ContainerRuns | undefined;
-  readonly #cluster: ExperimentCluster;
+  readonly #cluster: Cluster;
   readonly #clock: Clock;
 
   constructor(
-    cluster: ExperimentCluster,
+    cluster: Cluster,
     transport: Transport,
     clock: Clock,
     { podsMayExpire, slowsDown, hasLightLoad, hasDeadlines, observations, pace }: Circumstances,

@@ -1,9 +1,9 @@
-import type { Member } from '../cluster/lab-cluster.ts';
 import { isClientFault } from '../faults/client-faults.ts';
 import { isLimitStep } from '../faults/limits.ts';
 import type { FaultStep } from '../faults/plan.ts';
 import { type FaultRequest, faultNames } from '../faults/request.ts';
 import { select, withMachines } from '../faults/select.ts';
+import type { Member } from '../members/member.ts';
 import { describeFault } from './describe.ts';
 import type { Outage, StepResult } from './result.ts';
 

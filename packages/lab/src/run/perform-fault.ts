@@ -1,35 +1,11 @@
-import type { LabCluster } from '../cluster/lab-cluster.ts';
-import type { LimitStep } from '../faults/limits.ts';
-import { beginLoss, endLoss, type PacketLoss } from '../faults/packet-loss.ts';
-import type { FaultStep, PodStep } from '../faults/plan.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { beginLoss, endLoss } from '../faults/packet-loss.ts';
+import type { FaultStep } from '../faults/plan.ts';
 
-/**
- * What fault steps act on. Every environment can kill and pause processes; the rest only where its planner uses them.
- */
-export interface FaultTarget
-  extends Pick<LabCluster, 'kill' | 'start' | 'pause' | 'resume'>,
-    Partial<Pick<LabCluster, 'readdress' | 'killNode' | 'startNode' | 'plug'>> {
-  /** Makes a daemon read the record of faults again. One that does not run reads it when it starts. */
-  refreshFaults?(member: string): Promise<void>;
-  /** Kills a daemon together with its machine. `start` undoes it. */
-  powerOff?(member: string): Promise<void>;
-  killEngine?(): Promise<void>;
-  /** Does nothing if the engine is running. */
-  startEngine?(): Promise<void>;
-  /** Runs `nft` in a member's network namespace. Does nothing if the namespace is gone. */
-  nft?(member: string, script: string): Promise<void>;
-  /** How many packets a step has dropped; undefined if that is not known. */
-  countLoss?(loss: PacketLoss): Promise<number | undefined>;
-  limit?(step: LimitStep): Promise<void>;
-  /** Does nothing if the limit was never set. */
-  endLimit?(step: LimitStep): Promise<void>;
-  breakPod?(step: PodStep, forMs: number): Promise<void>;
-  /** Does nothing if the pod is gone. */
-  restorePod?(step: PodStep): Promise<void>;
-}
+type Target = Pick<Cluster, 'kill' | 'start' | 'pause' | 'resume'> & Partial<Cluster>;
 
 /** The fault must be in the cluster's record already. */
-export async function perform(cluster: FaultTarget, step: FaultStep, forMs: number): Promise<void> {
+export async function perform(cluster: Target, step: FaultStep, forMs: number): Promise<void> {
   switch (step.act) {
     case 'kill':
       return cluster.kill(step.member);
@@ -42,7 +18,8 @@ export async function perform(cluster: FaultTarget, step: FaultStep, forMs: numb
     case 'pause':
       return cluster.pause(step.member);
     case 'killNode':
-      return required(cluster.killNode)(step.node);
+      await required(cluster.killNode)(step.node);
+      return;
     case 'unplug':
       return required(cluster.plug)(step.node, false);
     case 'killEngine':
@@ -65,13 +42,14 @@ export async function perform(cluster: FaultTarget, step: FaultStep, forMs: numb
  * another fault keeps down is not started.
  * @param inForce the steps of the other faults
  */
-export async function undo(cluster: FaultTarget, step: FaultStep, inForce: readonly FaultStep[]): Promise<void> {
+export async function undo(cluster: Target, step: FaultStep, inForce: readonly FaultStep[]): Promise<void> {
   if (inForce.some((other) => isSameOutage(step, other))) return;
   switch (step.act) {
     case 'kill':
     case 'move':
     case 'powerOff':
-      return cluster.start(step.member);
+      await cluster.start(step.member);
+      return;
     case 'pause':
       return cluster.resume(step.member);
     case 'killNode':
@@ -108,6 +86,6 @@ function isSameOutage(step: FaultStep, other: FaultStep): boolean {
 }
 
 function required<T>(operation: T | undefined): T {
-  if (operation === undefined) throw new Error('A fault step was planned that this environment does not support');
+  if (operation === undefined) throw new Error('A fault step was planned that this cluster does not support');
   return operation;
 }

@@ -1,6 +1,7 @@
 import { messageOf } from '@wherry/formats';
-import type { DaemonLog, ExperimentCluster } from '../cluster/experiment-cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import { isAuditLine } from '../record/audit-event.ts';
+import type { DaemonLog } from '../record/daemon-log.ts';
 import { deedOf } from '../record/deeds.ts';
 import { inOrderOfTime, type TimelineEvent } from '../record/event.ts';
 import { type Gap, gapInLog, NO_AUDIT_LOG, NO_LOGS } from '../record/gaps.ts';
@@ -20,7 +21,7 @@ const UNREAD: Progress = { next: 0, events: [] };
 
 /** Collects what all daemons log between `start` and `stop`. They log anyway, so recording adds no load. */
 export class Recorder {
-  readonly #cluster: Pick<ExperimentCluster, 'logs' | 'members'>;
+  readonly #cluster: Pick<Cluster, 'logs' | 'members'>;
   readonly #eventsMax: number;
   /** By the log's name. */
   readonly #read = new Map<string, Progress>();
@@ -31,7 +32,7 @@ export class Recorder {
   /** The requests of the background load show whether there is an audit log. */
   #isAudited = false;
 
-  constructor(cluster: Pick<ExperimentCluster, 'logs' | 'members'>, eventsMax = EVENTS_MAX) {
+  constructor(cluster: Pick<Cluster, 'logs' | 'members'>, eventsMax = EVENTS_MAX) {
     this.#cluster = cluster;
     this.#eventsMax = eventsMax;
   }

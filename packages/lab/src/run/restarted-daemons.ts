@@ -1,6 +1,6 @@
 import { type ApiClient, withTimeout } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
-import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import type { Condition, Step } from '../experiments/experiment.ts';
 import { isLimit } from '../faults/limits.ts';
 import type { Pace } from '../load/pace.ts';
@@ -16,9 +16,8 @@ const REQUEST_MS_MAX = 5_000;
 const POLL_MS = 100;
 
 interface Options {
-  readonly cluster: Pick<ExperimentCluster, 'isStarting' | 'daemons'>;
+  readonly cluster: Pick<Cluster, 'isStarting' | 'daemons' | 'faults'>;
   readonly client: ApiClient;
-  readonly faults: { end(id: string): Promise<void> };
   readonly clock: Clock;
   readonly pace?: Pace;
 }
@@ -57,14 +56,14 @@ export class RestartedDaemons {
   }
 
   async untilServing(signal: AbortSignal): Promise<void> {
-    const { clock, faults, pace } = this.#options;
+    const { clock, cluster, pace } = this.#options;
     const ended = this.#pending();
     if (ended.length === 0) {
       return;
     }
     for (const [id] of ended) {
       // A fault whose time is over may not have been undone yet.
-      await faults.end(id);
+      await cluster.faults.end(id);
     }
 
     const names = ended.flatMap(([, { members }]) => members);
@@ -115,7 +114,7 @@ export class RestartedDaemons {
 
   async #isAnyStarting(names: readonly string[]): Promise<boolean> {
     for (const name of names) {
-      if (await this.#options.cluster.isStarting?.(name)) {
+      if (await this.#options.cluster.isStarting(name)) {
         return true;
       }
     }
@@ -128,7 +127,7 @@ export class RestartedDaemons {
    */
   async #apiState(names: readonly string[]): Promise<'ready' | 'unready' | 'unreachable'> {
     const { cluster, client, clock } = this.#options;
-    const hasServer = cluster.daemons?.().some(({ kind, state }) => kind === 'apiserver' && state === 'running');
+    const hasServer = (await cluster.daemons()).some(({ kind, state }) => kind === 'apiserver' && state === 'running');
     if (!passWrites(names) || !hasServer) {
       return 'ready';
     }

@@ -2,7 +2,6 @@ import { resources } from '@wherry/api';
 import { ApiClient, readBody, type Transport, unlessNotFound, withTimeout } from '@wherry/client';
 import { withoutUndefined } from '@wherry/formats';
 import type { RequestOutcome } from '../clients/tally.ts';
-import type { DaemonState, Member } from '../cluster/lab-cluster.ts';
 import { Gauges } from '../counts/gauges.ts';
 import { DEFAULT_DAEMON } from '../counts/metrics.ts';
 import type { ClusterFailures } from '../experiments/experiment.ts';
@@ -22,6 +21,7 @@ import { isLimit } from '../faults/limits.ts';
 import { running } from '../faults/select.ts';
 import type { LostWriteWindow } from '../load/numbered-writer.ts';
 import { Pace } from '../load/pace.ts';
+import type { DaemonState, Member } from '../members/member.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { type Cpus, measureLoad } from '../record/host-load.ts';
 import { awaitWrite } from '../steps/await-write.ts';
@@ -54,6 +54,7 @@ const AFTERWARDS_MS = 5_000;
 
 /** The options of the steps that a run provides itself. */
 type OwnOptions =
+  | 'owner'
   | 'client'
   | 'acknowledgedMs'
   | 'record'
@@ -128,7 +129,7 @@ class Run {
     // While something is amiss, a simulation has the full load too.
     const observations = new Observations(clock, () => pace.quicken());
     this.#observations = observations;
-    this.#absences = new AbsenceObserver(() => cluster.daemons?.() ?? [], clock);
+    this.#absences = new AbsenceObserver(() => cluster.daemons(), clock);
     const hasDeadlines = awaitsConvergence(experiment.steps);
     const isAboutWorkloads = hasDeadlines && experiment.cluster.nodes > 0 && experiment.expect.length === 0;
     const hasLightLoad = hasLimits(experiment.steps) || isAboutWorkloads;
@@ -154,6 +155,7 @@ class Run {
     });
     this.#runner = new StepRunner({
       ...options,
+      owner: `lab ${experiment.name}`,
       revisionBump,
       client,
       pace,
@@ -238,12 +240,12 @@ class Run {
   }
 
   /** The daemons that have, or have had, a limit. */
-  #limitedDaemons(): readonly DaemonState[] {
+  async #limitedDaemons(): Promise<readonly DaemonState[]> {
     const names = [...this.#runner.activities.outages.values()].flatMap(({ kind, members }) =>
       isLimit(kind) ? members : [],
     );
     if (names.length === 0) return [];
-    const daemons = this.#options.cluster.daemons?.() ?? [];
+    const daemons = await this.#options.cluster.daemons();
     return daemons.filter(({ name }) => names.includes(name));
   }
 

@@ -5,7 +5,7 @@ import { messageOf } from '@wherry/formats';
 import type { Finding } from '../checks/invariants.ts';
 import { dueEvents, type StoredHistory, watchGaps } from '../checks/watch-gaps.ts';
 import { type OnBreak, WatchHistory, type WatchScope } from '../checks/watch-history.ts';
-import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import { SELECTED } from '../load/numbered-writer.ts';
 
 /** How long a watcher gets for the last changes. A connection that a fault has left silent is dropped within 60 s. */
@@ -68,7 +68,7 @@ export class Watchers {
   }
 
   /** Call when the load has stopped. Lets the watchers catch up, and stops them. */
-  async check(storedHistory: ExperimentCluster['storedHistory']): Promise<Finding> {
+  async check(storedHistory: Cluster['storedHistory']): Promise<Finding> {
     const first = Number(this.pods.firstRevision);
     const prefixes = this.#all.map(({ prefix }) => prefix);
     let found: Finding;

@@ -1,10 +1,10 @@
-import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import type { SecretValues } from './secret-values.ts';
 
 /** A cluster that tells `secrets` of the values which only a run gets to see. */
-export function learningCluster(cluster: ExperimentCluster, secrets: SecretValues): ExperimentCluster {
+export function learningCluster(cluster: Cluster, secrets: SecretValues): Cluster {
   const { readSource } = cluster;
-  const learning: NonNullable<ExperimentCluster['readSource']> | undefined =
+  const learning: NonNullable<Cluster['readSource']> | undefined =
     readSource &&
     (async (source, recursive) => {
       const files = await readSource(source, recursive);

@@ -2,7 +2,7 @@
 import { type ApiClient, withTimeout } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
-import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import type { Step } from '../experiments/experiment.ts';
 import { splitArguments } from './command-line.ts';
 import { concernOf, excerptOf, hasGivenUp } from './giving-up.ts';
@@ -26,7 +26,7 @@ export interface Attempt {
 /** @param variables gets the value of `saveAs` */
 export async function runAndMatch(
   { command, fails, matches, saveAs }: Step & { kind: 'run' },
-  cluster: ExperimentCluster,
+  cluster: Cluster,
   attempt: Attempt,
   variables: Map<string, string>,
 ): Promise<void> {
@@ -39,9 +39,9 @@ export async function runAndMatch(
 
 export async function runCommand(
   words: readonly string[],
-  cluster: ExperimentCluster,
+  cluster: Cluster,
   attempt: Attempt,
-): ReturnType<ExperimentCluster['command']> {
+): ReturnType<Cluster['command']> {
   const result = await cluster.command(words);
   attempt.output = result.output.trimEnd().slice(-OUTPUT_CHARACTERS_MAX) || undefined;
   return result;

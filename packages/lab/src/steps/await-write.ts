@@ -1,6 +1,6 @@
 // An experiment may leave its cluster broken, so the wait for a write after its last step ends without an error.
-import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
-import type { Member } from '../cluster/lab-cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import type { Member } from '../members/member.ts';
 import { type PollOptions, pollMs } from './polling.ts';
 
 /** Longer than a request that began during a fault can hang. */
@@ -11,7 +11,7 @@ const SETTLED_MS = 5_000;
 /** @returns whether a write came */
 export async function awaitWrite(
   hasWritten: () => boolean,
-  options: PollOptions & { readonly cluster: Pick<ExperimentCluster, 'members'> },
+  options: PollOptions & { readonly cluster: Pick<Cluster, 'members'> },
 ): Promise<boolean> {
   const { clock, signal, cluster } = options;
   const startedMs = clock.now();

@@ -1,10 +1,10 @@
 import type { ApiClient } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
-import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import { applyAll } from './objects.ts';
 
 interface CertificateOptions {
-  readonly cluster: ExperimentCluster;
+  readonly cluster: Cluster;
   readonly client: ApiClient;
   readonly clock: Clock;
 }

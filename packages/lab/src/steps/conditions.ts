@@ -4,7 +4,7 @@ import type { Clock } from '@wherry/daemon';
 import { strayContainers } from '../checks/container-runs.ts';
 import { settledResources } from '../checks/settled.ts';
 import type { ApiLoad } from '../clients/api-load.ts';
-import type { ContainerRuns, ExperimentCluster } from '../cluster/experiment-cluster.ts';
+import type { Cluster, ContainerRuns } from '../cluster/cluster.ts';
 import type { Condition, ConditionOn } from '../experiments/experiment.ts';
 import { sourceOf } from '../facts/names.ts';
 import type { Observation } from '../facts/observations.ts';
@@ -23,7 +23,7 @@ const UNMET_SHOWN_MAX = 5;
 const REQUEST_TIMEOUT_MS = 5_000;
 
 export interface ConditionContext {
-  readonly cluster: Pick<ExperimentCluster, 'members' | 'command'>;
+  readonly cluster: Pick<Cluster, 'members' | 'command'>;
   readonly client: ApiClient;
   /** When each background write was acknowledged, in order. */
   readonly acknowledgedMs?: readonly number[];

@@ -10,7 +10,7 @@ import {
 } from '@wherry/api';
 import { unlessNotFound } from '@wherry/client';
 import { messageOf } from '@wherry/formats';
-import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import type { PreparedLoad, Step } from '../experiments/experiment.ts';
 import { nameOfNode, nodesMatching } from '../steps/nodes.ts';
 import { knownResourceOf, placeOf, resourceOf } from '../steps/objects.ts';
@@ -38,7 +38,7 @@ const STANDSTILL_MS = 20_000;
 const STANDSTILL_WITH_WEBHOOK_MS = 300_000;
 
 export interface ApplicationOptions extends ReadinessOptions {
-  readonly cluster: Pick<ExperimentCluster, 'readSource' | 'whatIsNotSimulated'>;
+  readonly cluster: Pick<Cluster, 'readSource' | 'whatIsNotSimulated'>;
 }
 
 /** A user's manifests, which a run may create and remove several times. */

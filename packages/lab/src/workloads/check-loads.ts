@@ -1,4 +1,4 @@
-import type { ReadSource } from '../cluster/lab-cluster.ts';
+import type { ReadSource } from '../cluster/cluster.ts';
 import { allSteps, type Step } from '../experiments/experiment.ts';
 import { Assumptions } from './assumptions.ts';
 import { readManifests } from './read-manifests.ts';

@@ -2,7 +2,7 @@
 import type { ApiObject } from '@wherry/api';
 import { readDocuments, type Source, yamlProblem } from '@wherry/client';
 import { isObject, omit } from '@wherry/formats';
-import type { ReadSource } from '../cluster/lab-cluster.ts';
+import type { ReadSource } from '../cluster/cluster.ts';
 import type { Assumptions } from './assumptions.ts';
 
 const KUSTOMIZATION = /(^|\/)(kustomization\.ya?ml|Kustomization)$/;

@@ -66,7 +66,7 @@ export function simulatedConsole(
       const hold = requireDaemon(name).faults?.hold();
       if (hold?.state === requireDaemon(name).state) throw new Refused(400, heldMessage(hold));
       const isPaused = requireDaemon(name).state === 'paused';
-      return isPaused ? faults.target.resume(name) : faults.target.start(name);
+      await (isPaused ? faults.target.resume(name) : faults.target.start(name));
     },
     events: (...given) => followLogs(cluster, ...given),
     reach: (service) => reach(cluster, service, cluster.client),

@@ -1,7 +1,7 @@
 import { type Node, resources } from '@wherry/api';
 import { ApiClient, readBody, type Transport } from '@wherry/client';
 import { didYouMean } from '@wherry/formats';
-import type { Member } from '@wherry/lab';
+import type { DaemonState, Member } from '@wherry/lab';
 import { bugs, type ExtraFlagChanges, failureFlagsFor, heldMessage, holdOnApi, replaceFlags } from '@wherry/presets';
 import { apiserverFiles, apiserverSpecs } from '../daemons/apiserver.ts';
 import { balancerSpecs } from '../daemons/balancer.ts';
@@ -111,22 +111,26 @@ export class SimulatedCluster {
   /** The daemons as the lab sees them. A paused leader does not count, since a real one would not answer. */
   async members(): Promise<readonly Member[]> {
     const members: Member[] = [];
-    for (const { spec, state, host, restarts } of this.processes.values()) {
-      const { name, kind, addresses, node, machine } = spec;
-      const leader = state === 'running' && (kind === 'store' ? this.store.leads(name) : await holdsLease(host));
-      members.push({
-        name,
-        kind,
-        addresses,
-        state,
-        leader,
-        ...(node !== undefined && { node }),
-        ...(machine && { machine }),
-        ...(kind === 'hollow-nodes' && { hollowNodes: this.settings.hollowNodes }),
-        ...restarts,
-      });
+    for (const process of this.processes.values()) {
+      const { name, spec, state, host } = process;
+      const leader = state === 'running' && (spec.kind === 'store' ? this.store.leads(name) : await holdsLease(host));
+      members.push({ ...this.stateOf(process), state, leader });
     }
     return members;
+  }
+
+  stateOf({ spec, state, restarts }: SimulatedProcess): DaemonState {
+    const { name, kind, addresses, node, machine } = spec;
+    return {
+      name,
+      kind,
+      addresses,
+      state,
+      ...(node !== undefined && { node }),
+      ...(machine && { machine }),
+      ...(kind === 'hollow-nodes' && { hollowNodes: this.settings.hollowNodes }),
+      ...restarts,
+    };
   }
 
   /**

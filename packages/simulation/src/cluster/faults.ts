@@ -1,11 +1,12 @@
 import { faultStepId, faultsOfDaemon, randomSuffix, type Tally, type Timer } from '@wherry/daemon';
 import {
+  type Cluster,
   checkRequest,
-  describeFault,
+  type FaultOwner,
+  type FaultPlan,
   type FaultRecord,
   type FaultRequest,
   type Faults,
-  type FaultTarget,
   killsEngine,
   type Member,
   type PodStep,
@@ -17,22 +18,15 @@ import {
   targetedPod,
   undo,
 } from '@wherry/lab';
-import {
-  ENDED_FAULTS_MAX,
-  type FaultStatus,
-  holdOn,
-  holdOnNode,
-  isHindered,
-  isUnplugged,
-  secondsLeft,
-} from '@wherry/presets';
+import { ENDED_FAULTS_MAX, holdOn, holdOnNode, isHindered, isUnplugged } from '@wherry/presets';
 import type { SimulatedProcess } from '../process/process.ts';
 import type { SimulatedCluster } from './cluster.ts';
+import { NeedsRealCluster } from './needs-real.ts';
 
 /** The record of a simulated cluster's faults. All steps of a fault take effect in one moment. */
 export class SimulatedFaults implements Faults {
   readonly active = new Map<string, FaultRecord>();
-  readonly target: Required<Omit<FaultTarget, 'killEngine' | 'startEngine' | 'nft' | 'countLoss'>>;
+  readonly target: ReturnType<typeof faultTarget>;
   /** Called before a fault takes effect, and without the request when it ends. */
   onChange: (id: string, request?: FaultRequest) => void = () => undefined;
   readonly #cluster: SimulatedCluster;
@@ -52,14 +46,22 @@ export class SimulatedFaults implements Faults {
   }
 
   /** @throws Error if the target does not exist, or the fault needs real containers */
-  async begin(request: FaultRequest): Promise<FaultRecord> {
-    const { random, clock, timeline, trace } = this.#cluster.world;
+  async plan(request: FaultRequest, id: string): Promise<Required<FaultPlan>> {
     const reason = whyNotSimulatedFault(request);
-    if (reason !== undefined) throw new Error(`This fault needs a real cluster: ${reason}`);
-    const id = randomSuffix(random);
+    if (reason !== undefined) throw new NeedsRealCluster(`This fault needs a real cluster: ${reason}`);
     const members = await this.#members();
-    const plan = this.#planOnPod(request, id) ?? planFault(request, members, '', id);
-    rejectSecondLimit(plan, stepsOf(this.inForce));
+    const steps = this.#planOnPod(request, id) ?? planFault(request, members, '', id);
+    rejectSecondLimit(steps, stepsOf(this.inForce));
+    return { steps, members };
+  }
+
+  async begin(
+    request: FaultRequest,
+    owner: Pick<FaultOwner, 'name'> = { name: 'the simulation' },
+  ): Promise<FaultRecord> {
+    const { random, clock, timeline, trace } = this.#cluster.world;
+    const id = randomSuffix(random);
+    const { steps: plan, members } = await this.plan(request, id);
     this.#cluster.world.idle?.wake();
     trace.line(`fault ${id}: ${JSON.stringify(request)}`);
     const startedAt = clock.now();
@@ -67,7 +69,7 @@ export class SimulatedFaults implements Faults {
     const record = {
       id,
       request,
-      owner: 'the simulation',
+      owner: owner.name,
       startedAt,
       endsAt: startedAt + request.forMs,
       steps,
@@ -86,6 +88,14 @@ export class SimulatedFaults implements Faults {
       throw error;
     }
     return record;
+  }
+
+  listed(): ReturnType<Faults['listed']> {
+    return this.inForce.map((fault) => ({ ...fault, isDue: false }));
+  }
+
+  damaged(): readonly string[] {
+    return [];
   }
 
   recorded(): readonly FaultRecord[] {
@@ -112,16 +122,6 @@ export class SimulatedFaults implements Faults {
   /** Whether a fault may keep the daemon from getting ready. */
   hinders({ spec }: SimulatedProcess): boolean {
     return isHindered(this.inForce, spec);
-  }
-
-  statuses(): readonly FaultStatus[] {
-    return [...this.active].map(([id, { request, endsAt }]) => ({
-      id,
-      kind: request.kind,
-      targets: request.targets,
-      description: describeFault(request),
-      endsInSeconds: secondsLeft(endsAt, this.#cluster.world.clock.now()),
-    }));
   }
 
   async #members(): Promise<readonly Member[]> {
@@ -170,14 +170,32 @@ export function whyNotSimulatedFault(request: FaultRequest): string | undefined 
   return request.kind === 'slow-cpu' ? 'the programs of simulated pods take no time' : undefined;
 }
 
-function faultTarget(cluster: SimulatedCluster): SimulatedFaults['target'] {
+type Operation =
+  | 'kill'
+  | 'start'
+  | 'pause'
+  | 'resume'
+  | 'readdress'
+  | 'plug'
+  | 'powerOff'
+  | 'killNode'
+  | 'startNode'
+  | 'limit'
+  | 'endLimit'
+  | 'breakPod'
+  | 'restorePod'
+  | 'refreshFaults';
+
+function faultTarget(cluster: SimulatedCluster): Required<Pick<Cluster, Operation>> {
   const { network } = cluster.world;
   const on = (node: string): readonly SimulatedProcess[] =>
     [...cluster.processes.values()].filter(({ spec }) => (spec.node ?? spec.machine) === node);
   const isWorker = (node: string): boolean => on(node).some(({ spec }) => spec.node !== undefined);
-  const start = (process: SimulatedProcess): void => {
-    if (process.state === 'gone' && process.machine === process.name) network.setReachable(process.machine, true);
+  const start = (process: SimulatedProcess): boolean => {
+    const wasGone = process.state === 'gone';
+    if (wasGone && process.machine === process.name) network.setReachable(process.machine, true);
     process.start();
+    return wasGone && process.state !== 'gone';
   };
   const updateLink = (node: string): void => {
     const { inForce } = cluster.faults;
@@ -203,6 +221,7 @@ function faultTarget(cluster: SimulatedCluster): SimulatedFaults['target'] {
       for (const process of on(node)) process.kill();
       if (isWorker(node)) cluster.nodes.powerOff(node);
       for (const { name } of on(node).filter(({ spec }) => spec.kind === 'store')) cluster.store.powerOff(name);
+      return undefined;
     },
     async startNode(node) {
       updateLink(node);

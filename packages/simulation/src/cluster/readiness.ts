@@ -5,6 +5,8 @@ import { levels } from '../process/log.ts';
 import type { SimulatedProcess } from '../process/process.ts';
 
 const READY_MS_MAX = 120_000;
+/** A daemon may be unable to get ready until the user has started the next one. */
+const ALONE_MS_MAX = 30_000;
 const POLL_MS = 100;
 const HEALTH_CHECK_MS_MAX = 12_000;
 const ALARM = 'NOSPACE alarm';
@@ -53,14 +55,32 @@ export async function isStarting(process: SimulatedProcess): Promise<boolean> {
 }
 
 /** @throws Error at once if the daemon has ended */
-export async function untilReady(clock: Clock, process: SimulatedProcess): Promise<void> {
+export async function untilReady(clock: Clock, process: SimulatedProcess, givesUp = () => false): Promise<void> {
   // A process runs its first code in the next moment.
   await clock.sleep(0);
   await untilNoProblem(clock, async () => {
-    const problem = process.host === undefined ? undefined : await unreadiness(process);
+    const problem = process.host === undefined || givesUp() ? undefined : await unreadiness(process);
     return problem?.includes(ALARM) === true ? undefined : problem;
   });
   if (process.host === undefined) throw new Error(await unreadiness(process));
+}
+
+/** `Cluster.untilHealthy`. */
+export async function untilHealthy(
+  clock: Clock,
+  processes: readonly SimulatedProcess[],
+  isWhole: boolean,
+): Promise<readonly string[]> {
+  const endMs = clock.now() + ALONE_MS_MAX;
+  const problems: string[] = [];
+  for (const process of processes) {
+    await untilReady(clock, process, () => !isWhole && clock.now() > endMs);
+    const problem = clock.now() > endMs ? await unreadiness(process) : undefined;
+    if (problem !== undefined) {
+      problems.push(problem);
+    }
+  }
+  return problems;
 }
 
 /**

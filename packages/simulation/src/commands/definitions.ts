@@ -1,11 +1,11 @@
+import { daemonCommands, faultCommands, nodeCommands, statusCommand } from '@wherry/clusters/commands';
 import * as kubectl from '@wherry/kubectl/portable';
-import type { Definition } from './cluster-access.ts';
-import { daemonCommand, downCommand, statusCommand, upCommand } from './daemons.ts';
-import { faultCommand } from './fault.ts';
+import type { Definition } from './definition.ts';
 import type { CommandName } from './names.ts';
+import { shared, whyCommand } from './shared.ts';
 import { storeCommand } from './store.ts';
+import { downCommand, upCommand } from './up.ts';
 import { versionCommand } from './version.ts';
-import { whyCommand } from './why.ts';
 
 /** These load their code and may read files, so time passes only while they wait for a connection or a timer. */
 export const kubectlCommands = {
@@ -45,12 +45,13 @@ export const kubectlCommands = {
   'cluster-info': kubectl.clusterInfoCommand,
 } satisfies Partial<Record<CommandName, Definition>>;
 
-/** These act on the simulation itself, with the flags and the output of the real ones. They only wait for the cluster. */
+/** These act on the daemons. They load no code, and only wait for the cluster. */
 export const ownCommands: Readonly<Record<Exclude<CommandName, keyof typeof kubectlCommands>, Definition>> = {
   version: versionCommand,
-  status: statusCommand,
-  daemon: daemonCommand,
-  fault: faultCommand,
+  status: shared(statusCommand),
+  daemon: shared(daemonCommands),
+  node: shared(nodeCommands),
+  fault: shared(faultCommands),
   store: storeCommand,
   up: upCommand,
   down: downCommand,

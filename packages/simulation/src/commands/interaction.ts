@@ -2,9 +2,9 @@
 import { resources } from '@wherry/api';
 import { CommandError, type Interaction } from '@wherry/kubectl/portable';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
+import { NeedsRealCluster } from '../cluster/needs-real.ts';
 import type { Streams } from '../containers/container.ts';
 import { type Input, type Keyboard, NotSimulated, unlessKilled } from '../sh/process.ts';
-import { NeedsRealCluster } from './needs-real.ts';
 import type { Waits } from './waits.ts';
 
 /** What a command can ask of the user at a terminal. */

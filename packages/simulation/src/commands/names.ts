@@ -26,7 +26,7 @@ export const commandGroups = {
   Pods: ['logs', 'exec', 'attach', 'wait', 'events', 'why', 'top'],
   Nodes: ['cordon', 'uncordon', 'drain', 'taint'],
   Server: ['auth', 'certificate', 'api-resources', 'api-versions', 'cluster-info', 'version'],
-  'Daemons and faults': ['status', 'daemon', 'fault', 'store', 'up', 'down'],
+  'Daemons and faults': ['status', 'daemon', 'node', 'fault', 'store', 'up', 'down'],
 } as const;
 
 export type CommandName = (typeof commandGroups)[keyof typeof commandGroups][number];
@@ -45,7 +45,6 @@ export const realCommands: Readonly<Record<string, string>> = {
   config: 'there is no kubeconfig, so name a namespace with -n and a user with --as',
   pki: 'simulated connections have no TLS, so no certificate can expire',
   image: 'simulated nodes load no images',
-  node: NO_MACHINE,
   doctor: NO_MACHINE,
   engine: NO_MACHINE,
   'secrets-encrypt': NO_MACHINE,

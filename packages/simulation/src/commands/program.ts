@@ -1,11 +1,10 @@
 import { ownValue, suggest } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '@wherry/kubectl/portable';
 import { Command } from 'commander';
-import type { ClusterAccess, Definitions } from './cluster-access.ts';
+import { NeedsRealCluster } from '../cluster/needs-real.ts';
+import type { Context, Definitions } from './definition.ts';
 import { kubectlCommands, ownCommands } from './definitions.ts';
 import { commandGroups, realCommands } from './names.ts';
-import { NeedsRealCluster } from './needs-real.ts';
 
 export type Write = (text: string, stream: 'stdout' | 'stderr') => void;
 
@@ -26,23 +25,18 @@ export interface ProgramOptions {
  * Builds the command tree.
  * @param first the first argument; if it names a command, the others are left out, which is faster
  */
-export function createProgram(
-  first: string | undefined,
-  context: Context,
-  access: ClusterAccess,
-  options: ProgramOptions,
-): Command {
+export function createProgram(first: string | undefined, context: Context, options: ProgramOptions): Command {
   const { more = {} } = options;
   const program = newProgram('wherry', options);
   const definitions: Definitions = { ...kubectlCommands, ...ownCommands, ...more };
   const named = ownValue(definitions, first ?? '');
   if (named !== undefined) {
-    named(program, context, access);
+    named(program, context);
     return program;
   }
   for (const [heading, names] of Object.entries({ ...commandGroups, Other: Object.keys(more) })) {
     program.commandsGroup(`${heading}:`);
-    for (const name of names) definitions[name]?.(program, context, access);
+    for (const name of names) definitions[name]?.(program, context);
   }
   // Without their arguments, the commands fit a narrow terminal.
   program.configureHelp({ subcommandTerm: (command) => command.name(), minWidthToWrap: 20 });

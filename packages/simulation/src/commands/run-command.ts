@@ -3,11 +3,12 @@ import { describeError, Exit, Failure, isUnreachable } from '@wherry/kubectl/fai
 import * as kubectl from '@wherry/kubectl/portable';
 import { CommanderError } from 'commander';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
+import { NeedsRealCluster } from '../cluster/needs-real.ts';
 import { apiAddress } from '../daemons/settings.ts';
 import { AFTER_SIGINT } from '../sh/exit-codes.ts';
+import type { Context } from './definition.ts';
 import { kubectlCommands } from './definitions.ts';
 import { simulatedInteraction, type User } from './interaction.ts';
-import { NeedsRealCluster } from './needs-real.ts';
 import { createProgram, type ProgramOptions, type Write } from './program.ts';
 import { textFiles } from './text-files.ts';
 import { Waits } from './waits.ts';
@@ -82,7 +83,9 @@ export async function streamCommand(
     };
     return { ...transport, request };
   };
-  const context: kubectl.Context = {
+  const context: Context = {
+    cluster,
+    connect,
     home: '',
     environment: {},
     terminal: kubectl.textTerminal((stream, text) => write(text, stream)),
@@ -96,7 +99,7 @@ export async function streamCommand(
     ),
   };
   try {
-    const program = createProgram(words[0], context, { cluster, connect }, { ...options, write });
+    const program = createProgram(words[0], context, { ...options, write });
     const normalized = kubectl.normalizeArguments(words, program);
     if (Object.hasOwn(kubectlCommands, normalized[0] ?? '')) await program.parseAsync(normalized, { from: 'user' });
     else await waits.on(untilAborted(program.parseAsync(normalized, { from: 'user' }), signal));

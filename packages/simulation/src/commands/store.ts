@@ -8,7 +8,7 @@ import { type Command, Option } from 'commander';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
 import type { SimulatedProcess } from '../process/process.ts';
 import { CLUSTER_TOKEN } from '../store/store.ts';
-import type { ClusterAccess } from './cluster-access.ts';
+import type { Context } from './definition.ts';
 
 /** A real command starts two programs first. Without that time it would meet the election that the step before it caused. */
 const START_MS = 200;
@@ -18,7 +18,7 @@ interface Written {
   readonly keys: number;
 }
 
-export function storeCommand(parent: Command, { terminal }: kubectl.Context, { cluster }: ClusterAccess): void {
+export function storeCommand(parent: Command, { terminal, cluster }: Context): void {
   kubectl.storeCommands(parent, {
     clusterOption: () => new Option('--name <cluster>').hideHelp(),
     open: (flags) => cluster.world.clock.sleep(START_MS).then(() => simulatedSite(cluster, terminal, flags)),

@@ -1,7 +1,7 @@
 import { ApiClient, readBody } from '@wherry/client';
-import type { Definition } from './cluster-access.ts';
+import type { Definition } from './definition.ts';
 
-export const versionCommand: Definition = (parent, { terminal }, { connect }) => {
+export const versionCommand: Definition = (parent, { terminal, connect }) => {
   parent
     .command('version')
     .description('Show the version of Kubernetes that the server has')

@@ -51,7 +51,6 @@ export async function playOn(
   const result = await playExperiment(experiment, {
     ...options,
     cluster: experimentCluster(cluster, options.signal, options.files),
-    faults: cluster.faults,
     clock,
     failures,
     mitigations,

@@ -1,13 +1,12 @@
-import type { Context } from '@wherry/kubectl/portable';
 import type { Command } from 'commander';
-import type { ClusterAccess } from '../commands/cluster-access.ts';
+import type { Context } from '../commands/definition.ts';
 import { createProgram } from '../commands/program.ts';
 
 let tree: Command | undefined;
 
 /** All commands, to look at. They cannot run, since they have no context and no cluster. */
 export function commandTree(): Command {
-  tree ??= createProgram(undefined, {} as Context, { cluster: {} } as ClusterAccess, { write() {} });
+  tree ??= createProgram(undefined, { cluster: {} } as Context, { write() {} });
   return tree;
 }
 

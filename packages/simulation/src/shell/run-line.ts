@@ -2,7 +2,7 @@ import { ownValue } from '@wherry/formats';
 import { describeError, Exit } from '@wherry/kubectl/failure';
 import { escapeControls, normalizeArguments } from '@wherry/kubectl/portable';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
-import type { Definition } from '../commands/cluster-access.ts';
+import type { Definition } from '../commands/definition.ts';
 import type { Editor } from '../commands/interaction.ts';
 import { streamCommand } from '../commands/run-command.ts';
 import { textFiles } from '../commands/text-files.ts';

@@ -165,7 +165,7 @@ export class SimulatedStore {
     });
   }
 
-  /** `ExperimentCluster.storedHistory`. */
+  /** `Cluster.storedHistory`. */
   storedHistory(prefixes: readonly string[], afterRevision: number): Promise<StoredHistory> {
     const request = { kind: 'readHistory', root: '/registry/', prefixes, afterRevision };
     return this.operate(request);

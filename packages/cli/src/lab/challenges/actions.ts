@@ -3,20 +3,20 @@ import { once } from 'node:events';
 import { counted } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
 import { Exit, Failure } from '@wherry/kubectl/failure';
-import { checkChallenge, type PlayOptions, substituteVariables } from '@wherry/lab';
+import { type ChallengeOptions, playCheck, substituteVariables } from '@wherry/lab';
 import { typedCommand } from '../../bundles/invocation.ts';
 import type { Context } from '../../context/context.ts';
 import { shellWord } from '../../host/shell-quote.ts';
+import { processCluster } from '../../processes/process-cluster.ts';
 import type { ClusterLayout } from '../../state/layout.ts';
-import { labCluster } from '../sites/lab-cluster.ts';
 import { allChallenges } from './catalog.ts';
 import { challengeCluster, type Progress, readProgress, requireStarted, writeProgress } from './progress.ts';
 
 export const SYMPTOM_REMAINS = 2;
 
-export function playOptions(context: Context, layout: ClusterLayout): PlayOptions {
+export function playOptions(context: Context, layout: ClusterLayout): ChallengeOptions {
   const { clock, random, signal } = context;
-  return { cluster: labCluster(context, layout), clock, random, signal };
+  return { cluster: processCluster(context, layout), clock, random, signal };
 }
 
 /** kubectl follows KUBECONFIG, and wherry needs the two to agree. */
@@ -79,7 +79,7 @@ export async function showNextHint(
 export async function check(context: Context, name: string | undefined, verbose: boolean): Promise<void> {
   const { challenge, layout } = requireStarted(context, name);
   const { out } = context.terminal;
-  const remaining = await checkChallenge(challenge, playOptions(context, layout));
+  const remaining = await playCheck(challenge, playOptions(context, layout));
   // Read again, because another terminal may have asked for a hint or ended the challenge meanwhile.
   const { progress } = requireStarted(context, challenge.name);
   await writeProgress(layout, { ...progress, state: remaining === undefined ? 'solved' : 'started' });

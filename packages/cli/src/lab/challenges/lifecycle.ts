@@ -1,5 +1,5 @@
 import { Failure } from '@wherry/kubectl/failure';
-import { type Challenge, setUpChallenge } from '@wherry/lab';
+import { type Challenge, playSetUp } from '@wherry/lab';
 import { runDown } from '../../clusters/down.ts';
 import { runUp } from '../../clusters/up.ts';
 import type { Context } from '../../context/context.ts';
@@ -63,7 +63,7 @@ async function prepare(
     });
   }
   context.terminal.err('Preparing the challenge\n');
-  const { failed, variables } = await setUpChallenge(challenge, playOptions(context, layout));
+  const { failed, variables } = await playSetUp(challenge, playOptions(context, layout));
   if (failed !== undefined)
     throw new Failure(`Cannot prepare "${name}"; start it again. The step "${failed.what}" failed: ${failed.problem}`);
   await writeProgress(layout, { ...progress, state: 'started', variables });

@@ -1,12 +1,12 @@
 import { jsonEqual } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
-import type { LabCluster } from '@wherry/lab';
+import type { Cluster } from '@wherry/lab';
 import type { Context } from '../../context/context.ts';
+import { processCluster } from '../../processes/process-cluster.ts';
 import { readFaults } from '../../state/fault-records.ts';
 import type { ClusterLayout } from '../../state/layout.ts';
 import { withLockInTurn } from '../../state/lock.ts';
 import { requireConfig, writeConfig } from '../../state/stored-config.ts';
-import { labCluster } from '../sites/lab-cluster.ts';
 import type { FoundDaemons } from './visit-record.ts';
 
 /** How long a daemon may take to exit after a fatal fault. */
@@ -19,7 +19,7 @@ export async function restoreDaemons(context: Context, layout: ClusterLayout, fo
   if (!hasFaults && !verbs.some((verb) => daemonVerbs.includes(verb))) {
     return;
   }
-  const cluster = labCluster(context, layout);
+  const cluster = processCluster(context, layout);
   for (const { id, owner } of readFaults(layout).toReversed()) {
     if (!found.faults.includes(id) && (owner.startsWith('lab ') || verbs.includes('fault'))) {
       await succeed(cluster, ['fault', 'clear', id]);
@@ -54,7 +54,7 @@ export async function restoreDaemons(context: Context, layout: ClusterLayout, fo
 }
 
 /** `up` has also started what the cluster's user had stopped. */
-async function stopAgain(cluster: LabCluster, { verbs, states }: FoundDaemons): Promise<void> {
+async function stopAgain(cluster: Cluster, { verbs, states }: FoundDaemons): Promise<void> {
   if (!verbs.some((verb) => daemonVerbs.includes(verb))) {
     return;
   }
@@ -67,7 +67,7 @@ async function stopAgain(cluster: LabCluster, { verbs, states }: FoundDaemons): 
   }
 }
 
-async function succeed(cluster: LabCluster, words: readonly string[]): Promise<void> {
+async function succeed(cluster: Cluster, words: readonly string[]): Promise<void> {
   const { code, output } = await cluster.command(words);
   if (code !== 0) {
     throw new Failure(`"wherry ${words.join(' ')}" failed: ${output.trim().split('\n').at(-1)}`);

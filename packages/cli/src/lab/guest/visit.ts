@@ -6,10 +6,10 @@ import { readConnection } from '@wherry/client';
 import { Failure } from '@wherry/kubectl/failure';
 import { allSteps, type Experiment, type Journal, splitArguments } from '@wherry/lab';
 import type { Context } from '../../context/context.ts';
+import { processCluster } from '../../processes/process-cluster.ts';
 import { readFaults } from '../../state/fault-records.ts';
 import type { ClusterLayout } from '../../state/layout.ts';
 import { requireConfig } from '../../state/stored-config.ts';
-import { labCluster } from '../sites/lab-cluster.ts';
 import { clusterUid } from './host-client.ts';
 import { JournalFile } from './journal-file.ts';
 import { leave } from './leave.ts';
@@ -83,7 +83,7 @@ function commandsOf({ steps }: Experiment): readonly (readonly string[])[] {
 }
 
 async function findDaemons(context: Context, layout: ClusterLayout, experiment: Experiment): Promise<FoundDaemons> {
-  const members = await labCluster(context, layout).members();
+  const members = await processCluster(context, layout).members();
   return {
     states: Object.fromEntries(members.map(({ name, state, backingOff }) => [name, backingOff ? 'running' : state])),
     faults: readFaults(layout).map(({ id }) => id),

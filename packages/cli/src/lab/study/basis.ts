@@ -3,9 +3,9 @@ import { Failure } from '@wherry/kubectl/failure';
 import { type Basis, type Experiment, type StudyPlan, settingText } from '@wherry/lab';
 import type { FailureSettings } from '@wherry/presets';
 import { shellWord } from '../../host/shell-quote.ts';
+import { checkOfficialExperiment } from '../../processes/official-faults.ts';
 import { chosenComponents } from '../../state/official.ts';
 import type { RunFlags } from '../prepare-run.ts';
-import { checkOfficialExperiment } from '../sites/official-faults.ts';
 
 /** With fewer on each side, a comparison cannot show that two studies agree. */
 const CHECK_SEEDS = 6;

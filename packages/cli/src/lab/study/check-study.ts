@@ -32,6 +32,7 @@ import { changeBugs, failureOptions } from '@wherry/presets';
 import { loadSimulation } from '../../bundles/simulation.ts';
 import type { Context } from '../../context/context.ts';
 import { shellWord } from '../../host/shell-quote.ts';
+import { checkOfficialExperiment } from '../../processes/official-faults.ts';
 import { clusterLayout } from '../../state/layout.ts';
 import { chosenComponents, officialVersions } from '../../state/official.ts';
 import { requireConfig } from '../../state/stored-config.ts';
@@ -51,7 +52,6 @@ import {
   requireManifests,
 } from '../prepare-run.ts';
 import { chooseSeed } from '../runs.ts';
-import { checkOfficialExperiment } from '../sites/official-faults.ts';
 import { basisFor } from './basis.ts';
 
 export interface CheckedStudy {

@@ -34,8 +34,8 @@ export type OpenWhySite = (flags: WhyFlags) => Promise<WhySite>;
 /** Runs the command where the cluster's logs are. `here` runs it in this process. */
 type Locate = (flags: WhyFlags, command: Command, here: () => Promise<void>) => Promise<void>;
 
-export function whyCommand(parent: Command, context: Context, open: OpenWhySite, locate?: Locate): void {
-  withConnectionFlags(parent.command('why'))
+export function whyCommand(parent: Command, context: Context, open: OpenWhySite, locate?: Locate): Command {
+  return withConnectionFlags(parent.command('why'))
     .description('Show who changed an object and why; for a pod, also explain the scheduling decision')
     .argument('<object...>', 'kind/name, kind name, or the name of a pod')
     .option('--all', 'show all nodes, scheduling attempts and changes')

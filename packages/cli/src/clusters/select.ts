@@ -1,0 +1,77 @@
+// The flags that say which cluster a command means, and the one place that turns them into a `Cluster`.
+import type { CommandHost, Purpose } from '@wherry/clusters/commands';
+import type { Cluster } from '@wherry/lab';
+import { type Command, Option } from 'commander';
+import type { Context } from '../context/context.ts';
+import { openCluster } from './open.ts';
+import type { Entry } from './provider.ts';
+
+/** Each of these names a cluster that has no folder in $WHERRY_HOME. */
+export interface OtherClusterFlags {
+  readonly compose?: string | true;
+  readonly host?: true;
+}
+
+/** The `--name` option, which selects a cluster of this computer. */
+export function clusterOption(): Option {
+  return new Option('--name <cluster>', 'name of the cluster').default('default').env('WHERRY_CLUSTER');
+}
+
+export function withOtherClusterFlags(command: Command): Command {
+  return command
+    .option('--compose [project]', "the cluster of docker-compose (default: this repository's project)")
+    .addOption(
+      new Option('--host', 'the daemons on this host that were started with "daemon exec"').conflicts('compose'),
+    );
+}
+
+export function withClusterFlags(command: Command): Command {
+  return withOtherClusterFlags(command.addOption(clusterOption()));
+}
+
+/** @returns undefined if no such flag is given */
+export async function otherCluster(
+  context: Context,
+  { compose, host }: OtherClusterFlags,
+): Promise<Cluster | undefined> {
+  if (compose !== undefined) {
+    const { composeCluster } = await import('../compose/compose-cluster.ts');
+    return composeCluster(context, compose === true ? undefined : compose);
+  }
+  if (host !== undefined) {
+    return (await import('../standalone/standalone-host.ts')).standaloneHost(context);
+  }
+  return undefined;
+}
+
+/**
+ * The cluster that a command's flags select.
+ * @param entry how the command runs if that cluster is inside a container
+ * @throws Exit after it has run there
+ */
+export async function selectCluster(
+  context: Context,
+  command: Command,
+  { acceptsAnyFolder = false, ...entry }: Entry & { readonly acceptsAnyFolder?: boolean } = {},
+): Promise<Cluster> {
+  const other = await otherCluster(context, command.opts());
+  if (other !== undefined) {
+    return other;
+  }
+  const provider = openCluster(context, command, { acceptsAnyFolder });
+  await provider.enter(entry);
+  return provider.cluster();
+}
+
+/** For the commands of `@wherry/clusters`. */
+export function commandHost(context: Context): CommandHost {
+  const open = (command: Command, purpose: Purpose): Promise<Cluster> => {
+    const entries = {
+      status: { status: command.opts() },
+      logs: { acceptsAnyFolder: true, worksWhenDown: true },
+      operate: {},
+    } as const;
+    return selectCluster(context, command, entries[purpose]);
+  };
+  return { context, withClusterFlags, open, loadActions: async () => (await import('@wherry/clusters')).actions };
+}

@@ -1,0 +1,27 @@
+import { undiciTransport } from '@wherry/client';
+import { whySite } from '@wherry/clusters';
+import type { ConnectionFlags, WhySite } from '@wherry/kubectl';
+import { kubeconfigFile } from '@wherry/kubectl/lazy';
+import type { Cluster } from '@wherry/lab';
+import { apiCluster } from '../connection/api-cluster.ts';
+import type { Context } from '../context/context.ts';
+import { hasRecord } from '../state/folder-contents.ts';
+import { isOwnCluster } from '../state/stored-config.ts';
+import { providerOf, targetOfKubeconfig } from './open.ts';
+import { type OtherClusterFlags, otherCluster } from './select.ts';
+
+export async function openWhySite(context: Context, flags: ConnectionFlags & OtherClusterFlags): Promise<WhySite> {
+  const cluster = (await otherCluster(context, flags)) ?? (await clusterOfKubeconfig(context, flags));
+  return whySite(context, cluster, async (server, session) =>
+    undiciTransport({ ...(await session.authenticate()), headers: {}, proxyUrl: undefined, server }),
+  );
+}
+
+async function clusterOfKubeconfig(context: Context, flags: ConnectionFlags): Promise<Cluster> {
+  const target = await targetOfKubeconfig(context, flags);
+  if (target !== undefined && (isOwnCluster(target.layout) || hasRecord(target.layout, 'machines'))) {
+    return providerOf(target).cluster();
+  }
+  const kubeconfig = kubeconfigFile(context, flags);
+  return apiCluster(context, { name: kubeconfig, folder: context.home, kubeconfig });
+}

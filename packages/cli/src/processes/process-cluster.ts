@@ -1,0 +1,93 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { withoutUndefined } from '@wherry/formats';
+import { type Cluster, ContainerObserver, type LogFile, LogFiles } from '@wherry/lab';
+import { folderCluster } from '../connection/folder-cluster.ts';
+import type { Context } from '../context/context.ts';
+import { requestProbe } from '../daemons/health.ts';
+import { findDaemon } from '../daemons/records.ts';
+import { dockerAt } from '../engine/docker.ts';
+import { dockerHost } from '../engine/provider.ts';
+import { withFaults } from '../faults/fault-lifecycle.ts';
+import { unlessCode } from '../host/unless-code.ts';
+import { diagnoseDaemon, isStoreAlarm } from '../lifecycle/wait.ts';
+import { waitForStarted } from '../lifecycle/wait-for-started.ts';
+import { CLUSTER_LABEL } from '../nodes/network.ts';
+import { nodeNetwork } from '../state/config.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+import { officialVersions } from '../state/official.ts';
+import { readConfig, requireConfig } from '../state/stored-config.ts';
+import { fetchHashes } from '../store/hashes.ts';
+import { storedHistory, storedObjects } from '../store/stored-objects.ts';
+import { daemonOperations, daemonStates, members } from './daemons.ts';
+import { processFaults } from './process-faults.ts';
+import { processStatus } from './process-status.ts';
+
+const METRICS_TIMEOUT_MS = 10_000;
+
+/** A cluster of `wherry up`, or a node of `wherry join`. Its daemons are processes of this computer. */
+export function processCluster(caller: Context, layout: ClusterLayout): Cluster {
+  const { name } = layout;
+  const logFiles = new LogFiles();
+  return withFaults(caller, (context) => ({
+    ...folderCluster(context, layout),
+    async setup() {
+      const config = readConfig(layout);
+      const { profile = 'upstream', mitigations, bugs, official } = config ?? {};
+      const failures = config && (config.failures ?? 'upstream');
+      return {
+        profile,
+        ...withoutUndefined({ failures, mitigations, bugs, official: official && officialVersions(official) }),
+      };
+    },
+    daemons: async () => daemonStates(context, layout),
+    members: () => members(context, layout),
+    status: () => processStatus(context, layout),
+    async isStarting(member) {
+      const daemon = findDaemon(layout, member);
+      const problem = daemon?.state === 'running' ? await diagnoseDaemon(layout, daemon) : undefined;
+      return problem !== undefined && !isStoreAlarm(problem);
+    },
+    untilHealthy: (names, isWhole) => waitForStarted(context, layout, names, isWhole),
+
+    logs: async () => listLogs(layout).map((file) => logFiles.open(file)),
+    async metrics(member) {
+      const probe = findDaemon(layout, member)?.record.spec.probe;
+      const response = probe && (await requestProbe(probe, '/metrics', METRICS_TIMEOUT_MS));
+      if (response?.status !== 200) {
+        throw new Error(response ? `status ${response.status}` : 'no answer');
+      }
+      return response.body;
+    },
+    async schedulerUrls() {
+      const { official, ports } = readConfig(layout) ?? {};
+      const urls = (ports?.schedulers ?? []).map((port) => `https://127.0.0.1:${port}`);
+      return official?.scheduler === undefined ? urls : undefined;
+    },
+    storeHashes: async () => (await fetchHashes(context, { name })).filter((result) => 'hash' in result),
+    storedObjects: (path) => storedObjects(context, layout, path),
+    storedHistory: (prefixes, afterRevision) => storedHistory(context, layout, prefixes, afterRevision),
+    observeContainers() {
+      const config = requireConfig(layout);
+      if (!nodeNetwork(config) || config.runtime !== 'docker') {
+        return undefined;
+      }
+      const containers = { docker: dockerAt(dockerHost(context)), label: `${CLUSTER_LABEL}=${name}` };
+      return new ContainerObserver(containers, context.clock);
+    },
+
+    ...daemonOperations(context, layout),
+    ...processFaults(context, layout),
+  }));
+}
+
+const logName = /^(.+?)(\.jsonl|\.audit\.log)$/;
+
+/** The logs of all daemons, including the API servers' audit logs. */
+export function listLogs(layout: ClusterLayout): readonly LogFile[] {
+  const files = unlessCode(['ENOENT'], () => readdirSync(layout.logs)) ?? [];
+  return files.flatMap((file) => {
+    const [, member, ending] = logName.exec(file) ?? [];
+    return member === undefined ? [] : [{ member, path: join(layout.logs, file), isAudit: ending !== '.jsonl' }];
+  });
+}

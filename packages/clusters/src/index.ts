@@ -1,0 +1,5 @@
+export { faultCure, faultLines, warnOfFaults } from './actions/active-faults.ts';
+export { endAllFaults } from './actions/fault.ts';
+export { findDaemon } from './actions/find.ts';
+export * as actions from './actions/index.ts';
+export { historyOf, whySite } from './actions/why.ts';

@@ -1,0 +1,35 @@
+/** A daemon of the cluster. */
+export interface Member {
+  /** For example `store-2`, `kubelet-node-1`. */
+  readonly name: string;
+  /** For example `store`, `scheduler`. */
+  readonly kind: string;
+  /** The node that it runs on, for kubelets and proxies. */
+  readonly node?: string;
+  /** On kubeadm's machines, real or simulated: the machine that it shares with other daemons of the control plane. */
+  readonly machine?: string;
+  /** How many hollow nodes it runs, if it is their daemon. */
+  readonly hollowNodes?: number;
+  /** `host:port` of each listener. */
+  readonly addresses: readonly string[];
+  readonly state: 'running' | 'paused' | 'gone';
+  /** Its process on its host. Absent if it is gone, or simulated. */
+  readonly pid?: number;
+  /** When its latest process began, in the form of RFC 3339. Absent if that is not known. */
+  readonly startedAt?: string;
+  /** Whether it is the leader of its kind. False for kinds that elect none. */
+  readonly leader: boolean;
+  /** How often it was started again after it had exited by itself. Absent if it never exited by itself. */
+  readonly restarts?: number;
+  /** Whether it is gone for now, and waits for such a start. */
+  readonly backingOff?: boolean;
+  /** The group ID that marks the sockets of one of upstream's programs, whose links are broken from outside. */
+  readonly group?: number;
+  /** The kinds of daemons, or `docker`, to which it has no connection that a link fault applies to, unlike a simulated one. */
+  readonly unbreakablePeers?: readonly string[];
+  /** The memory that it uses, without cached files. Absent if it is gone, or the system does not tell. */
+  readonly memoryBytes?: number;
+}
+
+/** What is known of a daemon without asking it. */
+export type DaemonState = Omit<Member, 'leader'>;

@@ -1,0 +1,69 @@
+import { statSync } from 'node:fs';
+import { open, stat } from 'node:fs/promises';
+import type { DaemonLog, LogLines } from '../record/daemon-log.ts';
+
+/** At most this much is read from the end of a log. */
+const LOG_BYTES_MAX = 64 << 20;
+/** How far back `tail` looks. */
+const TAIL_BYTES_MAX = 8 << 20;
+
+export interface LogFile {
+  /** The daemon that writes it. */
+  readonly member: string;
+  readonly path: string;
+  readonly isAudit?: boolean;
+}
+
+/** A rotation moves a log's lines to this older file. */
+const rotatedMs = (path: string): number | undefined => statSync(`${path}.1`, { throwIfNoEntry: false })?.mtimeMs;
+
+/** Reads logs that are files of this computer. Their cursors are byte offsets. */
+export class LogFiles {
+  /** By path: the time of the latest rotation when the log was last looked at. */
+  readonly #rotatedMs = new Map<string, number | undefined>();
+
+  open({ member, path, isAudit = false }: LogFile): DaemonLog {
+    return {
+      member,
+      name: path,
+      isAudit,
+      end: async () => {
+        this.#wasRotated(path);
+        return (await stat(path)).size;
+      },
+      read: async (from) => {
+        const isRotated = this.#wasRotated(path);
+        const read = await readLines(path, isRotated ? 0 : from, LOG_BYTES_MAX);
+        const lacksStart = from === 0 && rotatedMs(path) !== undefined;
+        return { ...read, isCut: read.isCut || isRotated || lacksStart };
+      },
+      tail: async (count) => {
+        this.#wasRotated(path);
+        const { lines, next, isCut } = await readLines(path, 0, TAIL_BYTES_MAX);
+        return { lines: lines.slice(Math.max(0, lines.length - count)), next, isCut: isCut && lines.length < count };
+      },
+    };
+  }
+
+  /** Notices a rotation since the last call, also where the log has grown beyond a reader's offset again. */
+  #wasRotated(path: string): boolean {
+    const atMs = rotatedMs(path);
+    const isNew = this.#rotatedMs.has(path) && this.#rotatedMs.get(path) !== atMs;
+    this.#rotatedMs.set(path, atMs);
+    return isNew;
+  }
+}
+
+/** A log that is shorter than the offset was rotated, and is read from its start. */
+async function readLines(path: string, from: number, bytesMax: number): Promise<LogLines> {
+  await using file = await open(path, 'r');
+  const { size } = await file.stat();
+  const wanted = size < from ? 0 : from;
+  const start = Math.max(wanted, size - bytesMax);
+  const length = size - start;
+  const { buffer } = await file.read(Buffer.alloc(length), 0, length, start);
+  const end = buffer.lastIndexOf('\n') + 1;
+  const lines = buffer.toString('utf8', 0, end).split('\n').slice(0, -1);
+  // The limit has cut the first line.
+  return { lines: start === wanted ? lines : lines.slice(1), next: start + end, isCut: start !== from };
+}
