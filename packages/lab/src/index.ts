@@ -107,6 +107,7 @@ export { stepMs } from './run/result.ts';
 export type { RunOptions } from './run/run-experiment.ts';
 export { SecretValues } from './secrets/secret-values.ts';
 export { splitArguments, substituteVariables } from './steps/command-line.ts';
+export { needsOfCondition } from './steps/conditions.ts';
 export { describeObstacles } from './steps/obstacles.ts';
 export { answerOf } from './story/answer.ts';
 export { listed } from './story/bands.ts';

@@ -75,7 +75,9 @@ function withoutDefaultFlags(cluster: Experiment['cluster']): object {
 
 function withoutNotes(step: Step): object {
   const branches = step.kind === 'parallel' ? step.branches.map((branch) => branch.map(withoutNotes)) : undefined;
-  return { ...omit(step, 'note', 'phase'), branches };
+  // A condition's kind follows from its fields.
+  const condition = 'condition' in step ? omit(step.condition, 'kind') : undefined;
+  return { ...omit(step, 'note', 'phase'), branches, condition };
 }
 
 /** A run's facts, with its figures judged by the bounds that the experiment has now. */

@@ -70,5 +70,5 @@ export function checkOfficialExperiment(
 
 function commandOf(step: Experiment['steps'][number]): string {
   if (step.kind === 'run') return step.command;
-  return 'condition' in step && 'run' in step.condition ? step.condition.run : '';
+  return 'condition' in step && step.condition.kind === 'run' ? step.condition.run : '';
 }

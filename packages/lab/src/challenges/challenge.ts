@@ -4,6 +4,7 @@ import { listOf, shape, text } from '../experiments/file-schema.ts';
 import { parseSteps, type RawStep } from '../experiments/parse-steps.ts';
 import { type Path, readFile } from '../experiments/read-file.ts';
 import { failureKeys, stepsSchema } from '../experiments/schema.ts';
+import { rowOf } from '../steps/conditions.ts';
 
 const difficulties = ['easy', 'medium', 'hard'] as const;
 
@@ -67,7 +68,6 @@ export function readChallenge(name: string, yaml: string, locate: Locate = (path
 
 function whyNotInChallenge(step: Step): string | undefined {
   if (step.kind === 'fault') return 'a challenge cannot have a fault, since that would end with its steps';
-  const condition = 'condition' in step ? step.condition : {};
-  const key = ['writes', 'fact', 'converged'].find((each) => each in condition);
-  return key && `a challenge cannot have the condition "${key}", which needs the observations of an experiment`;
+  const kind = 'condition' in step && rowOf(step.condition).needsExperiment ? step.condition.kind : undefined;
+  return kind && `a challenge cannot have the condition "${kind}", which needs the observations of an experiment`;
 }

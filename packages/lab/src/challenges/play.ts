@@ -10,7 +10,7 @@ export type ChallengeOptions = Pick<StepOptions, 'cluster' | 'clock' | 'random' 
 /** Comes first in every check, because without the API all others would fail with a wrong symptom. */
 const apiAnswers: Challenge['check'][number] = {
   symptom: 'Requests to the API hang or fail.',
-  steps: [{ kind: 'until', condition: { object: 'namespaces/default' }, withinMs: 4_000 }],
+  steps: [{ kind: 'until', condition: { kind: 'object', object: 'namespaces/default' }, withinMs: 4_000 }],
 };
 
 const noFaults = withoutFaults('a challenge cannot use a fault step, because those faults expire');
@@ -50,6 +50,12 @@ async function withRunner<T>(options: ChallengeOptions, work: (runner: StepRunne
   const recorder = new Recorder(cluster);
   const runner = new StepRunner({
     events: () => recorder.logged(),
+    // A challenge has no background load, and `readChallenge` refuses the conditions that would look at one.
+    acknowledgedMs: [],
+    observed: async () => [],
+    gaps: () => [],
+    containers: undefined,
+    models: undefined,
     ...options,
     client,
     cluster: { ...cluster, faults: noFaults },

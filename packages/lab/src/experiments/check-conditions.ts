@@ -117,27 +117,37 @@ function createsWithSaved(step: Step): boolean {
 const NAME = /(?<![\w.-])[\w.-]{1,253}(?![\w.-])/g;
 
 export function conditionProblem(condition: Condition, known: KnownNames): string | undefined {
-  if ('node' in condition) {
-    return known.nodeProblem(condition.node);
+  switch (condition.kind) {
+    case 'node':
+      return known.nodeProblem(condition.node);
+    case 'pods':
+      return (
+        known.selectorProblem(condition.pods, condition.namespace) ??
+        known.namespaceProblem(condition.namespace) ??
+        known.nodeProblem(condition.onNode) ??
+        known.nodeProblem(condition.notOnNode)
+      );
+    case 'settled':
+      return known.namespaceProblem(condition.settled);
+    case 'endpoints':
+      return known.serviceProblem(condition.endpoints);
+    case 'object':
+      return objectConditionProblem(condition, known);
+    case 'writes':
+    case 'leader':
+    case 'daemon':
+    case 'workloads':
+    case 'converged':
+    case 'run':
+    case 'traffic':
+    case 'event':
+    case 'fact':
+    case 'clients':
+      return undefined;
   }
-  if ('pods' in condition) {
-    const { pods, namespace, onNode, notOnNode } = condition;
-    return (
-      known.selectorProblem(pods, namespace) ??
-      known.namespaceProblem(namespace) ??
-      known.nodeProblem(onNode) ??
-      known.nodeProblem(notOnNode)
-    );
-  }
-  if ('settled' in condition) {
-    return known.namespaceProblem(condition.settled);
-  }
-  if ('endpoints' in condition) {
-    return known.serviceProblem(condition.endpoints);
-  }
-  if (!('object' in condition)) {
-    return undefined;
-  }
+}
+
+function objectConditionProblem(condition: Condition<'object'>, known: KnownNames): string | undefined {
   const { object, exists, contains } = condition;
   if (exists === false && contains !== undefined) {
     return 'an object that does not exist contains nothing: leave out "exists" or "contains"';

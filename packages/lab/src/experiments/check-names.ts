@@ -95,7 +95,7 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
 
   const checkStep = (step: Step, path: Path): void => {
     const condition = 'condition' in step ? step.condition : undefined;
-    const given: Partial<Record<'object' | 'daemon' | 'fact', string>> & Pick<Step, 'kind'> = { ...step, ...condition };
+    const given: Partial<Record<'object' | 'daemon' | 'fact', string>> & { kind: string } = condition ?? step;
     const plural = given.object?.split('/')[0];
     // With its group, it may be a custom resource that a command has installed.
     if (!/[.{]/.test(plural ?? '')) require(plural, plurals, path, 'there is no resource');
@@ -124,7 +124,7 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
       throw errorAt(path, messageOf(error));
     }
     if (step.kind === 'drain') refuse(known.selectorProblem(step.selector), [...path, 'selector']);
-    if ((condition && 'workloads' in condition) || (step.kind === 'fault' && step.nodes?.worst)) requireLoad(path);
+    if (condition?.kind === 'workloads' || (step.kind === 'fault' && step.nodes?.worst)) requireLoad(path);
     // With `times`, later objects repeat the first ones.
     for (const [index, object] of step.kind === 'apply' ? step.objects.entries() : []) {
       const { apiVersion = '', kind } = object;

@@ -155,12 +155,13 @@ function nameProblem({ step, before, beside }: PlacedStep, all: readonly Step[])
     const isTaken = earlier !== undefined && earlier.kind !== 'stop' && (isStopped || step.kind !== 'fault');
     return isTaken ? `an earlier step that is not stopped yet has the name "${step.name}"` : undefined;
   }
-  const condition = 'condition' in step ? step.condition : {};
-  if ('traffic' in condition) {
-    return require(String(condition.traffic), ['traffic'], 'traffic step');
+  const condition = 'condition' in step ? step.condition : undefined;
+  if (condition?.kind === 'traffic') {
+    return require(condition.traffic, ['traffic'], 'traffic step');
   }
-  if ('clients' in condition) {
-    return require(String(condition.clients), ['clients'], 'clients step');
+  if (condition?.kind === 'clients') {
+    return require(condition.clients, ['clients'], 'clients step');
   }
-  return 'since' in condition ? require(String(condition.since), undefined, 'step') : undefined;
+  const since = condition?.kind === 'fact' ? condition.since : undefined;
+  return since === undefined ? undefined : require(since, undefined, 'step');
 }

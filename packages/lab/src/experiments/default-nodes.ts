@@ -19,9 +19,9 @@ function needsRunningPods(step: Step): boolean {
     case 'until':
     case 'assert': {
       const { condition } = step;
-      if ('pods' in condition) return condition.ready > 0;
+      if (condition.kind === 'pods') return condition.ready > 0;
       // The endpoints of that Service are the API servers.
-      return 'endpoints' in condition && condition.count > 0 && condition.endpoints !== 'default/kubernetes';
+      return condition.kind === 'endpoints' && condition.count > 0 && condition.endpoints !== 'default/kubernetes';
     }
     default:
       return false;

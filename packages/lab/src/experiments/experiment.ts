@@ -79,46 +79,53 @@ export function missingFlags(
   return missing.map((part) => `--${flagOf(part)} ${needed[part]}`);
 }
 
-/** A condition that a step polls. */
-export type Condition =
+/** The fields of each kind of condition, as a file gives them. The first one has the name of the kind. */
+interface ConditionFields {
   /** `acknowledged`: a write succeeded since the step before. `stopped`: none has for two seconds. */
-  | { readonly writes: 'acknowledged' | 'stopped' }
+  writes: { readonly writes: 'acknowledged' | 'stopped' };
   /** This kind of daemon has a leader. `changed`: whether the leader changed since the latest fault began. */
-  | { readonly leader: string; readonly changed?: boolean }
-  | { readonly daemon: string; readonly state: 'running' | 'paused' | 'gone' }
-  | { readonly node: string; readonly ready: boolean }
-  | {
-      readonly pods: string;
-      readonly ready: number;
-      readonly namespace?: string;
-      readonly onNode?: string;
-      readonly notOnNode?: string;
-    }
+  leader: { readonly leader: string; readonly changed?: boolean };
+  daemon: { readonly daemon: string; readonly state: 'running' | 'paused' | 'gone' };
+  node: { readonly node: string; readonly ready: boolean };
+  pods: {
+    readonly pods: string;
+    readonly ready: number;
+    readonly namespace?: string;
+    readonly onNode?: string;
+    readonly notOnNode?: string;
+  };
   /** The nodes, and the workloads of this namespace with their containers, are as their specs ask. */
-  | { readonly settled: string }
+  settled: { readonly settled: string };
   /** Each workload of a `load` step has the ready pods that it wants. `recovered` asks for no more than it ever had. */
-  | { readonly workloads: 'ready' | 'recovered' }
+  workloads: { readonly workloads: 'ready' | 'recovered' };
   /** In a simulation: no daemon has anything left to do, by the models of `models/duties`. */
-  | { readonly converged: true }
+  converged: { readonly converged: true };
   /** The number of ready endpoints of a Service (`namespace/name`). */
-  | { readonly endpoints: string; readonly count: number }
+  endpoints: { readonly endpoints: string; readonly count: number };
   /** `resource/name` or `resource/namespace/name`. `exists` defaults to true; for `contains` see `containsFields`. */
-  | { readonly object: string; readonly exists?: boolean; readonly contains?: object }
+  object: { readonly object: string; readonly exists?: boolean; readonly contains?: object };
   /** The output of a `wherry` command matches this regular expression, whatever its exit code. */
-  | { readonly run: string; readonly matches: string }
+  run: { readonly run: string; readonly matches: string };
   /** Whether the last twenty requests of a `traffic` step all succeeded. */
-  | { readonly traffic: string; readonly is: 'succeeding' | 'failing' }
+  traffic: { readonly traffic: string; readonly is: 'succeeding' | 'failing' };
   /** Whether an event whose `daemon: text` matches this regular expression was logged since the run began. */
-  | { readonly event: string; readonly logged: boolean }
+  event: { readonly event: string; readonly logged: boolean };
   /** Whether a fact was observed since the run began, or since a named step. `seen` defaults to true. */
-  | { readonly fact: string; readonly seen?: boolean; readonly since?: string }
-  /** A client of a `clients` step has received a complete response with this status code. */
-  | { readonly clients: string; readonly status: number }
-  /** `succeeding`: the latest attempt of every client succeeded. `failing`: that of more than half of them failed. */
-  | { readonly clients: string; readonly are: 'succeeding' | 'failing' };
+  fact: { readonly fact: string; readonly seen?: boolean; readonly since?: string };
+  /**
+   * It has one of two. `status`: a client of this `clients` step has received a complete response with this code.
+   * `are`: the latest attempt of every client succeeded, or that of more than half of them failed.
+   */
+  clients: { readonly clients: string; readonly status?: number; readonly are?: 'succeeding' | 'failing' };
+}
 
-/** The condition that has this key. */
-export type ConditionOn<Key extends string> = Extract<Condition, Record<Key, unknown>>;
+export type ConditionKind = keyof ConditionFields;
+export type RawCondition = ConditionFields[ConditionKind];
+
+/** A condition that a step polls. Each kind has a row in steps/conditions.ts. */
+export type Condition<Kind extends ConditionKind = ConditionKind> = {
+  [Each in Kind]: { readonly kind: Each } & ConditionFields[Each];
+}[Kind];
 
 /** The parts of a run's story. */
 export const phases = ['fault', 'detection', 'reaction', 'impact', 'recovery'] as const;
@@ -327,7 +334,7 @@ export const isQuiet = (steps: readonly Step[]): boolean =>
 
 /** Whether a step waits for the condition `converged`. Only then are the daemons held to upstream's times. */
 export const awaitsConvergence = (steps: readonly Step[]): boolean =>
-  allSteps(steps).some((step) => 'condition' in step && 'converged' in step.condition);
+  allSteps(steps).some((step) => 'condition' in step && step.condition.kind === 'converged');
 
 export const timeFor = (time: ProfileTime, profile: 'upstream' | 'fast'): number =>
   typeof time === 'number' ? time : time[profile];

@@ -9,11 +9,13 @@ import {
   type Condition,
   type NodeChoice,
   type ProfileTime,
+  type RawCondition,
   type Step,
   type StepPhase,
 } from './experiment.ts';
 import { parseClients, type RawClients } from './parse-clients.ts';
 import type { ErrorAt, Path } from './read-file.ts';
+import { conditionSchemas } from './schema.ts';
 
 const WITHIN_MS = 60_000;
 
@@ -49,9 +51,9 @@ export interface RawStep extends ClientOptions, RawClients, NodeChoice {
   readonly traffic?: string;
   readonly certificate?: string;
   readonly delete?: string;
-  readonly until?: Condition;
+  readonly until?: RawCondition;
   readonly within?: Duration;
-  readonly assert?: Condition;
+  readonly assert?: RawCondition;
   readonly parallel?: readonly (RawStep | RawStep[])[];
 }
 
@@ -77,12 +79,20 @@ export function parseSteps(steps: readonly RawStep[], path: Path, errorAt: Error
   return steps.map((step, index) => parse(step, [...path, index]));
 }
 
-/** @throws SyntaxError for an invalid regular expression */
-function checkPatterns({ matches, until, assert }: RawStep): void {
-  const condition = until ?? assert;
-  if (condition !== undefined && 'matches' in condition) RegExp(condition.matches);
-  if (condition !== undefined && 'event' in condition) RegExp(condition.event);
-  if (matches !== undefined) RegExp(matches);
+/** @throws Error for a mistake that the schema cannot find, such as an invalid regular expression */
+function parseCondition(raw: RawCondition): Condition {
+  // The schema lets a condition have the key of only one kind.
+  const kind = Object.keys(raw).find((key) => Object.hasOwn(conditionSchemas, key));
+  const condition = { kind, ...raw } as Condition;
+  if (condition.kind === 'run') {
+    RegExp(condition.matches);
+    checkCommand(condition.run);
+  }
+  if (condition.kind === 'event') RegExp(condition.event);
+  if (condition.kind === 'clients' && (condition.status === undefined) === (condition.are === undefined)) {
+    throw new Error('a condition on clients needs either "status" or "are"');
+  }
+  return condition;
 }
 
 /** @throws Error for what a shell would read otherwise than a step does */
@@ -106,13 +116,8 @@ function checkCommand(command: string): void {
 }
 
 function parseStep(step: RawStep): Step {
-  checkPatterns(step);
-  const condition = step.until ?? step.assert ?? {};
-  const hasStatus = 'status' in condition;
-  const hasState = 'are' in condition;
-  if ('clients' in condition && hasStatus === hasState)
-    throw new Error('a condition on clients needs either "status" or "are"');
-  checkCommand(step.run ?? ('run' in condition ? String(condition.run) : ''));
+  if (step.matches !== undefined) RegExp(step.matches);
+  checkCommand(step.run ?? '');
   const fails = step.fails === true;
   if (step.wait !== undefined) {
     const [from, to] = typeof step.wait === 'string' ? [step.wait, step.wait] : step.wait;
@@ -141,8 +146,8 @@ function parseStep(step: RawStep): Step {
   if (step.certificate !== undefined)
     return { kind: 'certificate', service: step.certificate, saveAs: step.saveAs ?? '' };
   if (step.delete !== undefined) return { kind: 'delete', object: step.delete };
-  if (step.until !== undefined) return { kind: 'until', condition: step.until, withinMs };
-  return { kind: 'assert', condition: step.assert as Condition, forMs };
+  if (step.until !== undefined) return { kind: 'until', condition: parseCondition(step.until), withinMs };
+  return { kind: 'assert', condition: parseCondition(step.assert as RawCondition), forMs };
 }
 
 /** A script in a manifest keeps its `$n` in a step without `times`. */

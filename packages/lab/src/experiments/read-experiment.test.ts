@@ -57,7 +57,7 @@ test('a file is parsed into an experiment, with defaults', () => {
     {
       name: 'written',
       kind: 'until',
-      condition: { writes: 'acknowledged' },
+      condition: { kind: 'writes', writes: 'acknowledged' },
       withinMs: { upstream: 60_000, fast: 5000 },
     },
   ]);

@@ -56,7 +56,7 @@ const textKeys = [
 
 function mapCondition(condition: Condition, map: FieldMap): Condition {
   const mapped = mapKeys(mapKeys(condition, textKeys, map.text), ['matches', 'event'], map.pattern);
-  return 'object' in mapped && mapped.contains ? { ...mapped, contains: map.object(mapped.contains) } : mapped;
+  return mapped.kind === 'object' && mapped.contains ? { ...mapped, contains: map.object(mapped.contains) } : mapped;
 }
 
 function mapKeys<T extends object>(object: T, keys: readonly string[], map: (text: string) => string): T {

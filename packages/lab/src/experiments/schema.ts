@@ -4,7 +4,7 @@ import { methods, patterns } from '../clients/request.ts';
 import { FACT_PATTERN } from '../facts/names.ts';
 import { REQUESTS_MAX } from '../faults/client-faults.ts';
 import { allFaultNames } from '../faults/request.ts';
-import { CHOSEN_NODES, daemonFlagKeys, stepPhases } from './experiment.ts';
+import { CHOSEN_NODES, type ConditionKind, daemonFlagKeys, stepPhases } from './experiment.ts';
 import { flag, integer, listOf, matching, number, type Schema, shape, text, withPlaceholders } from './file-schema.ts';
 import { PARAMETER_NAME, PARAMETERS_MAX } from './parameters.ts';
 import { measureNames } from './parse-expectation.ts';
@@ -25,25 +25,24 @@ const fact = matching(FACT_PATTERN, 'a fact such as "a write hung", "a read got 
 const conditionKind = (required: Record<string, Schema>, optional: Record<string, Schema> = {}): Schema =>
   shape('condition', { ...required, ...optional }, Object.keys(required));
 
-const condition = {
-  oneOf: [
-    conditionKind({ writes: { enum: ['acknowledged', 'stopped'] } }),
-    conditionKind({ leader: { enum: ['store', 'scheduler', 'controller-manager'] } }, { changed: flag }),
-    conditionKind({ daemon: text, state: { enum: ['running', 'paused', 'gone'] } }),
-    conditionKind({ node: text, ready: flag }),
-    conditionKind({ pods: text, ready: count }, { namespace: text, onNode: text, notOnNode: text }),
-    conditionKind({ settled: text }),
-    conditionKind({ workloads: { enum: ['ready', 'recovered'] } }),
-    conditionKind({ converged: { enum: [true] } }),
-    conditionKind({ endpoints: service, count }),
-    conditionKind({ object }, { exists: flag, contains: mapping }),
-    conditionKind({ run: text, matches: text }),
-    conditionKind({ traffic: text, is: { title: 'traffic state', enum: ['succeeding', 'failing'] } }),
-    conditionKind({ event: text, logged: flag }),
-    conditionKind({ fact }, { seen: flag, since: text }),
-    conditionKind({ clients: text }, { status: integer(100, 599), are: { enum: ['succeeding', 'failing'] } }),
-  ],
+export const conditionSchemas: Readonly<Record<ConditionKind, Schema>> = {
+  writes: conditionKind({ writes: { enum: ['acknowledged', 'stopped'] } }),
+  leader: conditionKind({ leader: { enum: ['store', 'scheduler', 'controller-manager'] } }, { changed: flag }),
+  daemon: conditionKind({ daemon: text, state: { enum: ['running', 'paused', 'gone'] } }),
+  node: conditionKind({ node: text, ready: flag }),
+  pods: conditionKind({ pods: text, ready: count }, { namespace: text, onNode: text, notOnNode: text }),
+  settled: conditionKind({ settled: text }),
+  workloads: conditionKind({ workloads: { enum: ['ready', 'recovered'] } }),
+  converged: conditionKind({ converged: { enum: [true] } }),
+  endpoints: conditionKind({ endpoints: service, count }),
+  object: conditionKind({ object }, { exists: flag, contains: mapping }),
+  run: conditionKind({ run: text, matches: text }),
+  traffic: conditionKind({ traffic: text, is: { title: 'traffic state', enum: ['succeeding', 'failing'] } }),
+  event: conditionKind({ event: text, logged: flag }),
+  fact: conditionKind({ fact }, { seen: flag, since: text }),
+  clients: conditionKind({ clients: text }, { status: integer(100, 599), are: { enum: ['succeeding', 'failing'] } }),
 };
+const condition = { oneOf: Object.values(conditionSchemas) };
 
 const keysOfAnyStep = { name: text, note: text, phase: { enum: stepPhases }, optional: flag, assumesDefaults: flag };
 

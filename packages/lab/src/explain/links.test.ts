@@ -142,7 +142,7 @@ test('members that start together have each waited for their own start', () => {
 
 test('a condition has not waited for the end of the fault that follows it', () => {
   const steps = [
-    step({ kind: 'until', condition: { run: 'store status' } }, 0, 7_005),
+    step({ kind: 'until', condition: { kind: 'run', run: 'store status' } }, 0, 7_005),
     step({ kind: 'stop', name: 'to' }, 7_005, 7_005, { momentMs: 7_005 }),
     step({ kind: 'wait' }, 7_005, 9_000),
   ];

@@ -95,7 +95,7 @@ const heldBy = (budget: string): RecordedName => ({
 
 /** The lab calls a write hung after a time of its own. */
 function hungWrite({ step, result }: PlayedStep): readonly RecordedWait[] {
-  if (step.kind !== 'until' || !('fact' in step.condition) || step.condition.fact !== WRITE_HUNG) {
+  if (step.kind !== 'until' || step.condition.kind !== 'fact' || step.condition.fact !== WRITE_HUNG) {
     return [];
   }
   const toMs = result.momentMs ?? result.endedMs;

@@ -15,7 +15,8 @@ import {
 import { ownReasons } from './own-reasons.ts';
 
 const SCHEDULER = 'scheduler-1';
-const until = (condition, startedMs, endedMs, result) => step({ kind: 'until', condition }, startedMs, endedMs, result);
+const withKind = (fields) => ({ kind: Object.keys(fields)[0], ...fields });
+const until = (fields, ...times) => step({ kind: 'until', condition: withKind(fields) }, ...times);
 
 /** The parts from 0 to `toMs`, which is the moment of the last step. */
 function partsUntil(toMs, steps, events = [], circumstances = {}) {
@@ -334,7 +335,7 @@ describe('the timers of a story include the wait before', () => {
     wait('delay', 'earlier', 0, 2_000, { lane: SCHEDULER }),
     wait('delay', 'scheduling', 2_000, 9_000, { lane: SCHEDULER }),
   ];
-  const condition = { daemon: SCHEDULER };
+  const condition = { kind: 'daemon', daemon: SCHEDULER };
 
   test.each([
     ['a condition of a phase, back to the last action', { kind: 'until', phase: 'impact' }, {}, ['scheduling']],
@@ -342,7 +343,7 @@ describe('the timers of a story include the wait before', () => {
     ['none of the clean-up', { kind: 'until', phase: 'cleanup' }, {}, []],
     ['none that never held', { kind: 'until', phase: 'impact' }, { problem: 'no' }, []],
     ['a condition without a phase', { kind: 'until' }, {}, ['scheduling']],
-    ['none of a generated experiment', { kind: 'until' }, {}, [], { converged: true }],
+    ['none of a generated experiment', { kind: 'until' }, {}, [], { kind: 'converged' }],
   ])('%s', (_, fields, result, reasons, first = condition) => {
     const steps = [
       step({ kind: 'until', phase: 'setup', condition: first }, 0, 0),

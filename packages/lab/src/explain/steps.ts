@@ -5,8 +5,7 @@ import { WRITE_HUNG } from '../facts/names.ts';
 import { isOfUser, type TimelineEvent } from '../record/event.ts';
 import type { PlayedRun, PlayedStep } from '../run/played-run.ts';
 import type { Outage } from '../run/result.ts';
-import { firstMatching } from '../steps/conditions.ts';
-import { objectQuery } from '../steps/object-query.ts';
+import { firstMatching, objectQuery } from '../steps/conditions.ts';
 import { AT_ONCE_MS, type Cause, causeAt, latest, type Point } from './chain.ts';
 import type { Needs } from './needs.ts';
 import { ownReasons, ownWait } from './own-reasons.ts';
@@ -126,35 +125,36 @@ export class Steps {
   /** @param atMs the time of the event that has made it true */
   #conditionPoint(condition: Condition, atMs: number): Point {
     const { events } = this.#run.result;
-    if ('leader' in condition) {
-      const isChange = ({ lane, kind }: TimelineEvent) => kind === 'leader' && lane.startsWith(condition.leader);
-      return this.#pointOf(
-        events.find((event) => event.atMs === atMs && isChange(event)),
-        atMs,
-      );
+    switch (condition.kind) {
+      case 'leader': {
+        const isChange = ({ lane, kind }: TimelineEvent) => kind === 'leader' && lane.startsWith(condition.leader);
+        const change = events.find((event) => event.atMs === atMs && isChange(event));
+        return this.#pointOf(change, atMs);
+      }
+      case 'daemon':
+        return { atMs, lanes: [condition.daemon] };
+      case 'event':
+        return this.#pointOf(firstMatching(events, condition.event), atMs);
+      case 'fact':
+        return this.#factPoint(condition.fact, atMs);
+      case 'clients':
+        return this.#clientPoint(atMs);
+      case 'traffic':
+        return this.#trafficPoint(condition.traffic, atMs);
+      case 'run':
+        return this.#commandPoint(condition.run, atMs);
+      case 'converged':
+        return this.#pointOf(this.#polledWrites(atMs).at(-1), atMs);
+      case 'writes':
+        return requestPoint(atMs);
+      case 'node':
+      case 'pods':
+      case 'settled':
+      case 'workloads':
+      case 'endpoints':
+      case 'object':
+        return this.#lastWrite(condition, atMs) ?? requestPoint(atMs);
     }
-    if ('daemon' in condition) {
-      return { atMs, lanes: [condition.daemon] };
-    }
-    if ('event' in condition) {
-      return this.#pointOf(firstMatching(events, condition.event), atMs);
-    }
-    if ('fact' in condition) {
-      return this.#factPoint(condition.fact, atMs);
-    }
-    if ('clients' in condition) {
-      return this.#clientPoint(atMs);
-    }
-    if ('traffic' in condition) {
-      return this.#trafficPoint(condition.traffic, atMs);
-    }
-    if ('run' in condition) {
-      return this.#commandPoint(condition.run, atMs);
-    }
-    if ('converged' in condition) {
-      return this.#pointOf(this.#polledWrites(atMs).at(-1), atMs);
-    }
-    return this.#lastWrite(condition, atMs) ?? requestPoint(atMs);
   }
 
   /** The write that has made a condition on objects true. */

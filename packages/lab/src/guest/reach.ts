@@ -145,7 +145,7 @@ class Survey {
         return;
       case 'until':
       case 'assert':
-        if ('run' in step.condition) {
+        if (step.condition.kind === 'run') {
           this.#addCommand(step.condition.run);
         }
     }

@@ -1,8 +1,9 @@
 // A poll tells that a condition holds, and the run's record tells since when.
-import type { Condition, ConditionOn } from '../experiments/experiment.ts';
+import type { Condition } from '../experiments/experiment.ts';
 import type { TimelineEvent } from '../record/event.ts';
-import { type ConditionContext, firstMatching, observedSince } from '../steps/conditions.ts';
-import { heldSinceMs, objectQuery } from '../steps/object-query.ts';
+import type { ConditionContext } from '../steps/condition-context.ts';
+import { firstMatching, objectQuery, observedSince } from '../steps/conditions.ts';
+import { heldSinceMs } from '../steps/object-query.ts';
 import { loggedEndMs, loggedRestartMs } from './exits.ts';
 import type { ObjectChanges } from './object-changes.ts';
 import { endsProcess } from './outages.ts';
@@ -19,8 +20,6 @@ export interface RunRecord {
 
 /** What the polls of a step found. */
 export interface Sighting {
-  /** When the step before was over. */
-  readonly sinceMs: number;
   /** When the last poll began that found the condition false; undefined if none did. */
   readonly missedMs: number | undefined;
   /** When a poll found it true. */
@@ -37,50 +36,48 @@ export async function dateCondition(
   context: ConditionContext,
   record: RunRecord,
 ): Promise<number | undefined> {
-  const atMs = await eventMs(condition, sighting, context, record);
-  return atMs === undefined ? undefined : Math.min(atMs, sighting.seenMs);
-}
-
-async function eventMs(
-  condition: Condition,
-  sighting: Sighting,
-  context: ConditionContext,
-  record: RunRecord,
-): Promise<number | undefined> {
-  if ('writes' in condition) {
-    const { acknowledgedMs = [] } = context;
-    if (condition.writes === 'acknowledged') {
-      return acknowledgedMs.find((atMs) => atMs > sighting.sinceMs);
+  switch (condition.kind) {
+    case 'writes': {
+      const { acknowledgedMs, sinceMs } = context;
+      if (condition.writes === 'acknowledged') {
+        return acknowledgedMs.find((atMs) => atMs > sinceMs);
+      }
+      // The last acknowledgement is not a part of the silence.
+      const lastMs = acknowledgedMs.at(-1);
+      return lastMs === undefined ? undefined : lastMs + 1;
     }
-    // The last acknowledgement is not a part of the silence.
-    const lastMs = acknowledgedMs.at(-1);
-    return lastMs === undefined ? undefined : lastMs + 1;
+    case 'traffic': {
+      const traffic = context.traffic.get(condition.traffic);
+      return condition.is === 'succeeding' ? traffic?.succeedingSinceMs : traffic?.failingSinceMs;
+    }
+    case 'clients': {
+      const tally = context.clients.get(condition.clients)?.tally;
+      return condition.status === undefined ? tally?.state.sinceMs : tally?.firstAnsweredMs(condition.status);
+    }
+    case 'fact': {
+      const observations = (await observedSince(condition.since, context)) ?? [];
+      const [first] = observations.filter(({ fact }) => fact === condition.fact).sort((a, b) => a.atMs - b.atMs);
+      return first?.atMs;
+    }
+    case 'event': {
+      const inOrder = (await context.events()).toSorted((a, b) => a.atMs - b.atMs);
+      return firstMatching(inOrder, condition.event)?.atMs;
+    }
+    case 'leader':
+      return leaderMs(condition.leader, sighting, await record.events(), record.outages());
+    case 'daemon':
+      return daemonMs(condition, sighting, await record.events(), record.outages());
+    case 'node':
+    case 'pods':
+    case 'settled':
+    case 'workloads':
+    case 'endpoints':
+    case 'object':
+      return objectsMs(condition, sighting, context, record);
+    case 'run':
+    case 'converged':
+      return undefined;
   }
-  if ('traffic' in condition) {
-    const traffic = context.traffic.get(condition.traffic);
-    return condition.is === 'succeeding' ? traffic?.succeedingSinceMs : traffic?.failingSinceMs;
-  }
-  if ('clients' in condition) {
-    const tally = context.clients.get(condition.clients)?.tally;
-    return 'status' in condition ? tally?.firstAnsweredMs(condition.status) : tally?.state.sinceMs;
-  }
-  if ('fact' in condition) {
-    const observations = (await observedSince(condition.since, context)) ?? [];
-    const [first] = observations.filter(({ fact }) => fact === condition.fact).sort((a, b) => a.atMs - b.atMs);
-    return first?.atMs;
-  }
-  if ('event' in condition) {
-    const logged = (await context.events?.()) ?? [];
-    const inOrder = logged.toSorted((a, b) => a.atMs - b.atMs);
-    return firstMatching(inOrder, condition.event)?.atMs;
-  }
-  if ('leader' in condition) {
-    return leaderMs(condition.leader, sighting, await record.events(), record.outages());
-  }
-  if ('daemon' in condition) {
-    return daemonMs(condition, sighting, await record.events(), record.outages());
-  }
-  return objectsMs(condition, sighting, context, record);
 }
 
 /** The latest change among the leaders of a kind: an election, a step down, or the pause or return of one of them. */
@@ -101,7 +98,7 @@ function leaderMs(
 }
 
 function daemonMs(
-  { daemon, state }: ConditionOn<'daemon'>,
+  { daemon, state }: Condition<'daemon'>,
   { missedMs = 0, seenMs }: Sighting,
   events: readonly TimelineEvent[],
   outages: readonly Outage[],
@@ -134,7 +131,7 @@ function objectsMs(
   if (sinceMs === undefined || sinceMs < changes.completeFromMs) {
     return undefined;
   }
-  if (!('settled' in condition)) {
+  if (condition.kind !== 'settled') {
     return sinceMs;
   }
   // A container may have outlived its pod.

@@ -1,7 +1,8 @@
 import { formatDuration } from '@wherry/formats';
 import type { ApiLoadRequest } from '../clients/request.ts';
-import { CHOSEN_NODES, type Condition, type NodeChoice, type Step, timeFor } from '../experiments/experiment.ts';
+import { CHOSEN_NODES, type NodeChoice, type Step, timeFor } from '../experiments/experiment.ts';
 import type { FaultRequest } from '../faults/request.ts';
+import { rowOf } from '../steps/conditions.ts';
 
 /** A one-line description of a step, for the terminal and the report. */
 export function describeStep(step: Step): string {
@@ -33,10 +34,10 @@ export function describeStep(step: Step): string {
     case 'delete':
       return `delete ${step.object}`;
     case 'until':
-      return `until ${describeCondition(step.condition)}`;
+      return `until ${rowOf(step.condition).text(step.condition)}`;
     case 'assert': {
       const forMs = timeFor(step.forMs, 'upstream');
-      return `${forMs === 0 ? 'check' : `for ${formatDuration(forMs)}`}: ${describeCondition(step.condition)}`;
+      return `${forMs === 0 ? 'check' : `for ${formatDuration(forMs)}`}: ${rowOf(step.condition).text(step.condition)}`;
     }
     case 'parallel':
       return `${step.branches.length} branches in parallel`;
@@ -118,38 +119,6 @@ export function describeFault({ kind, targets, ...rest }: FaultRequest): string 
     expire === true ? ', then 410' : '',
   ];
   return `${kind} ${targets.join(oneWay === true ? ' → ' : ' ')}${details.join('')}`;
-}
-
-function describeCondition(condition: Condition): string {
-  if ('writes' in condition) return `writes are ${condition.writes}`;
-  if ('leader' in condition) {
-    const which = condition.changed ? 'another' : 'the same';
-    return `${condition.changed === undefined ? 'a' : which} ${condition.leader} leads`;
-  }
-  if ('traffic' in condition) return `requests are ${condition.is}`;
-  if ('event' in condition) return `${condition.logged ? 'a' : 'no'} daemon has logged "${condition.event}"`;
-  if ('fact' in condition) {
-    const { fact, seen = true, since } = condition;
-    return `"${fact}" is ${seen ? 'seen' : 'not seen'}${since === undefined ? '' : ` after "${since}"`}`;
-  }
-  if ('daemon' in condition) return `${condition.daemon} is ${condition.state}`;
-  if ('node' in condition) return `${condition.node} is ${condition.ready ? 'Ready' : 'NotReady'}`;
-  if ('pods' in condition) {
-    const { onNode, notOnNode, ready, pods } = condition;
-    const where =
-      onNode === undefined ? (notOnNode === undefined ? '' : ` on nodes other than ${notOnNode}`) : ` on ${onNode}`;
-    return `${ready} pods ${pods} are ready${where}`;
-  }
-  if ('settled' in condition) return `namespace ${condition.settled} has settled`;
-  if ('workloads' in condition)
-    return `the workloads ${condition.workloads === 'ready' ? 'are ready' : 'have recovered'}`;
-  if ('converged' in condition) return 'the cluster has converged';
-  if ('endpoints' in condition) return `${condition.endpoints} has ${condition.count} endpoints`;
-  if ('run' in condition) return `wherry ${condition.run} prints ${condition.matches}`;
-  if ('are' in condition) return `"${condition.clients}" are ${condition.are}`;
-  if ('clients' in condition) return `"${condition.clients}" gets status ${condition.status}`;
-  if (condition.exists === false) return `${condition.object} is gone`;
-  return `${condition.object} ${condition.contains ? `contains ${JSON.stringify(condition.contains)}` : 'exists'}`;
 }
 
 const howOften = (times: number): string => (times === 1 ? 'once' : `${times} times`);

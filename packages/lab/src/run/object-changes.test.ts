@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { heldSinceMs, objectQuery } from '../steps/object-query.ts';
+import { objectQuery } from '../steps/conditions.ts';
+import { heldSinceMs } from '../steps/object-query.ts';
 import { ObjectChanges } from './object-changes.ts';
 
 const pod = (name, ready, labels = { app: 'web' }) => ({
@@ -19,13 +20,13 @@ const events = [
 ];
 
 test.each([
-  [{ pods: 'app=web', ready: 2 }, 40],
-  [{ pods: 'tier in (front)', ready: 1 }, 50],
-  [{ pods: 'app=web', ready: 1 }, undefined],
-  [{ pods: 'app=web', ready: 0, namespace: 'other' }, undefined],
-  [{ object: 'pods/a' }, 10],
-  [{ object: 'pods/default/c', exists: false }, 70],
-  [{ object: 'pods/a', contains: { metadata: { labels: { tier: 'front' } } } }, 50],
+  [{ kind: 'pods', pods: 'app=web', ready: 2 }, 40],
+  [{ kind: 'pods', pods: 'tier in (front)', ready: 1 }, 50],
+  [{ kind: 'pods', pods: 'app=web', ready: 1 }, undefined],
+  [{ kind: 'pods', pods: 'app=web', ready: 0, namespace: 'other' }, undefined],
+  [{ kind: 'object', object: 'pods/a' }, 10],
+  [{ kind: 'object', object: 'pods/default/c', exists: false }, 70],
+  [{ kind: 'object', object: 'pods/a', contains: { metadata: { labels: { tier: 'front' } } } }, 50],
 ])('by the events of a watch, %j has held since %s', (condition, sinceMs) => {
   const changes = new ObjectChanges({ watchers: { pods: { events } } });
   const query = objectQuery(condition);

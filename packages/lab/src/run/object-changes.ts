@@ -5,7 +5,8 @@ import { ownValue } from '@wherry/formats';
 import { WatchHistory } from '../checks/watch-history.ts';
 import { allSteps, type Experiment, type Step } from '../experiments/experiment.ts';
 import { kindOf, type StoreHistory, type Write } from '../models/history/store-history.ts';
-import { type ObjectChange, objectQuery } from '../steps/object-query.ts';
+import { objectQuery } from '../steps/conditions.ts';
+import type { ObjectChange } from '../steps/object-query.ts';
 import { type InvariantChecker, NAMESPACE } from './invariant-checker.ts';
 
 type Sources = Pick<InvariantChecker, 'models' | 'watchers'>;

@@ -60,7 +60,9 @@ test('a fact that a record cannot show is not known, in a comparison and in a co
   expect(rows).toContainEqual({ fact: 'a write hung', values: [false, true] });
 
   const context = { clock: systemClock, gaps: () => gaps, events: async () => [], observed: async () => [] };
-  expect(await checkCondition({ fact: 'scheduler exited', seen: false }, 0, context)).toMatch(/^not known: /);
-  expect(await checkCondition({ event: 'a', logged: false }, 0, context)).toMatch(/^not known: /);
-  expect(await checkCondition({ fact: 'a write hung', seen: false }, 0, context)).toBe(true);
+  expect(await checkCondition({ kind: 'fact', fact: 'scheduler exited', seen: false }, context)).toMatch(
+    /^not known: /,
+  );
+  expect(await checkCondition({ kind: 'event', event: 'a', logged: false }, context)).toMatch(/^not known: /);
+  expect(await checkCondition({ kind: 'fact', fact: 'a write hung', seen: false }, context)).toBe(true);
 });

@@ -4,7 +4,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { Condition, Step } from '../experiments/experiment.ts';
 import { isLimit } from '../faults/limits.ts';
 import type { Pace } from '../load/pace.ts';
-import { objectQuery } from '../steps/object-query.ts';
+import { objectQuery } from '../steps/conditions.ts';
 import { passWrites } from './excuses.ts';
 import { endsProcess } from './outages.ts';
 import type { Outage } from './result.ts';
@@ -33,7 +33,7 @@ export function needsApi(step: Step): boolean {
   return ['apply', 'certificate', 'delete', 'load', 'run', 'traffic'].includes(step.kind);
 }
 
-const asksApi = (condition: Condition): boolean => 'run' in condition || objectQuery(condition) !== undefined;
+const asksApi = (condition: Condition): boolean => condition.kind === 'run' || objectQuery(condition) !== undefined;
 
 /** Waits for the daemons that the end of a fault has started again. At its limit the run goes on, and its steps decide. */
 export class RestartedDaemons {

@@ -26,9 +26,8 @@ import type { TimelineEvent } from '../record/event.ts';
 import { type Cpus, measureLoad } from '../record/host-load.ts';
 import { awaitWrite } from '../steps/await-write.ts';
 import { impossibleStep } from '../steps/check-cluster.ts';
-import { NeverHolds } from '../steps/conditions.ts';
 import { giveZones, nameOfNode } from '../steps/nodes.ts';
-import { pollUntil } from '../steps/polling.ts';
+import { NeverHolds, pollUntil } from '../steps/polling.ts';
 import { reportWaits } from '../steps/report-waits.ts';
 import { drainedNode } from '../steps/rolling-drain.ts';
 import type { WorkloadResult } from '../workloads/harm.ts';
@@ -440,7 +439,7 @@ class Run {
     const record = { changes: this.#changes.of(['pods']) ?? [], outages: this.#outages() };
     // A workload that did not become ready at first lacks those pods in every period.
     const isStart = (step: Step) =>
-      'condition' in step && 'workloads' in step.condition && step.condition.workloads === 'ready';
+      'condition' in step && step.condition.kind === 'workloads' && step.condition.workloads === 'ready';
     const waits = this.#played.filter(
       ({ step, result }) => result.endedMs <= toMs && (result.endedMs > fromMs || isStart(step)),
     );

@@ -1,16 +1,16 @@
 import { withTimeout } from '@wherry/client';
 import { messageOf, withoutUndefined } from '@wherry/formats';
-import { CHOSEN_NODES, type Condition, type NodeChoice, type Step, timeFor } from '../experiments/experiment.ts';
+import { CHOSEN_NODES, type NodeChoice, type Step, timeFor } from '../experiments/experiment.ts';
 import { FULL_RATE_MS, type Pace } from '../load/pace.ts';
 import { type Attempt, runAndMatch, runCommand, withObstacles } from '../steps/attempt.ts';
 import { createCertificate } from '../steps/certificate.ts';
-import { daemonsNamed } from '../steps/check-cluster.ts';
 import { withSavedValues } from '../steps/command-line.ts';
-import { type ConditionContext, checkCondition } from '../steps/conditions.ts';
+import type { ConditionContext, Observers } from '../steps/condition-context.ts';
+import { checkCondition, daemonsNamed, rowOf } from '../steps/conditions.ts';
 import { chooseNodes, nameOfNode, nodesMatching } from '../steps/nodes.ts';
 import { applyAll, findObject } from '../steps/objects.ts';
 import { planSteps } from '../steps/plan-steps.ts';
-import { pollMs, pollMsMin, pollUntil } from '../steps/polling.ts';
+import { pollMs, pollUntil } from '../steps/polling.ts';
 import { reportWaits, type WaitOptions } from '../steps/report-waits.ts';
 import { drainSteps } from '../steps/rolling-drain.ts';
 import { recoveredMs } from '../workloads/harm.ts';
@@ -26,10 +26,7 @@ import type { StepResult } from './result.ts';
 const DRAIN_NAME = 'rolling drain';
 const LIST_MS_MAX = 10_000;
 
-export interface StepOptions
-  extends Pick<ConditionContext, 'acknowledgedMs' | 'events' | 'gaps' | 'observed' | 'containers' | 'models'>,
-    ActivityOptions,
-    WaitOptions {
+export interface StepOptions extends Observers, ActivityOptions, WaitOptions {
   /** Without it, a condition is dated by the poll that saw it. */
   readonly record?: RunRecord;
   readonly pace?: Pace;
@@ -138,7 +135,7 @@ export class StepRunner {
   /** The step with the saved values, and with the name of the one daemon that its condition names by its kind. */
   async #resolve(given: Step): Promise<Step> {
     const step = withSavedValues(given, this.variables);
-    if (!('condition' in step && 'daemon' in step.condition)) return step;
+    if (!('condition' in step) || step.condition.kind !== 'daemon') return step;
     const [daemon, second] = daemonsNamed(step.condition.daemon, await this.#options.cluster.members());
     return daemon === undefined || second !== undefined
       ? step
@@ -236,7 +233,7 @@ export class StepRunner {
         return this.#until(step, attempt);
       case 'assert':
         do {
-          const answer = await this.#check(step.condition, attempt);
+          const answer = await checkCondition(step.condition, this.#context(attempt));
           if (answer !== true) throw new Error(step.forMs ? `after ${clock.now() - startedMs} ms ${answer}` : answer);
           await clock.sleep(pollMs(clock.now() - startedMs, this.#options), signal);
         } while (clock.now() < startedMs + timeFor(step.forMs, profile));
@@ -255,23 +252,24 @@ export class StepRunner {
     const check = async (): Promise<true | string> => {
       const checkedMs = clock.now();
       // A load that has slowed down would find out late.
-      if (isMeasured && 'writes' in condition) pace?.quicken();
-      const answer = await this.#check(condition, attempt);
+      if (isMeasured && condition.kind === 'writes') pace?.quicken();
+      const answer = await checkCondition(condition, this.#context(attempt));
       if (answer !== true) missedMs = checkedMs;
       return answer;
     };
-    const needsPromptPolls = isMeasured && ('run' in condition || 'converged' in condition);
+    const needsPromptPolls = isMeasured && (condition.kind === 'run' || condition.kind === 'converged');
     const hasChanged = needsPromptPolls ? record?.changes.hasChanged : undefined;
     const polling = { ...this.#options, signal: attempt.signal, hasChanged };
-    await pollUntil(check, timeFor(withinMs, profile), polling, pollMsMin(condition, this.#options));
+    await pollUntil(check, timeFor(withinMs, profile), polling, rowOf(condition).pauseMsMin?.(this.#options));
     this.#restarted.noteConditionMet(condition);
-    if ('workloads' in condition) {
+    if (condition.kind === 'workloads') {
       const changes = record?.changes.of(['pods']) ?? [];
       const outages = [...this.activities.outages.values()];
       return recoveredMs(this.loader.application?.workloads ?? [], { changes, outages }, clock.now());
     }
-    const sighting = { sinceMs: attempt.sinceMs, missedMs, seenMs: clock.now() };
-    return record && dateCondition(condition, sighting, this.#context(attempt), record);
+    const sighting = { missedMs, seenMs: clock.now() };
+    const atMs = record && (await dateCondition(condition, sighting, this.#context(attempt), record));
+    return atMs === undefined ? undefined : Math.min(atMs, sighting.seenMs);
   }
 
   /** A failed branch interrupts the others. All have ended on return, so none starts a fault after `stopAll`. */
@@ -298,10 +296,6 @@ export class StepRunner {
     return chooseNodes(names, choice, random);
   }
 
-  #check(condition: Condition, attempt: Attempt): Promise<true | string> {
-    return checkCondition(condition, attempt.sinceMs, this.#context(attempt));
-  }
-
   #context(attempt: Attempt): ConditionContext {
     const { activities } = this;
     const { cluster } = this.#options;
@@ -311,7 +305,8 @@ export class StepRunner {
       clients: activities.clients,
       traffic: activities.traffic,
       noTraffic: activities.noTraffic,
-      ...(application && { checkWorkloads: (goal, signal) => application.check(goal, activities.lostNodes(), signal) }),
+      checkWorkloads: application && ((goal, signal) => application.check(goal, activities.lostNodes(), signal)),
+      sinceMs: attempt.sinceMs,
       afterMs: this.afterMs,
       cluster: { members: () => cluster.members(), command: (words) => runCommand(words, cluster, attempt) },
       ledBefore: activities.ledBefore,

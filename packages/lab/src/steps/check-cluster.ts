@@ -1,8 +1,9 @@
 // What only the running cluster can tell about the names in conditions.
 import { suggest } from '@wherry/formats';
+import type { Member } from '../cluster/lab-cluster.ts';
 import { changesCluster, mayCreateNode } from '../experiments/check-conditions.ts';
 import { allSteps, type Condition, type Step } from '../experiments/experiment.ts';
-import type { Member } from '../members/member.ts';
+import { daemonsNamed, needsOfCondition, notOneDaemon } from './conditions.ts';
 
 export interface ClusterAtStart {
   readonly members: readonly Member[];
@@ -26,34 +27,22 @@ export function impossibleStep(
 }
 
 function problemOf(condition: Condition, steps: readonly Step[], cluster: ClusterAtStart): string | undefined {
-  if ('converged' in condition && !cluster.isSimulated) {
+  if (needsOfCondition(condition).includes('simulation') && !cluster.isSimulated) {
     return 'it needs --simulate';
   }
   if (changesCluster(steps)) {
     return undefined;
   }
-  if ('daemon' in condition && !condition.daemon.includes('{{')) {
+  if (condition.kind === 'daemon' && !condition.daemon.includes('{{')) {
     const found = daemonsNamed(condition.daemon, cluster.members);
     return found.length === 1 ? undefined : notOneDaemon(condition.daemon, cluster.members);
   }
   const named =
-    'pods' in condition ? [condition.onNode, condition.notOnNode] : ['node' in condition ? condition.node : undefined];
+    condition.kind === 'pods'
+      ? [condition.onNode, condition.notOnNode]
+      : [condition.kind === 'node' ? condition.node : undefined];
   const unknown = named.find(
     (name) => name !== undefined && !cluster.nodes.includes(name) && !mayCreateNode(steps, name),
   );
   return unknown && `the cluster has no node "${unknown}"${suggest(unknown, cluster.nodes)}`;
-}
-
-/** A daemon has its own name, and that of its kind. */
-export function daemonsNamed(name: string, members: readonly Member[]): readonly Member[] {
-  const exact = members.filter((member) => member.name === name);
-  return exact.length > 0 ? exact : members.filter(({ kind }) => kind === name);
-}
-
-export function notOneDaemon(name: string, members: readonly Member[]): string {
-  const found = daemonsNamed(name, members).map((member) => member.name);
-  const all = members.map((member) => member.name);
-  return found.length === 0
-    ? `there is no daemon "${name}"${suggest(name, all)}`
-    : `"${name}" is ${found.length} daemons: name one, such as ${found[0]}`;
 }

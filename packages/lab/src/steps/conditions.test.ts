@@ -1,6 +1,7 @@
 import { VirtualClock } from '@wherry/daemon';
 import { expect, test } from 'vitest';
-import { checkCondition } from './conditions.ts';
+import { readExperiment } from '../experiments/read-experiment.ts';
+import { checkCondition, needsOfCondition } from './conditions.ts';
 
 test.each([
   [{ fact: 'a write hung' }, true],
@@ -12,7 +13,8 @@ test.each([
 ])('%j', async (condition, answer) => {
   const afterMs = new Map(Object.entries({ killed: 1000, healed: 3000 }));
   const observed = async () => [{ fact: 'a write hung', atMs: 2000 }];
-  expect(await checkCondition(condition, 0, { clock: new VirtualClock(), afterMs, observed })).toBe(answer);
+  const context = { clock: new VirtualClock(), afterMs, observed, gaps: () => [] };
+  expect(await checkCondition({ kind: 'fact', ...condition }, context)).toBe(answer);
 });
 
 test.each([
@@ -20,5 +22,20 @@ test.each([
   ['scheduler', 'there is no daemon "scheduler"; did you mean "scheduler-1"?'],
 ])('a condition on the daemon %s says why it does not hold', async (daemon, answer) => {
   const cluster = { members: async () => [{ name: 'scheduler-1', state: 'running' }] };
-  expect(await checkCondition({ daemon, state: 'gone' }, 0, { cluster, clock: new VirtualClock() })).toBe(answer);
+  const context = { cluster, clock: new VirtualClock() };
+  expect(await checkCondition({ kind: 'daemon', daemon, state: 'gone' }, context)).toBe(answer);
+});
+
+test.each([
+  [{ changed: true, leader: 'store' }, 'leader', ['daemons']],
+  [{ daemon: 'store-1', state: 'gone' }, 'daemon', ['daemons']],
+  [{ event: 'elected', logged: true }, 'event', ['logs']],
+  [{ run: 'store status', matches: 'a' }, 'run', ['own-commands']],
+  [{ run: 'get nodes', matches: 'a' }, 'run', []],
+  [{ converged: true }, 'converged', ['simulation']],
+  [{ ready: 0, pods: 'tier=web' }, 'pods', []],
+])('%j in a file has the kind %s and needs %j', (until, kind, needs) => {
+  const [{ condition }] = readExperiment('a', JSON.stringify({ title: 'a', steps: [{ until }] })).steps;
+  expect(condition.kind).toBe(kind);
+  expect(needsOfCondition(condition)).toEqual(needs);
 });

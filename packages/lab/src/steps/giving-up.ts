@@ -1,6 +1,7 @@
 // What a step says when it has waited in vain.
-import { type ApiObject, controllerOf, labelsMatch, parseLabelSelector } from '@wherry/api';
+import type { ApiObject } from '@wherry/api';
 import type { Step } from '../experiments/experiment.ts';
+import { rowOf } from './conditions.ts';
 import { NOT_WITHIN } from './polling.ts';
 
 const EXCERPT_CHARACTERS_MAX = 500;
@@ -15,31 +16,14 @@ export const hasGivenUp = (problem: string): boolean =>
  * @returns undefined if it waits for something that does not depend on pods
  */
 export function concernOf(step: Step, labNamespace: string): ((object: ApiObject) => boolean) | undefined {
-  const inNamespace = (namespace: string | undefined) => (object: ApiObject) =>
-    namespace === undefined ? object.metadata?.namespace !== labNamespace : object.metadata?.namespace === namespace;
+  if (step.kind === 'run') {
+    return ({ metadata }) => metadata?.namespace !== labNamespace;
+  }
   if (step.kind !== 'until') {
-    return step.kind === 'run' ? inNamespace(undefined) : undefined;
+    return undefined;
   }
-  const { condition } = step;
-  if ('pods' in condition) {
-    const selector = parseLabelSelector(condition.pods);
-    const isNear = inNamespace(condition.namespace ?? 'default');
-    return (object) => isNear(object) && labelsMatch(selector, object.metadata?.labels);
-  }
-  if ('settled' in condition) {
-    return inNamespace(condition.settled);
-  }
-  if ('endpoints' in condition) {
-    return inNamespace(condition.endpoints.split('/')[0]);
-  }
-  if ('workloads' in condition) {
-    // Only a StatefulSet waits for a pod to go before it makes the next.
-    const mayMatter = ({ metadata }: ApiObject) =>
-      !metadata?.deletionTimestamp || controllerOf(metadata)?.kind === 'StatefulSet';
-    return (object) => inNamespace(undefined)(object) && mayMatter(object);
-  }
-  const dependsOnPods = ['object', 'run', 'traffic'].some((key) => key in condition);
-  return dependsOnPods ? inNamespace(undefined) : undefined;
+  const { dependsOn } = rowOf(step.condition);
+  return dependsOn && ((object) => dependsOn(object, step.condition, labNamespace));
 }
 
 /** The end of a command's output, and its first error if that came earlier. */

@@ -1,16 +1,17 @@
 // Whether objects meet a condition. Polls ask this of the present objects, and dating asks it of earlier ones.
 import { type ApiObject, type EndpointSlice, isPodReady, type Node, objectKey, type Pod } from '@wherry/api';
 import { unmetSpecs } from '../checks/settled.ts';
-import type { ConditionOn } from '../experiments/experiment.ts';
+import type { Condition } from '../experiments/experiment.ts';
 import { containsFields } from './contains-fields.ts';
+import type { Selection } from './object-query.ts';
 
-export function judgeNode({ node, ready }: ConditionOn<'node'>, { status }: Node): true | string {
+export function judgeNode({ node, ready }: Condition<'node'>, { status }: Node): true | string {
   const actual = status?.conditions?.find(({ type }) => type === 'Ready')?.status;
   return (actual === 'True') === ready || `${node} has Ready ${actual}`;
 }
 
 /** @param pods those that the condition selects by their namespace and labels */
-export function judgePods(condition: ConditionOn<'pods'>, pods: readonly Pod[]): true | string {
+export function judgePods(condition: Condition<'pods'>, pods: readonly Pod[]): true | string {
   const { ready, onNode, notOnNode, namespace = 'default' } = condition;
   if (pods.length === 0 && ready > 0) return `no pod in the namespace ${namespace} has the labels ${condition.pods}`;
   const found = pods
@@ -27,13 +28,16 @@ export function judgePods(condition: ConditionOn<'pods'>, pods: readonly Pod[]):
   );
 }
 
-/** @param service `namespace/name` */
-export function slicesOf(service: string): { readonly namespace: string; readonly labelSelector: string } {
-  const [namespace = '', name = ''] = service.split('/');
+export function podsOf({ namespace = 'default', pods }: Condition<'pods'>): Selection {
+  return { namespace, labelSelector: pods };
+}
+
+export function slicesOf({ endpoints }: Condition<'endpoints'>): Selection {
+  const [namespace = '', name = ''] = endpoints.split('/');
   return { namespace, labelSelector: `kubernetes.io/service-name=${name}` };
 }
 
-export function judgeEndpoints({ count }: ConditionOn<'endpoints'>, slices: readonly EndpointSlice[]): true | string {
+export function judgeEndpoints({ count }: Condition<'endpoints'>, slices: readonly EndpointSlice[]): true | string {
   const ready = slices
     .flatMap(({ endpoints }) => endpoints ?? [])
     .filter(({ conditions }) => conditions?.ready !== false)
@@ -42,7 +46,7 @@ export function judgeEndpoints({ count }: ConditionOn<'endpoints'>, slices: read
 }
 
 export function judgeObject(
-  { object, exists, contains = {} }: ConditionOn<'object'>,
+  { object, exists, contains = {} }: Condition<'object'>,
   found: ApiObject | undefined,
 ): true | string {
   if (exists === false) return found === undefined || `${object} exists`;

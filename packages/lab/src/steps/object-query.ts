@@ -1,16 +1,5 @@
 // When a condition on objects became true, by the changes of those objects.
-import {
-  type ApiObject,
-  type EndpointSlice,
-  labelsMatch,
-  type Node,
-  objectKey,
-  type Pod,
-  parseLabelSelector,
-} from '@wherry/api';
-import { settledResources } from '../checks/settled.ts';
-import type { Condition } from '../experiments/experiment.ts';
-import { judgeEndpoints, judgeNode, judgeObject, judgePods, slicesOf, unmetSpecsOf } from './judge-objects.ts';
+import { type ApiObject, labelsMatch, objectKey, parseLabelSelector } from '@wherry/api';
 
 /** One write of an object. It created the object if it has no `before`, and removed it if it has no `after`. */
 export interface ObjectChange {
@@ -29,53 +18,12 @@ export interface ObjectQuery {
   holds(selected: readonly ApiObject[]): boolean;
 }
 
-/** @returns undefined for a condition that is not about objects */
-export function objectQuery(condition: Condition): ObjectQuery | undefined {
-  if ('node' in condition) {
-    return {
-      resources: ['nodes'],
-      selects: ({ metadata }) => metadata?.name === condition.node,
-      holds: ([node]) => node !== undefined && judgeNode(condition, node as Node) === true,
-    };
-  }
-  if ('pods' in condition) {
-    return {
-      resources: ['pods'],
-      selects: selecting({ namespace: condition.namespace ?? 'default', labelSelector: condition.pods }),
-      holds: (pods) => judgePods(condition, pods as Pod[]) === true,
-    };
-  }
-  if ('endpoints' in condition) {
-    return {
-      resources: ['endpointslices'],
-      selects: selecting(slicesOf(condition.endpoints)),
-      holds: (slices) => judgeEndpoints(condition, slices as EndpointSlice[]) === true,
-    };
-  }
-  if ('object' in condition) {
-    const [plural = '', first = '', second] = condition.object.split('/');
-    const keys = second === undefined ? [first, `default/${first}`] : [second, `${first}/${second}`];
-    return {
-      resources: [plural],
-      selects: (object) => keys.includes(objectKey(object)),
-      holds: ([object]) => judgeObject(condition, object) === true,
-    };
-  }
-  if ('workloads' in condition) {
-    // It also depends on the faults, so `recoveredMs` dates it.
-    return { resources: ['pods'], selects: () => true, holds: () => false };
-  }
-  if ('settled' in condition) {
-    return {
-      resources: settledResources.map(({ resource }) => resource),
-      selects: ({ kind, metadata }) => kind === 'Node' || (metadata?.namespace ?? metadata?.name) === condition.settled,
-      holds: (objects) => unmetSpecsOf(objects).length === 0,
-    };
-  }
-  return undefined;
+export interface Selection {
+  readonly namespace: string;
+  readonly labelSelector: string;
 }
 
-function selecting({ namespace, labelSelector }: ReturnType<typeof slicesOf>): ObjectQuery['selects'] {
+export function selecting({ namespace, labelSelector }: Selection): ObjectQuery['selects'] {
   return ({ metadata }) =>
     metadata?.namespace === namespace && labelsMatch(parseLabelSelector(labelSelector), metadata.labels);
 }

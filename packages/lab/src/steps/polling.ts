@@ -1,19 +1,17 @@
 import type { Clock } from '@wherry/daemon';
 import { formatDuration, messageOf } from '@wherry/formats';
-import type { Condition } from '../experiments/experiment.ts';
-import { CHECK_EVERY_MS } from '../models/model-checker.ts';
-import { NeverHolds } from './conditions.ts';
 
 const POLL_MS = 50;
 /** Polls become rarer while a step lasts: they pause for this share of its time, and at most for `POLL_MS_MAX`. */
 const POLL_SHARE = 0.02;
-const POLL_MS_MAX = 2_000;
+export const POLL_MS_MAX = 2_000;
 const REAL_POLL_MS_MAX = 500;
-/** Each real command is a process, so polling one without a pause would take a whole core. */
-const REAL_COMMAND_PAUSE_MS = 500;
 
 /** How the problem of a step begins that has waited in vain. */
 export const NOT_WITHIN = 'not within';
+
+/** Ends the wait for a condition before its time is over. */
+export class NeverHolds extends Error {}
 
 export interface PollOptions {
   readonly clock: Clock;
@@ -64,11 +62,4 @@ async function pauseAfter(checkedMs: number, ms: number, { clock, signal, hasCha
 export function pollMs(waitedMs: number, { slowsDown }: Pick<PollOptions, 'slowsDown'>): number {
   const msMax = slowsDown === true ? POLL_MS_MAX : REAL_POLL_MS_MAX;
   return Math.min(msMax, Math.max(POLL_MS, waitedMs * POLL_SHARE));
-}
-
-export function pollMsMin(condition: Condition, { slowsDown }: Pick<PollOptions, 'slowsDown'>): number {
-  // It lists a dozen resources.
-  if ('settled' in condition || 'workloads' in condition) return POLL_MS_MAX;
-  if ('converged' in condition) return CHECK_EVERY_MS;
-  return 'run' in condition && slowsDown !== true ? REAL_COMMAND_PAUSE_MS : 0;
 }

@@ -104,7 +104,7 @@ export function explainedPeriods(
 export function explained(events: readonly Logged[], circumstances: Circumstances = {}): RunResult {
   const last = events.at(-1) as Logged;
   const measured = events.with(-1, { ...last, text: `${last.text} (measured)` });
-  const condition = { event: 'measured', logged: true };
+  const condition = { kind: 'event', event: 'measured', logged: true };
   const until = step({ kind: 'until', name: 'to', condition }, 0, last.atMs + 100, { momentMs: last.atMs });
   const steps = [...(circumstances.steps ?? []), until];
   return explainedPeriods(measured, [{ fromMs: 0, toMs: last.atMs, step: 'to' }], { ...circumstances, steps });

@@ -26,7 +26,7 @@ export class LessonPace {
     this.#run = run;
     this.#newsUs = run.nowUs;
     const awaitsElection = run.scene.experiment?.steps.some(
-      (step) => step.kind === 'until' && 'leader' in step.condition && step.condition.leader === 'store',
+      (step) => step.kind === 'until' && step.condition.kind === 'leader' && step.condition.leader === 'store',
     );
     this.election = awaitsElection ? new SlowElection(leaderOf(run)) : undefined;
   }

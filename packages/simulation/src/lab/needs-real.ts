@@ -25,7 +25,7 @@ function reasonOf(step: Experiment['steps'][number]): string | undefined {
       return commandReason(step.command);
     case 'until':
     case 'assert':
-      return 'run' in step.condition ? commandReason(step.condition.run) : undefined;
+      return step.condition.kind === 'run' ? commandReason(step.condition.run) : undefined;
     default:
       return undefined;
   }

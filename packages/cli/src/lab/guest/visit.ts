@@ -78,7 +78,7 @@ function commandsOf({ steps }: Experiment): readonly (readonly string[])[] {
     if (step.kind === 'run') {
       return [splitArguments(step.command)];
     }
-    return 'condition' in step && 'run' in step.condition ? [splitArguments(step.condition.run)] : [];
+    return 'condition' in step && step.condition.kind === 'run' ? [splitArguments(step.condition.run)] : [];
   });
 }
 
