@@ -8,6 +8,7 @@ import {
   type Experiment,
   hasLimits,
   isClientFault,
+  obstacleOn,
   type RunResult,
 } from '@wherry/lab';
 import { allExperiments } from '../../packages/cli/src/lab/experiments.ts';
@@ -60,6 +61,10 @@ export function officialFlag(experiment: Experiment): string {
 
 /** Why `--official` refuses the experiment even for root; undefined if it does not. */
 export function whyNotOfficial(experiment: Experiment, flag = controlPlane(experiment)): string | undefined {
+  const obstacle = obstacleOn('processes', experiment);
+  if (obstacle !== undefined) {
+    return `On processes ${obstacle.reason}`;
+  }
   try {
     checkOfficialExperiment({ userId: 0, platform: 'linux' }, experiment, chosenComponents(flag));
     return undefined;

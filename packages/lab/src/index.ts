@@ -7,7 +7,6 @@ export { unmetSpecs } from './checks/settled.ts';
 export type { StoreHash } from './checks/store-hashes.ts';
 export type { StoredHistory } from './checks/watch-gaps.ts';
 export { differences, WatchHistory } from './checks/watch-history.ts';
-export { isFlood } from './clients/loop.ts';
 export type { Cluster, ClusterSetup } from './cluster/cluster.ts';
 export type { ClusterInternals, DaemonProcess, InternalsObserver, StoreWrite } from './cluster/internals.ts';
 export type { ClusterStatus, DaemonStatus, StatusTable } from './cluster/status.ts';
@@ -16,7 +15,7 @@ export { readDrill } from './drills/read-drill.ts';
 export { drillOfSeed } from './drills/seed.ts';
 export { mapArguments } from './experiments/arguments.ts';
 export { checkResourceInCluster } from './experiments/check-fault-resource.ts';
-export { allSteps, type Experiment, hasLimits, isQuiet, missingFlags } from './experiments/experiment.ts';
+export { allSteps, type Experiment, hasLimits, isQuiet, missingFlags, sizeOf } from './experiments/experiment.ts';
 export type { Locate } from './experiments/file-paths.ts';
 export {
   describeValue,
@@ -53,6 +52,7 @@ export {
   describeFaultKinds,
   type FaultRequest,
   faultNames,
+  needOfFault,
   targetedPod,
 } from './faults/request.ts';
 export { type Journal, type JournalEntry, journaledCluster, withJournal } from './guest/journal.ts';
@@ -67,6 +67,8 @@ export { nodePortUrl } from './load/node-port-url.ts';
 export { NumberedWriter } from './load/numbered-writer.ts';
 export { Traffic, type Visit } from './load/traffic.ts';
 export type { DaemonState, Member } from './members/member.ts';
+export { type ClusterKind, clusterKinds, unsimulatedCommands } from './needs/kinds.ts';
+export { kindsFor, obstacleOn, refusalOn, whyLacks } from './needs/needs.ts';
 export { asOwnService, isOwnService, type OwnService } from './own-service/experiments.ts';
 export { hazardsOf } from './own-service/hazards.ts';
 export { NoAnswer } from './own-service/no-answer.ts';
@@ -107,7 +109,6 @@ export { stepMs } from './run/result.ts';
 export type { RunOptions } from './run/run-experiment.ts';
 export { SecretValues } from './secrets/secret-values.ts';
 export { splitArguments, substituteVariables } from './steps/command-line.ts';
-export { needsOfCondition } from './steps/conditions.ts';
 export { describeObstacles } from './steps/obstacles.ts';
 export { answerOf } from './story/answer.ts';
 export { listed } from './story/bands.ts';

@@ -8,6 +8,7 @@ const images = () => import('../operations/image.ts');
 
 /** A cluster whose daemons are processes of this host. It also stands for a joined node, and for no cluster at all. */
 export const onHost = ({ context, name, layout }: Target): Provider => ({
+  kind: 'processes',
   async up(flags) {
     if ([flags.controlPlanes, flags.bare, flags.addons, flags.upgradable].some((flag) => flag !== undefined))
       throw new Failure('--control-planes, --bare, --addons and --upgradable need --kubeadm');

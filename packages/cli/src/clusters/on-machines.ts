@@ -22,6 +22,7 @@ export function onMachines(target: Target): Provider {
     return cluster;
   }
   return {
+    kind: 'machines',
     up: async (flags) => (await import('../machines/up.ts')).runMachinesUp(context, layout, flags),
     down: async (remove) => (await import('../machines/down.ts')).runMachinesDown(context, layout, name, remove),
     async doctor(output) {

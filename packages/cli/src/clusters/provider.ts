@@ -1,5 +1,5 @@
 // The life cycle of a cluster that has a folder in $WHERRY_HOME, and its images. All that a running cluster can do is in `Cluster`.
-import type { Cluster } from '@wherry/lab';
+import type { Cluster, ClusterKind } from '@wherry/lab';
 import type { Command } from 'commander';
 import type { Forwarded } from '../container/forward.ts';
 import type { Context } from '../context/context.ts';
@@ -9,6 +9,8 @@ import type { ClusterLayout } from '../state/layout.ts';
 
 /** A cluster as the user's host sees it. */
 export interface Provider {
+  /** Its row in the lab's table of what each kind can do. */
+  readonly kind: ClusterKind;
   /** Why no host can join a cluster of this kind. */
   readonly joinObstacle?: string;
   up(flags: MachineFlags): Promise<void>;

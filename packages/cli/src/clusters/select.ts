@@ -1,6 +1,6 @@
 // The flags that say which cluster a command means, and the one place that turns them into a `Cluster`.
 import type { CommandHost, Purpose } from '@wherry/clusters/commands';
-import type { Cluster } from '@wherry/lab';
+import type { Cluster, ClusterKind } from '@wherry/lab';
 import { type Command, Option } from 'commander';
 import type { Context } from '../context/context.ts';
 import { openCluster } from './open.ts';
@@ -27,6 +27,19 @@ export function withOtherClusterFlags(command: Command): Command {
 
 export function withClusterFlags(command: Command): Command {
   return withOtherClusterFlags(command.addOption(clusterOption()));
+}
+
+/** For the lab, which takes no `--host`: it cannot reach the other hosts of that cluster. */
+export function otherKind({ compose }: OtherClusterFlags): ClusterKind | undefined {
+  return compose === undefined ? undefined : 'compose';
+}
+
+/** The same flags, for another command. */
+export function otherClusterWords({ compose }: OtherClusterFlags): readonly string[] {
+  if (compose === undefined) {
+    return [];
+  }
+  return [compose === true ? '--compose' : `--compose=${compose}`];
 }
 
 /** @returns undefined if no such flag is given */

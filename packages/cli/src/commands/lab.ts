@@ -1,13 +1,15 @@
 import { collect, collectArray } from '@wherry/kubectl';
-import { hintFor } from '@wherry/presets';
 import { Option } from 'commander';
-import { providerEvenIfDamaged, reachDaemons, targetOf } from '../clusters/open.ts';
+import { reachDaemons } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { ExploreFlags } from '../lab/explore.ts';
 import type { RunFlags } from '../lab/prepare-run.ts';
 import type { WatchFlags } from '../lab/watch-lab.ts';
 import { challengeCommands } from './challenge.ts';
 import { clusterCommand, failureModeOptions, officialOptions, parsePort } from './options.ts';
+
+/** The flags that name a running cluster. */
+const RUNNING = ['cluster', 'kubeconfig'];
 
 /** `wherry lab`: runs failure experiments and shows their results. */
 export const labCommands: CommandDefinition = (parent, context) => {
@@ -58,7 +60,7 @@ export const labCommands: CommandDefinition = (parent, context) => {
       new Option(
         '--simulate',
         'run the cluster in this process on virtual time: in seconds, without root or Docker',
-      ).conflicts(['cluster', 'kubeconfig', 'official', 'keep']),
+      ).conflicts([...RUNNING, 'compose', 'kubeadm', 'official', 'keep']),
     )
     .option('--seed <number>', 'seed of the random waits, and with --simulate of everything, to repeat an earlier run')
     .addOption(
@@ -89,13 +91,20 @@ export const labCommands: CommandDefinition = (parent, context) => {
     )
     .option('--parallel <count>', 'play this many simulated runs of a study at once (default: one for each core)')
     .optionsGroup('How the cluster fails:')
-    .addOption(failures.conflicts(['cluster', 'kubeconfig']))
-    .addOption(mitigation.conflicts(['cluster', 'kubeconfig']))
-    .addOption(bugOption().conflicts(['cluster', 'kubeconfig']))
+    .addOption(failures.conflicts(RUNNING))
+    .addOption(mitigation.conflicts(RUNNING))
+    .addOption(bugOption().conflicts(RUNNING))
     .optionsGroup('The official programs:')
-    .addOption(official.conflicts(['cluster', 'kubeconfig']))
+    .addOption(official.conflicts(RUNNING))
     .addOption(officialDir)
     .optionsGroup('The cluster:')
+    .addOption(
+      new Option('--compose [project]', 'make a cluster with docker-compose, or use this running project').conflicts([
+        ...RUNNING,
+        'official',
+      ]),
+    )
+    .addOption(new Option('--kubeadm', 'make machines that kubeadm installs').conflicts([...RUNNING, 'compose']))
     .option('--cluster <name>', 'use this running cluster instead of creating one')
     .addOption(
       new Option(
@@ -111,14 +120,9 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .addOption(new Option('--own-cluster').hideHelp())
     .addHelpText('before', examples)
     .addHelpText('after', outcome)
-    .action(async (name: string, flags: RunFlags, command) => {
+    .action(async (name: string, flags: RunFlags) => {
       const { isStudy } = await import('../lab/study/check-study.ts');
       if (isStudy(flags)) return (await import('../lab/study/run-study.ts')).runStudy(context, name, flags);
-      if (flags.cluster !== undefined) {
-        const target = targetOf(context, flags.cluster);
-        const instead = `break it by hand, or use ${hintFor(target.layout, 'fault add')} from outside`;
-        await providerEvenIfDamaged(target).requireOwnDaemons(command, instead);
-      }
       await (await import('../lab/run-lab.ts')).runLab(context, name, flags);
     });
   group
@@ -190,6 +194,7 @@ export const labCommands: CommandDefinition = (parent, context) => {
 const examples = `Examples:
   wherry lab run node-dies --simulate    on virtual time, in seconds
   wherry lab run node-dies               on a new cluster of real processes
+  wherry lab run node-dies --compose     on docker-compose; --kubeadm makes machines
   wherry lab run mine.yaml --simulate    your own experiment
   wherry lab run api-outage --simulate --set outage=2s,20s,5m --seeds 3
                                          a study of nine runs

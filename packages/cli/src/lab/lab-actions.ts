@@ -1,12 +1,14 @@
 import { pick } from '@wherry/formats';
 import { table, wrapAfter } from '@wherry/kubectl';
 import {
+  clusterKinds,
   describeObserved,
   describePrograms,
   describeStep,
   describeValues,
   type Experiment,
   experimentSchema,
+  kindsFor,
 } from '@wherry/lab';
 import { bugs, mitigations } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
@@ -18,20 +20,35 @@ import { allSaved, findSaved, mapSaved, readRun } from './runs.ts';
 import { topics } from './topics.ts';
 
 export function list(context: Context, output: 'json' | undefined): void {
-  const experiments = allExperiments(context).map(({ name, title, incident }) => ({ name, title, incident }));
-  const rows = experiments.map(({ name, title, incident }) => [
+  const experiments = allExperiments(context).map((experiment) => {
+    const { name, title, incident } = experiment;
+    return { name, title, incident, runsOn: kindsFor(experiment).map((kind) => clusterKinds[kind].short) };
+  });
+  const rows = experiments.map(({ name, title, incident, runsOn }) => [
     name,
+    runsOn.join(),
     incident ? `Incident (${incident.where}): ${title}` : title,
   ]);
   const { columns } = context.terminal;
   if (output === 'json') context.terminal.out(JSON.stringify(experiments, undefined, 2));
-  else if (columns === undefined) context.terminal.out(table(['NAME', 'WHAT HAPPENS'], rows));
+  else if (columns === undefined) context.terminal.out(table(['NAME', 'RUNS ON', 'WHAT HAPPENS'], rows));
   else context.terminal.out(listByTopic(experiments, columns));
 }
 
+interface Listed extends Pick<Experiment, 'name' | 'title'> {
+  readonly runsOn: readonly string[];
+}
+
+/** Most experiments run on every kind of cluster that has daemons, so only the others say where they do not. */
+function exceptionOf(runsOn: readonly string[]): string {
+  const { api: _, ...withDaemons } = clusterKinds;
+  const others = Object.values(withDaemons).flatMap(({ short }) => (runsOn.includes(short) ? [] : short));
+  return others.length === 0 ? '' : ` (not on: ${others.join(', ')})`;
+}
+
 /** The advice comes last, where it stays on the screen. */
-function listByTopic(experiments: readonly Pick<Experiment, 'name' | 'title'>[], columns: number): string {
-  const titles = new Map(experiments.map(({ name, title }) => [name, title]));
+function listByTopic(experiments: readonly Listed[], columns: number): string {
+  const titles = new Map(experiments.map(({ name, title, runsOn }) => [name, `${title}${exceptionOf(runsOn)}`]));
   const groups = Object.entries(topics).map(([topic, names]) => {
     const nameWidth = Math.max(...names.map(({ length }) => length));
     const rows = names.map((name) => wrapAfter(`  ${name.padEnd(nameWidth)}  `, titles.get(name) ?? '', columns));

@@ -1,6 +1,6 @@
 // What a single run and a study both make of the flags of `wherry lab run`.
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { formatDuration, jsonEqual, messageOf, omit } from '@wherry/formats';
 import { nodeMachine } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
@@ -18,18 +18,16 @@ import {
 } from '@wherry/lab';
 import { changeFailures, type FailureChanges, type FailureSettings, failureOptions } from '@wherry/presets';
 import { loadSimulation } from '../bundles/simulation.ts';
+import type { OtherClusterFlags } from '../clusters/select.ts';
 import type { Context } from '../context/context.ts';
-import { rejectDisplaced } from '../daemons/origin.ts';
 import { readLabFile } from '../host/lab-file.ts';
-import { clusterLayout } from '../state/layout.ts';
 import type { OfficialFlags } from '../state/official.ts';
-import { requireConfig } from '../state/stored-config.ts';
 import { type ExperimentFile, experimentOf } from './experiments.ts';
-import type { Host } from './guest/consent.ts';
+import { makesItsCluster } from './where.ts';
 
 const LONG_WAIT_MS = 3_600_000;
 
-export interface RunFlags extends OfficialFlags, FailureChanges {
+export interface RunFlags extends OfficialFlags, FailureChanges, OtherClusterFlags {
   readonly yes?: true;
   readonly profile: 'upstream' | 'fast';
   readonly seed?: string;
@@ -38,6 +36,7 @@ export interface RunFlags extends OfficialFlags, FailureChanges {
   readonly find?: string;
   readonly parallel?: string;
   readonly simulate?: true;
+  readonly kubeadm?: true;
   readonly cluster?: string;
   readonly kubeconfig?: string;
   readonly keep?: true;
@@ -50,29 +49,6 @@ export interface RunFlags extends OfficialFlags, FailureChanges {
 
 export const MITIGATED_ADVICE =
   'You have chosen every mitigation, so the cluster fails more gently than Kubernetes. --failures upstream gives its failures.';
-
-/** The cluster of `--cluster` or `--kubeconfig`, unless it was made for this run. */
-export function hostOf(
-  { home }: Pick<Context, 'home'>,
-  { cluster, kubeconfig, ownCluster }: RunFlags,
-): Host | undefined {
-  if (kubeconfig !== undefined) {
-    return { name: `the cluster of ${kubeconfig}`, kubeconfig: resolve(kubeconfig), flag: '--kubeconfig' };
-  }
-  if (cluster === undefined || ownCluster) {
-    return undefined;
-  }
-  const layout = clusterLayout(home, cluster);
-  rejectDisplaced(layout);
-  if (!existsSync(layout.kubeconfig)) {
-    // It says that there is no such cluster.
-    requireConfig(layout);
-  }
-  return { name: `cluster "${cluster}"`, kubeconfig: layout.kubeconfig, flag: '--cluster' };
-}
-
-export const makesItsCluster = ({ cluster, kubeconfig }: RunFlags): boolean =>
-  cluster === undefined && kubeconfig === undefined;
 
 /** The experiment that stands for this one where daemons are processes. */
 export function onRealProcesses({ terminal }: Context, name: string): string {

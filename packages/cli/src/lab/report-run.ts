@@ -1,4 +1,5 @@
 // What `wherry lab run` prints and saves of one run.
+
 import { omit, withoutUndefined } from '@wherry/formats';
 import { columnsOf, wrapAfter } from '@wherry/kubectl';
 import {
@@ -9,13 +10,13 @@ import {
   hazardsOf,
   isOwnService,
   listed,
+  obstacleOn,
   overloadCaveat,
   type PlayedOptions,
   type RunResult,
   type SecretValues,
 } from '@wherry/lab';
 import { type FailureSettings, replacedValues } from '@wherry/presets';
-import { loadSimulation } from '../bundles/simulation.ts';
 import type { Context } from '../context/context.ts';
 import { shellWord } from '../host/shell-quote.ts';
 import { chosenComponents } from '../state/official.ts';
@@ -26,6 +27,7 @@ import { printResult, stepLine } from './print-result.ts';
 import { storyText } from './print-story.ts';
 import { CHECK_FAILED, createRunFolder, saveRun } from './runs.ts';
 import { experimentsAfter } from './topics.ts';
+import { kindOf } from './where.ts';
 
 export interface RunRequest {
   /** The name or file as given on the command line. */
@@ -97,7 +99,7 @@ export async function report(
     printResult(forPeople(context, flags), { ...result, bugs }, !showsSteps);
     terminal.out(`\nReport: ${page}\nRun:    ${run}`);
   } else {
-    const next = await nextExperiment(context, name, flags);
+    const next = nextExperiment(context, name, flags);
     terminal.out(storyText({ ...result, bugs }, { columns, name, run, next }));
   }
   const caveat = overloadCaveat(result);
@@ -121,13 +123,11 @@ export function printJson({ terminal }: Context, saved: { run: string; page: str
   terminal.out(JSON.stringify({ run: saved.run, report: saved.page, ...hazards, ...summary }, undefined, 2));
 }
 
-/** The next one that can run as this one did: simulated, or on processes. */
-async function nextExperiment(context: Context, name: string, flags: RunFlags): Promise<Experiment | undefined> {
-  const simulation = flags.simulate && (await loadSimulation(context.root));
+/** The next one that can run on the kind of cluster that this one had. */
+function nextExperiment(context: Context, name: string, flags: RunFlags): Experiment | undefined {
   for (const each of experimentsAfter(name)) {
     const next = findExperiment(context, each);
-    const obstacle = simulation ? simulation.whyNotSimulated(next) : next.cluster.topology;
-    if (obstacle === undefined) return next;
+    if (obstacleOn(kindOf(context, flags), next) === undefined) return next;
   }
   return undefined;
 }

@@ -1,4 +1,3 @@
-import { resolve } from 'node:path';
 import { seededRandom } from '@wherry/daemon';
 import { formatDuration, omit, withoutUndefined } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
@@ -21,6 +20,7 @@ import {
   rejectRanges,
   SecretValues,
   type StepResult,
+  sizeOf,
 } from '@wherry/lab';
 import { mitigatedNote } from '@wherry/presets';
 import { loadSimulation } from '../bundles/simulation.ts';
@@ -30,25 +30,19 @@ import type { Context } from '../context/context.ts';
 import { requireOwnEngine } from '../engine/crash.ts';
 import { shellWord } from '../host/shell-quote.ts';
 import { requireCgroups } from '../processes/limit-faults.ts';
-import { checkOfficialExperiment } from '../processes/official-faults.ts';
-import { processCluster } from '../processes/process-cluster.ts';
-import { LOOPBACK } from '../specs/addresses.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { chosenComponents, officialVersions } from '../state/official.ts';
-import { readConfig, requireConfig } from '../state/stored-config.ts';
+import { chosenComponents } from '../state/official.ts';
+import { readConfig } from '../state/stored-config.ts';
 import { clusterNameFor, experimentOf, findExperimentFile, isExperimentFile } from './experiments.ts';
-import { foreignCluster, requireWorksAnywhere } from './foreign-cluster.ts';
-import { effectsOn, namespaceOf, requireConsent } from './guest/consent.ts';
+import { effectsOn, type Host, namespaceOf, requireConsent } from './guest/consent.ts';
 import { withEveryEnding } from './guest/endings.ts';
 import { withOwnCluster } from './guest/own-cluster.ts';
-import { withVisit } from './guest/visit.ts';
+import { type Stay, withVisit } from './guest/visit.ts';
 import { hostCpus } from './host-cpus.ts';
-import { defaultFlags } from './measured.ts';
 import {
   experimentFor,
   flagChecker,
   forPeople,
-  hostOf,
   inMode,
   modeOptions,
   onRealProcesses,
@@ -62,6 +56,7 @@ import { stepLine } from './print-result.ts';
 import { announce, announceOwn, type RunRequest, type RunSetting, report, showProgress } from './report-run.ts';
 import { runOwnService, simulateOwnService } from './run-own-service.ts';
 import { chooseSeed, removeOldest } from './runs.ts';
+import { clusterWords, hostOf, kindOf, makeCluster, makesItsCluster, namedCluster, requireRunnable } from './where.ts';
 
 const PROGRESS_EVERY_MS = 5_000;
 
@@ -92,54 +87,79 @@ export async function runLab(context: Context, given: string, flags: RunFlags): 
   const inputs = { file: file.text, manifests: record.manifests };
   const written = experimentOf(file, false, values, flags.profile).cluster;
   const run = { name, seed: chooseSeed(context, flags.seed), flags, values, isChanged, inputs, written, secrets };
+  requireRunnable(context, experiment, flags);
   if (flags.simulate) {
     return runSimulated(context, experiment, run);
   }
-  await askHost(context, experiment, run);
+  const host = await hostOf(context, flags);
+  if (host !== undefined) {
+    await askHost(context, host, experiment, run);
+  }
   await withEveryEnding(context, (inner) =>
-    flags.kubeconfig === undefined
-      ? runHere(inner, experiment, run)
-      : runElsewhere(inner, experiment, run, flags.kubeconfig),
+    makesItsCluster(flags) ? runOnOwn(inner, experiment, run) : runOnNamed(inner, host, experiment, run),
   );
 }
 
 /** @throws Failure unless the experiment fits a cluster that it did not make, and may do there what it does */
-async function askHost(context: Context, experiment: Experiment, run: RunRequest): Promise<void> {
+async function askHost(context: Context, host: Host, experiment: Experiment, run: RunRequest): Promise<void> {
   const { flags, inputs, secrets } = run;
-  const host = hostOf(context, flags);
-  if (host === undefined) {
-    return;
-  }
-  if (flags.cluster === undefined) {
-    requireWorksAnywhere(run.name, experiment);
-  } else {
-    checkCluster(context, clusterLayout(context.home, flags.cluster), experiment);
+  const size = await sizeOfHost(context, flags);
+  const missing = size === undefined ? [] : missingFlags(size, experiment.cluster);
+  if (missing.length > 0) {
+    throw new Failure(
+      `${host.name.replace(/^c/, 'C')} is too small for this experiment: it needs ${missing.join(' ')}`,
+    );
   }
   const reach = reachOf(experiment, { manifests: inputs.manifests, namespace: namespaceOf(host), secrets });
   await requireConsent(context, host, await effectsOn(context, host, reach), flags.yes === true);
 }
 
-async function runHere(context: Context, experiment: Experiment, run: RunRequest): Promise<void> {
-  const { flags } = run;
-  if (flags.cluster !== undefined) {
-    const layout = clusterLayout(context.home, flags.cluster);
-    await enter(context, layout, run);
-    if (hasLimits(experiment.steps)) requireCgroups(context);
-    if (flags.ownCluster) {
-      return runOn(context, layout, experiment, run);
-    }
-    return withVisit(context, layout, experiment, (stay) => runOn(stay.context, layout, experiment, run, stay.journal));
+/** @returns undefined if it is not known here, as for a cluster inside a container, which is checked there */
+async function sizeOfHost(context: Context, flags: RunFlags): Promise<Parameters<typeof missingFlags>[0] | undefined> {
+  if (flags.cluster !== undefined && kindOf(context, flags) === 'processes') {
+    return readConfig(clusterLayout(context.home, flags.cluster));
   }
-  checkOfficialExperiment(context, experiment, chosenComponents(flags.official));
+  const daemons = await (await namedCluster(context, flags, '')).daemons();
+  return daemons.length === 0 ? undefined : sizeOf(daemons);
+}
+
+async function runOnOwn(context: Context, experiment: Experiment, run: RunRequest): Promise<void> {
+  const { flags } = run;
   // Without root, a cluster with nodes runs inside a container, which has cgroups of its own.
-  if (experiment.cluster.nodes === 0 && hasLimits(experiment.steps)) requireCgroups(context);
+  if (kindOf(context, flags) === 'processes' && experiment.cluster.nodes === 0 && hasLimits(experiment.steps)) {
+    requireCgroups(context);
+  }
   announceOwn(context, experiment, run);
+  const people = forPeople(context, flags);
   const wanted = { name: clusterNameFor(experiment.name), keeps: flags.keep === true };
-  await withOwnCluster(forPeople(context, flags), wanted, async (layout) => {
-    await start(forPeople(context, flags), layout, experiment, flags);
+  await withOwnCluster(people, wanted, async (layout) => {
+    await makeCluster(people, layout, experiment, flags);
     await enter(context, layout, run);
-    await runOn(context, layout, experiment, run);
+    await runOn(context, await providerOf({ context: people, name: layout.name, layout }).cluster(), experiment, run);
   });
+}
+
+/** @param host undefined inside a container, if the cluster was made for this run */
+async function runOnNamed(
+  context: Context,
+  host: Host | undefined,
+  experiment: Experiment,
+  run: RunRequest,
+): Promise<void> {
+  const { flags } = run;
+  const layout = flags.cluster === undefined ? undefined : clusterLayout(context.home, flags.cluster);
+  if (layout !== undefined) {
+    await enter(context, layout, run);
+  }
+  const play = async (stay: Pick<Stay, 'context' | 'folder'> & Partial<Stay>): Promise<void> => {
+    const cluster = await namedCluster(forPeople(stay.context, flags), flags, stay.folder);
+    await runOn(stay.context, cluster, experiment, run, host && stay.journal && { host, journal: stay.journal });
+  };
+  if (host === undefined) {
+    return play({ context, folder: '' });
+  }
+  const hasDaemons = layout !== undefined && kindOf(context, flags) === 'processes';
+  await withVisit(context, hasDaemons ? layout : host.kubeconfig, experiment, play);
 }
 
 /** @throws Exit if the cluster is inside a container, after the run has taken place there */
@@ -152,42 +172,46 @@ async function enter(context: Context, layout: ClusterLayout, run: RunRequest): 
   }
 }
 
-/** @param journal absent if the cluster was made for this run */
+/** @param visit absent if the cluster was made for this run */
 async function runOn(
   context: Context,
-  layout: ClusterLayout,
+  cluster: Cluster,
   experiment: Experiment,
   run: RunRequest,
-  journal?: Journal,
+  visit?: { readonly host: Host; readonly journal: Journal },
 ): Promise<void> {
   const { flags } = run;
-  const { profile, bugs = [], official, failures = 'upstream', mitigations } = requireConfig(layout);
-  const mode = { failures, ...(mitigations && { mitigations }) };
-  if (journal !== undefined) {
-    const described = describeMode(`cluster ${layout.name}`, { profile, bugs, ...mode });
-    announce(context, experiment, run, described, failures === 'mitigated' ? mitigatedNote(layout) : undefined);
+  const { profile, bugs = [], official, failures, mitigations } = await cluster.setup();
+  const mode = failures && { failures, ...(mitigations && { mitigations }) };
+  if (visit !== undefined) {
+    const described = mode ? describeMode(`cluster ${cluster.name}`, { profile, bugs, ...mode }) : visit.host.name;
+    announce(context, experiment, run, described, failures === 'mitigated' ? mitigatedNote(cluster) : undefined);
   }
-  const components = chosenComponents(undefined, official);
-  const swapped = components.length === 0 ? [] : [`--official ${components}`];
-  const clusterFlags = [
+  const components = chosenComponents(flags.official);
+  const ownFlags = [
     `--profile ${profile}`,
-    ...modeOptions(run.written, mode),
-    ...swapped,
+    ...modeOptions(run.written, mode ?? {}),
+    ...(components.length === 0 ? [] : [`--official ${components}`]),
     ...bugs.map((bug) => `--bug ${bug}`),
-  ].join(' ');
-  const where = journal === undefined ? clusterFlags : `--cluster ${flags.cluster}`;
-  // Checked only now, because starting the cluster may have started the engine.
-  if (allSteps(experiment.steps).some((step) => step.kind === 'fault' && killsEngine(step.request)))
+  ];
+  const place = flags.ownCluster ? [] : clusterWords(flags).map(shellWord);
+  const where = [...place, ...(visit === undefined ? ownFlags : [])].join(' ');
+  // This comes only now, because starting the cluster may have started the engine.
+  if (kindOf(context, flags) === 'processes') {
+    requireComputer(context, experiment);
+  }
+  const setting = { profile, where, bugs, ...withoutUndefined({ mode, official, journal: visit?.journal }) };
+  await execute(context, mode ? inMode(experiment, mode) : experiment, run, { cluster, ...setting });
+}
+
+/** @throws Failure if this computer lacks what the faults on its processes need */
+function requireComputer(context: Context, { steps }: Experiment): void {
+  if (hasLimits(steps)) {
+    requireCgroups(context);
+  }
+  if (allSteps(steps).some((step) => step.kind === 'fault' && killsEngine(step.request))) {
     requireOwnEngine(context);
-  await execute(context, inMode(experiment, mode), run, {
-    cluster: processCluster(forPeople(context, flags), layout),
-    profile,
-    mode,
-    bugs,
-    ...(official && { official: officialVersions(official) }),
-    where,
-    journal,
-  });
+  }
 }
 
 /** The same run, for a cluster inside a container. */
@@ -229,61 +253,6 @@ function virtualWaits(context: Context, flags: RunFlags): NonNullable<RunOptions
     toldMs = clock.monotonicMs();
     showProgress(context, flags, `  … ${what} (${formatDuration(waitedMs)} of virtual time so far)`);
   };
-}
-
-async function runElsewhere(
-  context: Context,
-  experiment: Experiment,
-  run: RunRequest,
-  kubeconfig: string,
-): Promise<void> {
-  announce(context, experiment, run, `the cluster of ${kubeconfig}`);
-  const where = `--kubeconfig ${shellWord(kubeconfig)}`;
-  await withVisit(context, resolve(kubeconfig), experiment, ({ journal, ...stay }) => {
-    const cluster = foreignCluster(stay.context, resolve(kubeconfig), stay.folder);
-    return execute(context, experiment, run, { cluster, profile: 'upstream', where, journal });
-  });
-}
-
-async function start(
-  context: Context,
-  layout: ClusterLayout,
-  { cluster }: Experiment,
-  { profile, bug = [], official, officialDir, yes }: RunFlags,
-): Promise<void> {
-  const { runUp } = await import('../clusters/up.ts');
-  // Suppress the "Next:" hints of `up`.
-  const quiet: Context = { ...context, terminal: { ...context.terminal, out: () => undefined } };
-  // The official kubelet has some of these only in its configuration file.
-  const given = cluster.kubeletArg?.filter((flag) => !defaultFlags.includes(flag));
-  const hasOfficialKubelet = chosenComponents(official).includes('kubelet');
-  const kubeletArg = given?.filter((flag) => !(hasOfficialKubelet && /^(cpu|memory)=/.test(flag)));
-  if (kubeletArg?.length !== given?.length) {
-    context.terminal.err("Warning: The official kubelet reports this host's CPU and memory, and not the experiment's.");
-  }
-  await runUp(quiet, layout.name, {
-    ...cluster,
-    ...withoutUndefined({ official, officialDir, yes, kubeletArg }),
-    ...(hasOfficialKubelet && { runtime: 'containerd' }),
-    profile,
-    mitigation: cluster.mitigations,
-    bug,
-    enableFaultInjection: true,
-    bindAddress: LOOPBACK,
-  });
-}
-
-/** @throws Failure if the cluster is too small for the experiment */
-function checkCluster(context: Context, layout: ClusterLayout, experiment: Experiment): void {
-  const config = readConfig(layout);
-  // A cluster inside a container is checked there.
-  if (config === undefined) {
-    return;
-  }
-  checkOfficialExperiment(context, experiment, chosenComponents(undefined, config.official));
-  const flags = missingFlags(config, experiment.cluster);
-  if (flags.length > 0)
-    throw new Failure(`Cluster "${layout.name}" is too small for this experiment: it needs ${flags.join(' ')}`);
 }
 
 interface RunTarget extends RunSetting {

@@ -1,4 +1,5 @@
 // `wherry lab run own-service`: plays its experiments, saves their reports beside the answer, and prints that.
+
 import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { omit, withoutUndefined } from '@wherry/formats';
@@ -20,6 +21,7 @@ import { invariantLines } from './print-result.ts';
 import { printJson, type RunRequest, type RunSetting, repeatingCommand, showProgress } from './report-run.ts';
 import { CHECK_FAILED, createRunFolder, pageAssets, saveRun } from './runs.ts';
 import { defaultParallel, TrialPool } from './trial-pool.ts';
+import { makesItsCluster } from './where.ts';
 
 /** Left to itself, V8 lets a process grow to several times what a run holds. */
 const SMALL_HEAP = ['--max-semi-space-size=16', '--heap-growing-percent=50'];
@@ -55,7 +57,7 @@ export async function runOwnService(
   const pages: { readonly title: string; readonly file: string; readonly html: string }[] = [];
   const combined = await answerOf(context, own, secrets, isSimulated, {
     parallel,
-    isGuest: flags.cluster !== undefined && !flags.ownCluster,
+    isGuest: !makesItsCluster(flags) && !flags.ownCluster,
     async play(experiment, part) {
       const result = await play(experiment);
       const html = renderReport(secrets.hide({ ...result, ...common }), pageAssets(context, 'report.js'));

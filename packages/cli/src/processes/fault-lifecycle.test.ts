@@ -1,12 +1,13 @@
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { endAllFaults } from '@wherry/clusters';
 import { faultStepId, seededRandom, systemClock, writeTally } from '@wherry/daemon';
 import { Progress } from '@wherry/kubectl';
-import { endAllFaults } from '@wherry/clusters';
 import type { Cluster } from '@wherry/lab';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Context } from '../context/context.ts';
+import { keepFaults, withFaults } from '../faults/fault-lifecycle.ts';
 import { down } from '../lifecycle/down.ts';
 import {
   damagedFaults,
@@ -19,7 +20,6 @@ import {
 } from '../state/fault-records.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { Locked } from '../state/lock.ts';
-import { keepFaults, withFaults } from '../faults/fault-lifecycle.ts';
 import { processCluster } from './process-cluster.ts';
 
 const owner = { name: 'a test', bound: false };
@@ -125,9 +125,7 @@ test('ending all faults continues past a failure, and retries one that depended 
   start.mockImplementation(async (member) => {
     if (member === 'hopeless' || !started().includes('engine')) throw new Error('it does not start');
   });
-  await expect(endAllFaults(site.faults, () => undefined)).rejects.toThrow(
-    `Cannot end fault ${id}: it does not start`,
-  );
+  await expect(endAllFaults(site.faults, () => undefined)).rejects.toThrow(`Cannot end fault ${id}: it does not start`);
   expect(readFaults(site).map((fault) => fault.id)).toEqual([id]);
 });
 
@@ -223,6 +221,6 @@ test('a fault that nothing tells how to undo stays listed', async () => {
   for (const file of filesOfFault(site, id)) {
     await writeFile(file, '');
   }
-  await site.faults.end(id);
+  await expect(site.faults.end(id)).rejects.toThrow('its record and the copy of it are damaged');
   expect(damagedFaults(site)).toEqual([id]);
 });

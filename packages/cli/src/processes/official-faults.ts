@@ -49,16 +49,9 @@ export function checkOfficialFault(
 /** @throws Failure for the first step that cannot work with these programs */
 export function checkOfficialExperiment(
   host: Host,
-  { name, steps, cluster }: Experiment,
+  { name, steps }: Experiment,
   official: readonly OfficialComponent[],
 ): void {
-  if (cluster.topology !== undefined)
-    throw new Failure(
-      `Cannot run ${name} on processes: kubeadm's topology needs --simulate. On the machines of "wherry up --kubeadm", make its fault with "wherry fault add"`,
-    );
-  if (cluster.timeOfDay !== undefined) {
-    throw new Failure(`Cannot run ${name} on processes: "timeOfDay" needs --simulate`);
-  }
   for (const step of allSteps(steps)) {
     if (step.kind === 'fault') checkOfficialFault(host, step.request, official);
     if (commandOf(step).startsWith('store recover') && official.includes('etcd'))

@@ -13,14 +13,19 @@ export function faultCommands(parent: Command, host: CommandHost): Command {
   const define = (usage: string, description: string): Command =>
     host.withClusterFlags(group.command(usage).description(description));
 
-  const add = define('add <kind> <targets...>', 'inject a fault for a limited time; "wherry fault kinds" lists the kinds');
+  const add = define(
+    'add <kind> <targets...>',
+    'inject a fault for a limited time; "wherry fault kinds" lists the kinds',
+  );
   for (const [flag, help, initial] of faultOptions) {
     add.option(flag, help, initial);
   }
   add
     .addHelpText('after', TARGETS)
     .action((kind: string, targets: string[], flags: FaultFlags, command) =>
-      withCluster(host, command, 'operate', ({ addFault }, cluster) => addFault(context, cluster, kind, targets, flags)),
+      withCluster(host, command, 'operate', ({ addFault }, cluster) =>
+        addFault(context, cluster, kind, targets, flags),
+      ),
     );
   group
     .command('kinds')

@@ -4,6 +4,7 @@ import type { InvariantId } from '../checks/invariants.ts';
 import type { ApiLoadRequest } from '../clients/request.ts';
 import { isLimit } from '../faults/limits.ts';
 import type { FaultRequest } from '../faults/request.ts';
+import type { DaemonState } from '../members/member.ts';
 import type { ParameterValues } from './parameters.ts';
 
 /** How many of each component an experiment needs. The default is one of each daemon, and no nodes unless `needsNodes`. */
@@ -16,7 +17,7 @@ export interface ClusterSize {
   readonly hollowNodes: number;
   /** DNS servers; one if absent. */
   readonly dns?: number;
-  /** Only in a simulation: the daemons with one number share a machine, and use each other. */
+  /** In a simulation and on machines: the daemons with one number share a machine, and use each other. */
   readonly topology?: 'kubeadm';
   /** Only in a simulation: when it starts, as `02:59:30` in UTC. By default the seed decides. */
   readonly timeOfDay?: string;
@@ -62,6 +63,22 @@ export const defaultClusterSize: ClusterSize = {
   hollowNodes: 0,
 };
 
+/** The size of a running cluster. The nodes of the control plane do not count, since they take no ordinary pods. */
+export function sizeOf(daemons: readonly DaemonState[]): ClusterSize {
+  const ofKind = (wanted: string) => daemons.filter(({ kind }) => kind === wanted);
+  const controlPlanes = ofKind('apiserver').flatMap(({ machine }) => machine ?? []);
+  return {
+    stores: ofKind('store').length,
+    apiservers: ofKind('apiserver').length,
+    schedulers: ofKind('scheduler').length,
+    controllerManagers: ofKind('controller-manager').length,
+    nodes: ofKind('kubelet').filter(({ node = '' }) => !controlPlanes.includes(node)).length,
+    hollowNodes: ofKind('hollow-nodes')[0]?.hollowNodes ?? 0,
+    dns: Math.max(1, ofKind('dns').length),
+    ...(controlPlanes.length > 0 && { topology: 'kubeadm' }),
+  };
+}
+
 /** The flags of `wherry up` that would make a cluster large enough. */
 export function missingFlags(
   present: { readonly [Part in keyof ClusterSize]?: ClusterSize[Part] | undefined },
@@ -70,8 +87,7 @@ export function missingFlags(
   const parts = Object.keys(defaultClusterSize) as Exclude<keyof ClusterSize, 'topology' | 'timeOfDay'>[];
   const missing = parts.filter((part) => (present[part] ?? 0) < (needed[part] ?? 0));
   if ((present.dns ?? 1) < (needed.dns ?? 1)) missing.push('dns');
-  if (needed.topology !== undefined && present.topology !== needed.topology)
-    return [`${needed.topology}'s simulated topology`];
+  if (needed.topology !== undefined && present.topology !== needed.topology) return [`${needed.topology}'s topology`];
   if (needed.timeOfDay !== undefined && present.timeOfDay !== needed.timeOfDay) {
     return [`a simulated start at ${needed.timeOfDay}`];
   }

@@ -3,42 +3,12 @@ import { faultStepId } from '@wherry/daemon';
 import { clientFaultsOf } from './client-faults.ts';
 import { type FaultStep, killsEngine } from './plan.ts';
 import type { FaultRecord } from './record.ts';
-import { type FaultName, type FaultRequest, readField, targetedPod } from './request.ts';
-
-const units: Readonly<Record<FaultName, string>> = {
-  kill: 'daemon',
-  'change-address': 'daemon',
-  pause: 'daemon',
-  'kill-node': 'node',
-  'power-loss': 'machine',
-  'disconnect-node': 'node',
-  partition: 'packet',
-  delay: 'message',
-  'packet-loss': 'packet',
-  'slow-cpu': 'pod',
-  'limit-cpu': 'daemon',
-  'limit-memory': 'daemon',
-  'slow-disk': 'sync',
-  'full-disk': 'disk operation',
-  'failing-disk': 'sync',
-  'torn-write': 'write',
-  'corrupt-disk': 'write',
-  clock: 'process',
-  'stale-cache': 'cache update',
-  'drop-watches': 'watch',
-  'corrupt-field': 'write',
-  'lag-watch': 'watch',
-  'stall-watch': 'watch',
-  'lose-response': 'write',
-  'refuse-requests': 'request',
-  'delay-requests': 'request',
-  'cut-off': 'request',
-};
+import { type FaultRequest, faultNames, readField, targetedPod } from './request.ts';
 
 /** What the hits of this fault count, in the singular. */
 export function unitOfHits(request: FaultRequest): string {
   if (killsEngine(request)) return 'engine';
-  return targetedPod(request) === undefined ? units[request.kind] : 'pod';
+  return targetedPod(request) === undefined ? faultNames[request.kind].hits : 'pod';
 }
 
 /**
@@ -119,5 +89,5 @@ function requestsLookedFor(request: FaultRequest): string | undefined {
   if (kind === 'cut-off') {
     return `a request of ${client}${after === 0 ? '' : ` after ${describeHits({ hits: after, unit: 'write' })}${which}`}`;
   }
-  return `a ${kind === 'lose-response' ? 'successful write' : units[kind]} of ${client}${which}`;
+  return `a ${kind === 'lose-response' ? 'successful write' : faultNames[kind].hits} of ${client}${which}`;
 }

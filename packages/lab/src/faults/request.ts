@@ -1,3 +1,4 @@
+import type { Capability } from '../members/capabilities.ts';
 import { type ClientOptions, clientFaultsOf } from './client-faults.ts';
 import { readMemory } from './limits.ts';
 
@@ -27,89 +28,206 @@ interface FaultDescription {
   readonly what: string;
   /** Network faults have two targets; the second may be `docker`. */
   readonly targets: 1 | 2;
-  readonly needs?: readonly FaultOption[];
+  /** The options that it must have, and those that it may have. */
+  readonly requires?: readonly FaultOption[];
   readonly takes?: readonly FaultOption[];
+  /** What a cluster must be able to do for it, if its targets are daemons or nodes. */
+  readonly needs: Capability;
+  /** What its hits count, in the singular. */
+  readonly hits: string;
+  /** It does its harm at once, so an experiment may give it no duration. */
+  readonly isInstant?: true;
 }
 
 /** Every fault, in the order of `wherry fault kinds`. */
 export const faultNames = {
-  kill: { what: 'kills a daemon or the Docker engine, and restarts it when the fault ends', targets: 1 },
-  'change-address': { what: 'kills a store member, and restarts it at a new address when the fault ends', targets: 1 },
-  pause: { what: 'freezes a daemon or a pod; its connections stay open', targets: 1 },
-  'kill-node': { what: "kills a node's kubelet, proxy and containers, like a power failure", targets: 1 },
+  kill: {
+    what: 'kills a daemon or the Docker engine, and restarts it when the fault ends',
+    targets: 1,
+    needs: 'daemons',
+    hits: 'daemon',
+    isInstant: true,
+  },
+  'change-address': {
+    what: 'kills a store member, and restarts it at a new address when the fault ends',
+    targets: 1,
+    needs: 'addresses',
+    hits: 'daemon',
+    isInstant: true,
+  },
+  pause: {
+    what: 'freezes a daemon or a pod; its connections stay open',
+    targets: 1,
+    needs: 'daemons',
+    hits: 'daemon',
+  },
+  'kill-node': {
+    what: "kills a node's kubelet, proxy and containers, like a power failure",
+    targets: 1,
+    needs: 'nodes',
+    hits: 'node',
+    isInstant: true,
+  },
   'power-loss': {
     what: "in a simulation: switches off a daemon's machine, so its peers hear nothing and unsynced data is lost",
     targets: 1,
+    needs: 'power',
+    hits: 'machine',
+    isInstant: true,
   },
-  'disconnect-node': { what: 'disconnects a node or a pod from the network; its containers keep running', targets: 1 },
-  partition: { what: 'silently drops all traffic between daemons', targets: 2, takes: ['oneWay'] },
+  'disconnect-node': {
+    what: 'disconnects a node or a pod from the network; its containers keep running',
+    targets: 1,
+    needs: 'nodes',
+    hits: 'node',
+  },
+  partition: {
+    what: 'silently drops all traffic between daemons',
+    targets: 2,
+    takes: ['oneWay'],
+    needs: 'links',
+    hits: 'packet',
+  },
   delay: {
     what: 'delays traffic between daemons',
     targets: 2,
-    needs: ['delayMs'],
+    requires: ['delayMs'],
     takes: ['jitterMs', 'oneWay'],
+    needs: 'hooks',
+    hits: 'message',
   },
   'packet-loss': {
     what: 'drops some packets between daemons, which TCP retransmits',
     targets: 2,
-    needs: ['percent'],
+    requires: ['percent'],
     takes: ['oneWay'],
+    needs: 'links',
+    hits: 'packet',
   },
-  'slow-cpu': { what: "limits each of a pod's containers to a percentage of one core", targets: 1, needs: ['percent'] },
-  'limit-cpu': { what: 'limits a daemon to a percentage of one core', targets: 1, needs: ['percent'] },
+  'slow-cpu': {
+    what: "limits each of a pod's containers to a percentage of one core",
+    targets: 1,
+    requires: ['percent'],
+    needs: 'pod-cpu',
+    hits: 'pod',
+  },
+  'limit-cpu': {
+    what: 'limits a daemon to a percentage of one core',
+    targets: 1,
+    requires: ['percent'],
+    needs: 'limits',
+    hits: 'daemon',
+  },
   'limit-memory': {
     what: "limits a daemon's memory; one that needs more is killed, and restarted after a back-off",
     targets: 1,
-    needs: ['memory'],
+    requires: ['memory'],
+    needs: 'limits',
+    hits: 'daemon',
   },
-  'slow-disk': { what: "delays each fsync on a store member's disk", targets: 1, needs: ['delayMs'] },
-  'full-disk': { what: "leaves no space for new files on a store member's disk", targets: 1 },
-  'failing-disk': { what: "fails each fsync on a store member's disk; the member exits", targets: 1 },
-  'torn-write': { what: 'kills a store member in the middle of each write', targets: 1 },
-  'corrupt-disk': { what: 'flips a bit in the latest write of a store member; the next start detects it', targets: 1 },
-  clock: { what: "skews a daemon's clock, or changes its rate", targets: 1, takes: ['skewMs', 'rate'] },
+  'slow-disk': {
+    what: "delays each fsync on a store member's disk",
+    targets: 1,
+    requires: ['delayMs'],
+    needs: 'hooks',
+    hits: 'sync',
+  },
+  'full-disk': {
+    what: "leaves no space for new files on a store member's disk",
+    targets: 1,
+    needs: 'hooks',
+    hits: 'disk operation',
+  },
+  'failing-disk': {
+    what: "fails each fsync on a store member's disk; the member exits",
+    targets: 1,
+    needs: 'hooks',
+    hits: 'sync',
+  },
+  'torn-write': {
+    what: 'kills a store member in the middle of each write',
+    targets: 1,
+    needs: 'hooks',
+    hits: 'write',
+  },
+  'corrupt-disk': {
+    what: 'flips a bit in the latest write of a store member; the next start detects it',
+    targets: 1,
+    needs: 'hooks',
+    hits: 'write',
+    isInstant: true,
+  },
+  clock: {
+    what: "skews a daemon's clock, or changes its rate",
+    targets: 1,
+    takes: ['skewMs', 'rate'],
+    needs: 'hooks',
+    hits: 'process',
+  },
   'stale-cache': {
     what: 'makes the watch cache of an API server lag behind the store',
     targets: 1,
-    needs: ['delayMs'],
+    requires: ['delayMs'],
+    needs: 'hooks',
+    hits: 'cache update',
   },
-  'drop-watches': { what: 'closes all watches on an API server', targets: 1 },
+  'drop-watches': {
+    what: 'closes all watches on an API server',
+    targets: 1,
+    needs: 'hooks',
+    hits: 'watch',
+    isInstant: true,
+  },
   'corrupt-field': {
     what: 'overrides one field of an object on every write to the store',
     targets: 1,
-    needs: ['field'],
+    requires: ['field'],
+    needs: 'hooks',
+    hits: 'write',
   },
   'lag-watch': {
     what: "delays the events of one client's watches",
     targets: 1,
-    needs: ['delayMs'],
+    requires: ['delayMs'],
     takes: ['resource'],
+    needs: 'hooks',
+    hits: 'watch',
   },
   'stall-watch': {
     what: "holds the events of one client's watches until the fault ends",
     targets: 1,
     takes: ['resource', 'expire'],
+    needs: 'hooks',
+    hits: 'watch',
   },
   'lose-response': {
     what: "commits one client's writes, and answers them with a timeout",
     targets: 1,
     takes: ['resource', 'verb', 'status', 'times'],
+    needs: 'hooks',
+    hits: 'write',
   },
   'refuse-requests': {
     what: "answers one client's requests with an error",
     targets: 1,
     takes: ['resource', 'verb', 'status', 'times'],
+    needs: 'hooks',
+    hits: 'request',
   },
   'delay-requests': {
     what: "makes one client's requests wait before they are served",
     targets: 1,
-    needs: ['delayMs'],
+    requires: ['delayMs'],
     takes: ['resource', 'verb'],
+    needs: 'hooks',
+    hits: 'request',
   },
   'cut-off': {
     what: 'refuses all requests of one client after its nth write, and stalls its watches',
     targets: 1,
     takes: ['after', 'resource', 'verb'],
+    needs: 'hooks',
+    hits: 'request',
   },
 } as const satisfies Readonly<Record<string, FaultDescription>>;
 
@@ -122,6 +240,18 @@ export const allFaultNames: readonly string[] = Object.keys(faultNames);
 /** The rows of `wherry fault kinds`. */
 export const describeFaultKinds = (): readonly (readonly [kind: string, what: string])[] =>
   Object.entries(faultNames).map(([kind, { what }]) => [kind, what]);
+
+/** What a cluster must be able to do to make this fault on these targets. */
+export function needOfFault({ kind, targets }: Pick<FaultRequest, 'kind' | 'targets'>): Capability {
+  const [first = '', second] = targets;
+  if (kind === 'kill' && first === 'docker') {
+    return 'engine';
+  }
+  if (second === 'docker') {
+    return 'engine-link';
+  }
+  return kind !== 'slow-cpu' && first.startsWith('pods/') ? 'pods' : faultNames[kind].needs;
+}
 
 const podFaults: readonly FaultName[] = ['pause', 'disconnect-node', 'slow-cpu'];
 
@@ -167,8 +297,8 @@ export function checkRequest(request: FaultRequest, spell = (flag: string) => fl
     const wanted = description.targets === 1 ? 'one target' : 'two targets, from and to';
     throw new Error(`A fault "${fault}" needs ${wanted}, not ${count}`);
   }
-  const allowed = [...(description.needs ?? []), ...(description.takes ?? [])];
-  for (const name of description.needs ?? []) {
+  const allowed = [...(description.requires ?? []), ...(description.takes ?? [])];
+  for (const name of description.requires ?? []) {
     if (request[name] === undefined) throw new Error(`A fault "${fault}" needs ${spell(optionNames[name])}`);
   }
   for (const name of Object.keys(optionNames) as FaultOption[]) {
@@ -188,21 +318,11 @@ export function checkRequest(request: FaultRequest, spell = (flag: string) => fl
   if (request.field !== undefined) readField(request.field);
 }
 
-/** These do their harm at once, so an experiment may give them no duration. */
-const instantFaults: readonly FaultName[] = [
-  'kill',
-  'change-address',
-  'kill-node',
-  'power-loss',
-  'drop-watches',
-  'corrupt-disk',
-];
-
 /** @returns what the fault needs in order to have an effect; undefined if it has that */
 function missingAmount(request: FaultRequest, spell: (flag: string) => string): string | undefined {
   const { kind, forMs, delayMs, jitterMs = 0, percent = 0, skewMs = 0, rate = 1 } = request;
-  if (forMs <= 0 && !instantFaults.includes(kind) && request.expire !== true)
-    return `a ${spell('--for')} of more than 0`;
+  const { isInstant }: FaultDescription = faultNames[kind];
+  if (forMs <= 0 && !isInstant && request.expire !== true) return `a ${spell('--for')} of more than 0`;
   if (jitterMs < 0) return `a ${spell('--jitter')} of at least 0`;
   if (delayMs !== undefined && (delayMs < 0 || delayMs + jitterMs === 0)) return `a ${spell('--delay')} of more than 0`;
   if (kind === 'packet-loss' && percent === 0) return `a ${spell('--percent')} of more than 0`;

@@ -3,13 +3,13 @@ import { AbsenceObserver } from '../facts/absences.ts';
 import { ownExits } from './exits.ts';
 
 /** @param states one for each second: `r` is running, and `-` is gone */
-function absencesOf(states) {
+async function absencesOf(states) {
   let second = 0;
-  const daemons = () => [
+  const daemons = async () => [
     { name: 'scheduler-1', kind: 'scheduler', state: states[second] === 'r' ? 'running' : 'gone' },
   ];
   const observer = new AbsenceObserver(daemons, { now: () => second * 1000 });
-  for (; second < states.length; second++) observer.poll();
+  for (; second < states.length; second++) await observer.poll();
   return observer.absences;
 }
 
@@ -31,8 +31,8 @@ test.each([
   ['an exit during that command', 'rr--r', { steps: [up], events: [logged] }, [[2000, 4000]]],
   ['an exit during a partition', 'rr--', { outages: [outage('partition', 0, 9000)] }, [[2000, undefined]]],
   ['an exit before a killed daemon is ready', 'r--r--', { outages: [outage('kill', 500, 9000)] }, [[4000, undefined]]],
-])('%s', (_, states, causes, expected) => {
-  const exits = ownExits(absencesOf(states), { outages: [], steps: [], events: [], ...causes });
+])('%s', async (_, states, causes, expected) => {
+  const exits = ownExits(await absencesOf(states), { outages: [], steps: [], events: [], ...causes });
   expect(exits.map(({ atMs, restartedMs }) => [atMs, restartedMs])).toEqual(expected);
 });
 
@@ -54,7 +54,7 @@ test.each([
     [1600, 4000],
   ],
   ['the poll, if the log does not tell', [line('bound a pod', 1100)], [2000, 4000]],
-])('an exit is dated by %s', (_, events, expected) => {
-  const [{ atMs, restartedMs }] = ownExits(absencesOf('rr--r'), { outages: [], steps: [], events });
+])('an exit is dated by %s', async (_, events, expected) => {
+  const [{ atMs, restartedMs }] = ownExits(await absencesOf('rr--r'), { outages: [], steps: [], events });
   expect([atMs, restartedMs]).toEqual(expected);
 });

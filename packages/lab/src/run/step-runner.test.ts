@@ -15,9 +15,13 @@ async function run(steps) {
     return { code: verb === 'fail' ? 1 : 0, output: `${verb} ${name}` };
   };
   const runner = new StepRunner({
-    cluster: { folder: '/lab', members: async () => [], command },
     client: { apply: async (_, object) => applied.push(object) },
-    faults: { begin: async () => ({ id: 'f1', steps: [] }), end: async (id) => ended.push(id), recorded: () => [] },
+    cluster: {
+      folder: '/lab',
+      members: async () => [],
+      command,
+      faults: { begin: async () => ({ id: 'f1', steps: [] }), end: async (id) => ended.push(id), recorded: () => [] },
+    },
     clock: systemClock,
     random: seededRandom(1),
     profile: 'fast',

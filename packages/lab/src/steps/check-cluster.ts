@@ -1,8 +1,8 @@
 // What only the running cluster can tell about the names in conditions.
 import { suggest } from '@wherry/formats';
-import type { Member } from '../cluster/lab-cluster.ts';
 import { changesCluster, mayCreateNode } from '../experiments/check-conditions.ts';
 import { allSteps, type Condition, type Step } from '../experiments/experiment.ts';
+import type { Member } from '../members/member.ts';
 import { daemonsNamed, needsOfCondition, notOneDaemon } from './conditions.ts';
 
 export interface ClusterAtStart {

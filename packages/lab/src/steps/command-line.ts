@@ -1,9 +1,12 @@
 import { isObject } from '@wherry/formats';
+import { splitArguments } from '../experiments/arguments.ts';
 import type { Step } from '../experiments/experiment.ts';
 import { mapSavedFields } from '../experiments/saved-fields.ts';
 import { asLiteralPattern, revealInObject, SubstitutionLimit } from '../experiments/substitution.ts';
+import { isFaultName, needOfFault } from '../faults/request.ts';
+import type { Need } from '../members/capabilities.ts';
 
-export { splitArguments } from '../experiments/arguments.ts';
+export { splitArguments };
 
 type Variables = ReadonlyMap<string, string>;
 
@@ -59,4 +62,11 @@ function substitute(
     if (problem !== undefined) throw new Error(problem);
     return value;
   });
+}
+
+/** The command itself, and for `fault add` what its fault needs. */
+export function needsOfCommand(line: string): readonly Need[] {
+  const [command = '', verb, kind = '', ...targets] = splitArguments(line);
+  const addsFault = command === 'fault' && verb === 'add' && isFaultName(kind);
+  return addsFault ? [{ command }, needOfFault({ kind, targets })] : [{ command }];
 }

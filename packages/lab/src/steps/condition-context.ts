@@ -1,7 +1,7 @@
 import type { ApiClient } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import type { ApiLoad } from '../clients/api-load.ts';
-import type { ContainerRuns, ExperimentCluster } from '../cluster/experiment-cluster.ts';
+import type { Cluster, ContainerRuns } from '../cluster/cluster.ts';
 import type { Observation } from '../facts/observations.ts';
 import type { Traffic } from '../load/traffic.ts';
 import type { ModelChecker } from '../models/model-checker.ts';
@@ -26,7 +26,7 @@ export interface Observers {
 
 /** All that the check of a condition can look at. */
 export interface ConditionContext extends Observers {
-  readonly cluster: Pick<ExperimentCluster, 'members' | 'command'>;
+  readonly cluster: Pick<Cluster, 'members' | 'command'>;
   readonly client: ApiClient;
   readonly clock: Clock;
   /** When the step before was over. */

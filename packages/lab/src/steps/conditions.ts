@@ -21,15 +21,15 @@ import { unlessNotFound, withTimeout } from '@wherry/client';
 import { suggest } from '@wherry/formats';
 import { strayContainers } from '../checks/container-runs.ts';
 import { settledResources } from '../checks/settled.ts';
-import type { Capability } from '../cluster/capabilities.ts';
-import type { Member } from '../cluster/lab-cluster.ts';
 import type { Condition, ConditionKind } from '../experiments/experiment.ts';
 import { sourceOf } from '../facts/names.ts';
 import type { Observation } from '../facts/observations.ts';
+import type { Need } from '../members/capabilities.ts';
+import type { Member } from '../members/member.ts';
 import { CHECK_EVERY_MS } from '../models/model-checker.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { type Gap, lacks } from '../record/gaps.ts';
-import { splitArguments } from './command-line.ts';
+import { needsOfCommand, splitArguments } from './command-line.ts';
 import type { ConditionContext } from './condition-context.ts';
 import { judgeEndpoints, judgeNode, judgeObject, judgePods, podsOf, slicesOf, unmetSpecsOf } from './judge-objects.ts';
 import { type ObjectQuery, selecting } from './object-query.ts';
@@ -42,7 +42,6 @@ const UNMET_SHOWN_MAX = 5;
 const REQUEST_TIMEOUT_MS = 5_000;
 /** Each real command is a process, so polling one without a pause would take a whole core. */
 const REAL_COMMAND_PAUSE_MS = 500;
-const OWN_COMMAND = /^(store|daemon|node|pki|up|down)\b/;
 
 /** True if the condition holds, otherwise a description of the actual state. */
 type Answer = true | string;
@@ -50,7 +49,7 @@ type Answer = true | string;
 interface Row<Own> {
   /** Its words in the terminal and the report. */
   text(condition: Own): string;
-  needs(condition: Own): readonly Capability[];
+  needs(condition: Own): readonly Need[];
   /** @throws NeverHolds if waiting longer cannot help */
   check(condition: Own, context: ConditionContext, signal: AbortSignal): Answer | Promise<Answer>;
   /** For a condition on objects: the same check as a function of them, by which their changes date it. */
@@ -63,7 +62,7 @@ interface Row<Own> {
   readonly needsExperiment?: true;
 }
 
-const onlyApi = (): readonly Capability[] => [];
+const onlyApi = (): readonly Need[] => [];
 const outsideLab = ({ metadata }: ApiObject, _: Condition, lab: string): boolean => metadata?.namespace !== lab;
 
 const rows: { readonly [Kind in ConditionKind]: Row<Condition<Kind>> } = {
@@ -213,7 +212,7 @@ const rows: { readonly [Kind in ConditionKind]: Row<Condition<Kind>> } = {
   },
   run: {
     text: ({ run, matches }) => `wherry ${run} prints ${matches}`,
-    needs: ({ run }) => (OWN_COMMAND.test(run) ? ['own-commands'] : []),
+    needs: ({ run }) => needsOfCommand(run),
     async check({ run, matches }, { cluster }) {
       const { output } = await cluster.command(splitArguments(run));
       return new RegExp(matches).test(output) || `output: ${output.trim().slice(-500)}`;
@@ -279,7 +278,7 @@ export function checkCondition(condition: Condition, context: ConditionContext):
 }
 
 /** What a cluster must have, beyond the Kubernetes API, for the condition to be checked on it. */
-export const needsOfCondition = (condition: Condition): readonly Capability[] => rowOf(condition).needs(condition);
+export const needsOfCondition = (condition: Condition): readonly Need[] => rowOf(condition).needs(condition);
 
 /** @returns undefined for a condition that is not about objects */
 export const objectQuery = (condition: Condition): ObjectQuery | undefined => rowOf(condition).objects?.(condition);

@@ -7,8 +7,8 @@ import {
   type FaultRecord,
   type FaultRequest,
   type Faults,
-  killsEngine,
   type Member,
+  needOfFault,
   type PodStep,
   perform,
   planFault,
@@ -17,6 +17,7 @@ import {
   sumHits,
   targetedPod,
   undo,
+  whyLacks,
 } from '@wherry/lab';
 import { ENDED_FAULTS_MAX, holdOn, holdOnNode, isHindered, isUnplugged } from '@wherry/presets';
 import type { SimulatedProcess } from '../process/process.ts';
@@ -166,8 +167,7 @@ export class SimulatedFaults implements Faults {
 }
 
 export function whyNotSimulatedFault(request: FaultRequest): string | undefined {
-  if (killsEngine(request)) return 'a simulated node has no Docker engine';
-  return request.kind === 'slow-cpu' ? 'the programs of simulated pods take no time' : undefined;
+  return whyLacks('simulation', needOfFault(request));
 }
 
 type Operation =

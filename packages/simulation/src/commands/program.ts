@@ -1,10 +1,11 @@
 import { ownValue, suggest } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
+import { unsimulatedCommands } from '@wherry/lab';
 import { Command } from 'commander';
 import { NeedsRealCluster } from '../cluster/needs-real.ts';
 import type { Context, Definitions } from './definition.ts';
 import { kubectlCommands, ownCommands } from './definitions.ts';
-import { commandGroups, realCommands } from './names.ts';
+import { commandGroups } from './names.ts';
 
 export type Write = (text: string, stream: 'stdout' | 'stderr') => void;
 
@@ -42,7 +43,7 @@ export function createProgram(first: string | undefined, context: Context, optio
   program.configureHelp({ subcommandTerm: (command) => command.name(), minWidthToWrap: 20 });
   program.addHelpText('after', options.epilogue ?? '');
   program.helpCommand('help [command]', "Show this list, or a command's flags");
-  for (const [name, reason] of Object.entries(realCommands)) {
+  for (const [name, reason] of Object.entries(unsimulatedCommands)) {
     if (Object.hasOwn(more, name)) continue;
     const hidden = program.command(name, { hidden: true }).helpOption(false);
     hidden

@@ -1,7 +1,6 @@
 import { resourceTable } from '@wherry/api';
 import { describeCommands } from '@wherry/kubectl/portable';
-import { allFaultNames } from '@wherry/lab';
-import { realCommands } from '../commands/names.ts';
+import { allFaultNames, unsimulatedCommands } from '@wherry/lab';
 import { filters } from '../sh/filters.ts';
 import { commandTree, PROGRAM_NAMES } from './command-tree.ts';
 import { EDITORS } from './programs.ts';
@@ -62,7 +61,7 @@ function candidates(words: readonly string[], current: string, known: KnownNames
   }
   if (args.length > 0) return [];
   if (path !== '') return commands;
-  const simulated = commands.filter((name) => !Object.hasOwn(realCommands, name));
+  const simulated = commands.filter((name) => !Object.hasOwn(unsimulatedCommands, name));
   return [...simulated, 'help', ...(known.commands ?? [])];
 }
 

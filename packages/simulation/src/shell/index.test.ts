@@ -1,8 +1,8 @@
 // One file for all that this entry exports, since loading the simulation takes longer than the tests.
 import { readFileSync } from 'node:fs';
+import { unsimulatedCommands } from '@wherry/lab';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { SimulatedCluster } from '../cluster/cluster.ts';
-import { realCommands } from '../commands/names.ts';
 import { commandTree } from './command-tree.ts';
 import { completeLine, onlyReads, runCommand, runLine } from './index.ts';
 import { INSTALL_COMMAND } from './run-line.ts';
@@ -195,7 +195,7 @@ describe('runLine', () => {
   it('describes every command, and names the command that the README installs with', async () => {
     const all = (command) => [command, ...command.commands.flatMap(all)];
     const commands = commandTree()
-      .commands.filter((command) => !(command.name() in realCommands))
+      .commands.filter((command) => !(command.name() in unsimulatedCommands))
       .flatMap(all);
     expect(commands.filter((command) => command.description() === '').map((command) => command.name())).toEqual([]);
     expect((await type('help')).output).toMatch(/ lab +experiments/);

@@ -3,6 +3,7 @@ import { rm } from 'node:fs/promises';
 import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
+import { providerEvenIfDamaged } from '../../clusters/open.ts';
 import type { Context } from '../../context/context.ts';
 import { unlessCode } from '../../host/unless-code.ts';
 import { holdsCluster, namesIn } from '../../state/folder-contents.ts';
@@ -70,6 +71,6 @@ export async function removeCluster(context: Context, layout: ClusterLayout): Pr
     await rm(layout.folder, { recursive: true, force: true });
     return;
   }
-  const { runDown } = await import('../../clusters/down.ts');
-  await runDown({ ...context, signal: new AbortController().signal }, layout.name, true);
+  const uninterrupted = { ...context, signal: new AbortController().signal };
+  await providerEvenIfDamaged({ context: uninterrupted, name: layout.name, layout }).down(true);
 }

@@ -1,6 +1,7 @@
 // What a study's results are results of, and the command that would show how far they hold for Kubernetes.
+
 import { Failure } from '@wherry/kubectl/failure';
-import { type Basis, type Experiment, type StudyPlan, settingText } from '@wherry/lab';
+import { type Basis, type Experiment, refusalOn, type StudyPlan, settingText } from '@wherry/lab';
 import type { FailureSettings } from '@wherry/presets';
 import { shellWord } from '../../host/shell-quote.ts';
 import { checkOfficialExperiment } from '../../processes/official-faults.ts';
@@ -68,6 +69,10 @@ function listOf(name: string, values: readonly string[]): string {
 
 /** Why the official programs cannot play it even for root on Linux. */
 function obstacleOf(experiment: Experiment, official: string): string | undefined {
+  const refusal = refusalOn('processes', experiment);
+  if (refusal !== undefined) {
+    return refusal.split('\n')[0];
+  }
   try {
     checkOfficialExperiment({ userId: 0, platform: 'linux' }, experiment, chosenComponents(official));
     return undefined;

@@ -1,4 +1,5 @@
 // Turns the flags of a study into its plan and its empty record. Every mistake is found here, before the first run.
+
 import { jsonEqual } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import {
@@ -29,22 +30,15 @@ import {
   writtenNames,
 } from '@wherry/lab';
 import { changeBugs, failureOptions } from '@wherry/presets';
-import { loadSimulation } from '../../bundles/simulation.ts';
 import type { Context } from '../../context/context.ts';
 import { shellWord } from '../../host/shell-quote.ts';
-import { checkOfficialExperiment } from '../../processes/official-faults.ts';
-import { clusterLayout } from '../../state/layout.ts';
-import { chosenComponents, officialVersions } from '../../state/official.ts';
-import { requireConfig } from '../../state/stored-config.ts';
+import { officialVersions } from '../../state/official.ts';
 import { countOf } from '../count-flag.ts';
 import { type ExperimentFile, experimentOf, findExperimentFile } from '../experiments.ts';
-import { requireWorksAnywhere } from '../foreign-cluster.ts';
 import { namespaceOf } from '../guest/consent.ts';
 import {
   experimentFor,
   flagChecker,
-  hostOf,
-  makesItsCluster,
   onRealProcesses,
   orFailure,
   type RunFlags,
@@ -52,6 +46,7 @@ import {
   requireManifests,
 } from '../prepare-run.ts';
 import { chooseSeed } from '../runs.ts';
+import { hostOf, makesItsCluster, namedCluster, requireRunnable } from '../where.ts';
 import { basisFor } from './basis.ts';
 
 export interface CheckedStudy {
@@ -83,10 +78,10 @@ export async function checkStudy(context: Context, given: string, flags: RunFlag
   const plan = planOf(context, file, flags);
   const secrets = new SecretValues();
   secrets.learnFile(file.text);
-  const { manifests, first, differsIn, reach } = await checkCombinations(context, { name, file, flags, plan, secrets });
+  const { manifests, first, differsIn, reach } = await checkCombinations(context, { file, flags, plan, secrets });
   if (differsIn.has('cluster') && !makesItsCluster(flags)) {
     throw new Failure(
-      'These values change the experiment\'s "cluster", so each run needs a new one: leave out --cluster and --kubeconfig',
+      'These values change the experiment\'s "cluster", so each run needs a new one: leave out the flag that names a running one',
     );
   }
 
@@ -143,23 +138,14 @@ interface Combined extends Pick<Study, 'manifests'>, Pick<CheckedStudy, 'reach'>
 /** Holds one experiment at a time, because one with padded objects is large. */
 async function checkCombinations(
   context: Context,
-  { name, file, flags, plan, secrets }: Pick<CheckedStudy, 'name' | 'file' | 'flags' | 'plan' | 'secrets'>,
+  { file, flags, plan, secrets }: Pick<CheckedStudy, 'file' | 'flags' | 'plan' | 'secrets'>,
 ): Promise<Combined> {
-  const simulation = flags.simulate && (await loadSimulation(context.root));
   const checkFlags = await flagChecker(context, flags);
   const check = (values: GivenValues): Experiment => {
     const experiment = experimentFor(file, flags, values);
     const withValues = Object.keys(values).length === 0 ? '' : ` (with ${describeValues(values)})`;
     checkFlags(experiment, values);
-    const obstacle = simulation?.whyNotSimulated(experiment);
-    if (obstacle) {
-      throw new Failure(`"${experiment.name}" needs real processes: ${obstacle}${withValues}`);
-    }
-    if (flags.kubeconfig !== undefined) {
-      requireWorksAnywhere(name, experiment);
-    } else if (!simulation) {
-      checkOfficialExperiment(context, experiment, chosenComponents(flags.official));
-    }
+    requireRunnable(context, experiment, flags, withValues);
     if (allSteps(experiment.steps).some((step) => step.kind === 'load' && step.path === '-')) {
       throw new Failure('The runs of a study cannot all read standard input: save the manifests in a file');
     }
@@ -177,7 +163,7 @@ async function checkCombinations(
   const record = new ManifestRecord();
   const differsIn = new Set<string>();
   const checkedPaths = new Set<string>();
-  const host = hostOf(context, flags);
+  const host = await hostOf(context, flags);
   const namespace = host && namespaceOf(host);
   const effects = new Map<string, Effect>();
   const objects = new Map<string, ObjectName>();
@@ -224,9 +210,10 @@ async function modeOf(context: Context, flags: RunFlags, experiment: Experiment 
   if (flags.kubeconfig !== undefined) {
     return `the cluster of ${flags.kubeconfig}`;
   }
-  if (flags.cluster !== undefined) {
-    const config = requireConfig(clusterLayout(context.home, flags.cluster));
-    return describeMode(`cluster ${flags.cluster}`, { failures: 'upstream', ...config });
+  if (!makesItsCluster(flags)) {
+    const cluster = await namedCluster(context, flags, '');
+    const { profile, bugs = [], failures = 'upstream', mitigations } = await cluster.setup();
+    return describeMode(`cluster ${cluster.name}`, { profile, bugs, failures, mitigations });
   }
   const { findOfficialPrograms } = await import('../../official/find-programs.ts');
   const official = await findOfficialPrograms(context, flags, undefined, { say: context.terminal.err, yes: flags.yes });

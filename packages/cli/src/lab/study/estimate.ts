@@ -1,10 +1,12 @@
 // How long a study on real processes will take.
+
 import { Failure } from '@wherry/kubectl/failure';
 import { counted, type Experiment, type GivenValues, SEARCH_VALUES_USUAL, stepTimes } from '@wherry/lab';
 import { changeBugs } from '@wherry/presets';
 import type { Context } from '../../context/context.ts';
-import { experimentFor, makesItsCluster } from '../prepare-run.ts';
+import { experimentFor } from '../prepare-run.ts';
 import { TrialPool } from '../trial-pool.ts';
+import { makesItsCluster } from '../where.ts';
 import type { CheckedStudy } from './check-study.ts';
 
 /** To make and remove a cluster, and to check the invariants. */

@@ -1,4 +1,5 @@
 // The two ways in which a study gets a run played: simulated in the pool, or on real processes by `wherry lab run`.
+
 import { Failure } from '@wherry/kubectl/failure';
 import { type GivenValues, isOwnService, type RunSummary } from '@wherry/lab';
 import { changeBugs } from '@wherry/presets';
@@ -10,6 +11,7 @@ import { tidyUp } from '../guest/tidy-up.ts';
 import { answerOf } from '../own-service/answer.ts';
 import { experimentFor, type RunFlags, setFlags } from '../prepare-run.ts';
 import { defaultParallel, PARALLEL_MAX, TrialPool } from '../trial-pool.ts';
+import { clusterWords } from '../where.ts';
 import type { CheckedStudy } from './check-study.ts';
 
 export interface Player extends Disposable {
@@ -76,9 +78,7 @@ export function runCommand({ name, flags }: CheckedStudy, values: GivenValues, s
 function runFlags(flags: RunFlags, values: GivenValues, seed: number): readonly string[] {
   const option = (flag: string, value: string | undefined) => (value === undefined ? [] : [flag, value]);
   return [
-    ...(flags.simulate ? ['--simulate'] : []),
-    ...option('--cluster', flags.cluster),
-    ...option('--kubeconfig', flags.kubeconfig),
+    ...clusterWords(flags),
     ...option('--official', flags.official),
     ...option('--official-dir', flags.officialDir),
     ...option('--profile', flags.profile === 'upstream' ? undefined : flags.profile),

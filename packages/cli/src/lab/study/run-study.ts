@@ -1,4 +1,5 @@
 // `wherry lab run` with several values or seeds.
+
 import { basename, join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { messageOf, pick, withoutUndefined } from '@wherry/formats';
@@ -22,8 +23,9 @@ import {
 import type { Context } from '../../context/context.ts';
 import { effectsOn, requireConsent } from '../guest/consent.ts';
 import { withEveryEnding } from '../guest/endings.ts';
-import { forPeople, hostOf, MITIGATED_ADVICE, type RunFlags } from '../prepare-run.ts';
+import { forPeople, MITIGATED_ADVICE, type RunFlags } from '../prepare-run.ts';
 import { CHECK_FAILED, createFolder, PAGE_FILE, recordFiles, removeOldest, studyAssets } from '../runs.ts';
+import { hostOf } from '../where.ts';
 import { type CheckedStudy, checkStudy } from './check-study.ts';
 import { estimateText, roughDuration } from './estimate.ts';
 import { type Player, realPlayer, runCommand, simulatedPlayer } from './players.ts';
@@ -34,7 +36,7 @@ const SAVE_EVERY_MS = 10_000;
 
 export async function runStudy(context: Context, given: string, flags: RunFlags): Promise<void> {
   const checked = await checkStudy(context, given, flags);
-  const host = hostOf(context, flags);
+  const host = await hostOf(context, flags);
   const effects = host === undefined ? [] : await effectsOn(context, host, checked.reach);
   if (host !== undefined) {
     await requireConsent(context, host, effects, flags.yes === true);

@@ -1,0 +1,12 @@
+import type { Experiment } from '@wherry/lab';
+import type { OfficialFlags } from './official.ts';
+
+/** The cluster that a run of the lab makes for itself: its file's `cluster`, and the flags of `lab run`. */
+export interface WantedCluster extends OfficialFlags {
+  /** Its `kubeletArg` has only what the file gives. */
+  readonly shape: Experiment['cluster'];
+  readonly profile: 'upstream' | 'fast';
+  readonly bugs: readonly string[];
+  /** Missing programs are installed without asking. */
+  readonly yes?: true;
+}
