@@ -1,9 +1,9 @@
 import { omit, withoutUndefined } from '@wherry/formats';
 import type { Context } from '../context/context.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
+import type { WantedCluster } from '../specs/wanted-cluster.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { chosenComponents } from '../state/official.ts';
-import type { WantedCluster } from '../state/wanted-cluster.ts';
 import { runUp } from './up.ts';
 
 /** Starts a cluster of `wherry up` for a run of the lab. */

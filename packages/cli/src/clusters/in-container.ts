@@ -20,7 +20,7 @@ export function inContainer(target: Target, record: ContainerRecord): Provider {
     importFolder: async (...args) => (await outside()).importFolder(context, await container(), name, ...args),
     copyLogs: async (folder) => (await outside()).copyLogs(await container(), folder),
     cluster: async () => (await import('../processes/process-cluster.ts')).processCluster(context, layout),
-    async enter({ refusal, status, ...command } = {}) {
+    async enter({ refusal, status, needsOnlyFolder: _, ...command } = {}) {
       if (status !== undefined) return (await outside()).forwardStatus(context, await container(), status.output);
       if (refusal !== undefined) throw new Failure(refusal);
       rejectCopy(layout);

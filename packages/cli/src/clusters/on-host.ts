@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { Failure } from '@wherry/kubectl/failure';
-import { hasAnyRecord } from '../state/folder-contents.ts';
+import { hasAnyRecord, namesIn } from '../state/folder-contents.ts';
 import type { Provider, Target } from './provider.ts';
 
 const images = () => import('../operations/image.ts');
@@ -34,7 +34,10 @@ export const onHost = ({ context, name, layout }: Target): Provider => ({
   makeSamples: async () => (await images()).makeSamples(context, name),
   enter: async () => undefined,
   async cluster() {
-    (await import('../specs/joined-node.ts')).requireKnown(layout);
+    // Its daemons can be stopped, and its faults ended, also if its configuration is damaged.
+    if (namesIn(layout.run).length === 0) {
+      (await import('../specs/joined-node.ts')).requireKnown(layout);
+    }
     return (await import('../processes/process-cluster.ts')).processCluster(context, layout);
   },
 });

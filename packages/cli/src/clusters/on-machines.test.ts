@@ -38,13 +38,11 @@ beforeEach(async () => {
 afterEach(() => rmSync(home, { recursive: true }));
 
 test.each([
-  ['daemon logs kubelet --name m', /In "wherry node shell control-plane-1 --name m", read "journalctl -u kubelet"/],
   ['store member list --name m', /"etcdctl .* member list"/],
   ['store snapshot restore f --name m', /"etcdutl snapshot restore/],
   ['pki renew --name m', /"kubeadm certs renew all"/],
   ['secrets-encrypt status --name m', /--encryption-provider-config/],
   ['reset --force --name m', /"kubeadm reset"/],
-  ['lab run node-dies --cluster m', /"wherry fault add --name m"/],
   ['up --control-planes 3 --name other', /need --kubeadm/],
   ['node shell node-1 --name other', /no cluster "other" whose nodes are machines/],
   ['status --name m', /no-engine.sock, which has the machines, does not answer/],

@@ -40,7 +40,11 @@ export function onMachines(target: Target): Provider {
       throw new Failure(`"${commandPath(command)}" is not for a cluster of kubeadm. In ${shell}, ${instead}`);
     },
     makeSamples: async () => (await images()).makeSamples(await machines()),
-    enter: async () => undefined,
-    cluster: async () => (await import('../machines/faults.ts')).kubeadmCluster(await withEngine()),
+    async enter({ needsOnlyFolder = false } = {}) {
+      if (!needsOnlyFolder) {
+        await withEngine();
+      }
+    },
+    cluster: async () => (await import('../machines/faults.ts')).kubeadmCluster(await machines()),
   };
 }

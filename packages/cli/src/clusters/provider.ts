@@ -40,6 +40,8 @@ export interface Provider {
 export interface Entry extends Partial<Forwarded> {
   /** Why it cannot. */
   readonly refusal?: string;
+  /** It can begin while the engine that has the cluster does not answer. */
+  readonly needsOnlyFolder?: boolean;
   /** It is `status`, which also tells of the container, and runs outside if that is stopped. */
   readonly status?: { readonly output?: 'json' };
 }

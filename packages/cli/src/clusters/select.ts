@@ -82,6 +82,7 @@ export function commandHost(context: Context): CommandHost {
     const entries = {
       status: { status: command.opts() },
       logs: { acceptsAnyFolder: true, worksWhenDown: true },
+      faults: { needsOnlyFolder: true },
       operate: {},
     } as const;
     return selectCluster(context, command, entries[purpose]);

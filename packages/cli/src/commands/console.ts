@@ -13,8 +13,11 @@ export const consoleCommand: CommandDefinition = (parent, context) => {
     .option('--open', 'open the page in a browser')
     .addHelpText('after', "\nThe printed link gives an administrator's rights until the command ends.")
     .action(async (flags: ConsoleFlags, command) => {
-      await openCluster(context, command).enter(inContainer(context, flags));
-      await (await import('../console/run-console.ts')).runConsole(context, flags);
+      const provider = openCluster(context, command);
+      await provider.enter(inContainer(context, flags));
+      if (provider.kind === 'machines')
+        await (await import('../console/machine-console.ts')).runMachineConsole(context, flags);
+      else await (await import('../console/run-console.ts')).runConsole(context, flags);
     });
 };
 

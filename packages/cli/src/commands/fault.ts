@@ -1,6 +1,6 @@
 import { faultCommands as defineFault } from '@wherry/clusters/commands';
 import { commandHost, selectCluster, withClusterFlags } from '../clusters/select.ts';
-import type { CommandDefinition } from '../context/context.ts';
+import { type CommandDefinition, uninterrupted } from '../context/context.ts';
 
 /** `wherry fault`, with the keeper that a real cluster needs. */
 export const faultCommands: CommandDefinition = (parent, context) => {
@@ -8,7 +8,7 @@ export const faultCommands: CommandDefinition = (parent, context) => {
   withClusterFlags(group.command('keep', { hidden: true }))
     .description('end faults when they expire')
     .action(async (_, command) => {
-      const { keepFaults, uninterrupted } = await import('../faults/fault-lifecycle.ts');
-      await keepFaults(context, await selectCluster(uninterrupted(context), command));
+      const { keepFaults } = await import('../faults/fault-lifecycle.ts');
+      await keepFaults(context, await selectCluster(uninterrupted(context), command, { needsOnlyFolder: true }));
     });
 };

@@ -11,10 +11,10 @@ import { writeLocation } from '../state/location.ts';
 
 const implementations = `
   clusters/container-operations clusters/down clusters/up console/machine-console console/run-console container/forward
-  joining/join joining/reset lab/fault-actions lab/run-lab lab/watch-lab lifecycle/restart-exited machines/doctor
-  machines/down machines/engine machines/faults machines/images machines/nodes machines/shell machines/status
-  machines/up operations/daemon operations/daemon-logs operations/doctor operations/image operations/node
-  operations/status pki/encryption-keys pki/init pki/kubeconfig pki/node pki/renew pki/rotate pki/store store/site
+  joining/join joining/reset compose/compose-cluster faults/fault-lifecycle lab/run-lab lab/watch-lab lifecycle/restart-exited machines/doctor
+  machines/down machines/engine machines/faults machines/images machines/nodes machines/shell
+  machines/up processes/process-cluster standalone/standalone-host operations/doctor operations/image
+  pki/encryption-keys pki/init pki/kubeconfig pki/node pki/renew pki/rotate pki/store store/site
   supervisor/supervise`;
 
 const lines = `
@@ -65,6 +65,8 @@ const context = {
 
 /** With this query the package's modules are loaded anew, apart from those that other tests of the process use. */
 const QUERY = '?recorded';
+const ACTIONS =
+  "data:text/javascript,export const actions = new Proxy({}, { get: (_, name) => name === 'then' ? undefined : recorder('actions', name) })";
 const sources = new URL('..', import.meta.url).href;
 
 beforeAll(async () => {
@@ -73,6 +75,9 @@ beforeAll(async () => {
   vi.stubEnv('WHERRY_CLUSTER', 'c');
   hooks = registerHooks({
     resolve(specifier, from, next) {
+      if (specifier === '@wherry/clusters' && from.parentURL?.endsWith(`select.ts${QUERY}`)) {
+        return { url: ACTIONS, shortCircuit: true };
+      }
       const found = next(specifier, from);
       const isOwn = from.parentURL?.endsWith(QUERY) && found.url.startsWith(sources);
       return isOwn ? { ...found, url: found.url + QUERY } : found;
@@ -101,7 +106,7 @@ function recorder(path: string, name: string) {
   return (...args) => {
     calls.push(`${path} ${name}(${args.flatMap(describeArgument).join(', ')})`);
     // There is no store to go on with.
-    if (name === 'storeSite') throw new Exit(0);
+    if (name === 'storeSite' || name === 'forwardStatus') throw new Exit(0);
     return ['forward', 'runShell'].includes(name) ? 0 : name;
   };
 }

@@ -3,8 +3,8 @@ import { Option } from 'commander';
 import { reachDaemons } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { ExploreFlags } from '../lab/explore.ts';
-import type { RunFlags } from '../lab/prepare-run.ts';
 import type { WatchFlags } from '../lab/watch-lab.ts';
+import type { RunFlags } from '../lab/where.ts';
 import { challengeCommands } from './challenge.ts';
 import { clusterCommand, failureModeOptions, officialOptions, parsePort } from './options.ts';
 

@@ -14,7 +14,7 @@ export const whyCommand: CommandDefinition = (parent, context) => {
       if (other === undefined) {
         const target = await targetOfKubeconfig(context, flags);
         if (target !== undefined) {
-          await providerOf(target).enter();
+          await providerOf(target).enter({ needsOnlyFolder: true });
         }
       } else if (flags.kubeconfig === undefined) {
         command.setOptionValue('kubeconfig', other.kubeconfig);

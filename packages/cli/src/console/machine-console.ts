@@ -4,12 +4,14 @@ import { type ConsoleCluster, type DaemonView, Refused } from '@wherry/console';
 import { Failure } from '@wherry/kubectl/failure';
 import { httpVisit, nodePortUrl } from '@wherry/lab';
 import { commandFor, describeFailures } from '@wherry/presets';
+import type { Context } from '../context/context.ts';
 import { allExperiments } from '../lab/experiments.ts';
 import { hostCpus } from '../lab/host-cpus.ts';
 import { kubeadmCluster, memberState } from '../machines/faults.ts';
-import type { MachineCluster } from '../machines/machine-cluster.ts';
+import { MachineCluster } from '../machines/machine-cluster.ts';
 import { isUnit, type MachineStatus, nodePrograms, type ProgramStatus } from '../machines/observe.ts';
 import { observeCluster } from '../machines/status.ts';
+import { clusterLayout } from '../state/layout.ts';
 import { askWhy, consoleFaults, LOG_LINES, refusing } from './console-cluster.ts';
 import { runInChild } from './experiments.ts';
 import { followEvents } from './machine-events.ts';
@@ -20,8 +22,9 @@ import { etcdRaft } from './sample-daemons.ts';
 /** A sample starts processes on every machine. */
 const SAMPLE_EVERY_MS = 2500;
 
-export async function runMachineConsole(cluster: MachineCluster, flags: ConsoleFlags): Promise<void> {
-  const { context, layout } = cluster;
+export async function runMachineConsole(context: Context, flags: ConsoleFlags): Promise<void> {
+  const layout = clusterLayout(context.home, flags.name);
+  const cluster = new MachineCluster(context, layout);
   if (!existsSync(layout.kubeconfig))
     throw new Failure(`This host has no kubeconfig yet: after "kubeadm init", ${cluster.quote('up')} fetches it`);
   await serveConsole(context, layout, flags, (client) => machineConsole(cluster, client));

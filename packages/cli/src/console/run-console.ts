@@ -8,7 +8,6 @@ import type { Context } from '../context/context.ts';
 import { openSecretLink } from '../lab/open-browser.ts';
 import { servePage } from '../lab/serve-page.ts';
 import { processCluster } from '../processes/process-cluster.ts';
-import { hasRecord } from '../state/folder-contents.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { consoleCluster } from './console-cluster.ts';
@@ -22,10 +21,6 @@ export interface ConsoleFlags {
 /** `wherry console`: serves the page until interrupted. The keeper then ends the faults that were made on it. */
 export async function runConsole(context: Context, flags: ConsoleFlags): Promise<void> {
   const layout = clusterLayout(context.home, flags.name);
-  if (hasRecord(layout, 'machines')) {
-    const { MachineCluster } = await import('../machines/machine-cluster.ts');
-    return (await import('./machine-console.ts')).runMachineConsole(new MachineCluster(context, layout), flags);
-  }
   const { failures } = requireConfig(layout);
   const note = failures === 'mitigated' ? mitigatedNote(layout) : undefined;
   await serveConsole(context, layout, flags, (client) => consoleCluster(context, layout, client), note);

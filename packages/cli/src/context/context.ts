@@ -21,3 +21,8 @@ export interface Context extends Required<KubectlContext> {
 
 /** Registers a command on its parent. Its action imports the implementation lazily, to keep start-up fast. */
 export type CommandDefinition = (parent: Command, context: Context) => void;
+
+/** For work that must not stop halfway, also after Ctrl-C. */
+export function uninterrupted(context: Context): Context {
+  return { ...context, signal: new AbortController().signal };
+}

@@ -14,7 +14,7 @@ import {
   undo,
 } from '@wherry/lab';
 import { hintFor } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
+import { type Context, uninterrupted } from '../context/context.ts';
 import { startKeeper } from '../daemons/keeper.ts';
 import { identify } from '../host/process-identity.ts';
 import {
@@ -58,10 +58,6 @@ export function withFaults(caller: Context, build: (context: Context) => Site): 
         recordedFaults(site).some(({ id }) => id === fault.id) ? hitsOf(site, fault) : undefined,
     },
   };
-}
-
-export function uninterrupted(context: Context): Context {
-  return { ...context, signal: new AbortController().signal };
 }
 
 type Site = Omit<Cluster, 'faults'>;

@@ -16,36 +16,14 @@ import {
   manifestPaths,
   settingText,
 } from '@wherry/lab';
-import { changeFailures, type FailureChanges, type FailureSettings, failureOptions } from '@wherry/presets';
+import { changeFailures, type FailureSettings, failureOptions } from '@wherry/presets';
 import { loadSimulation } from '../bundles/simulation.ts';
-import type { OtherClusterFlags } from '../clusters/select.ts';
 import type { Context } from '../context/context.ts';
 import { readLabFile } from '../host/lab-file.ts';
-import type { OfficialFlags } from '../state/official.ts';
 import { type ExperimentFile, experimentOf } from './experiments.ts';
-import { makesItsCluster } from './where.ts';
+import { makesItsCluster, type RunFlags } from './where.ts';
 
 const LONG_WAIT_MS = 3_600_000;
-
-export interface RunFlags extends OfficialFlags, FailureChanges, OtherClusterFlags {
-  readonly yes?: true;
-  readonly profile: 'upstream' | 'fast';
-  readonly seed?: string;
-  readonly set?: readonly string[];
-  readonly seeds?: string;
-  readonly find?: string;
-  readonly parallel?: string;
-  readonly simulate?: true;
-  readonly kubeadm?: true;
-  readonly cluster?: string;
-  readonly kubeconfig?: string;
-  readonly keep?: true;
-  readonly bug?: readonly string[];
-  readonly output?: 'json' | 'csv';
-  readonly verbose?: true;
-  /** Set inside a container: the cluster of --cluster was created for this run. */
-  readonly ownCluster?: true;
-}
 
 export const MITIGATED_ADVICE =
   'You have chosen every mitigation, so the cluster fails more gently than Kubernetes. --failures upstream gives its failures.';

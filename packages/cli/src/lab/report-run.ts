@@ -22,11 +22,12 @@ import { shellWord } from '../host/shell-quote.ts';
 import { chosenComponents } from '../state/official.ts';
 import { findExperiment, isExperimentFile } from './experiments.ts';
 import { withMeasured } from './measured.ts';
-import { forPeople, MITIGATED_ADVICE, type RunFlags, setFlags } from './prepare-run.ts';
+import { forPeople, MITIGATED_ADVICE, setFlags } from './prepare-run.ts';
 import { printResult, stepLine } from './print-result.ts';
 import { storyText } from './print-story.ts';
 import { CHECK_FAILED, createRunFolder, saveRun } from './runs.ts';
 import { experimentsAfter } from './topics.ts';
+import type { RunFlags } from './where.ts';
 import { kindOf } from './where.ts';
 
 export interface RunRequest {

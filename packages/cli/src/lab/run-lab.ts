@@ -47,7 +47,6 @@ import {
   modeOptions,
   onRealProcesses,
   orFailure,
-  type RunFlags,
   recordManifests,
   requireManifests,
   setFlags,
@@ -56,6 +55,7 @@ import { stepLine } from './print-result.ts';
 import { announce, announceOwn, type RunRequest, type RunSetting, report, showProgress } from './report-run.ts';
 import { runOwnService, simulateOwnService } from './run-own-service.ts';
 import { chooseSeed, removeOldest } from './runs.ts';
+import type { RunFlags } from './where.ts';
 import { clusterWords, hostOf, kindOf, makeCluster, makesItsCluster, namedCluster, requireRunnable } from './where.ts';
 
 const PROGRESS_EVERY_MS = 5_000;

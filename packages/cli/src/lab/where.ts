@@ -1,23 +1,43 @@
-// Which cluster the flags of `wherry lab run` mean, and whether an experiment can run there.
+// The flags of `wherry lab run`, which cluster they mean, and whether an experiment can run there.
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { readConnection } from '@wherry/client';
 import { withoutUndefined } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Cluster, type ClusterKind, type Experiment, refusalOn } from '@wherry/lab';
+import type { FailureChanges } from '@wherry/presets';
 import { providerEvenIfDamaged, providerOf, targetOf } from '../clusters/open.ts';
-import { otherCluster, otherClusterWords, otherKind } from '../clusters/select.ts';
+import { type OtherClusterFlags, otherCluster, otherClusterWords, otherKind } from '../clusters/select.ts';
 import { apiCluster } from '../connection/api-cluster.ts';
 import type { Context } from '../context/context.ts';
 import { rejectDisplaced } from '../daemons/origin.ts';
 import { checkOfficialExperiment } from '../processes/official-faults.ts';
+import type { WantedCluster } from '../specs/wanted-cluster.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { chosenComponents } from '../state/official.ts';
+import { chosenComponents, type OfficialFlags } from '../state/official.ts';
 import { readConfig, requireConfig } from '../state/stored-config.ts';
-import type { WantedCluster } from '../state/wanted-cluster.ts';
 import type { Host } from './guest/consent.ts';
 import { defaultFlags } from './measured.ts';
-import type { RunFlags } from './prepare-run.ts';
+
+export interface RunFlags extends OfficialFlags, FailureChanges, OtherClusterFlags {
+  readonly yes?: true;
+  readonly profile: 'upstream' | 'fast';
+  readonly seed?: string;
+  readonly set?: readonly string[];
+  readonly seeds?: string;
+  readonly find?: string;
+  readonly parallel?: string;
+  readonly simulate?: true;
+  readonly kubeadm?: true;
+  readonly cluster?: string;
+  readonly kubeconfig?: string;
+  readonly keep?: true;
+  readonly bug?: readonly string[];
+  readonly output?: 'json' | 'csv';
+  readonly verbose?: true;
+  /** Set inside a container: the cluster of --cluster was created for this run. */
+  readonly ownCluster?: true;
+}
 
 export function kindOf(context: Context, flags: RunFlags): ClusterKind {
   if (flags.cluster !== undefined) {

@@ -1,6 +1,6 @@
 import type { Context } from '../context/context.ts';
+import type { WantedCluster } from '../specs/wanted-cluster.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-import type { WantedCluster } from '../state/wanted-cluster.ts';
 import { runMachinesUp } from './up.ts';
 
 /** Makes machines for a run of the lab. kubeadm puts one daemon of each kind on each control plane. */

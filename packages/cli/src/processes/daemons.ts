@@ -1,4 +1,5 @@
 // The daemons of a cluster of `wherry up` as members of a `Cluster`.
+
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { findDaemon as findByName } from '@wherry/clusters';
@@ -18,9 +19,10 @@ import { readHostInfo } from '../specs/host-info.ts';
 import { knownSpecs } from '../specs/joined-node.ts';
 import { storeName } from '../specs/server-specs.ts';
 import { finishDataSwitch } from '../state/data-switch.ts';
+import { unlessDamaged } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { withLock, withLockInTurn } from '../state/lock.ts';
-import { requireConfig, writeConfig } from '../state/stored-config.ts';
+import { readConfig, requireConfig, writeConfig } from '../state/stored-config.ts';
 import { setAsideData } from '../store/membership.ts';
 import { killNode, startNode } from './nodes.ts';
 
@@ -50,7 +52,7 @@ function stateOfDaemon(context: Context, layout: ClusterLayout, daemon: Observed
     restarts,
     backingOff,
     group: groupOf(context, record.spec),
-    hollowNodes: kind === 'hollow-nodes' ? requireConfig(layout).hollowNodes : undefined,
+    hollowNodes: kind === 'hollow-nodes' ? unlessDamaged(() => readConfig(layout))?.hollowNodes : undefined,
   };
   return { name, kind, state, addresses, ...withoutUndefined(optional) };
 }

@@ -29,14 +29,14 @@ const ENDING = '.ending';
 export const faultsFolder = (site: Site): string => join(site.folder, 'faults');
 const endedFolder = (site: Site): string => join(faultsFolder(site), 'ended');
 const copiesFolder = (site: Site): string => join(site.folder, 'fault-copies');
-const copyFile = (site: Site, id: string): string => join(copiesFolder(site), `${id}.json`);
+const copyOf = (site: Site, id: string): string => join(copiesFolder(site), `${id}.json`);
 const recordFile = (site: Site, id: string): string => join(faultsFolder(site), `${id}.json`);
 const endingFile = (site: Site, id: string): string => join(faultsFolder(site), `${id}${ENDING}`);
 const endedFile = (site: Site, id: string): string => join(endedFolder(site), `${id}.json`);
 
 export async function writeFault(site: Site, record: StoredFault): Promise<void> {
   await writeAtomically(recordFile(site, record.id), JSON.stringify(record), 0o600);
-  await writeAtomically(copyFile(site, record.id), JSON.stringify(record), 0o600);
+  await writeAtomically(copyOf(site, record.id), JSON.stringify(record), 0o600);
   await mkdir(talliesFolder(faultsFolder(site)), { recursive: true, mode: 0o700 });
 }
 
@@ -66,7 +66,7 @@ export async function markEnded(site: Site, record: StoredFault, nowMs: number):
 }
 
 export const filesOfFault = (site: Site, id: string): readonly string[] =>
-  [copyFile, recordFile, endingFile].map((fileOf) => fileOf(site, id));
+  [copyOf, recordFile, endingFile].map((fileOf) => fileOf(site, id));
 
 export async function removeFaultRecord(site: Site, id: string): Promise<void> {
   for (const file of filesOfFault(site, id)) {
@@ -99,7 +99,7 @@ function readFault(site: Site, id: string): StoredFault | 'missing' | 'damaged' 
     return inForce;
   }
   // A daemon that starts now would not apply the fault, so it cannot stay in force.
-  const others = [endingFile(site, id), copyFile(site, id)].map(readRecord);
+  const others = [endingFile(site, id), copyOf(site, id)].map(readRecord);
   const whole = others.find((record) => typeof record !== 'string');
   if (whole !== undefined) {
     return { ...whole, isEnding: true };

@@ -32,7 +32,7 @@ export function faultCommands(parent: Command, host: CommandHost): Command {
     .description('list the kinds of faults')
     .action(async () => (await host.loadActions()).listFaultKinds(context));
   define('list', 'list the active faults, and how often each has hit').action((_, command) =>
-    withCluster(host, command, 'operate', ({ listFaults }, cluster) => listFaults(context, cluster)),
+    withCluster(host, command, 'faults', ({ listFaults }, cluster) => listFaults(context, cluster)),
   );
   define('clear [id]', 'end a fault, or all of them with --all')
     .option('--all', 'end all faults, including those of experiments')

@@ -13,8 +13,8 @@ export interface CommandHost {
   loadActions(): Promise<typeof actions>;
 }
 
-/** `status` and `logs` also work on a cluster that is down, and `logs` on a copy of its folder. */
-export type Purpose = 'status' | 'logs' | 'operate';
+/** `status` and `logs` also work on a cluster that is down, and `logs` on a copy of its folder. `faults` only reads their record. */
+export type Purpose = 'status' | 'logs' | 'faults' | 'operate';
 
 /** Opens the cluster that a command means, and gives it to `work`. */
 export async function withCluster(

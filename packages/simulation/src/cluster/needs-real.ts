@@ -1,4 +1,2 @@
-import { Failure } from '@wherry/kubectl/failure';
-
 /** The user asked for something that only a real cluster can do. */
-export class NeedsRealCluster extends Failure {}
+export class NeedsRealCluster extends Error {}

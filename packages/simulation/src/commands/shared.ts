@@ -1,7 +1,9 @@
 // The commands that a simulated cluster shares with every other kind.
+
 import { actions, whySite } from '@wherry/clusters';
 import type { CommandHost } from '@wherry/clusters/commands';
 import * as kubectl from '@wherry/kubectl/portable';
+import type { Cluster } from '@wherry/lab';
 import type { Command } from 'commander';
 import { asCluster } from '../cluster/as-cluster.ts';
 import type { Context, Definition } from './definition.ts';
@@ -22,6 +24,6 @@ export function whyCommand(parent: Command, context: Context): void {
   kubectl.whyCommand(parent, context, () => whySite(context, open(context), connect));
 }
 
-function open({ cluster }: Context): ReturnType<typeof asCluster> {
+function open({ cluster }: Context): Cluster {
   return asCluster(cluster, () => Promise.reject(new Error('A command cannot run another one')));
 }

@@ -45,7 +45,7 @@ describe('runCommand', () => {
     ['get pods --kubeconfig other', '--kubeconfig cannot be used inside a simulated cluster'],
     ['get pods --colour', "unknown option '--colour'"],
     ['pki renew apiserver', 'A simulated cluster has no command "pki"'],
-    ['daemon kill scheduler', 'There is no daemon "scheduler"'],
+    ['daemon kill scheduler', 'several of kind "scheduler": name one of scheduler-1, scheduler-2'],
     ['fault add slow-disk apiserver --delay 1s', 'apiserver-1 has no disk to break'],
     ['fault add cut-off agent/a --resource job.batch', 'by its plural'],
     ['fault add kill docker', 'a simulated node has no Docker engine'],

@@ -4,7 +4,7 @@ import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import { providerEvenIfDamaged } from '../../clusters/open.ts';
-import type { Context } from '../../context/context.ts';
+import { type Context, uninterrupted } from '../../context/context.ts';
 import { unlessCode } from '../../host/unless-code.ts';
 import { holdsCluster, namesIn } from '../../state/folder-contents.ts';
 import { type ClusterLayout, clusterLayout, NAME_CHARACTERS_MAX } from '../../state/layout.ts';
@@ -71,6 +71,5 @@ export async function removeCluster(context: Context, layout: ClusterLayout): Pr
     await rm(layout.folder, { recursive: true, force: true });
     return;
   }
-  const uninterrupted = { ...context, signal: new AbortController().signal };
-  await providerEvenIfDamaged({ context: uninterrupted, name: layout.name, layout }).down(true);
+  await providerEvenIfDamaged({ context: uninterrupted(context), name: layout.name, layout }).down(true);
 }

@@ -6,7 +6,7 @@ import type { FailureSettings } from '@wherry/presets';
 import { shellWord } from '../../host/shell-quote.ts';
 import { checkOfficialExperiment } from '../../processes/official-faults.ts';
 import { chosenComponents } from '../../state/official.ts';
-import type { RunFlags } from '../prepare-run.ts';
+import type { RunFlags } from '../where.ts';
 
 /** With fewer on each side, a comparison cannot show that two studies agree. */
 const CHECK_SEEDS = 6;

@@ -41,11 +41,11 @@ import {
   flagChecker,
   onRealProcesses,
   orFailure,
-  type RunFlags,
   recordManifests,
   requireManifests,
 } from '../prepare-run.ts';
 import { chooseSeed } from '../runs.ts';
+import type { RunFlags } from '../where.ts';
 import { hostOf, makesItsCluster, namedCluster, requireRunnable } from '../where.ts';
 import { basisFor } from './basis.ts';
 

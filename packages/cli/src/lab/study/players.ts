@@ -9,8 +9,9 @@ import { runLabInChild } from '../child-run.ts';
 import { countOf } from '../count-flag.ts';
 import { tidyUp } from '../guest/tidy-up.ts';
 import { answerOf } from '../own-service/answer.ts';
-import { experimentFor, type RunFlags, setFlags } from '../prepare-run.ts';
+import { experimentFor, setFlags } from '../prepare-run.ts';
 import { defaultParallel, PARALLEL_MAX, TrialPool } from '../trial-pool.ts';
+import type { RunFlags } from '../where.ts';
 import { clusterWords } from '../where.ts';
 import type { CheckedStudy } from './check-study.ts';
 

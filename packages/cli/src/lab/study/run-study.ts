@@ -23,8 +23,9 @@ import {
 import type { Context } from '../../context/context.ts';
 import { effectsOn, requireConsent } from '../guest/consent.ts';
 import { withEveryEnding } from '../guest/endings.ts';
-import { forPeople, MITIGATED_ADVICE, type RunFlags } from '../prepare-run.ts';
+import { forPeople, MITIGATED_ADVICE } from '../prepare-run.ts';
 import { CHECK_FAILED, createFolder, PAGE_FILE, recordFiles, removeOldest, studyAssets } from '../runs.ts';
+import type { RunFlags } from '../where.ts';
 import { hostOf } from '../where.ts';
 import { type CheckedStudy, checkStudy } from './check-study.ts';
 import { estimateText, roughDuration } from './estimate.ts';

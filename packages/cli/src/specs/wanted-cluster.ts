@@ -1,5 +1,5 @@
 import type { Experiment } from '@wherry/lab';
-import type { OfficialFlags } from './official.ts';
+import type { OfficialFlags } from '../state/official.ts';
 
 /** The cluster that a run of the lab makes for itself: its file's `cluster`, and the flags of `lab run`. */
 export interface WantedCluster extends OfficialFlags {
