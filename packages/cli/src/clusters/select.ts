@@ -3,7 +3,7 @@ import type { CommandHost, Purpose } from '@wherry/clusters/commands';
 import type { Cluster, ClusterKind } from '@wherry/lab';
 import { type Command, Option } from 'commander';
 import type { Context } from '../context/context.ts';
-import { openCluster } from './open.ts';
+import { openCluster, providerOf, targetOf } from './open.ts';
 import type { Entry } from './provider.ts';
 
 /** Each of these names a cluster that has no folder in $WHERRY_HOME. */
@@ -57,23 +57,33 @@ export async function otherCluster(
   return undefined;
 }
 
+type Choice = Entry & { readonly acceptsAnyFolder?: boolean };
+
 /**
  * The cluster that a command's flags select.
- * @param entry how the command runs if that cluster is inside a container
+ * @param choice how the command runs if that cluster is inside a container
  * @throws Exit after it has run there
  */
-export async function selectCluster(
+export async function chooseCluster(
   context: Context,
   command: Command,
-  { acceptsAnyFolder = false, ...entry }: Entry & { readonly acceptsAnyFolder?: boolean } = {},
-): Promise<Cluster> {
-  const other = await otherCluster(context, command.opts());
-  if (other !== undefined) {
-    return other;
+  { acceptsAnyFolder = false, ...entry }: Choice = {},
+): Promise<{ readonly kind: ClusterKind; readonly open: (context: Context) => Promise<Cluster> }> {
+  const flags = command.opts<OtherClusterFlags & { readonly name: string }>();
+  const open = async (own: Context): Promise<Cluster> =>
+    (await otherCluster(own, flags)) ?? providerOf(targetOf(own, flags.name)).cluster();
+  // Of a cluster on several hosts, the lab reaches only the API through `--host`.
+  const kind = flags.host ? 'api' : otherKind(flags);
+  if (kind !== undefined) {
+    return { kind, open };
   }
   const provider = openCluster(context, command, { acceptsAnyFolder });
   await provider.enter(entry);
-  return provider.cluster();
+  return { kind: provider.kind, open };
+}
+
+export async function selectCluster(context: Context, command: Command, choice?: Choice): Promise<Cluster> {
+  return (await chooseCluster(context, command, choice)).open(context);
 }
 
 /** For the commands of `@wherry/clusters`. */

@@ -1,23 +1,21 @@
 import { Option } from 'commander';
-import { openCluster } from '../clusters/open.ts';
 import type { Entry } from '../clusters/provider.ts';
+import { chooseCluster, withClusterFlags } from '../clusters/select.ts';
 import type { ConsoleFlags } from '../console/run-console.ts';
 import type { PlaygroundFlags } from '../console/run-playground.ts';
 import type { CommandDefinition, Context } from '../context/context.ts';
 import type { LinkFlags } from '../course/actions.ts';
-import { clusterCommand, parsePort } from './options.ts';
+import { parsePort } from './options.ts';
 
 export const consoleCommand: CommandDefinition = (parent, context) => {
-  clusterCommand(parent, 'console', 'serve a page that shows a cluster live and in the past, and can break it')
+  withClusterFlags(parent.command('console'))
+    .description('serve a page that shows a cluster live and in the past, and can break it')
     .option('--port <port>', "the page's port on 127.0.0.1 (default: a free one)", parsePort)
     .option('--open', 'open the page in a browser')
     .addHelpText('after', "\nThe printed link gives an administrator's rights until the command ends.")
     .action(async (flags: ConsoleFlags, command) => {
-      const provider = openCluster(context, command);
-      await provider.enter(inContainer(context, flags));
-      if (provider.kind === 'machines')
-        await (await import('../console/machine-console.ts')).runMachineConsole(context, flags);
-      else await (await import('../console/run-console.ts')).runConsole(context, flags);
+      const { kind, open } = await chooseCluster(context, command, inContainer(context, flags));
+      await (await import('../console/run-console.ts')).runConsole(context, open, kind, flags);
     });
 };
 

@@ -10,7 +10,7 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { writeLocation } from '../state/location.ts';
 
 const implementations = `
-  clusters/container-operations clusters/down clusters/up console/machine-console console/run-console container/forward
+  clusters/container-operations clusters/down clusters/up console/run-console container/forward
   joining/join joining/reset compose/compose-cluster faults/fault-lifecycle lab/run-lab lab/watch-lab lifecycle/restart-exited machines/doctor
   machines/down machines/engine machines/faults machines/images machines/nodes machines/shell
   machines/up processes/process-cluster standalone/standalone-host operations/doctor operations/image

@@ -1,12 +1,12 @@
 import { collect, collectArray } from '@wherry/kubectl';
 import { Option } from 'commander';
-import { reachDaemons } from '../clusters/open.ts';
+import { selectCluster, withClusterFlags } from '../clusters/select.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { ExploreFlags } from '../lab/explore.ts';
 import type { WatchFlags } from '../lab/watch-lab.ts';
 import type { RunFlags } from '../lab/where.ts';
 import { challengeCommands } from './challenge.ts';
-import { clusterCommand, failureModeOptions, officialOptions, parsePort } from './options.ts';
+import { failureModeOptions, officialOptions, parsePort } from './options.ts';
 
 /** The flags that name a running cluster. */
 const RUNNING = ['cluster', 'kubeconfig'];
@@ -144,14 +144,14 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .description('play the trials that "lab explore" or a study sends')
     .action(async () => (await import('../lab/trial-pool.ts')).playTrials(context));
   challengeCommands(group, context);
-  clusterCommand(group, 'watch', 'stream the decisions and actions of all daemons of a cluster')
+  withClusterFlags(group.command('watch'))
+    .description('stream the decisions and actions of all daemons of a cluster')
     .option('--all', 'show every log record')
     .option('--browser', 'serve a live timeline page instead, and print its URL')
     .option('--port <port>', "the page's port (default: a free one)", parsePort)
     .action(async (flags: WatchFlags, command) => {
-      const instead = 'run "kubectl get events -A --watch" or "journalctl -f"';
-      await reachDaemons(context, command, instead, flags.browser ? { pagePort: flags.port ?? 0 } : {});
-      await (await import('../lab/watch-lab.ts')).watchLab(context, flags);
+      const cluster = await selectCluster(context, command, flags.browser ? { pagePort: flags.port ?? 0 } : {});
+      await (await import('../lab/watch-lab.ts')).watchLab(context, cluster, flags);
     });
   group
     .command('runs')

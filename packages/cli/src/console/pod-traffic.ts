@@ -1,5 +1,5 @@
 import { type ApiClient, readBody } from '@wherry/client';
-import { type ConsoleCluster, type Count, keyOf, nextCount, type ObjectMap, ratesOf } from '@wherry/console';
+import { type ConsoleHost, type Count, keyOf, nextCount, type ObjectMap, ratesOf } from '@wherry/console';
 import type { Clock } from '@wherry/daemon';
 
 const STATS_EVERY_MS = 3_000;
@@ -15,7 +15,7 @@ interface Summary {
 }
 
 /** What the kubelets count for each pod. They are asked only while a page is open, and it gets their previous answer. */
-export function podTraffic(client: ApiClient, clock: Clock): NonNullable<ConsoleCluster['podTraffic']> {
+export function podTraffic(client: ApiClient, clock: Clock): NonNullable<ConsoleHost['podTraffic']> {
   let counts = new Map<string, Count>();
   let askedMs = Number.NEGATIVE_INFINITY;
   const summary = async (node: string): Promise<Summary> => {

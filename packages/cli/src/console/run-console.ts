@@ -1,16 +1,15 @@
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { ApiClient } from '@wherry/client';
-import { type ConsoleCluster, consoleServer, Monitor } from '@wherry/console';
-import { describeError } from '@wherry/kubectl/failure';
-import { mitigatedNote } from '@wherry/presets';
+import { consoleServer, Monitor } from '@wherry/console';
+import { describeError, Failure } from '@wherry/kubectl/failure';
+import type { Cluster, ClusterKind } from '@wherry/lab';
+import { hintFor, mitigatedNote } from '@wherry/presets';
 import { programFile } from '../bundles/programs.ts';
 import type { Context } from '../context/context.ts';
 import { openSecretLink } from '../lab/open-browser.ts';
 import { servePage } from '../lab/serve-page.ts';
-import { processCluster } from '../processes/process-cluster.ts';
-import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { requireConfig } from '../state/stored-config.ts';
-import { consoleCluster } from './console-cluster.ts';
+import { consoleHost } from './console-host.ts';
 
 export interface ConsoleFlags {
   readonly name: string;
@@ -18,32 +17,32 @@ export interface ConsoleFlags {
   readonly open?: true;
 }
 
-/** `wherry console`: serves the page until interrupted. The keeper then ends the faults that were made on it. */
-export async function runConsole(context: Context, flags: ConsoleFlags): Promise<void> {
-  const layout = clusterLayout(context.home, flags.name);
-  const { failures } = requireConfig(layout);
-  const note = failures === 'mitigated' ? mitigatedNote(layout) : undefined;
-  await serveConsole(context, layout, flags, (client) => consoleCluster(context, layout, client), note);
-}
-
-/** Serves the page for any kind of cluster that has its kubeconfig in this folder. */
-export async function serveConsole(
+/**
+ * `wherry console`: serves the page until interrupted. The keeper then ends the faults that were made on it.
+ * @param openCluster gives the cluster that the flags mean
+ */
+export async function runConsole(
   context: Context,
-  layout: ClusterLayout,
-  { name, port = 0, open }: ConsoleFlags,
-  clusterOf: (client: ApiClient) => ConsoleCluster,
-  note?: string,
+  openCluster: (context: Context) => Promise<Cluster>,
+  kind: ClusterKind,
+  { port = 0, open }: ConsoleFlags,
 ): Promise<void> {
+  const cluster = await openCluster(context);
+  const { name, kubeconfig } = cluster;
+  if (kubeconfig !== undefined && !existsSync(kubeconfig)) {
+    throw new Failure(`Cluster "${name}" has no kubeconfig at ${kubeconfig} yet: ${hintFor(cluster, 'up')} writes it`);
+  }
+  const { failures } = await cluster.setup();
   const { terminal, clock, signal } = context;
   const file = await programFile(context.root, 'console-page');
   const page = { script: await readFile(file, 'utf8'), style: await readFile(file.replace(/mjs$/, 'css'), 'utf8') };
-  const client = new ApiClient(await processCluster(context, layout).connect());
+  const client = new ApiClient(await cluster.connect());
   try {
-    const monitor = new Monitor(clusterOf(client), client, clock);
+    const monitor = new Monitor(cluster, await consoleHost(context, openCluster, kind, client), client, clock);
     const link = await servePage(context, port, (token) => consoleServer(token, monitor, page));
     terminal.out(link);
     terminal.err(`The console of cluster "${name}". Whoever has this link is its administrator. Press Ctrl-C to stop.`);
-    if (note !== undefined) terminal.err(note);
+    if (failures === 'mitigated') terminal.err(mitigatedNote(cluster));
     await Promise.all([monitor.run(signal), open && showLink(context, link)]);
   } finally {
     await client.close();

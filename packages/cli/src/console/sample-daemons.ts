@@ -1,5 +1,3 @@
-import { existsSync } from 'node:fs';
-import { readConnection } from '@wherry/client';
 import {
   type Count,
   type DaemonView,
@@ -12,101 +10,127 @@ import {
 } from '@wherry/console';
 import type { Clock } from '@wherry/daemon';
 import { withoutUndefined } from '@wherry/formats';
-import { daemonStatuses, requestProbe, restartsOf, SAMPLE_TIMEOUT_MS } from '../daemons/health.ts';
-import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
-import { memoryBytesOf } from '../host/process-memory.ts';
-import { faultSocket } from '../specs/specs.ts';
-import type { ClusterLayout } from '../state/layout.ts';
+import type { Cluster, ClusterSetup, DaemonState, DaemonStatus } from '@wherry/lab';
+import type { Restarts } from '@wherry/presets';
+import { SAMPLE_TIMEOUT_MS } from '../daemons/health.ts';
+import { standIns } from '../daemons/stand-ins.ts';
 
 /** A probe costs a daemon a TLS handshake and all its metrics, so only the store is asked for every sample. */
 const PROBE_EVERY_MS = 2_500;
 
-interface Probed {
-  readonly atMs: number;
-  readonly count: Count | undefined;
-  readonly reading: LoadReading | undefined;
-  readonly view: DaemonView;
+interface Measured {
+  readonly count?: Count | undefined;
+  readonly reading?: LoadReading | undefined;
+  readonly raft?: RaftView | undefined;
 }
 
-/** Asks every daemon directly, so that it works without the API and without a quorum. */
-export function daemonSampler(layout: ClusterLayout, clock: Clock): () => Promise<readonly DaemonView[]> {
-  let probed = new Map<string, Probed>();
-  const probe = async (daemon: ObservedDaemon): Promise<Probed> => {
-    const { state, record } = daemon;
-    const { name, kind, node } = record.spec;
-    const last = probed.get(name);
-    const atMs = clock.monotonicMs();
-    const isCurrent = last?.view.state === state && atMs - last.atMs < PROBE_EVERY_MS;
-    if (isCurrent && kind !== 'store' && state !== 'gone') return last;
-    const [status, { raft, requests, metrics }] = await Promise.all([askStatus(daemon), measure(layout, daemon)]);
-    const count = requests === undefined ? undefined : nextCount(last?.count, requests, atMs);
-    const reading = kind === 'apiserver' && metrics !== undefined ? nextLoad(last?.reading, metrics, atMs) : undefined;
-    const memoryBytes = state === 'gone' ? undefined : memoryBytesOf(record.process.pid);
-    const view = {
+/** Asks the daemons of a real cluster directly, so that it works without the API and without a quorum. */
+export class DaemonSampler {
+  /** Those of the latest sample. */
+  setup: ClusterSetup;
+  states: readonly DaemonState[] = [];
+  readonly #cluster: Cluster;
+  readonly #clock: Clock;
+  #statuses: readonly (DaemonStatus & Restarts)[] = [];
+  #probedMs = Number.NEGATIVE_INFINITY;
+  readonly #measured = new Map<string, Measured>();
+
+  constructor(cluster: Cluster, setup: ClusterSetup, clock: Clock) {
+    this.#cluster = cluster;
+    this.setup = setup;
+    this.#clock = clock;
+  }
+
+  async sample(): Promise<readonly DaemonView[]> {
+    const states = await this.#cluster.daemons();
+    const hasChanged = states.some(({ name, state }) => this.#statusOf(name)?.state !== state);
+    const isDue = hasChanged || this.#clock.monotonicMs() - this.#probedMs >= PROBE_EVERY_MS;
+    const measured = states.filter(({ kind }) => isDue || (kind === 'store' && this.#cluster.raftState !== undefined));
+    await Promise.all([isDue && this.#probe(), ...measured.map((daemon) => this.#measure(daemon))]);
+    this.states = states;
+    return states.map((daemon) => this.#viewOf(daemon));
+  }
+
+  #statusOf(name: string): (DaemonStatus & Restarts) | undefined {
+    return this.#statuses.find((status) => status.name === name);
+  }
+
+  async #probe(): Promise<void> {
+    this.#probedMs = this.#clock.monotonicMs();
+    this.#statuses = (await this.#cluster.status(true)).daemons;
+    this.setup = await this.#cluster.setup();
+  }
+
+  async #measure(daemon: DaemonState): Promise<void> {
+    const { name, kind, state } = daemon;
+    const last = this.#measured.get(name);
+    const atMs = this.#clock.monotonicMs();
+    if (state !== 'running') {
+      this.#measured.delete(name);
+      return;
+    }
+    if (kind === 'store') {
+      const page = await this.#briefly(this.#cluster.raftState?.(name));
+      const raft = page === undefined ? etcdRaft(await this.#briefly(this.#cluster.metrics?.(name))) : JSON.parse(page);
+      this.#measured.set(name, { raft, count: raft && nextCount(last?.count, raft.committed ?? 0, atMs) });
+      return;
+    }
+    // Each scrape of the official API server makes etcd log a warning about a connection that is closed early.
+    const counter = this.#isOfficial(daemon) ? undefined : requestCounters[kind];
+    const metrics = counter && (await this.#briefly(this.#cluster.metrics?.(name)));
+    if (!counter || !metrics) {
+      this.#measured.delete(name);
+      return;
+    }
+    const reading = kind === 'apiserver' ? nextLoad(last?.reading, metrics, atMs) : undefined;
+    this.#measured.set(name, { reading, count: nextCount(last?.count, sumOf(metrics, counter), atMs) });
+  }
+
+  /** @returns undefined if the daemon is late or does not answer, which its health shows */
+  #briefly(answer: Promise<string | undefined> | undefined): Promise<string | undefined> {
+    const late = this.#clock.sleep(SAMPLE_TIMEOUT_MS).then(() => undefined);
+    return Promise.race([answer?.catch(() => undefined), late]);
+  }
+
+  #isOfficial({ kind }: DaemonState): boolean {
+    return Object.entries(standIns).some(([program, own]) => own === kind && this.setup.official?.[program]);
+  }
+
+  #viewOf(daemon: DaemonState): DaemonView {
+    const { name, kind, node, machine, state, memoryBytes } = daemon;
+    const {
+      healthy = false,
+      leader = false,
+      isUnanswered,
+      restarts,
+      lastExit,
+      backingOff,
+    } = this.#statusOf(name) ?? {};
+    const { count, reading, raft } = this.#measured.get(name) ?? {};
+    const optional = { node, machine, isUnanswered, restarts, lastExit, backingOff, rate: count?.rate, raft };
+    return {
       name,
       kind,
-      ...(node !== undefined && { node }),
       state,
-      ...status,
-      ...restartsOf(daemon),
-      official: record.spec.official !== undefined,
-      injectable: existsSync(faultSocket(layout, name)),
-      ...(kind === 'kubelet' && { runsContainers: record.spec.namespace !== undefined }),
-      ...(count?.rate !== undefined && { rate: count.rate }),
-      ...(raft && { raft }),
+      healthy,
+      leader: raft === undefined ? leader : raft.role === 'leader',
+      official: this.#isOfficial(daemon),
+      injectable: daemon.hasHooks === true,
+      ...withoutUndefined(optional),
+      ...(kind === 'kubelet' && { runsContainers: daemon.isHollow !== true }),
       ...(kind === 'apiserver' && { load: { ...reading?.view, ...withoutUndefined({ memoryBytes }) } }),
     };
-    return { atMs, count, reading, view };
-  };
-  return async () => {
-    const all = await Promise.all(observeDaemons(layout).map(probe));
-    probed = new Map(all.map((each) => [each.view.name, each]));
-    return all.map(({ view }) => view);
-  };
-}
-
-/** `wherry status` waits longer, so a daemon that is only late must not be called unhealthy. */
-export async function askStatus(
-  daemon: ObservedDaemon,
-): Promise<Pick<DaemonView, 'healthy' | 'leader' | 'isUnanswered'>> {
-  const deadline = AbortSignal.timeout(SAMPLE_TIMEOUT_MS);
-  const [status] = await daemonStatuses([daemon], SAMPLE_TIMEOUT_MS);
-  return {
-    healthy: status?.healthy === true,
-    leader: status?.leader === true,
-    ...(deadline.aborted && { isUnanswered: true }),
-  };
-}
-
-async function measure(
-  layout: ClusterLayout,
-  { state, record }: ObservedDaemon,
-): Promise<{ readonly raft?: RaftView; readonly requests?: number; readonly metrics?: string }> {
-  if (state !== 'running') return {};
-  const { kind, probe, official } = record.spec;
-  // An API server's metrics are for administrators.
-  const { cert = '', key = '' } = kind === 'apiserver' ? readConnection(layout.kubeconfig) : {};
-  const get = async (path: string) => {
-    const response = await requestProbe(probe, path, SAMPLE_TIMEOUT_MS, { cert, key });
-    return response?.status === 200 ? response.body : undefined;
-  };
-  if (kind === 'store') {
-    const page = await get('/raft');
-    const raft: RaftView | undefined = page === undefined ? etcdRaft(await get('/metrics')) : JSON.parse(page);
-    return raft === undefined ? {} : { raft, requests: raft.committed ?? 0 };
   }
-  // Each scrape of the official API server makes etcd log a warning about a connection that is closed early.
-  const counter = official === undefined ? requestCounters[kind] : undefined;
-  const metrics = counter && (await get('/metrics'));
-  return counter && metrics ? { requests: sumOf(metrics, counter), metrics } : {};
 }
 
 /** etcd has no /raft. */
-export const etcdRaft = (metrics: string | undefined): RaftView | undefined =>
-  metrics === undefined
-    ? undefined
-    : {
-        role: sumOf(metrics, 'etcd_server_is_leader') === 1 ? 'leader' : 'follower',
-        committed: sumOf(metrics, 'etcd_server_proposals_committed_total'),
-        applied: sumOf(metrics, 'etcd_server_proposals_applied_total'),
-      };
+function etcdRaft(metrics: string | undefined): RaftView | undefined {
+  if (metrics === undefined) {
+    return undefined;
+  }
+  return {
+    role: sumOf(metrics, 'etcd_server_is_leader') === 1 ? 'leader' : 'follower',
+    committed: sumOf(metrics, 'etcd_server_proposals_committed_total'),
+    applied: sumOf(metrics, 'etcd_server_proposals_applied_total'),
+  };
+}

@@ -35,28 +35,25 @@ export function daemonStatuses(
   daemons: readonly ObservedDaemon[],
   timeoutMs?: number,
 ): Promise<readonly DaemonStatus[]> {
-  return Promise.all(
-    daemons.map(async (daemon) => {
-      const { record, state } = daemon;
-      const { name, kind, probe, official } = record.spec;
-      const addresses = listeningOn(record.spec);
-      const [health, leader = false] =
-        state === 'running' ? await Promise.all([requestHealth(probe, timeoutMs), isLeader(probe, timeoutMs)]) : [];
-      const pid = state === 'gone' ? 0 : record.process.pid;
-      const healthy = health?.status === 200 && !hasLostNode(daemon);
-      return {
-        name,
-        kind,
-        state,
-        pid,
-        addresses,
-        healthy,
-        leader,
-        ...(official && { official }),
-        ...restartsOf(daemon),
-      };
-    }),
-  );
+  return Promise.all(daemons.map((daemon) => statusOf(daemon, timeoutMs)));
+}
+
+/** `wherry status` waits longer, so a daemon that is only late must not be called unhealthy. */
+export async function askBriefly(daemon: ObservedDaemon): Promise<DaemonStatus & { readonly isUnanswered?: true }> {
+  const deadline = AbortSignal.timeout(SAMPLE_TIMEOUT_MS);
+  const status = await statusOf(daemon, SAMPLE_TIMEOUT_MS);
+  return { ...status, ...(deadline.aborted && { isUnanswered: true }) };
+}
+
+async function statusOf(daemon: ObservedDaemon, timeoutMs: number | undefined): Promise<DaemonStatus> {
+  const { record, state } = daemon;
+  const { name, kind, probe, official } = record.spec;
+  const addresses = listeningOn(record.spec);
+  const [health, leader = false] =
+    state === 'running' ? await Promise.all([requestHealth(probe, timeoutMs), isLeader(probe, timeoutMs)]) : [];
+  const pid = state === 'gone' ? 0 : record.process.pid;
+  const healthy = health?.status === 200 && !hasLostNode(daemon);
+  return { name, kind, state, pid, addresses, healthy, leader, ...(official && { official }), ...restartsOf(daemon) };
 }
 
 export function restartsOf(daemon: ObservedDaemon): Restarts {

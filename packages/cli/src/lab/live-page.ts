@@ -1,11 +1,8 @@
 import type { ServerResponse } from 'node:http';
 import { guardedServer, sendLabPage } from '@wherry/console';
 import { pause } from '@wherry/daemon';
-import { followLogs, renderLive, type TimelineEvent, Writers } from '@wherry/lab';
+import { type Cluster, followLogs, renderLive, type TimelineEvent, Writers } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
-import { observeDaemons } from '../daemons/records.ts';
-import { listLogs } from '../processes/process-cluster.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { pageAssets } from './runs.ts';
 import { servePage } from './serve-page.ts';
 
@@ -20,17 +17,17 @@ const BEHIND_BYTES_MAX = 8 << 20;
  */
 export function serveLivePage(
   context: Context,
-  layout: ClusterLayout,
+  cluster: Cluster,
   port: number,
   wanted: (event: TimelineEvent) => boolean,
 ): Promise<string> {
-  const page = renderLive(layout.name, pageAssets(context, 'live.js'));
+  const page = renderLive(cluster.name, pageAssets(context, 'live.js'));
   const routes: Parameters<typeof guardedServer>[1] = (app) => {
     app.get('/', (_, reply) => sendLabPage(reply, page, "connect-src 'self'"));
     app.get('/events', (_, reply) => {
       const response = reply.hijack().raw;
       response.writeHead(200, { 'content-type': 'text/event-stream', 'cache-control': 'no-store' });
-      streamEvents(context, layout, response, wanted).catch((error: unknown) => response.destroy(error as Error));
+      streamEvents(context, cluster, response, wanted).catch((error: unknown) => response.destroy(error as Error));
     });
   };
   return servePage(context, port, (token) => guardedServer(token, routes, 404));
@@ -39,7 +36,7 @@ export function serveLivePage(
 /** Streams new events, linked to their causes, to one browser as server-sent events. */
 async function streamEvents(
   { clock, signal }: Context,
-  layout: ClusterLayout,
+  cluster: Cluster,
   response: ServerResponse,
   wanted: (event: TimelineEvent) => boolean,
 ): Promise<void> {
@@ -47,13 +44,13 @@ async function streamEvents(
   response.on('close', () => gone.abort());
   const listening = AbortSignal.any([signal, gone.signal]);
   const send = (event: string, data: object) => response.write(`event: ${event}\ndata: ${JSON.stringify(data)}\n\n`);
-  const lanes = observeDaemons(layout).map(({ record }) => record.spec.name);
+  const lanes = (await cluster.daemons()).map(({ name }) => name);
   send('begin', { lanes, startedMs: clock.now(), endedMs: clock.now() });
   const pending: TimelineEvent[] = [];
   const collect = async () => {
     const writers = new Writers();
     let index = 0;
-    for await (const event of followLogs(async () => listLogs(layout), clock, listening)) {
+    for await (const event of followLogs(() => cluster.logs(), { clock, signal: listening })) {
       if (!wanted(event)) continue;
       writers.note(index, event);
       const cause = writers.causeOf(index++, event);

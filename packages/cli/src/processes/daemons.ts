@@ -18,6 +18,7 @@ import { allDaemons } from '../operations/all-daemons.ts';
 import { readHostInfo } from '../specs/host-info.ts';
 import { knownSpecs } from '../specs/joined-node.ts';
 import { storeName } from '../specs/server-specs.ts';
+import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { finishDataSwitch } from '../state/data-switch.ts';
 import { unlessDamaged } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
@@ -51,10 +52,16 @@ function stateOfDaemon(context: Context, layout: ClusterLayout, daemon: Observed
     memoryBytes: pid && memoryBytesOf(pid),
     restarts,
     backingOff,
+    hasHooks: readsFaults(record.spec),
+    isHollow: (kind === 'kubelet' && record.spec.namespace === undefined) || undefined,
     group: groupOf(context, record.spec),
     hollowNodes: kind === 'hollow-nodes' ? unlessDamaged(() => readConfig(layout))?.hollowNodes : undefined,
   };
   return { name, kind, state, addresses, ...withoutUndefined(optional) };
+}
+
+export function readsFaults({ flags }: DaemonSpec): boolean {
+  return flags.some((flag) => flag.startsWith('--fault-records='));
 }
 
 type Operation = 'kill' | 'start' | 'pause' | 'resume' | 'killNode' | 'startNode' | 'plug' | 'loseData' | 'readdress';

@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { readConnection } from '@wherry/client';
 import { withoutUndefined } from '@wherry/formats';
 import { type Cluster, ContainerObserver, type LogFile, LogFiles } from '@wherry/lab';
 import { folderCluster } from '../connection/folder-cluster.ts';
@@ -21,7 +22,7 @@ import { fetchHashes } from '../store/hashes.ts';
 import { storedHistory, storedObjects } from '../store/stored-objects.ts';
 import { daemonOperations, daemonStates, members } from './daemons.ts';
 import { processFaults } from './process-faults.ts';
-import { processStatus } from './process-status.ts';
+import { briefStatus, processStatus } from './process-status.ts';
 
 const METRICS_TIMEOUT_MS = 10_000;
 
@@ -42,7 +43,7 @@ export function processCluster(caller: Context, layout: ClusterLayout): Cluster 
     },
     daemons: async () => daemonStates(context, layout),
     members: () => members(context, layout),
-    status: () => processStatus(context, layout),
+    status: (isBrief) => (isBrief ? briefStatus(context, layout) : processStatus(context, layout)),
     async isStarting(member) {
       const daemon = findDaemon(layout, member);
       const problem = daemon?.state === 'running' ? await diagnoseDaemon(layout, daemon) : undefined;
@@ -52,12 +53,15 @@ export function processCluster(caller: Context, layout: ClusterLayout): Cluster 
 
     logs: async () => listLogs(layout).map((file) => logFiles.open(file)),
     async metrics(member) {
-      const probe = findDaemon(layout, member)?.record.spec.probe;
-      const response = probe && (await requestProbe(probe, '/metrics', METRICS_TIMEOUT_MS));
+      const response = await ask(layout, member, '/metrics');
       if (response?.status !== 200) {
         throw new Error(response ? `status ${response.status}` : 'no answer');
       }
       return response.body;
+    },
+    async raftState(member) {
+      const response = await ask(layout, member, '/raft');
+      return response?.status === 200 ? response.body : undefined;
     },
     async schedulerUrls() {
       const { official, ports } = readConfig(layout) ?? {};
@@ -81,10 +85,17 @@ export function processCluster(caller: Context, layout: ClusterLayout): Cluster 
   }));
 }
 
+async function ask(layout: ClusterLayout, member: string, path: string): ReturnType<typeof requestProbe> {
+  const spec = findDaemon(layout, member)?.record.spec;
+  // An API server's metrics are for administrators.
+  const { cert = '', key = '' } = spec?.kind === 'apiserver' ? readConnection(layout.kubeconfig) : {};
+  return spec && requestProbe(spec.probe, path, METRICS_TIMEOUT_MS, { cert, key });
+}
+
 const logName = /^(.+?)(\.jsonl|\.audit\.log)$/;
 
 /** The logs of all daemons, including the API servers' audit logs. */
-export function listLogs(layout: ClusterLayout): readonly LogFile[] {
+function listLogs(layout: ClusterLayout): readonly LogFile[] {
   const files = unlessCode(['ENOENT'], () => readdirSync(layout.logs)) ?? [];
   return files.flatMap((file) => {
     const [, member, ending] = logName.exec(file) ?? [];

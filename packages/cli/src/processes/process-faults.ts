@@ -28,7 +28,7 @@ import type { ClusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import { chosenComponents } from '../state/official.ts';
 import { readConfig } from '../state/stored-config.ts';
-import { members as readMembers } from './daemons.ts';
+import { members as readMembers, readsFaults } from './daemons.ts';
 import { beginLimit, endLimit, requireCgroups, withCgroup } from './limit-faults.ts';
 import { checkOfficialFault } from './official-faults.ts';
 import { breakPod, planOnPod, restorePod } from './pod-faults.ts';
@@ -41,7 +41,7 @@ export function processFaults(context: Context, layout: ClusterLayout): Pick<Clu
   };
   return {
     async refreshFaults(name) {
-      if (readsFaults(layout, name)) {
+      if (hasHooks(layout, name)) {
         const state = () => findDaemon(layout, name)?.state ?? 'gone';
         await refreshFaults(context, { name, socket: faultSocket(layout, name), state });
       }
@@ -81,14 +81,14 @@ export function processFaults(context: Context, layout: ClusterLayout): Pick<Clu
   };
 }
 
-function readsFaults(layout: ClusterLayout, daemon: string): boolean {
-  const flags = findDaemon(layout, daemon)?.record.spec.flags ?? [];
-  return flags.some((flag) => flag.startsWith('--fault-records='));
+function hasHooks(layout: ClusterLayout, daemon: string): boolean {
+  const spec = findDaemon(layout, daemon)?.record.spec;
+  return spec !== undefined && readsFaults(spec);
 }
 
 /** @throws Failure for a step inside a daemon that does not read the record of faults */
 function requireInjectable(layout: ClusterLayout, step: FaultStep): void {
-  if (step.act !== 'inject' || readsFaults(layout, step.member)) return;
+  if (step.act !== 'inject' || hasHooks(layout, step.member)) return;
   throw new Failure(
     `Cannot break ${step.member} from inside: it runs without --enable-fault-injection. Allow it with ${hintFor(layout, 'up --enable-fault-injection')}`,
   );

@@ -2,7 +2,7 @@ import type { ClusterStatus } from '@wherry/lab';
 import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { dataPlaneNotes } from '../daemons/data-plane.ts';
-import { daemonStatuses } from '../daemons/health.ts';
+import { askBriefly, daemonStatuses } from '../daemons/health.ts';
 import { hasLostNode } from '../daemons/lost-node.ts';
 import { allDaemons } from '../operations/all-daemons.ts';
 import { describeExpiry, expiredCertificates } from '../operations/expired-certificates.ts';
@@ -45,4 +45,8 @@ export async function processStatus(context: Context, layout: ClusterLayout): Pr
     fields: { etcd, disabled, expiredCertificates: expired },
     ...(daemons.length === 0 && { resumeWith: up }),
   };
+}
+
+export async function briefStatus(context: Context, layout: ClusterLayout): Promise<ClusterStatus> {
+  return { daemons: await Promise.all(allDaemons(context, layout).map(askBriefly)), isIntact: true };
 }

@@ -2,7 +2,7 @@ import { withTimeout } from '@wherry/client';
 import { type Clock, pause } from '@wherry/daemon';
 import { messageOf, withoutUndefined } from '@wherry/formats';
 import { deedOf, gapInLog, type HostLoad, measureLoad } from '@wherry/lab';
-import type { ConsoleCluster } from '../cluster/console-cluster.ts';
+import type { WatchedCluster } from '../cluster/watched-cluster.ts';
 import { ActivityLog } from '../history/activity-log.ts';
 import { CountdownLog } from '../history/countdown-log.ts';
 import { DaemonSamples } from '../history/daemon-samples.ts';
@@ -32,11 +32,11 @@ export class DaemonWatcher {
   load: HostLoad | undefined;
   /** Why sampling or reading the logs last failed. */
   readonly failures = new Map<string, string>();
-  readonly #cluster: ConsoleCluster;
+  readonly #cluster: WatchedCluster;
   readonly #clock: Clock;
   readonly #watching: Watching;
 
-  constructor(cluster: ConsoleCluster, watching: Watching) {
+  constructor(cluster: WatchedCluster, watching: Watching) {
     this.#cluster = cluster;
     this.#clock = watching.clock;
     this.#watching = watching;
@@ -61,7 +61,7 @@ export class DaemonWatcher {
     await Promise.all([
       repeat('the daemons', () => this.#sample()),
       repeat('the logs', () => this.#read(times, signal)),
-      this.#cluster.cpus && repeat('the load of its machine', () => this.#measureLoad(signal)),
+      this.#cluster.host.cpus && repeat('the load of its machine', () => this.#measureLoad(signal)),
     ]);
   }
 
@@ -71,7 +71,7 @@ export class DaemonWatcher {
   }
 
   async #sample(): Promise<void> {
-    const daemons = await this.#cluster.daemons();
+    const daemons = await this.#cluster.host.daemons();
     const lastMs = this.samples.last?.atMs ?? this.#clock.now();
     this.startedMs ??= lastMs;
     const change = this.samples.add(this.#clock.now(), daemons);
@@ -92,7 +92,7 @@ export class DaemonWatcher {
       this.logsReadMs = untilMs;
       this.failures.delete('the logs');
     };
-    for await (const event of this.#cluster.events(signal, onRead, onGap)) {
+    for await (const event of this.#cluster.events({ signal, onRead, onGap })) {
       if (event.kind === 'problem' && deedOf(event)?.kind === 'audit-events-lost') {
         this.gaps.add(gapInLog(event.lane, 'it could not write to its audit log').text, event.atMs, event.atMs);
       }
@@ -104,7 +104,7 @@ export class DaemonWatcher {
   }
 
   async #measureLoad(signal: AbortSignal): Promise<void> {
-    const { cpus } = this.#cluster;
+    const { cpus } = this.#cluster.host;
     const measure = async (end: AbortSignal) => cpus && measureLoad(cpus, this.#clock, AbortSignal.any([signal, end]));
     this.load = await withTimeout(this.#clock, LOAD_EVERY_MS, measure);
   }

@@ -1,18 +1,18 @@
 import { messageOf } from '@wherry/formats';
-import { type ConsoleCluster, Refused, type RunOutcome } from '../cluster/console-cluster.ts';
+import { type ConsoleHost, Refused, type RunOutcome } from '../cluster/console-host.ts';
 import type { RunView } from '../view/view.ts';
 
 const LINES_MAX = 200;
 
 /** Runs one experiment at a time, and keeps the output and the report of the last. */
 export class ExperimentRunner {
-  readonly #cluster: ConsoleCluster;
+  readonly #host: ConsoleHost;
   #last: { readonly experiment: string; readonly lines: string[]; outcome?: RunOutcome } | undefined;
   #stop = new AbortController();
   #ended: Promise<unknown> = Promise.resolve();
 
-  constructor(cluster: ConsoleCluster) {
-    this.#cluster = cluster;
+  constructor(host: ConsoleHost) {
+    this.#host = host;
   }
 
   get view(): RunView | undefined {
@@ -29,7 +29,7 @@ export class ExperimentRunner {
   start(experiment: string, here: boolean): void {
     if (this.#last !== undefined && this.#last.outcome === undefined)
       throw new Refused(409, `The experiment ${this.#last.experiment} is still running.`);
-    const found = this.#cluster.experiments().find(({ name }) => name === experiment);
+    const found = this.#host.experiments().find(({ name }) => name === experiment);
     if (found === undefined) throw new Refused(404, `There is no experiment "${experiment}".`);
     if (here && found.lacks.length > 0)
       throw new Refused(409, `This experiment needs a cluster with ${found.lacks.join(' ')}.`);
@@ -43,7 +43,7 @@ export class ExperimentRunner {
     };
     this.#last = { experiment, lines };
     this.#stop = new AbortController();
-    this.#ended = this.#cluster
+    this.#ended = this.#host
       .runExperiment(experiment, here, onLine, this.#stop.signal)
       .catch((error: unknown) => ({ verdict: `could not run: ${messageOf(error)}` }))
       .then((outcome) => {

@@ -2,7 +2,7 @@
 import { allContainers, type Pod, qualified, resources } from '@wherry/api';
 import { objectPath, readBody, toYaml, withTimeout } from '@wherry/client';
 import { isObject, messageOf } from '@wherry/formats';
-import { Refused } from '../cluster/console-cluster.ts';
+import { Refused } from '../cluster/console-host.ts';
 import { describeChange, hasHistory, subjectOf } from '../objects/journal.ts';
 import { byKey, some } from '../objects/lists.ts';
 import { dependents } from '../objects/map.ts';
@@ -163,8 +163,8 @@ export async function deletePod(monitor: Monitor, key: string, force: boolean): 
   );
 }
 
-async function podLog({ cluster, client, clock }: Monitor, pod: Item, container: string): Promise<string> {
-  if (cluster.podLog !== undefined) return cluster.podLog(pod, container, LOG_LINES);
+async function podLog({ host, client, clock }: Monitor, pod: Item, container: string): Promise<string> {
+  if (host.podLog !== undefined) return host.podLog(pod, container, LOG_LINES);
   const query = `container=${encodeURIComponent(container)}&tailLines=${LOG_LINES}&limitBytes=${LOG_BYTES_MAX}`;
   const path = `${objectPath(resources.pods, pod.name, pod.namespace, 'log')}?${query}`;
   return withTimeout(clock, REQUEST_MS_MAX, async (signal) =>

@@ -1,8 +1,10 @@
 import type { ApiClient } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { counted, formatDuration } from '@wherry/formats';
+import type { Cluster } from '@wherry/lab';
 import { listed } from '@wherry/lab';
-import { type ConsoleCluster, Refused } from '../cluster/console-cluster.ts';
+import { type ConsoleHost, Refused } from '../cluster/console-host.ts';
+import { WatchedCluster } from '../cluster/watched-cluster.ts';
 import { SAMPLE_MS_MAX } from '../history/daemon-samples.ts';
 import { countWhile } from '../history/sorted.ts';
 import { heartbeatsOf } from '../objects/heartbeats.ts';
@@ -39,7 +41,8 @@ function outageText({ fromMs, reason }: ApiOutage, daemons: readonly DaemonView[
 
 /** Watches a cluster from the console's start to its end. What it does never depends on whether a page asks. */
 export class Monitor {
-  readonly cluster: ConsoleCluster;
+  readonly cluster: WatchedCluster;
+  readonly host: ConsoleHost;
   readonly client: ApiClient;
   readonly clock: Clock;
   readonly objects: ObjectWatcher;
@@ -50,18 +53,19 @@ export class Monitor {
   #news = { count: 0, text: '' };
   #shown: { readonly journal: Journal; readonly version: string; readonly map: ObjectMap } | undefined;
 
-  constructor(cluster: ConsoleCluster, client: ApiClient, clock: Clock) {
-    this.cluster = cluster;
+  constructor(cluster: Cluster, host: ConsoleHost, client: ApiClient, clock: Clock) {
+    this.cluster = new WatchedCluster(cluster, host, clock);
+    this.host = host;
     this.client = client;
     this.clock = clock;
     const tell = (text: string) => {
       this.#news = { count: this.#news.count + 1, text };
     };
-    const watching = { clock, tell, limits: cluster.simulation === undefined ? realLimits : simulatedLimits };
+    const watching = { clock, tell, limits: host.simulation === undefined ? realLimits : simulatedLimits };
     this.objects = new ObjectWatcher(client, watching);
-    this.daemons = new DaemonWatcher(cluster, watching);
-    this.traffic = new TrafficWatcher(cluster, watching);
-    this.experiments = new ExperimentRunner(cluster);
+    this.daemons = new DaemonWatcher(this.cluster, watching);
+    this.traffic = new TrafficWatcher((service) => this.cluster.reach(service, client), watching);
+    this.experiments = new ExperimentRunner(host);
     this.#stories = new Stories(this);
   }
 
@@ -83,13 +87,13 @@ export class Monitor {
   async view(revision?: number, atMs?: number): Promise<View> {
     const isPresent = revision === undefined && atMs === undefined;
     const moment = await (isPresent ? this.#present() : this.#past(revision, atMs));
-    const { name, simulation } = this.cluster;
-    const failures = this.cluster.failures?.();
+    const { name, simulation } = this.host;
+    const failures = this.host.failures?.();
     const run = this.experiments.view;
     return {
       cluster: name,
       ...(failures !== undefined && { failures }),
-      asksAllMembers: this.cluster.asksAllMembers?.() ?? false,
+      asksAllMembers: this.host.asksAllMembers?.() ?? false,
       revision: this.objects.revision,
       oldest: this.objects.oldest,
       probeRate: this.traffic.settings.rate,
@@ -108,7 +112,7 @@ export class Monitor {
   }
 
   async #present() {
-    const daemons = (await this.cluster.simulation?.daemonsNow()) ?? this.daemons.samples.last?.daemons;
+    const daemons = (await this.host.simulation?.daemonsNow()) ?? this.daemons.samples.last?.daemons;
     const { journal } = this.objects;
     const deleted = this.#deletedPods(journal.latest, journal.head, this.clock.now());
     const version = `${journal.generation} ${deleted.length}`;
@@ -120,7 +124,7 @@ export class Monitor {
     const state = { daemons: daemons ?? [], faults: this.cluster.faults() };
     return {
       problems: [
-        ...(daemons === undefined ? [] : daemonProblems(daemons, this.cluster.upCommand)),
+        ...(daemons === undefined ? [] : daemonProblems(daemons, this.host.upCommand)),
         ...this.#readProblems(daemons ?? []),
       ],
       delays: this.#delays(),
@@ -133,10 +137,10 @@ export class Monitor {
       countdowns: this.#countdowns(this.clock.now(), state, this.objects.outage !== undefined),
       map,
       heartbeats: heartbeatsOf(map, journal.latest, this.objects.leasesHeardMs),
-      podTraffic: this.cluster.podTraffic?.(map) ?? {},
+      podTraffic: this.host.podTraffic?.(map) ?? {},
       ...(probe && { probe }),
-      clients: this.cluster.clients?.() ?? [],
-      ...this.cluster.simulation?.present?.(),
+      clients: this.host.clients?.() ?? [],
+      ...this.host.simulation?.present?.(),
       activity: this.daemons.activity.rows(Number.POSITIVE_INFINITY),
       stories: this.#stories.until(this.clock.now()),
     };
@@ -166,7 +170,7 @@ export class Monitor {
         ...(next !== undefined && { next }),
       },
       problems: [
-        ...(daemons.length === 0 ? [] : daemonProblems(daemons, this.cluster.upCommand)),
+        ...(daemons.length === 0 ? [] : daemonProblems(daemons, this.host.upCommand)),
         ...outage.map((each) => outageText(each, daemons)),
       ],
       delays: [],

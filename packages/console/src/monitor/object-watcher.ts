@@ -10,7 +10,7 @@ import {
 import { type ApiClient, withTimeout } from '@wherry/client';
 import { type Clock, pause } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
-import { Refused } from '../cluster/console-cluster.ts';
+import { Refused } from '../cluster/console-host.ts';
 import { GapLog } from '../history/gap-log.ts';
 import { RevisionTimes } from '../history/revision-times.ts';
 import { makeRoom } from '../history/sorted.ts';

@@ -1,5 +1,5 @@
 import { gapLines, leadingEvent, listed, overlapping, tellObserved } from '@wherry/lab';
-import type { ConsoleCluster } from '../cluster/console-cluster.ts';
+import type { ConsoleHost } from '../cluster/console-host.ts';
 import type { SeenOutage } from '../history/outage-log.ts';
 import { countWhile } from '../history/sorted.ts';
 import { type Change, subjectOf } from '../objects/journal.ts';
@@ -22,7 +22,7 @@ function bothEnds<T>(all: readonly T[], max: number): readonly T[] {
 }
 
 interface Watchers {
-  readonly cluster: ConsoleCluster;
+  readonly host: ConsoleHost;
   readonly objects: ObjectWatcher;
   readonly daemons: DaemonWatcher;
   readonly traffic: TrafficWatcher;
@@ -100,12 +100,12 @@ export class Stories {
 
   /** What the console will never know of a time. */
   #lost(fromMs: number, endedMs: number): readonly string[] {
-    const { cluster, objects, daemons, traffic } = this.#watchers;
+    const { host, objects, daemons, traffic } = this.#watchers;
     const isForgotten =
       Math.max(daemons.activity.droppedUntilMs, traffic.droppedUntilMs) >= fromMs ||
       objects.journal.forgotten > objects.times.revisionAt(fromMs);
     const texts = [...daemons.gaps.within(fromMs, endedMs), ...objects.gaps.within(fromMs, endedMs)];
-    if (cluster.hasOnlyEvents) texts.unshift('what the daemons did, apart from their Events');
+    if (host.apiEvents !== undefined) texts.unshift('what the daemons did, apart from their Events');
     if (isForgotten) texts.unshift('the beginning of this story, because the console keeps only the latest events');
     if (!this.#hasSeenStart(fromMs)) texts.unshift('a part of what happened before the console was started');
     return texts;

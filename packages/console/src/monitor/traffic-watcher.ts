@@ -1,6 +1,5 @@
 import type { Clock } from '@wherry/daemon';
 import { Traffic, type Visit } from '@wherry/lab';
-import { type ConsoleCluster, Refused } from '../cluster/console-cluster.ts';
 import { makeRoom } from '../history/sorted.ts';
 import type { ObjectMap, ProbeView } from '../view/view.ts';
 import type { Watching } from './watching.ts';
@@ -24,14 +23,14 @@ export class TrafficWatcher {
   /** Outcomes up to this time may have been dropped. */
   droppedUntilMs = 0;
   readonly settings: Watching['limits']['probe'];
-  readonly #cluster: ConsoleCluster;
+  readonly #reach: (service: string) => Promise<Visit>;
   readonly #clock: Clock;
   readonly #tell: Watching['tell'];
   #probe: Probe | undefined;
 
-  constructor(cluster: ConsoleCluster, { clock, tell, limits }: Watching) {
+  constructor(reach: (service: string) => Promise<Visit>, { clock, tell, limits }: Watching) {
     this.settings = limits.probe;
-    this.#cluster = cluster;
+    this.#reach = reach;
     this.#clock = clock;
     this.#tell = tell;
   }
@@ -49,8 +48,7 @@ export class TrafficWatcher {
 
   async #start(service: string): Promise<Probe> {
     const name = service.replace('services/', '');
-    if (this.#cluster.reach === undefined) throw new Refused(409, 'This cluster has no way to send requests.');
-    const visit = await this.#cluster.reach(name);
+    const visit = await this.#reach(name);
     const total = { answered: 0, failed: 0 };
     let wasFailing = false;
     const send: Visit = async (signal) => {

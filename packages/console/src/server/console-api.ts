@@ -1,6 +1,6 @@
 import { messageOf, ownValue } from '@wherry/formats';
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import { Refused } from '../cluster/console-cluster.ts';
+import { Refused } from '../cluster/console-host.ts';
 import { existingPartition } from '../cluster/fault-view.ts';
 import { daemonLog, deletePod, inspect, logs, revealSecret, search, why } from '../monitor/inspect.ts';
 import type { Monitor } from '../monitor/monitor.ts';
@@ -43,7 +43,7 @@ const reads: Readonly<Record<string, Route>> = {
   logs: keyed((monitor, { key }) => logs(monitor, key)),
   why: keyed(async (monitor, { key }) => [await why(monitor, key)]),
   'daemon-log': keyed(async (monitor, { key }) => [await daemonLog(monitor, key)]),
-  experiments: route({}, past, ({ cluster }) => cluster.experiments()),
+  experiments: route({}, past, ({ host }) => host.experiments()),
 };
 
 /** Whatever changes the cluster or shows a Secret's values. */

@@ -9,8 +9,7 @@ const kill = { kind: 'kill', targets: ['store-1'], for: '10s' };
 
 function setUp() {
   const cluster = {
-    faults: () => [],
-    beginFault: vi.fn(async () => undefined),
+    faults: { listed: () => [], begin: vi.fn(async () => undefined) },
     experiments: () => [
       { name: 'small', lacks: [] },
       { name: 'draining', lacks: [], needsOwnCluster: true },
@@ -18,7 +17,7 @@ function setUp() {
     ],
     runExperiment: vi.fn(async () => ({ verdict: 'passed', report: '<script>draw()</script>' })),
   };
-  const app = consoleServer('secret', new Monitor(cluster, {}, systemClock), { script: '', style: '' });
+  const app = consoleServer('secret', new Monitor(cluster, cluster, {}, systemClock), { script: '', style: '' });
   const send = (url, headers = {}, payload = undefined) =>
     app.inject({ method: payload === undefined ? 'GET' : 'POST', url, headers: { host, ...headers }, payload });
   return { cluster, send };
@@ -29,7 +28,10 @@ test.each([{}, { origin: `http://${host}` }, { host: 'localhost:9', origin: 'htt
   async (headers) => {
     const { cluster, send } = setUp();
     expect((await send('/secret/api/fault', headers, kill)).statusCode).toBe(200);
-    expect(cluster.beginFault).toHaveBeenCalledWith(kill);
+    expect(cluster.faults.begin).toHaveBeenCalledWith(
+      { kind: 'kill', targets: ['store-1'], forMs: 10_000 },
+      { bound: true },
+    );
   },
 );
 
@@ -48,7 +50,7 @@ test.each([
     const { statusCode, body } = await send(prefix + path, headers, path === '/api/fault' ? kill : undefined);
     expect([path, statusCode, body.includes('secret')]).toEqual([path, 403, false]);
   }
-  expect(cluster.beginFault).not.toHaveBeenCalled();
+  expect(cluster.faults.begin).not.toHaveBeenCalled();
 });
 
 test.each([
@@ -66,7 +68,7 @@ test.each([
   const { cluster, send } = setUp();
   const response = await send(`/secret/api/${path}`, headers, payload);
   expect([response.statusCode, typeof response.json().message]).toEqual([status, 'string']);
-  expect([...cluster.beginFault.mock.calls, ...cluster.runExperiment.mock.calls]).toEqual([]);
+  expect([...cluster.faults.begin.mock.calls, ...cluster.runExperiment.mock.calls]).toEqual([]);
 });
 
 test('lets the page load only its own files, and keeps the token out of Referer', async () => {

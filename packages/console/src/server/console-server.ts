@@ -1,5 +1,5 @@
 import type { FastifyInstance } from 'fastify';
-import { Refused } from '../cluster/console-cluster.ts';
+import { Refused } from '../cluster/console-host.ts';
 import type { Monitor } from '../monitor/monitor.ts';
 import { consoleApi } from './console-api.ts';
 import { guardedServer, sendLabPage } from './guarded-server.ts';

@@ -36,7 +36,8 @@ export interface Cluster {
   daemons(): Promise<readonly DaemonState[]>;
   /** Also asks the daemons which of them lead, and waits only briefly for each. */
   members(): Promise<readonly Member[]>;
-  status(): Promise<ClusterStatus>;
+  /** @param isBrief for a caller that asks again and again: it may wait less for each daemon, and leave out the notes */
+  status(isBrief?: boolean): Promise<ClusterStatus>;
   /** Whether a daemon runs and is not healthy yet. */
   isStarting(member: string): Promise<boolean>;
   /**
@@ -74,6 +75,8 @@ export interface Cluster {
    * @throws Error if it does not answer
    */
   readonly metrics?: (member: string) => Promise<string>;
+  /** The page `/raft` of a member of Wherry's store, as JSON. Undefined if it has none, or does not answer. */
+  readonly raftState?: (member: string) => Promise<string | undefined>;
   /** Where the schedulers tell of their attempts. Undefined if they are of a kind that records none. */
   readonly schedulerUrls?: () => Promise<readonly string[] | undefined>;
   /** Hashes of the store members that respond, all at one revision. */

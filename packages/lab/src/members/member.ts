@@ -23,6 +23,10 @@ export interface Member {
   readonly restarts?: number;
   /** Whether it is gone for now, and waits for such a start. */
   readonly backingOff?: boolean;
+  /** Whether it runs with --enable-fault-injection. */
+  readonly hasHooks?: boolean;
+  /** Set for a kubelet whose pods only report that they run. */
+  readonly isHollow?: true;
   /** The group ID that marks the sockets of one of upstream's programs, whose links are broken from outside. */
   readonly group?: number;
   /** The kinds of daemons, or `docker`, to which it has no connection that a link fault applies to, unlike a simulated one. */

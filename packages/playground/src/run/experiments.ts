@@ -1,4 +1,4 @@
-import type { ClientsView, ConsoleCluster, RunOutcome } from '@wherry/console';
+import type { ClientsView, ConsoleHost, RunOutcome } from '@wherry/console';
 import { formatDuration, omit } from '@wherry/formats';
 import { allSteps, type Experiment, missingFlags } from '@wherry/lab';
 import { failureOptions } from '@wherry/presets';
@@ -10,10 +10,10 @@ import { ExperimentRun } from './experiment-run.ts';
 import type * as Lab from './lab.ts';
 
 type Outcome = NonNullable<ExperimentStatus['outcome']>;
-type ExperimentView = ReturnType<ConsoleCluster['experiments']>[number];
+type ExperimentView = ReturnType<ConsoleHost['experiments']>[number];
 
 /** Plays experiments on the run's own cluster, one at a time. */
-export class Experiments implements Pick<ConsoleCluster, 'experiments' | 'runExperiment' | 'clients'> {
+export class Experiments implements Pick<ConsoleHost, 'experiments' | 'runExperiment' | 'clients'> {
   /** Called when the status has a new caption, or an outcome. */
   onNews: () => void = () => undefined;
   last: ExperimentRun | undefined;
@@ -47,7 +47,7 @@ export class Experiments implements Pick<ConsoleCluster, 'experiments' | 'runExp
     }));
   };
 
-  readonly runExperiment: ConsoleCluster['runExperiment'] = async (name, here, onLine, signal): Promise<RunOutcome> => {
+  readonly runExperiment: ConsoleHost['runExperiment'] = async (name, here, onLine, signal): Promise<RunOutcome> => {
     if (!here) throw new Error('a cluster of its own is another run');
     const verdict = await this.play(name, undefined, onLine, signal);
     return { verdict, ...(this.last?.result && { report: '' }) };

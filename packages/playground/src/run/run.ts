@@ -3,7 +3,8 @@ import { type ConsoleApi, consoleApi, Monitor } from '@wherry/console';
 import { messageOf, withoutUndefined } from '@wherry/formats';
 import { changeFailures, type FailureSettings } from '@wherry/presets';
 import { InFlight, type NextTurn, SimulatedCluster } from '@wherry/simulation';
-import { simulatedConsole } from '../console/console-cluster.ts';
+import { experimentCluster } from '@wherry/simulation/lab';
+import { simulatedConsole } from '../console/console-host.ts';
 import { consoleTransport } from '../console/console-transport.ts';
 import type { CourseFiles } from '../course/course.ts';
 import { ACTIONS_MAX } from '../link/check.ts';
@@ -89,7 +90,13 @@ export class Run {
     this.draft = new Draft(this.cluster, () => this.monitor.objects.journal.latest.values());
     this.experiments = new Experiments(this.cluster, recording.seed, scene.experiment, scene.files);
     const client = new ApiClient(consoleTransport(this.cluster));
-    this.monitor = new Monitor(simulatedConsole(this.cluster, this.experiments), client, this.cluster.world.clock);
+    const watched = experimentCluster(this.cluster, new AbortController().signal);
+    this.monitor = new Monitor(
+      watched,
+      simulatedConsole(this.cluster, this.experiments),
+      client,
+      this.cluster.world.clock,
+    );
     this.api = consoleApi(this.monitor);
     this.shell = new Shell(this.cluster, this.experiments, this.draft, host);
   }

@@ -1,15 +1,6 @@
 import type { ApiObject, Resource } from '@wherry/api';
-import type { Cpus, TimelineEvent, Visit } from '@wherry/lab';
-import type {
-  ClientsView,
-  DaemonView,
-  ExperimentView,
-  FaultOrder,
-  FaultView,
-  Item,
-  ObjectMap,
-  View,
-} from '../view/view.ts';
+import type { Cpus, TimelineEvent } from '@wherry/lab';
+import type { ClientsView, DaemonView, ExperimentView, Item, ObjectMap, View } from '../view/view.ts';
 
 export interface RunOutcome {
   readonly verdict: string;
@@ -17,12 +8,22 @@ export interface RunOutcome {
   readonly report?: string;
 }
 
+export interface Following {
+  readonly signal: AbortSignal;
+  /** Gets the time up to which all events have been read. */
+  readonly onRead: (untilMs: number) => void;
+  /** Is told that lines of a daemon's log are lost; `why` completes "because". */
+  readonly onGap: (daemon: string, why: string) => void;
+}
+
 /**
- * What the console needs of a cluster besides its API. The CLI implements it for processes, and the playground for a
- * simulation. The methods marked "for a page" are called whenever a page asks. In a simulation they only read memory.
+ * The program in which the console runs: `wherry`, for any real cluster, or the playground. The methods marked "for a
+ * page" are called whenever a page asks. In the playground they only read memory.
  */
-export interface ConsoleCluster {
-  /** The command that starts it, if not plain `wherry up`. */
+export interface ConsoleHost {
+  /** The name under which the page's faults are listed. */
+  readonly owner: string;
+  /** The command that starts the cluster, if not plain `wherry up`. */
   readonly upCommand?: string;
   readonly name: string;
   /** Those of the machine that the daemons share with the console. */
@@ -42,42 +43,14 @@ export interface ConsoleCluster {
   asksAllMembers?(): boolean;
   /** Takes a sample. Called once a second. */
   daemons(): Promise<readonly DaemonView[]>;
-  /** Also for a page. */
-  faults(): readonly FaultView[];
-  /** The fault ends with the console at the latest. */
-  beginFault(order: FaultOrder): Promise<void>;
-  endFault(id: string): Promise<void>;
-  /** Resumes a paused daemon, or starts one that is not running. */
-  revive(daemon: string): Promise<void>;
-  /**
-   * The recent events in the daemons' logs, then the new ones.
-   * @param onRead gets the time up to which all have been read
-   * @param onGap is told that lines of a daemon's log are lost; `why` completes "because"
-   */
-  events(
-    signal: AbortSignal,
-    onRead: (untilMs: number) => void,
-    onGap: (daemon: string, why: string) => void,
-  ): AsyncIterable<TimelineEvent>;
-  /** `events` gives the cluster's Events, and nothing from the logs. */
-  readonly hasOnlyEvents?: true;
-  /**
-   * How to send a request to a Service from outside.
-   * @param service `namespace/name`
-   * @throws Error if there is no way
-   */
-  reach?(service: string): Promise<Visit>;
+  /** With it, Activity shows the cluster's Events, and nothing from the logs. */
+  apiEvents?(following: Following): AsyncIterable<TimelineEvent>;
   /** For a page: `View.podTraffic` of the pods on this map. */
   podTraffic?(map: ObjectMap): Readonly<Record<string, number>>;
   /** For a page: the last lines of a container's log. Without it the API server is asked. */
   podLog?(pod: Item, container: string, lines: number): Promise<string>;
-  /** For a page: the last lines of a daemon's log. */
-  daemonLog(daemon: string): Promise<string>;
-  /**
-   * For a page: the output of `wherry why`.
-   * @param isServed false if the API cannot return the object now
-   */
-  why(resource: Resource, object: ApiObject, isServed: boolean): Promise<string>;
+  /** For a page: the output of `wherry why`. Without it only the logs are read. */
+  runWhy?(resource: Resource, object: ApiObject): Promise<string>;
   /** For a page: `View.clients`. */
   clients?(): readonly ClientsView[];
   /** For a page. */

@@ -2,8 +2,9 @@ import { resources } from '@wherry/api';
 import { ApiClient } from '@wherry/client';
 import { consoleApi, Monitor } from '@wherry/console';
 import { SimulatedCluster } from '@wherry/simulation';
+import { experimentCluster } from '@wherry/simulation/lab';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { simulatedConsole } from './console-cluster.ts';
+import { simulatedConsole } from './console-host.ts';
 import { consoleTransport } from './console-transport.ts';
 
 const namespace = 'default';
@@ -26,8 +27,9 @@ async function start(settings, adjust = (parts) => parts) {
   const parts = adjust({
     ...simulatedConsole(cluster, { experiments: () => [] }),
     transport: consoleTransport(cluster),
+    watched: experimentCluster(cluster),
   });
-  const monitor = new Monitor(parts, new ApiClient(parts.transport), world.clock);
+  const monitor = new Monitor(parts.watched, parts, new ApiClient(parts.transport), world.clock);
   monitor.run(new AbortController().signal).catch((error) => world.timeline.fail(error));
   const { get, post } = consoleApi(monitor);
   return { cluster, monitor, get, post: (path, body) => cluster.run(post(path, body)) };
@@ -97,7 +99,7 @@ it('gives a revision from before its start its own time or none, and the daemons
   const atMs = world.clock.now();
   await cluster.advance(60_000);
   const parts = simulatedConsole(cluster, { experiments: () => [] });
-  const monitor = new Monitor(parts, new ApiClient(consoleTransport(cluster)), world.clock);
+  const monitor = new Monitor(experimentCluster(cluster), parts, new ApiClient(consoleTransport(cluster)), world.clock);
   monitor.run(new AbortController().signal).catch((error) => world.timeline.fail(error));
   await cluster.advance(5_000);
 
@@ -120,11 +122,11 @@ describe('on three store members', () => {
       yield chunk;
     }
   };
-  const withDelays = ({ transport, daemons, events, ...parts }) => ({
+  const withDelays = ({ transport, daemons, watched, ...parts }) => ({
     ...parts,
     cpus: { cores: 2, runnable: () => (slow.test('host') ? 9 : 1) },
     daemons: async () => (slow.test('host') ? held.then(daemons) : daemons()),
-    events: (signal, onRead, onGap) => events(signal, (untilMs) => slow.test('host') || onRead(untilMs), onGap),
+    watched: { ...watched, logs: async () => (slow.test('host') ? held.then(watched.logs) : watched.logs()) },
     transport: {
       async request(request) {
         const response = await transport.request(request);
