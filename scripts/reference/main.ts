@@ -1,6 +1,7 @@
-// npm run reference: rewrites docs/reference/commands.md, docs/reference/feature-gates.md, tests/SUITES.md and the
-// lab's table of waits.
-import { writeFile } from 'node:fs/promises';
+// npm run reference: rewrites docs/reference/commands.md, docs/reference/feature-gates.md, tests/SUITES.md, the
+// lab's table of waits, and the manual's table of faults.
+import { faultsPagePath, withFaultsTable } from './faults-table.ts';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { sets } from '../runner/suites.ts';
 import { renderSuitesPage, suitesPagePath } from '../runner/suites-page.ts';
@@ -13,3 +14,4 @@ await writeFile(join(root, referencePath), await renderReference(root));
 await writeFile(join(root, suitesPagePath), renderSuitesPage(sets));
 await writeFile(join(root, gatesPagePath), renderGatesPage());
 await writeFile(join(root, waitsTablePath), await renderWaitsTable(root));
+await writeFile(join(root, faultsPagePath), withFaultsTable(await readFile(join(root, faultsPagePath), 'utf8')));

@@ -26,12 +26,12 @@ export function list(context: Context, output: 'json' | undefined): void {
   });
   const rows = experiments.map(({ name, title, incident, runsOn }) => [
     name,
-    runsOn.join(),
     incident ? `Incident (${incident.where}): ${title}` : title,
+    runsOn.join(),
   ]);
   const { columns } = context.terminal;
   if (output === 'json') context.terminal.out(JSON.stringify(experiments, undefined, 2));
-  else if (columns === undefined) context.terminal.out(table(['NAME', 'RUNS ON', 'WHAT HAPPENS'], rows));
+  else if (columns === undefined) context.terminal.out(table(['NAME', 'WHAT HAPPENS', 'RUNS ON'], rows));
   else context.terminal.out(listByTopic(experiments, columns));
 }
 

@@ -40,7 +40,7 @@ function changed(kind, targets, all = members) {
     targets,
     forMs: 1_000,
     ...(kind === 'clock' && { skewMs: 5_000 }),
-    ...Object.fromEntries((faultNames[kind].needs ?? []).map((name) => [name, options[name]])),
+    ...Object.fromEntries((faultNames[kind].requires ?? []).map((name) => [name, options[name]])),
   };
   const steps = planFault(request, all, '/engine').map((step) => ({ step }));
   const view = faultView({ id: 'f', owner: 'test', endsAt: 1_000, request, steps }, all);

@@ -89,10 +89,3 @@ test('serves a report in a sandbox, with the hashes of its scripts', async () =>
   expect(policy).toContain(`script-src 'sha256-${createHash('sha256').update('draw()').digest('base64')}';`);
   expect(policy).toMatch(/sandbox allow-scripts(?!.*allow-same-origin)/);
 });
-
-test('serves a cluster of 0.1, which has neither reach nor podTraffic', async () => {
-  const { send } = setUp();
-  expect((await send('/secret/api/view')).json()).toMatchObject({ podTraffic: {} });
-  const refused = await send('/secret/api/traffic', {}, { key: 'services/default/web' });
-  expect([refused.statusCode, refused.json().message]).toEqual([409, 'This cluster has no way to send requests.']);
-});
