@@ -26,6 +26,7 @@ export {
 } from './experiments/parameters.ts';
 export { readExperiment, writtenNames } from './experiments/read-experiment.ts';
 export { BadExperiment } from './experiments/read-file.ts';
+export { REDACTED, redactCommand, redactFile, redactParameters } from './experiments/redact.ts';
 export { experimentSchema } from './experiments/schema.ts';
 export { protectInObject } from './experiments/substitution.ts';
 export { partLines } from './explain/part-lines.ts';
@@ -73,7 +74,7 @@ export { asOwnService, isOwnService, type OwnService } from './own-service/exper
 export { hazardsOf } from './own-service/hazards.ts';
 export { NoAnswer } from './own-service/no-answer.ts';
 export { type OwnServiceOptions, playOwnService } from './own-service/play-own-service.ts';
-export { type PlayedOptions, playExperiment } from './play/play-experiment.ts';
+export { playExperiment } from './play/play-experiment.ts';
 export { apiAccess } from './real/api-access.ts';
 export { type LogFile, LogFiles } from './real/log-files.ts';
 export { httpVisit } from './real/node-port.ts';
@@ -87,7 +88,7 @@ export { eventsOfLogs } from './record/log-event.ts';
 export { waitOf } from './record/waits.ts';
 export { compareRuns, controlPlaneOf, describePrograms } from './report/compare.ts';
 export type { PageAssets } from './report/html-page.ts';
-export { ManifestRecord, manifestPaths } from './report/manifests.ts';
+export { ManifestRecord, manifestPaths, recordedInputs } from './report/manifests.ts';
 export { describeMode } from './report/mode.ts';
 export { renderComparison, renderLive, renderReport } from './report/render-report.ts';
 export { renderStudy, renderStudyComparison } from './report/render-study.ts';
@@ -104,10 +105,9 @@ export {
 export { withoutFaults } from './run/fault-log.ts';
 export { OpenRun } from './run/open-run.ts';
 export { perform, undo } from './run/perform-fault.ts';
-export type { Outage, RunResult, StepResult, TimePart } from './run/result.ts';
+export type { LiveStep, Outage, RunResult, StepResult, TimePart } from './run/result.ts';
 export { stepMs } from './run/result.ts';
 export type { RunOptions } from './run/run-experiment.ts';
-export { SecretValues } from './secrets/secret-values.ts';
 export { splitArguments, substituteVariables } from './steps/command-line.ts';
 export { describeObstacles } from './steps/obstacles.ts';
 export { answerOf } from './story/answer.ts';

@@ -13,7 +13,7 @@ import {
   type Play,
   playGivenFile,
   readGivenFile,
-  SecretValues,
+  redactFile,
   shrink,
   type Trial,
 } from '@wherry/lab';
@@ -133,7 +133,7 @@ async function saveFinding(
   ].join(' ');
   const save = async ({ result, text }: Trial): ReturnType<typeof saveRun> => {
     const saved = await saveRun(context, { ...result, command, bugs }, folder);
-    await writeAtomically(file, new SecretValues().hideInFile(text) ?? '', 0o600);
+    await writeAtomically(file, redactFile(text) ?? '', 0o600);
     return saved;
   };
 

@@ -1,6 +1,6 @@
 // What `wherry lab run` prints and saves of one run.
 
-import { omit, withoutUndefined } from '@wherry/formats';
+import { omit } from '@wherry/formats';
 import { columnsOf, wrapAfter } from '@wherry/kubectl';
 import {
   describeMode,
@@ -9,12 +9,14 @@ import {
   type GivenValues,
   hazardsOf,
   isOwnService,
+  type LiveStep,
   listed,
   obstacleOn,
   overloadCaveat,
-  type PlayedOptions,
+  type RunOptions,
   type RunResult,
-  type SecretValues,
+  recordedInputs,
+  redactParameters,
 } from '@wherry/lab';
 import { type FailureSettings, replacedValues } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
@@ -41,7 +43,7 @@ export interface RunRequest {
   readonly isChanged: boolean;
   /** The mode that the file names. */
   readonly written: FailureSettings;
-  readonly secrets: SecretValues;
+  readonly secretParameters: readonly string[];
   readonly inputs: Required<Pick<RunResult, 'file' | 'manifests'>>;
 }
 
@@ -59,11 +61,9 @@ export async function report(
   context: Context,
   request: RunRequest,
   setting: RunSetting,
-  play: (
-    common: Pick<PlayedOptions, 'seed' | 'command' | 'node' | 'signal' | 'onStep' | 'secrets'>,
-  ) => Promise<RunResult>,
+  play: (common: Pick<RunOptions, 'seed' | 'command' | 'node' | 'signal' | 'onStep'>) => Promise<RunResult>,
 ): Promise<void> {
-  const { name, seed, flags, values, isChanged, inputs, secrets } = request;
+  const { name, seed, flags, values, isChanged, inputs, secretParameters } = request;
   const { mode, bugs = [], official } = setting;
   const { terminal } = forPeople(context, flags);
   const columns = storyColumns(context, flags);
@@ -72,12 +72,12 @@ export async function report(
   const observed = await play({
     seed,
     command: repeatingCommand(request, setting),
-    secrets,
     node: process.version,
     signal: context.signal,
     onStep: (step) => {
       if (showsSteps) terminal.out(stepLine(step));
       else if (columns !== undefined && terminal.interactive) showProgress(context, flags, stepLine(step));
+      showUnrecorded(context, flags, step);
     },
   });
 
@@ -85,15 +85,12 @@ export async function report(
     isExperimentFile(name) || isChanged
       ? observed.expectations
       : withMeasured(context.root, name, observed.expectations);
-  const shown = withoutUndefined({
-    file: secrets.hideInFile(inputs.file),
-    manifests: secrets.hideInManifests(inputs.manifests),
-  });
+  const shown = recordedInputs(inputs, secretParameters);
   const result = { ...observed, ...mode, ...shown, expectations, ...(official && { official }) };
   const { run, page } = await saveRun(
     context,
     { ...result, bugs },
-    await createRunFolder(context, result, secrets.hideParameters(values)),
+    await createRunFolder(context, result, redactParameters(values, secretParameters)),
   );
 
   if (columns === undefined) {
@@ -112,9 +109,19 @@ export async function report(
   if (!result.held) process.exitCode = CHECK_FAILED;
 }
 
-export function repeatingCommand({ name, seed, values, secrets }: RunRequest, { where }: RunSetting): string {
-  const set = setFlags(values).map(shellWord);
-  return secrets.hideSettings(['wherry lab run', shellWord(name), where, ...set, `--seed ${seed}`].join(' '));
+/** A pipe may end in the log of a CI, so it gets a text that could hold a Secret only with `--verbose`. */
+function showUnrecorded({ terminal }: Context, { verbose }: RunFlags, step: LiveStep): void {
+  const { what, problem, unrecorded } = step;
+  if (unrecorded === undefined || (problem === undefined && !verbose)) {
+    return;
+  }
+  const text = verbose || terminal.interactive ? unrecorded : 'Repeat the run with --verbose to see it.';
+  terminal.err(`    Not recorded of "${what}":\n${text.replace(/^/gm, '      ')}`);
+}
+
+export function repeatingCommand({ name, seed, values, secretParameters }: RunRequest, { where }: RunSetting): string {
+  const set = setFlags(redactParameters(values, secretParameters)).map(shellWord);
+  return ['wherry lab run', shellWord(name), where, ...set, `--seed ${seed}`].join(' ');
 }
 
 export function printJson({ terminal }: Context, saved: { run: string; page: string }, result: RunResult): void {
@@ -137,18 +144,18 @@ function nextExperiment(context: Context, name: string, flags: RunFlags): Experi
 export function announce(
   context: Context,
   experiment: Experiment,
-  { flags, seed, secrets }: RunRequest,
+  { flags, seed, secretParameters }: RunRequest,
   mode: string,
   advice?: string,
 ): void {
   const { title, parameters } = experiment;
-  const lines = [secrets.hide(title), `Mode: ${mode}, seed ${seed}`];
+  const lines = [title, `Mode: ${mode}, seed ${seed}`];
   if (advice !== undefined) {
     const columns = storyColumns(context, flags);
     lines.push(columns === undefined ? advice : wrapAfter('', advice, columns));
   }
   if (parameters !== undefined) {
-    lines.push(`Values: ${describeValues(secrets.hideParameters(parameters))}`);
+    lines.push(`Values: ${describeValues(redactParameters(parameters, secretParameters))}`);
   }
   // The answer of own-service begins with its hazards.
   const { out, err } = forPeople(context, flags).terminal;

@@ -18,7 +18,6 @@ import {
   type RunOptions,
   reachOf,
   rejectRanges,
-  SecretValues,
   type StepResult,
   sizeOf,
 } from '@wherry/lab';
@@ -79,14 +78,10 @@ export async function runLab(context: Context, given: string, flags: RunFlags): 
   await requireManifests(context, experiment, values);
   const record = new ManifestRecord();
   recordManifests(record, experiment);
-  const secrets = new SecretValues();
-  secrets.learn(experiment.steps);
-  for (const text of [file.text, ...record.manifests.flatMap(({ text }) => text ?? [])]) {
-    secrets.learnFile(text);
-  }
+  const { secretParameters = [] } = experiment;
   const inputs = { file: file.text, manifests: record.manifests };
   const written = experimentOf(file, false, values, flags.profile).cluster;
-  const run = { name, seed: chooseSeed(context, flags.seed), flags, values, isChanged, inputs, written, secrets };
+  const run = { name, seed: chooseSeed(context, flags.seed), flags, values, isChanged, inputs, written, secretParameters };
   requireRunnable(context, experiment, flags);
   if (flags.simulate) {
     return runSimulated(context, experiment, run);
@@ -102,7 +97,7 @@ export async function runLab(context: Context, given: string, flags: RunFlags): 
 
 /** @throws Failure unless the experiment fits a cluster that it did not make, and may do there what it does */
 async function askHost(context: Context, host: Host, experiment: Experiment, run: RunRequest): Promise<void> {
-  const { flags, inputs, secrets } = run;
+  const { flags, inputs } = run;
   const size = await sizeOfHost(context, flags);
   const missing = size === undefined ? [] : missingFlags(size, experiment.cluster);
   if (missing.length > 0) {
@@ -110,7 +105,7 @@ async function askHost(context: Context, host: Host, experiment: Experiment, run
       `${host.name.replace(/^c/, 'C')} is too small for this experiment: it needs ${missing.join(' ')}`,
     );
   }
-  const reach = reachOf(experiment, { manifests: inputs.manifests, namespace: namespaceOf(host), secrets });
+  const reach = reachOf(experiment, { manifests: inputs.manifests, namespace: namespaceOf(host) });
   await requireConsent(context, host, await effectsOn(context, host, reach), flags.yes === true);
 }
 
@@ -276,9 +271,9 @@ function execute(context: Context, experiment: Experiment, run: RunRequest, targ
     ...target.mode,
   };
   if (isOwnService(experiment)) {
-    const { seed, secrets, flags } = run;
+    const { seed, flags } = run;
     const onStep = (step: StepResult) => showProgress(context, flags, stepLine(step));
-    const common = { seed, secrets, command: '', node: process.version, signal: context.signal, onStep };
+    const common = { seed, command: '', node: process.version, signal: context.signal, onStep };
     const play = (part: Experiment) => playExperiment(part, { ...common, ...options });
     return runOwnService(context, experiment, run, target, { parallel: 1, isSimulated: false, play });
   }

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
-import { omit, withoutUndefined } from '@wherry/formats';
+import { omit } from '@wherry/formats';
 import { columnsOf } from '@wherry/kubectl';
 import {
   type Experiment,
@@ -10,6 +10,7 @@ import {
   type OwnService,
   overloadCaveat,
   type RunResult,
+  recordedInputs,
   renderReport,
   runWorkloadTables,
 } from '@wherry/lab';
@@ -51,28 +52,25 @@ export async function runOwnService(
   setting: RunSetting,
   { parallel, isSimulated, play }: Players,
 ): Promise<void> {
-  const { flags, secrets, inputs, values } = run;
+  const { flags, inputs, values } = run;
   const { mode, bugs = [], official } = setting;
   const common = { command: repeatingCommand(run, setting), ...mode, bugs, ...(official && { official }) };
   const pages: { readonly title: string; readonly file: string; readonly html: string }[] = [];
-  const combined = await answerOf(context, own, secrets, isSimulated, {
+  const combined = await answerOf(context, own, isSimulated, {
     parallel,
     isGuest: !makesItsCluster(flags) && !flags.ownCluster,
     async play(experiment, part) {
       const result = await play(experiment);
-      const html = renderReport(secrets.hide({ ...result, ...common }), pageAssets(context, 'report.js'));
+      const html = renderReport({ ...result, ...common }, pageAssets(context, 'report.js'));
       pages.push({ title: experiment.title, file: `${pages.length + 1}-${part}.html`, html });
       return omit(result, 'events', 'writes', 'traffic', 'spans', 'lanes', 'curves');
     },
     onProgress: (done, planned) => showProgress(context, flags, `  … ${done} of ${planned} runs are done`),
   });
 
-  const shown = withoutUndefined({
-    file: secrets.hideInFile(inputs.file),
-    manifests: secrets.hideInManifests(inputs.manifests),
-  });
+  const shown = recordedInputs(inputs);
   const result = { ...combined, ...common, ...shown, reports: pages.map((page) => omit(page, 'html')) };
-  const folder = await createRunFolder(context, result, secrets.hideParameters(values));
+  const folder = await createRunFolder(context, result, values);
   for (const { file, html } of pages) {
     await writeAtomically(join(folder, file), html, 0o600);
   }

@@ -69,7 +69,7 @@ export class SupervisedCluster {
         return this.#check();
       case 'run': {
         const command = () => runCommand(this.#context, request.args, request.cwd);
-        return this.#run?.record(`wherry ${request.args.join(' ')}`, command) ?? command();
+        return this.#run?.record(request.args, command) ?? command();
       }
     }
   }
@@ -77,7 +77,7 @@ export class SupervisedCluster {
   async #check(): Promise<string> {
     const run = this.#run;
     if (run === undefined) throw new Failure(NOTHING_TO_CHECK);
-    await run.record('wherry fault clear --all', () => runCommand(this.#context, ['fault', 'clear', '--all'], '/'));
+    await run.record(['fault', 'clear', '--all'], () => runCommand(this.#context, ['fault', 'clear', '--all'], '/'));
     this.#run = undefined;
     return (await import('./invariant-check.ts')).saveCheck(this.#context, this.#layout.name, await run.end());
   }

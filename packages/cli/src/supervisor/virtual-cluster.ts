@@ -81,7 +81,7 @@ export class VirtualCluster {
         return this.#check();
       case 'run': {
         const command = () => this.#command(request.args, request.cwd);
-        return this.#run?.record(`wherry ${request.args.join(' ')}`, command) ?? command();
+        return this.#run?.record(request.args, command) ?? command();
       }
     }
   }
@@ -108,7 +108,7 @@ export class VirtualCluster {
     const run = this.#run;
     if (run === undefined) throw new Failure(NOTHING_TO_CHECK);
     this.#run = undefined;
-    await run.record('wherry fault clear --all', () => this.#command(['fault', 'clear', '--all'], process.cwd()));
+    await run.record(['fault', 'clear', '--all'], () => this.#command(['fault', 'clear', '--all'], process.cwd()));
     const result = await this.#cluster.run(run.end());
     return (await import('./invariant-check.ts')).saveCheck(this.#context, this.#name, result);
   }

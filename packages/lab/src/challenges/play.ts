@@ -1,7 +1,7 @@
 import { ApiClient } from '@wherry/client';
 import { withoutFaults } from '../run/fault-log.ts';
 import { Recorder } from '../run/recorder.ts';
-import type { StepResult } from '../run/result.ts';
+import type { LiveStep, StepResult } from '../run/result.ts';
 import { type StepOptions, StepRunner } from '../run/step-runner.ts';
 import type { Challenge } from './challenge.ts';
 
@@ -24,7 +24,7 @@ export function playSetUp(
   options: ChallengeOptions,
 ): Promise<{ readonly failed: StepResult | undefined; readonly variables: Readonly<Record<string, string>> }> {
   return withRunner(options, async (runner) => ({
-    failed: await runner.run(setup),
+    failed: inFull(await runner.run(setup)),
     variables: Object.fromEntries(runner.variables),
   }));
 }
@@ -37,11 +37,16 @@ export function playCheck(
   return withRunner(options, async (runner) => {
     runner.variables.set('now', String(options.clock.now()));
     for (const { symptom, steps } of [apiAnswers, ...check]) {
-      const failed = await runner.run(steps);
+      const failed = inFull(await runner.run(steps));
       if (failed !== undefined) return { symptom, failed };
     }
     return undefined;
   });
+}
+
+/** A challenge saves no record, so its problem can have all that the step has printed. */
+function inFull(step: LiveStep | undefined): StepResult | undefined {
+  return step?.unrecorded === undefined ? step : { ...step, problem: `${step.problem}\n${step.unrecorded}` };
 }
 
 async function withRunner<T>(options: ChallengeOptions, work: (runner: StepRunner) => Promise<T>): Promise<T> {

@@ -11,6 +11,8 @@ export function splitArguments(line: string): readonly string[] {
   return (line.match(WORD) ?? []).map(unquoted);
 }
 
+export const joinArguments = (words: readonly string[]): string => words.map(quoted).join(' ');
+
 /** Replaces arguments. Those that `map` leaves as they are keep their spelling. */
 export function mapArguments(line: string, map: (argument: string, index: number) => string): string {
   let index = -1;

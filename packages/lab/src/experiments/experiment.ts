@@ -312,6 +312,8 @@ export interface Experiment {
   readonly title: string;
   /** The values with which the file was read. Absent if it has no parameters. */
   readonly parameters?: ParameterValues;
+  /** The parameters whose values the file gives to Secrets. A record has their names only. */
+  readonly secretParameters?: readonly string[];
   /** Set if a parameter does not have its default. */
   readonly hasOtherValues?: true;
   /** What broke and why, in a run that passes. */

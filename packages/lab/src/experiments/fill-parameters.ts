@@ -5,6 +5,7 @@ import { editDistance, isObject, suggest } from '@wherry/formats';
 import { childOf } from './check-fields.ts';
 import { PARAMETER_NAME, type ParameterValue, type ParameterValues, runVariables, scalarOf } from './parameters.ts';
 import { type ErrorAt, type Path, UntypedValue } from './read-file.ts';
+import { markInCommand, markInPattern, matchesContainerOutput, REDACTED, type SecretInputs } from './redact.ts';
 import { asLiteralPattern, protectInObject, SubstitutionLimit } from './substitution.ts';
 
 const PLACEHOLDER = new RegExp(`\\{\\{ *(${PARAMETER_NAME}) *\\}\\}`, 'g');
@@ -15,11 +16,16 @@ const patternKeys = ['matches', 'event'];
 const proseKeys = ['title', 'summary', 'description', 'note', 'upstream', 'where', 'read', 'differences'];
 
 /** @param before the text in front of the placeholder, as the file has it */
-type Escape = (value: string, before: string) => string;
+type Escape = (value: string, before: string, isSecret: boolean) => string;
 
 /** @throws BadExperiment for a misspelt name, or if the values are too long */
-export function fillParameters(document: Record<string, unknown>, values: ParameterValues, errorAt: ErrorAt): unknown {
-  const filler = new Filler(values, savedNames(document['steps']), errorAt);
+export function fillParameters(
+  document: Record<string, unknown>,
+  values: ParameterValues,
+  secrets: SecretInputs,
+  errorAt: ErrorAt,
+): unknown {
+  const filler = new Filler(values, savedNames(document['steps']), secrets, errorAt);
   return mapEntries(document, (item, key) => filler.fill(item, [key]));
 }
 
@@ -27,10 +33,12 @@ class Filler {
   readonly #values: ReadonlyMap<string, ParameterValue>;
   /** The names that get their values while the experiment runs. */
   readonly #saved: readonly string[];
+  readonly #secrets: SecretInputs;
   readonly #errorAt: ErrorAt;
   readonly #limit = new SubstitutionLimit();
 
-  constructor(values: ParameterValues, saved: readonly string[], errorAt: ErrorAt) {
+  constructor(values: ParameterValues, saved: readonly string[], secrets: SecretInputs, errorAt: ErrorAt) {
+    this.#secrets = secrets;
     this.#values = new Map(Object.entries(values));
     this.#saved = [...runVariables, ...saved];
     this.#errorAt = errorAt;
@@ -50,14 +58,16 @@ class Filler {
       return value.map((item, index) => this.fill(item, [...path, index]));
     }
     if (isObject(value)) {
-      return mapEntries(value, (item, name) => this.fill(item, [...path, name]));
+      const filled = mapEntries(value, (item, name) => this.fill(item, [...path, name]));
+      const hidesPattern = this.#secrets.hasValues && matchesContainerOutput(filled);
+      return hidesPattern ? { ...filled, matches: markInPattern(String(filled['matches'])) } : filled;
     }
     if (typeof value !== 'string') {
       return value;
     }
 
     if (proseKeys.includes(key)) {
-      return this.#fillText(value, path, unchanged);
+      return this.#fillText(value, path, asProse);
     }
     // In a file without parameters, the check of names reports an unknown one in a command.
     if (this.#values.size > 0 || path[0] === 'cluster') {
@@ -67,7 +77,7 @@ class Filler {
       return this.#fillText(value, path, asArgument);
     }
     if (patternKeys.includes(key)) {
-      return this.#fillText(value, path, asLiteralPattern);
+      return this.#fillText(value, path, asPattern);
     }
     const text = this.#fillText(value, path, unchanged);
     return this.#onlyValue(value) === undefined ? text : new UntypedValue(text);
@@ -108,7 +118,7 @@ class Filler {
       if (problem !== undefined) {
         throw this.#errorAt(path, problem);
       }
-      return escapeValue(String(value), text.slice(0, position));
+      return escapeValue(String(value), text.slice(0, position), this.#secrets.parameters.includes(name));
     });
   }
 
@@ -128,15 +138,20 @@ class Filler {
 
 const unchanged: Escape = (value) => value;
 
+const asProse: Escape = (value, _, isSecret) => (isSecret ? REDACTED : value);
+
+const asPattern: Escape = (value, _, isSecret) =>
+  isSecret ? markInPattern(asLiteralPattern(value)) : asLiteralPattern(value);
+
 /** Quotes for `splitArguments`. Each brace stands alone, so that no `{{name}}` is left for the step to replace. */
-const asArgument: Escape = (value, before) => {
-  if (/^[^\s"'{]+$/.test(value)) {
+const asArgument: Escape = (value, before, isSecret) => {
+  if (!isSecret && /^[^\s"'{]+$/.test(value)) {
     return value;
   }
   const pieces = value.match(/'|\{|[^'{]+/g) ?? [''];
   const quoted = pieces.map((piece) => (piece === "'" ? `"'"` : `'${piece}'`)).join('');
   const openQuote = /["']/.exec(before.replace(/"[^"]*"|'[^']*'|(["']).*/gs, '$1'))?.[0] ?? '';
-  return `${openQuote}${quoted}${openQuote}`;
+  return `${openQuote}${isSecret ? markInCommand(quoted) : quoted}${openQuote}`;
 };
 
 /** A field of a built-in kind decides whether the value is text. Elsewhere the parameter's default has decided. */
@@ -167,6 +182,9 @@ function savedNames(steps: unknown): readonly string[] {
   return typeof name === 'string' ? [name] : savedNames(steps['parallel']);
 }
 
-function mapEntries(object: Record<string, unknown>, map: (item: unknown, key: string) => unknown): object {
+function mapEntries(
+  object: Record<string, unknown>,
+  map: (item: unknown, key: string) => unknown,
+): Record<string, unknown> {
   return Object.fromEntries(Object.entries(object).map(([key, item]) => [key, map(item, key)]));
 }

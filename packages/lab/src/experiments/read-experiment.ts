@@ -12,6 +12,7 @@ import { chooseValues, type GivenValues, type ParameterValues, type Profile } fr
 import { parseExpectation, type RawExpectation } from './parse-expectation.ts';
 import { parseSteps, type RawStep } from './parse-steps.ts';
 import { type ErrorAt, readFile } from './read-file.ts';
+import { secretInputsOf } from './redact.ts';
 import { experimentFile } from './schema.ts';
 
 /** An experiment as written in a file, after `readFile` has checked it against `experimentFile`. */
@@ -41,7 +42,13 @@ export function readExperiment(
   profile: Profile = 'upstream',
   locate?: Locate,
 ): Experiment {
-  const { content, parameters, hasOtherValues, errorAt } = readRawExperiment(name, text, given, profile, locate);
+  const { content, parameters, secretParameters, hasOtherValues, errorAt } = readRawExperiment(
+    name,
+    text,
+    given,
+    profile,
+    locate,
+  );
   const { steps, expect = [] } = hasOtherValues ? forOtherValues(content) : content;
   const { title, summary, description = '', incident, allowDataLoss, expectViolations } = content;
   const parsed = parseSteps(steps, ['steps'], errorAt);
@@ -51,6 +58,7 @@ export function readExperiment(
     name,
     title,
     ...(Object.keys(parameters).length > 0 && { parameters }),
+    ...(secretParameters.length > 0 && { secretParameters }),
     ...(hasOtherValues && { hasOtherValues }),
     description: description.trim(),
     cluster: withNodeSize({ ...defaultClusterSize, nodes, ...content.cluster }),
@@ -86,6 +94,7 @@ function forOtherValues({
 interface FilledFile {
   readonly content: RawExperiment;
   readonly parameters: ParameterValues;
+  readonly secretParameters: readonly string[];
   readonly hasOtherValues: boolean;
   readonly errorAt: ErrorAt;
 }
@@ -102,6 +111,7 @@ export function readRawExperiment(
   locate: Locate = (path) => path,
 ): FilledFile {
   let typedPaths: readonly string[] = [];
+  let secretParameters: readonly string[] = [];
   let chosen: ReturnType<typeof chooseValues> = { values: {}, hasOtherValues: false };
   const prepare = (parsed: unknown, errorAt: ErrorAt): unknown => {
     const document = restoreBraces(parsed);
@@ -110,12 +120,15 @@ export function readRawExperiment(
     }
     chosen = chooseValues(document['parameters'], given, profile, errorAt);
     typedPaths = givenPaths(document['steps'], given);
-    return fillParameters(omit(document, 'parameters'), chosen.values, errorAt);
+    const secrets = secretInputsOf(document);
+    secretParameters = secrets.parameters;
+    return fillParameters(omit(document, 'parameters'), chosen.values, secrets, errorAt);
   };
   const { content, errorAt } = readFile<RawExperiment>(name, hideBraces(text), experimentFile, prepare);
   const isTyped = (path: string): boolean => typedPaths.some((typed) => `${path}/`.startsWith(`${typed}/`));
   const steps = locateSteps(content.steps, ['steps'], errorAt, (path) => (isTyped(path) ? path : locate(path)));
-  return { content: { ...content, steps }, parameters: chosen.values, hasOtherValues: chosen.hasOtherValues, errorAt };
+  const { values: parameters, hasOtherValues } = chosen;
+  return { content: { ...content, steps }, parameters, secretParameters, hasOtherValues, errorAt };
 }
 
 /** The title of a valid file and the names of its expectations, with `{{name}}` still in them. */

@@ -3,6 +3,7 @@ import type { ApiObject } from '@wherry/api';
 import { readDocuments } from '@wherry/client';
 import { isObject } from '@wherry/formats';
 import { allSteps, type Experiment, type Step } from '../experiments/experiment.ts';
+import { redactCommand } from '../experiments/redact.ts';
 import type { FaultName } from '../faults/request.ts';
 import { describeStep } from '../run/describe.ts';
 import type { Manifest } from '../run/result.ts';
@@ -28,8 +29,6 @@ export interface ReachOptions {
   readonly manifests?: readonly Manifest[];
   /** That of the kubeconfig's context, which commands use. */
   readonly namespace?: string | undefined;
-  /** Takes their values out of the effects. */
-  readonly secrets?: { hideInDescription(step: string): string };
 }
 
 const EVICTS = 'evicts pods, also yours, with their emptyDirs';
@@ -153,8 +152,7 @@ class Survey {
 
   #addCommand(command: string): void {
     const words = splitArguments(command);
-    const typed = `wherry ${command.trim()}`;
-    const line = this.#options.secrets?.hideInDescription(typed) ?? typed;
+    const line = `wherry ${redactCommand(command.trim())}`;
     const act = readCommand(words, this.#options.namespace ?? 'default');
     switch (act.kind) {
       case 'reads':

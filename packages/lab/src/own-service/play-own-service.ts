@@ -109,6 +109,10 @@ class Player {
     if (left.length === 0) {
       return [run];
     }
+    // Each further run has fewer workloads to judge, so the runs end.
+    if (left.length === judged.length) {
+      throw new NoAnswer(`The run has no result for ${judged.map(labelOfObject).join(', ')}`);
+    }
     this.#planned++;
     this.#options.onProgress?.(this.#done, this.#planned);
     return [run, ...(await this.#judge({ fault, judged: left }))];

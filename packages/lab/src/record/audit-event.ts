@@ -1,5 +1,6 @@
 import type { Status } from '@wherry/api';
 import type { AuditedRequest, TimelineEvent } from './event.ts';
+import { knownWordsOf } from './known-words.ts';
 import { refusalIn } from './refusal.ts';
 
 /** The fields of an `audit.k8s.io/v1` Event that the timeline uses. */
@@ -45,7 +46,9 @@ function reasonIn({ responseStatus, objectRef, verb }: AuditEvent): Pick<Audited
   const message = responseStatus?.message ?? '';
   const refusal = refusalIn(message);
   if (refusal !== undefined) {
-    return { refusal };
+    // A webhook or a policy can quote the object that it refuses.
+    const hasValues = ['secrets', 'tokenreviews'].includes(objectRef?.resource ?? '');
+    return { refusal: hasValues ? { ...refusal, why: knownWordsOf(refusal.why) } : refusal };
   }
   const createsPod = verb === 'create' && objectRef?.resource === 'pods' && objectRef.subresource === undefined;
   return createsPod && message !== '' ? { message: message.slice(0, MESSAGE_CHARACTERS_MAX) } : {};

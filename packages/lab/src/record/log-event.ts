@@ -5,6 +5,7 @@ import { type AuditEvent, parseAuditEvent } from './audit-event.ts';
 import type { DaemonChange, EventKind, TimelineEvent } from './event.ts';
 import { parseOfficialEvent } from './official-log.ts';
 import { withoutOwnRequests } from './own-requests.ts';
+import { recordedFields } from './recorded-fields.ts';
 
 /** The fields of a daemon's log line that the timeline uses. */
 interface LogLine {
@@ -71,7 +72,18 @@ export function eventsOfLogs(logs: readonly LogText[]): readonly TimelineEvent[]
 /** @returns undefined for a line that is not a log record, such as a stack trace */
 export function parseLogEvent(lane: string, line: string): TimelineEvent | undefined {
   const entry = parseLine(line);
-  if (entry === undefined) return undefined;
+  return entry && eventOf(lane, entry);
+}
+
+/** For a record that is saved: the event lacks the texts that could quote a Secret. */
+export function parseRecordedEvent(lane: string, line: string): TimelineEvent | undefined {
+  const entry = parseLine(line);
+  const isAudit = entry?.['apiVersion'] !== undefined && entry.time === undefined && !('ts' in entry);
+  const recorded = entry === undefined || isAudit ? entry : recordedFields(lane, entry);
+  return recorded && eventOf(lane, recorded);
+}
+
+function eventOf(lane: string, entry: LogLine): TimelineEvent | undefined {
   if ('ts' in entry) return parseOfficialEvent(lane, entry);
   if (entry.time === undefined) return parseAuditEvent(lane, entry as AuditEvent);
   const atMs = Date.parse(entry.time);

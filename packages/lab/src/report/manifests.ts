@@ -1,6 +1,7 @@
 // The manifests that an experiment applies, for its record.
 import { toYaml } from '@wherry/client';
 import { allSteps, type Step } from '../experiments/experiment.ts';
+import { redactFile } from '../experiments/redact.ts';
 import { describeStep } from '../run/describe.ts';
 import type { Manifest } from '../run/result.ts';
 import { splitArguments, substituteInObject } from '../steps/command-line.ts';
@@ -25,6 +26,22 @@ function pathsIn(words: readonly string[]): readonly string[] {
     const value = found === null ? undefined : found[1] || words[index + 1];
     return value?.split(',') ?? [];
   });
+}
+
+/**
+ * What a record has of an experiment's file and its manifests.
+ * @param secretParameters an `apply` step may have put their values anywhere. The file has its objects without them
+ */
+export function recordedInputs(
+  inputs: { readonly file: string; readonly manifests: readonly Manifest[] },
+  secretParameters: readonly string[] = [],
+): { readonly file: string; readonly manifests: readonly Manifest[] } {
+  const manifests = inputs.manifests.map(({ source, text }) => {
+    const isLeftOut = text === undefined || (secretParameters.length > 0 && source.startsWith('apply '));
+    const recorded = isLeftOut ? undefined : redactFile(text);
+    return recorded === undefined ? { source } : { source, text: recorded };
+  });
+  return { file: redactFile(inputs.file) ?? '', manifests };
 }
 
 /** Collects different manifests. Beyond a limit, only their sources are kept. */

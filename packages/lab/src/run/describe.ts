@@ -1,10 +1,11 @@
 import { formatDuration } from '@wherry/formats';
 import type { ApiLoadRequest } from '../clients/request.ts';
-import { CHOSEN_NODES, type NodeChoice, type Step, timeFor } from '../experiments/experiment.ts';
+import { CHOSEN_NODES, type Condition, type NodeChoice, type Step, timeFor } from '../experiments/experiment.ts';
+import { redactCommand, redactDocument } from '../experiments/redact.ts';
 import type { FaultRequest } from '../faults/request.ts';
 import { rowOf } from '../steps/conditions.ts';
 
-/** A one-line description of a step, for the terminal and the report. */
+/** A one-line description of a step, for the terminal and the report. It lacks the values of Secrets. */
 export function describeStep(step: Step): string {
   switch (step.kind) {
     case 'wait':
@@ -24,7 +25,7 @@ export function describeStep(step: Step): string {
     case 'apply':
       return `apply ${shortList(step.objects.map(({ kind, metadata }) => `${kind} ${metadata?.name}`))}${step.fails ? ', until one is refused' : ''}`;
     case 'run':
-      return `wherry ${step.command.trim()}${step.fails ? ' (is refused)' : ''}`;
+      return `wherry ${redactCommand(step.command.trim())}${step.fails ? ' (is refused)' : ''}`;
     case 'clients':
       return describeClients(step.request);
     case 'traffic':
@@ -34,14 +35,19 @@ export function describeStep(step: Step): string {
     case 'delete':
       return `delete ${step.object}`;
     case 'until':
-      return `until ${rowOf(step.condition).text(step.condition)}`;
+      return `until ${describeCondition(step.condition)}`;
     case 'assert': {
       const forMs = timeFor(step.forMs, 'upstream');
-      return `${forMs === 0 ? 'check' : `for ${formatDuration(forMs)}`}: ${rowOf(step.condition).text(step.condition)}`;
+      return `${forMs === 0 ? 'check' : `for ${formatDuration(forMs)}`}: ${describeCondition(step.condition)}`;
     }
     case 'parallel':
       return `${step.branches.length} branches in parallel`;
   }
+}
+
+function describeCondition(given: Condition): string {
+  const condition = redactDocument(given) as Condition;
+  return rowOf(condition).text(condition);
 }
 
 function describeNodes({ selector, count, worst }: NodeChoice = {}): string {

@@ -1,5 +1,8 @@
 import { messageOf } from '@wherry/formats';
+import { joinArguments } from '../experiments/arguments.ts';
 import { defaultClusterSize, type Experiment } from '../experiments/experiment.ts';
+import { redactCommand } from '../experiments/redact.ts';
+import { knownWordsOf } from '../record/known-words.ts';
 import type { RunResult, StepResult } from './result.ts';
 import type { OutsideScript } from './run-experiment.ts';
 
@@ -41,14 +44,15 @@ export class OpenRun {
   }
 
   /** Records a command. One that fails is the test's matter, and not the run's. */
-  async record<T>(what: string, command: () => Promise<T>): Promise<T> {
+  async record<T>(words: readonly string[], command: () => Promise<T>): Promise<T> {
+    const what = `wherry ${redactCommand(joinArguments(words))}`;
     const startedMs = this.#site.nowMs();
     try {
       const value = await command();
       this.#onStep({ what, startedMs, endedMs: this.#site.nowMs() });
       return value;
     } catch (error) {
-      this.#onStep({ what, startedMs, endedMs: this.#site.nowMs(), ignoredProblem: messageOf(error) });
+      this.#onStep({ what, startedMs, endedMs: this.#site.nowMs(), ignoredProblem: knownWordsOf(messageOf(error)) });
       throw error;
     }
   }

@@ -5,7 +5,7 @@ import type { DaemonLog } from '../record/daemon-log.ts';
 import { deedOf } from '../record/deeds.ts';
 import { inOrderOfTime, type TimelineEvent } from '../record/event.ts';
 import { type Gap, gapInLog, NO_AUDIT_LOG, NO_LOGS } from '../record/gaps.ts';
-import { parseLogEvent } from '../record/log-event.ts';
+import { parseRecordedEvent } from '../record/log-event.ts';
 import { withoutOwnRequests } from '../record/own-requests.ts';
 import { NAMESPACE } from './invariant-checker.ts';
 
@@ -46,7 +46,7 @@ export class Recorder {
     }
     for (const log of logs.filter(({ member }) => leaders.some(({ name }) => name === member))) {
       const read = await log.read(0).catch((error: unknown) => this.#noteUnreadable(log, error));
-      const events = (read?.lines ?? []).flatMap((line) => parseLogEvent(log.member, line) ?? []);
+      const events = (read?.lines ?? []).flatMap((line) => parseRecordedEvent(log.member, line) ?? []);
       const elected = events.findLast(({ kind, atMs }) => kind === 'leader' && atMs <= nowMs);
       if (elected !== undefined) this.#leaders.push({ ...elected, atMs: nowMs });
     }
@@ -97,7 +97,7 @@ export class Recorder {
     const { lines, next, isCut } = read;
     const others = lines.filter((line) => !isOwnRequest(line));
     this.#isAudited ||= others.length < lines.length;
-    const added = others.flatMap((line) => parseLogEvent(log.member, line) ?? []);
+    const added = others.flatMap((line) => parseRecordedEvent(log.member, line) ?? []);
     if (isCut) {
       this.#note(gapInLog(log.member, 'its log has dropped older lines'));
     }

@@ -140,7 +140,7 @@ export interface StepResult {
   readonly ignoredProblem?: string;
   /** Who was not ready when it gave up waiting, and why. Its problem names the first of them. */
   readonly obstacles?: readonly Obstacle[];
-  /** The end of what the step's last command printed. */
+  /** The end of what the step's last command printed, if that is known to hold no Secret. Otherwise a note. */
   readonly output?: string;
   /** It changes objects or adds load. */
   readonly isChange?: true;
@@ -148,6 +148,12 @@ export interface StepResult {
   readonly isOrigin?: true;
   /** Set on the failed step that a run adds at its end for a fault that has hit nothing. */
   readonly isUnhitFault?: true;
+}
+
+/** A step as it is told while the run goes on. */
+export interface LiveStep extends StepResult {
+  /** What it has printed or been told that could hold a Secret. No result has it. */
+  readonly unrecorded?: string;
 }
 
 export interface FaultResult extends Pick<Outage, 'what' | 'fromMs' | 'toMs'> {

@@ -14,6 +14,7 @@ import {
   type Step,
 } from '../experiments/experiment.ts';
 import { BadExperiment } from '../experiments/read-file.ts';
+import { redactParameters } from '../experiments/redact.ts';
 import { AbsenceObserver } from '../facts/absences.ts';
 import { allObservations, type Exit, factsOf } from '../facts/facts.ts';
 import { type Observation, Observations } from '../facts/observations.ts';
@@ -41,7 +42,7 @@ import { ObjectChanges } from './object-changes.ts';
 import { commandOutages } from './outages.ts';
 import type { PlayedRun, PlayedStep } from './played-run.ts';
 import { Recorder } from './recorder.ts';
-import type { Outage, RunResult, StepResult } from './result.ts';
+import type { LiveStep, Outage, RunResult, StepResult } from './result.ts';
 import { leaderSpans, nodeSpans, podSpans } from './spans.ts';
 import { type StepOptions, StepRunner } from './step-runner.ts';
 
@@ -85,7 +86,7 @@ export interface RunOptions
   readonly command: string;
   readonly node: string;
   /** Called as each step completes. */
-  readonly onStep: (result: StepResult) => void;
+  readonly onStep: (result: LiveStep) => void;
 }
 
 /** Runs an experiment on a healthy cluster, under background load and while checking invariants. */
@@ -297,7 +298,7 @@ class Run {
 
   async #result(startedMs: number, server: string): Promise<Omit<RunResult, 'faults' | 'verdict'>> {
     const { profile, seed, command, node, clock } = this.#options;
-    const { name, title, summary, description, incident, parameters } = this.#experiment;
+    const { name, title, summary, description, incident, parameters, secretParameters } = this.#experiment;
     const { writer, watchers } = this.#checker;
     const endedMs = clock.now();
     const observations = this.#observations.all;
@@ -362,7 +363,7 @@ class Run {
     ];
     return {
       ...run,
-      ...(parameters && { parameters }),
+      ...(parameters && { parameters: redactParameters(parameters, secretParameters) }),
       ...(summary && { summary }),
       ...(incident && { incident }),
       steps: this.#steps,
@@ -464,13 +465,13 @@ class Run {
     return visits ?? this.#runner.activities.clients.get(step)?.tally.outcomes ?? [];
   }
 
-  #recordStep(result: StepResult, step?: Step): void {
+  #recordStep({ unrecorded, ...result }: LiveStep, step?: Step): void {
     const isOrigin = step?.name !== undefined && step.name === this.#experiment.expect[0]?.from;
     const recorded = { ...result, ...(step?.name !== undefined && { name: step.name }), ...(isOrigin && { isOrigin }) };
     this.#steps.push(recorded);
     this.#runner.activities.faultLog.afterCommand(result, step?.optional === true);
     if (step !== undefined) this.#played.push({ step, result });
-    this.#options.onStep(recorded);
+    this.#options.onStep({ ...recorded, ...withoutUndefined({ unrecorded }) });
   }
 
   #until(check: () => Promise<true | string>, msMax: number): Promise<void> {

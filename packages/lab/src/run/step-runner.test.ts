@@ -41,7 +41,7 @@ test('branches run at the same time, each in order and with its own output', asy
   ]);
   expect(failed).toBeUndefined();
   expect(done.map(({ what }) => what).slice(4)).toEqual(['3 branches in parallel', 'wherry after all']);
-  for (const { what, output } of done.slice(0, 4)) expect(what).toBe(`wherry ${output}`);
+  for (const { what, unrecorded } of done.slice(0, 4)) expect(what).toBe(`wherry ${unrecorded}`);
   expect([...moments.keys()]).toEqual(['inner', 'outer']);
 });
 
@@ -63,7 +63,7 @@ test('a failed branch interrupts the others, whose faults still end', async () =
 
 test('an assertion without a duration checks once', async () => {
   const { failed } = await run([{ assert: { run: 'print this', matches: 'that' } }]);
-  expect(failed?.problem).toBe('output: print this');
+  expect(failed).toMatchObject({ problem: 'output: (not recorded)', unrecorded: 'print this' });
 });
 
 test('saved output is put into objects, and other templates stay', async () => {

@@ -1,8 +1,8 @@
 import { withTimeout } from '@wherry/client';
 import { messageOf, withoutUndefined } from '@wherry/formats';
-import { CHOSEN_NODES, type NodeChoice, type Step, timeFor } from '../experiments/experiment.ts';
+import { CHOSEN_NODES, type Condition, type NodeChoice, type Step, timeFor } from '../experiments/experiment.ts';
 import { FULL_RATE_MS, type Pace } from '../load/pace.ts';
-import { type Attempt, runAndMatch, runCommand, withObstacles } from '../steps/attempt.ts';
+import { type Attempt, runAndMatch, runCommand, usesSecret, withObstacles } from '../steps/attempt.ts';
 import { createCertificate } from '../steps/certificate.ts';
 import { withSavedValues } from '../steps/command-line.ts';
 import type { ConditionContext, Observers } from '../steps/condition-context.ts';
@@ -20,7 +20,7 @@ import { dateCondition, type RunRecord } from './date-condition.ts';
 import { describeStep } from './describe.ts';
 import { NAMESPACE } from './invariant-checker.ts';
 import { needsApi, RestartedDaemons } from './restarted-daemons.ts';
-import type { StepResult } from './result.ts';
+import type { LiveStep } from './result.ts';
 
 /** For a rolling drain without a name. */
 const DRAIN_NAME = 'rolling drain';
@@ -39,7 +39,7 @@ export interface StepOptions extends Observers, ActivityOptions, WaitOptions {
   /** Called before each step, which waits if it gets a promise. */
   readonly beforeStep?: (step: Step) => Promise<void> | undefined;
   /** Called as each step completes or fails. */
-  readonly onStep: (result: StepResult, step: Step) => void;
+  readonly onStep: (result: LiveStep, step: Step) => void;
 }
 
 /** Runs steps against a cluster. Faults, clients and traffic that they start go on until a `stop` step or `stopAll`. */
@@ -54,6 +54,8 @@ export class StepRunner {
   readonly activities: Activities;
   readonly #options: StepOptions;
   readonly #restarted: RestartedDaemons;
+  /** The variables that were saved from an output which is not recorded. */
+  readonly #unrecordedNames = new Set<string>();
 
   constructor(options: StepOptions) {
     this.#options = options;
@@ -70,7 +72,7 @@ export class StepRunner {
    * Stops at the first failed step that is not optional, because later steps depend on it.
    * @returns that step, if any
    */
-  run(steps: readonly Step[]): Promise<StepResult | undefined> {
+  run(steps: readonly Step[]): Promise<LiveStep | undefined> {
     const { profile, random, signal } = this.#options;
     return this.#runInOrder(planSteps(steps, profile, random), signal);
   }
@@ -81,7 +83,7 @@ export class StepRunner {
     await this.loader.close();
   }
 
-  async #runInOrder(steps: readonly Step[], signal: AbortSignal): Promise<StepResult | undefined> {
+  async #runInOrder(steps: readonly Step[], signal: AbortSignal): Promise<LiveStep | undefined> {
     const { clock, beforeStep, onStep, onMoment, pace } = this.#options;
     // When the step before was over, and from when the next one looks for a write.
     let overMs = clock.now();
@@ -102,7 +104,12 @@ export class StepRunner {
       }
       signal.throwIfAborted();
       if (needsApi(step)) await this.#restarted.untilServing(signal);
-      const attempt: Attempt = { startedMs: clock.now(), sinceMs, signal };
+      const attempt: Attempt = {
+        startedMs: clock.now(),
+        sinceMs,
+        signal,
+        usesSecret: usesSecret(step, this.#unrecordedNames),
+      };
       let problem: string | undefined;
       let momentMs: number | undefined;
       // The record keeps the file's words, so that it has no saved secret and two runs have the same steps.
@@ -122,10 +129,18 @@ export class StepRunner {
       overMs = momentMs === undefined || step.kind === 'fault' ? clock.now() : Math.max(overMs, momentMs);
       // A fault may have run out long before its `stop`.
       sinceMs = step.kind === 'stop' ? (momentMs ?? overMs) : overMs;
-      const { startedMs, output, obstacles } = attempt;
+      const { startedMs, output, unrecorded, obstacles } = attempt;
       const failure = step.optional === true ? { ignoredProblem: problem } : { problem };
-      const more = withoutUndefined({ note: step.note, phase: step.phase, ...failure, obstacles, output, momentMs });
-      const result: StepResult = { what: describeStep(step), startedMs, endedMs: clock.now(), ...more };
+      const more = withoutUndefined({
+        note: step.note,
+        phase: step.phase,
+        ...failure,
+        obstacles,
+        output,
+        unrecorded,
+        momentMs,
+      });
+      const result: LiveStep = { what: describeStep(step), startedMs, endedMs: clock.now(), ...more };
       onStep(result, played);
       if (result.problem !== undefined) return result;
     }
@@ -146,7 +161,7 @@ export class StepRunner {
    * Runs the commands as steps of their own. As an upgrade does, it ends at the first node that cannot be drained.
    * @returns the step that has failed, if it was not optional
    */
-  async #drain(step: Step & { kind: 'drain' }, signal: AbortSignal): Promise<StepResult | undefined> {
+  async #drain(step: Step & { kind: 'drain' }, signal: AbortSignal): Promise<LiveStep | undefined> {
     const { profile, clock, onStep } = this.#options;
     const startedMs = clock.now();
     const choose = async () => this.#chooseNodes(withSavedValues(step, this.variables) as NodeChoice, signal);
@@ -216,7 +231,7 @@ export class StepRunner {
         this.variables.set(step.saveAs, await createCertificate(step.service, this.#options, signal));
         break;
       case 'run':
-        await runAndMatch(step, cluster, attempt, this.variables);
+        this.#save(step.saveAs, await runAndMatch(step, cluster, attempt), attempt);
         break;
       case 'clients':
         await this.activities.startClients(name, step.request);
@@ -233,7 +248,7 @@ export class StepRunner {
         return this.#until(step, attempt);
       case 'assert':
         do {
-          const answer = await checkCondition(step.condition, this.#context(attempt));
+          const answer = await this.#check(step.condition, attempt);
           if (answer !== true) throw new Error(step.forMs ? `after ${clock.now() - startedMs} ms ${answer}` : answer);
           await clock.sleep(pollMs(clock.now() - startedMs, this.#options), signal);
         } while (clock.now() < startedMs + timeFor(step.forMs, profile));
@@ -242,6 +257,16 @@ export class StepRunner {
         await this.#runInParallel(step.branches, signal);
     }
     return undefined;
+  }
+
+  #save(name: string | undefined, value: string, { unrecorded }: Attempt): void {
+    if (name === undefined) {
+      return;
+    }
+    this.variables.set(name, value);
+    if (unrecorded !== undefined) {
+      this.#unrecordedNames.add(name);
+    }
   }
 
   /** @returns when the condition became true; undefined if no event tells */
@@ -253,7 +278,7 @@ export class StepRunner {
       const checkedMs = clock.now();
       // A load that has slowed down would find out late.
       if (isMeasured && condition.kind === 'writes') pace?.quicken();
-      const answer = await checkCondition(condition, this.#context(attempt));
+      const answer = await this.#check(condition, attempt);
       if (answer !== true) missedMs = checkedMs;
       return answer;
     };
@@ -294,6 +319,12 @@ export class StepRunner {
     const names = worst === undefined ? inOrder : await application?.worstOf(nodes, worst, signal);
     if (names === undefined) throw new Error('nothing is loaded');
     return chooseNodes(names, choice, random);
+  }
+
+  /** The answer of a condition on a command quotes only what is recorded of the output. */
+  async #check(condition: Condition, attempt: Attempt): Promise<true | string> {
+    const answer = await checkCondition(condition, this.#context(attempt));
+    return answer !== true && attempt.unrecorded !== undefined ? `output: ${attempt.output}` : answer;
   }
 
   #context(attempt: Attempt): ConditionContext {

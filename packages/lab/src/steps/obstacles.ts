@@ -2,6 +2,7 @@
 import {
   type ApiObject,
   controllerOf,
+  type Event,
   getCondition,
   isConditionTrue,
   isPodReady,
@@ -13,6 +14,7 @@ import {
   type Stored,
 } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
+import { knownWordsOf } from '../record/known-words.ts';
 import { labelOf, workloadOf } from './workload-of.ts';
 
 export interface Obstacle {
@@ -28,6 +30,13 @@ const NOT_EVICTED = 'cannot be evicted from';
 const OBSTACLES_MAX = 100;
 const SHOWN_MAX = 5;
 const MESSAGE_CHARACTERS_MAX = 400;
+
+/** The message of any other reason can quote a probe, a hook, or a command with its variables expanded. */
+const QUOTES_NO_CONTAINER =
+  /BackOff$|Image|^(CreateContainerConfigError|NetworkNotReady|Failed(Mount|AttachVolume|MapVolume|CreatePodSandBox))$/;
+
+/** Gets each message that the record must not have. */
+type OnUnrecorded = (message: string) => void;
 
 type Objects = Awaited<ReturnType<typeof listObjects>>;
 
@@ -55,11 +64,14 @@ export async function findObstacles(
   client: ApiClient,
   isConcerned: (object: ApiObject) => boolean,
   signal: AbortSignal,
+  onUnrecorded: OnUnrecorded = () => undefined,
 ): Promise<readonly Obstacle[]> {
   const objects = await listObjects(client, signal);
   const pods = objects.pods.filter((pod) => isConcerned(pod) && !isPodTerminal(pod));
   const found = pods.flatMap((pod) => {
-    const states = [blockedEviction(pod, objects), podState(pod, objects)].filter((state) => state !== undefined);
+    const states = [blockedEviction(pod, objects), podState(pod, objects, onUnrecorded)].filter(
+      (state) => state !== undefined,
+    );
     return states.map((state) => ({ workload: workloadOf('Pod', pod), name: pod.metadata.name, state }));
   });
   const alike = Map.groupBy(found, ({ workload, state }) => `${workload} ${state}`).values();
@@ -84,7 +96,7 @@ export function unschedulableReason({ status }: Pod): string | undefined {
 }
 
 /** @returns the rest of a sentence about the pod; undefined if it is ready */
-function podState(pod: Pod, objects: Objects): string | undefined {
+function podState(pod: Pod, objects: Objects, onUnrecorded: OnUnrecorded): string | undefined {
   const { metadata, spec, status } = pod;
   const node = objects.nodes.get(spec?.nodeName ?? '');
   const isTerminating = metadata?.deletionTimestamp !== undefined;
@@ -104,15 +116,23 @@ function podState(pod: Pod, objects: Objects): string | undefined {
   if (isPodReady(pod)) {
     return undefined;
   }
+  const recorded = ({ reason = '', message = '' }): string => {
+    if (QUOTES_NO_CONTAINER.test(reason)) {
+      return message;
+    }
+    onUnrecorded(`pod ${metadata?.name}: ${shortened(message)}`);
+    return knownWordsOf(message);
+  };
   const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
   const waiting = containers.find(({ state }) => state?.waiting?.message)?.state?.waiting;
   if (waiting !== undefined) {
-    return `is in ${waiting.reason}: ${shortened(waiting.message)}`;
+    return `is in ${waiting.reason}: ${shortened(recorded(waiting))}`;
   }
   const gate = spec?.readinessGates?.find(({ conditionType }) => !isConditionTrue(status?.conditions, conditionType));
   const unmet = ['Initialized', 'ContainersReady'].map((type) => getCondition(status?.conditions, type)?.message);
   const unbound = `the scheduler ${spec?.schedulerName} has not bound it`;
-  const warning = spec?.nodeName === undefined ? unbound : lastWarning(pod, objects, 'FailedScheduling');
+  const event = lastWarning(pod, objects, 'FailedScheduling');
+  const warning = spec?.nodeName === undefined ? unbound : event && recorded(event);
   const reason =
     unschedulableReason(pod) ??
     warning ??
@@ -165,9 +185,9 @@ function refusedCreations(objects: Objects, isConcerned: (object: ApiObject) => 
 }
 
 /** @param except the reason of a warning that no longer holds */
-function lastWarning({ metadata }: Pod, { warnings }: Objects, except: string): string | undefined {
+function lastWarning({ metadata }: Pod, { warnings }: Objects, except: string): Event | undefined {
   const own = warnings.get(metadata?.uid)?.filter(({ reason }) => reason !== except);
-  return own?.sort((a, b) => (a.lastTimestamp ?? '').localeCompare(b.lastTimestamp ?? '')).at(-1)?.message;
+  return own?.sort((a, b) => (a.lastTimestamp ?? '').localeCompare(b.lastTimestamp ?? '')).at(-1);
 }
 
 const shortened = (message = ''): string => message.replace(/\s+/g, ' ').slice(0, MESSAGE_CHARACTERS_MAX);

@@ -12,6 +12,7 @@ import { unlessNotFound } from '@wherry/client';
 import { messageOf } from '@wherry/formats';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { PreparedLoad, Step } from '../experiments/experiment.ts';
+import { knownWordsOf } from '../record/known-words.ts';
 import { nameOfNode, nodesMatching } from '../steps/nodes.ts';
 import { knownResourceOf, placeOf, resourceOf } from '../steps/objects.ts';
 import { findObstacles, type Obstacle } from '../steps/obstacles.ts';
@@ -163,15 +164,16 @@ export class Application {
       });
       this.#created.push({ resource, object });
     } catch (error) {
+      const message = object.kind === 'Secret' ? knownWordsOf(messageOf(error)) : messageOf(error);
       if (isAlreadyExists(error)) {
         this.#notes.add('Not loaded, because the cluster has them already', ...(isEssential ? [label] : []));
       } else if (statusErrorOf(error) === undefined) {
-        throw new Error(`cannot create ${label}: ${messageOf(error)}`, { cause: error });
+        throw new Error(`cannot create ${label}: ${message}`, { cause: error });
       } else if (isEssential) {
-        return `cannot create ${label}: ${messageOf(error)}`;
+        return `cannot create ${label}: ${message}`;
       } else {
         const named = [label, sourceOf(object)].filter(Boolean).join(' of ');
-        this.#notes.add('Left out, as the API server refuses them', `${named} (${messageOf(error)})`);
+        this.#notes.add('Left out, as the API server refuses them', `${named} (${message})`);
       }
     }
     return undefined;

@@ -1,6 +1,6 @@
 import { type ClientsView, clientsViews, type StepClients } from '@wherry/console';
 import { messageOf } from '@wherry/formats';
-import type { Experiment, RunResult, StepResult } from '@wherry/lab';
+import type { Experiment, LiveStep, RunResult } from '@wherry/lab';
 import type { SimulatedCluster } from '@wherry/simulation';
 import type { CourseFiles } from '../course/course.ts';
 import type { ExperimentStatus } from '../protocol/status.ts';
@@ -132,8 +132,9 @@ export class ExperimentRun {
     this.#tell(sentenceBefore(step));
   }
 
-  #afterStep(step: StepResult): void {
-    const { what, problem } = step;
+  #afterStep(step: LiveStep): void {
+    const { what, unrecorded } = step;
+    const problem = step.problem && [step.problem, unrecorded].filter(Boolean).join('\n');
     this.#onLine(problem === undefined ? `ok      ${what}` : `FAILED  ${what}: ${problem}`);
     if (problem === undefined) this.#tell(sentenceAfter(step), step.momentMs);
     else this.status = { ...this.status, problem };

@@ -11,8 +11,8 @@ const options = { seed: 1, profile: 'upstream', command: '', node: '', signal: n
 const labels = { app: 'a' };
 const template = { metadata: { labels }, spec: { containers: [{ name: 'c', image: 'app:1' }] } };
 
-async function started() {
-  const cluster = new SimulatedCluster({ seed: 1, nextTurn: setImmediate, hollowNodes: 1 });
+async function started(size = { hollowNodes: 1 }) {
+  const cluster = new SimulatedCluster({ seed: 1, nextTurn: setImmediate, ...size });
   await cluster.run(cluster.up());
   return cluster;
 }
@@ -101,25 +101,61 @@ test("the writes of a journal are taken back, and those of the cluster's user st
   await cluster.run(play());
 });
 
-test('neither the result nor the progress of a run has the value of a Secret, also one that it only read', async () => {
-  const cluster = await started();
-  const users = { metadata: { name: 'users', namespace }, stringData: { key: 'users-password' } };
-  await cluster.run(cluster.client.create(resources.secrets, users));
-  const file = `
+const secretsFile = `
 title: Secrets
+cluster: { nodes: 1 }
 steps:
-  - run: create secret generic a --from-literal=key=zq1
+  - run: create secret generic a --from-literal=key=zq1 --from-literal=user=postgres
+  - run: create deployment shop-postgres --image postgres:16
+  - run: get deployments -o wide
   - { run: 'get secret users -o jsonpath={.data.key}', saveAs: read }
   - run: create configmap copy --from-literal=key={{read}}
   - run: get configmap copy -o yaml
+  - { run: 'get pod {{read}}', optional: true }
+  - { until: { object: 'pods/{{read}}' }, within: 1s, optional: true }
+  - { apply: [{ apiVersion: v1, kind: Secret, metadata: { name: b }, data: { key: 47114711 } }], optional: true }
+  - run: create token default
+  - apply:
+      - apiVersion: v1
+        kind: Pod
+        metadata: { name: teller }
+        spec:
+          containers:
+            - name: probed
+              image: busybox
+              command: [sleep, '3600']
+              envFrom: [{ secretRef: { name: users } }]
+              readinessProbe: { exec: { command: [sh, -c, 'echo $key; exit 1'] } }
+      - apiVersion: v1
+        kind: Pod
+        metadata: { name: hooked }
+        spec:
+          terminationGracePeriodSeconds: 1
+          containers:
+            - name: hooked
+              image: busybox
+              command: [sleep, '3600']
+              envFrom: [{ secretRef: { name: users } }]
+              lifecycle: { postStart: { exec: { command: [sh, -c, 'echo $key; exit 1'] } } }
+  - { until: { settled: default }, within: 30s, optional: true }
+  - run: exec teller -- env
+  - { assert: { run: exec teller -- env, matches: zq1 }, optional: true }
   - { run: get secret a -o yaml, matches: nothing }
 `;
-  const steps = [];
-  const played = playOn(cluster, readExperiment('e', file), { ...options, onStep: (step) => steps.push(step) });
-  const printed = JSON.stringify([await cluster.run(played), steps]);
-  expect(steps).toHaveLength(5);
-  expect(printed).toContain('--from-literal=key=REDACTED');
-  for (const value of ['zq1', 'users-password'].flatMap((text) => [text, btoa(text)])) {
-    expect(printed).not.toContain(value);
-  }
+
+test('a result has no Secret and no token, whoever has printed it, and no name changes', async () => {
+  const cluster = await started({ nodes: 1 });
+  const users = { metadata: { name: 'users', namespace }, stringData: { key: 'users-password' } };
+  await cluster.run(cluster.client.create(resources.secrets, users));
+  const live = [];
+  const onStep = (step) => live.push(step.unrecorded);
+  const result = await cluster.run(playOn(cluster, readExperiment('e', secretsFile), { ...options, onStep }));
+
+  const values = ['zq1', 'users-password', '47114711'].flatMap((text) => [text, btoa(text)]);
+  expect(JSON.stringify(result).match(new RegExp(`.{0,80}(${values.join('|')}|eyJ).{0,40}`, 'g'))).toBeNull();
+  expect(result.steps).toHaveLength(15);
+  expect(result.steps[2].output).toMatch(/shop-postgres .* postgres:16/);
+  expect(result.steps[11].ignoredProblem).toMatch(/^not within 30s.*teller is not ready: Readiness probe failed/s);
+  expect(live[11]).toContain('Readiness probe failed: users-password');
+  expect(live[12]).toContain('key=users-password');
 });

@@ -1,13 +1,5 @@
 import { seededRandom } from '@wherry/daemon';
-import {
-  type Experiment,
-  hasLimits,
-  isQuiet,
-  type PlayedOptions,
-  playExperiment,
-  type RunOptions,
-  type RunResult,
-} from '@wherry/lab';
+import { type Experiment, hasLimits, isQuiet, playExperiment, type RunOptions, type RunResult } from '@wherry/lab';
 import { describeCosts } from '../capacity/costs.ts';
 import { type ClusterOptions, SimulatedCluster } from '../cluster/cluster.ts';
 import { startOf } from '../time/start.ts';
@@ -21,7 +13,7 @@ type PlayOptions = Pick<
 > & {
   /** What its commands can read; by default nothing. */
   readonly files?: ReadableFiles;
-} & Pick<PlayedOptions, 'secrets'>;
+};
 export type SimulateOptions = PlayOptions & Pick<ClusterOptions, 'nextTurn' | 'print' | 'bugs'>;
 
 /**

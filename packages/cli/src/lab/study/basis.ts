@@ -1,7 +1,7 @@
 // What a study's results are results of, and the command that would show how far they hold for Kubernetes.
 
 import { Failure } from '@wherry/kubectl/failure';
-import { type Basis, type Experiment, refusalOn, type StudyPlan, settingText } from '@wherry/lab';
+import { type Basis, type Experiment, REDACTED, refusalOn, type StudyPlan, settingText } from '@wherry/lab';
 import type { FailureSettings } from '@wherry/presets';
 import { shellWord } from '../../host/shell-quote.ts';
 import { checkOfficialExperiment } from '../../processes/official-faults.ts';
@@ -24,13 +24,17 @@ export interface BasisRequest {
 
 export function basisFor({ name, flags, plan, experiment, isMitigatedInFile }: BasisRequest): Basis {
   const command = (...words: readonly string[]) => ['wherry', 'lab', 'run', name, ...words].map(shellWord).join(' ');
+  const set = (parameter: string, values: readonly string[]) => {
+    const isSecret = experiment.secretParameters?.includes(parameter);
+    return ['--set', `${parameter}=${isSecret ? REDACTED : listOf(parameter, values)}`];
+  };
   const asUpstream = isMitigatedInFile ? ['--failures', 'upstream'] : [];
   const components = chosenComponents(flags.official);
   if (chosenComponents('all').every((each) => components.includes(each))) {
     return { kind: 'official' };
   }
   if (hasMitigations(experiment.cluster)) {
-    const sets = plan.settings.flatMap((each) => ['--set', `${each.name}=${listOf(each.name, each.values)}`]);
+    const sets = plan.settings.flatMap((each) => set(each.name, each.values));
     const find = flags.find === undefined ? [] : ['--find', flags.find];
     const words = [...(flags.simulate ? ['--simulate'] : []), ...asUpstream, ...sets, ...find];
     // A mitigation that the file names would stay on.
@@ -47,7 +51,7 @@ export function basisFor({ name, flags, plan, experiment, isMitigatedInFile }: B
     ...['--official', official],
     ...asUpstream,
     ...(flags.profile === 'upstream' ? [] : ['--profile', flags.profile]),
-    ...endsOf(plan),
+    ...plan.settings.flatMap((each) => set(each.name, endsOf(plan, each.name))),
   ];
   return { kind: 'upstream', command: command(...words, '--seeds', String(CHECK_SEEDS)) };
 }
@@ -55,12 +59,9 @@ export function basisFor({ name, flags, plan, experiment, isMitigatedInFile }: B
 const hasMitigations = ({ failures, mitigations = [] }: FailureSettings): boolean =>
   failures === 'mitigated' || mitigations.length > 0;
 
-/** The `--set` for the first and the last value of each list or range. */
-function endsOf({ settings, combinations }: StudyPlan): readonly string[] {
-  return settings.flatMap(({ name }) => {
-    const ends = [combinations[0], combinations.at(-1)].flatMap((values) => values?.[name] ?? []);
-    return ['--set', `${name}=${listOf(name, [...new Set(ends)])}`];
-  });
+/** The first and the last value of a list or a range. */
+function endsOf({ combinations }: StudyPlan, name: string): readonly string[] {
+  return [...new Set([combinations[0], combinations.at(-1)].flatMap((values) => values?.[name] ?? []))];
 }
 
 function listOf(name: string, values: readonly string[]): string {

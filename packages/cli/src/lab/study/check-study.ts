@@ -19,10 +19,11 @@ import {
   parseSettings,
   parseSought,
   planStudy,
+  REDACTED,
   type Reach,
   reachOf,
+  recordedInputs,
   rejectRanges,
-  SecretValues,
   STUDY_RUNS_MAX,
   type Study,
   type StudyPlan,
@@ -60,7 +61,7 @@ export interface CheckedStudy {
   /** Without runs. */
   readonly study: Study;
   readonly isMitigated: boolean;
-  readonly secrets: SecretValues;
+  readonly secretParameters: readonly string[];
   /** What the runs do beyond their own objects on a cluster that they did not make. */
   readonly reach: Reach;
 }
@@ -76,9 +77,8 @@ export async function checkStudy(context: Context, given: string, flags: RunFlag
   const name = flags.simulate ? given : onRealProcesses(context, given);
   const file = findExperimentFile(context, name);
   const plan = planOf(context, file, flags);
-  const secrets = new SecretValues();
-  secrets.learnFile(file.text);
-  const { manifests, first, differsIn, reach } = await checkCombinations(context, { file, flags, plan, secrets });
+  const { manifests, first, differsIn, reach } = await checkCombinations(context, { file, flags, plan });
+  const { secretParameters = [] } = first;
   if (differsIn.has('cluster') && !makesItsCluster(flags)) {
     throw new Failure(
       'These values change the experiment\'s "cluster", so each run needs a new one: leave out the flag that names a running one',
@@ -97,11 +97,10 @@ export async function checkStudy(context: Context, given: string, flags: RunFlag
   const study: Study = {
     experiment: first.name,
     title: differsIn.has('title') ? written.title : first.title,
-    command: ['wherry', ...context.words].map(shellWord).join(' '),
+    command: ['wherry', ...context.words.map((word) => withoutValue(word, secretParameters))].map(shellWord).join(' '),
     mode: await modeOf(context, flags, differsIn.has('mode') ? undefined : first),
     simulated: flags.simulate === true,
-    manifests: secrets.hideInManifests(manifests),
-    file: secrets.hideInFile(file.text) ?? '',
+    ...recordedInputs({ file: file.text, manifests }, secretParameters),
     parameters: [...new Set([...plan.varied, ...Object.keys(first.parameters ?? {})])],
     varied: plan.varied,
     seeds: plan.seeds,
@@ -111,7 +110,13 @@ export async function checkStudy(context: Context, given: string, flags: RunFlag
     runs: [],
     isComplete: false,
   };
-  return { name, file, flags, plan, defaults: first.parameters ?? {}, study, isMitigated, secrets, reach };
+  return { name, file, flags, plan, defaults: first.parameters ?? {}, study, isMitigated, secretParameters, reach };
+}
+
+/** A word of the command line, without what `--set` gives to one of these parameters. */
+function withoutValue(word: string, parameters: readonly string[]): string {
+  const [setting, name = ''] = /^(?:--set=)?([\w-]+)=/.exec(word) ?? [];
+  return parameters.includes(name) ? `${setting}${REDACTED}` : word;
 }
 
 function planOf(context: Context, file: ExperimentFile, flags: RunFlags): StudyPlan {
@@ -138,7 +143,7 @@ interface Combined extends Pick<Study, 'manifests'>, Pick<CheckedStudy, 'reach'>
 /** Holds one experiment at a time, because one with padded objects is large. */
 async function checkCombinations(
   context: Context,
-  { file, flags, plan, secrets }: Pick<CheckedStudy, 'file' | 'flags' | 'plan' | 'secrets'>,
+  { file, flags, plan }: Pick<CheckedStudy, 'file' | 'flags' | 'plan'>,
 ): Promise<Combined> {
   const checkFlags = await flagChecker(context, flags);
   const check = (values: GivenValues): Experiment => {
@@ -175,8 +180,7 @@ async function checkCombinations(
       await requireManifests(context, experiment, values);
     }
     recordManifests(record, experiment);
-    secrets.learn(experiment.steps);
-    const reach = host && reachOf(experiment, { manifests: record.manifests, namespace, secrets });
+    const reach = host && reachOf(experiment, { manifests: record.manifests, namespace });
     for (const effect of reach?.effects ?? []) {
       effects.set(effect.what, effect);
     }
@@ -188,9 +192,6 @@ async function checkCombinations(
         differsIn.add(trait);
       }
     }
-  }
-  for (const { text = '' } of record.manifests) {
-    secrets.learnFile(text);
   }
   const reach = { effects: [...effects.values()], objects: [...objects.values()] };
   return { manifests: record.manifests, first, differsIn, reach };

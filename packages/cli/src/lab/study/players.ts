@@ -1,7 +1,7 @@
 // The two ways in which a study gets a run played: simulated in the pool, or on real processes by `wherry lab run`.
 
 import { Failure } from '@wherry/kubectl/failure';
-import { type GivenValues, isOwnService, type RunSummary } from '@wherry/lab';
+import { type GivenValues, isOwnService, type RunSummary, redactParameters } from '@wherry/lab';
 import { changeBugs } from '@wherry/presets';
 import type { Context } from '../../context/context.ts';
 import { shellWord } from '../../host/shell-quote.ts';
@@ -25,7 +25,7 @@ export interface Player extends Disposable {
   play(values: GivenValues, seed: number): Promise<RunSummary & { readonly run?: string }>;
 }
 
-export function simulatedPlayer(context: Context, { file, flags, secrets }: CheckedStudy): Player {
+export function simulatedPlayer(context: Context, { file, flags }: CheckedStudy): Player {
   const parallel = countOf('--parallel', flags.parallel, PARALLEL_MAX) ?? defaultParallel();
   const pool = new TrialPool(context, changeBugs([], flags.bug), flags.profile);
   return {
@@ -35,7 +35,7 @@ export function simulatedPlayer(context: Context, { file, flags, secrets }: Chec
       if (!isOwnService(experiment)) {
         return pool.summarize(experiment, seed);
       }
-      return answerOf(context, experiment, secrets, true, { parallel: 1, play: (part) => pool.play(part, seed) });
+      return answerOf(context, experiment, true, { parallel: 1, play: (part) => pool.play(part, seed) });
     },
     [Symbol.dispose]: () => pool[Symbol.dispose](),
   };
@@ -72,8 +72,9 @@ export function realPlayer(context: Context, checked: CheckedStudy, onLine: (lin
 }
 
 /** The command that plays one run of the study alone. */
-export function runCommand({ name, flags }: CheckedStudy, values: GivenValues, seed: number): string {
-  return ['wherry', 'lab', 'run', name, ...runFlags(flags, values, seed)].map(shellWord).join(' ');
+export function runCommand({ name, flags, secretParameters }: CheckedStudy, values: GivenValues, seed: number): string {
+  const shown = redactParameters(values, secretParameters);
+  return ['wherry', 'lab', 'run', name, ...runFlags(flags, shown, seed)].map(shellWord).join(' ');
 }
 
 function runFlags(flags: RunFlags, values: GivenValues, seed: number): readonly string[] {

@@ -2,7 +2,7 @@
 
 import { basename, join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
-import { messageOf, pick, withoutUndefined } from '@wherry/formats';
+import { getOrInsert, messageOf, pick, withoutUndefined } from '@wherry/formats';
 import {
   counted,
   crashOutcome,
@@ -12,6 +12,7 @@ import {
   isFound,
   nextRound,
   outcomeOf,
+  REDACTED,
   renderStudy,
   type Study,
   type StudyRun,
@@ -98,6 +99,7 @@ class StudySession {
   readonly #context: Context;
   readonly #checked: CheckedStudy;
   readonly #runs: StudyRun[] = [];
+  readonly #secretNumbers = new Map<string, number>();
   #planned = 0;
   #isComplete = false;
   #startedMs = 0;
@@ -112,8 +114,20 @@ class StudySession {
   }
 
   get study(): Study {
-    const { study, plan, secrets } = this.#checked;
-    return secrets.hideInStudy({ ...study, runs: sortRuns(plan, this.#runs), isComplete: this.#isComplete });
+    const { study, plan } = this.#checked;
+    const runs = sortRuns(plan, this.#runs).map((run) => ({ ...run, values: this.#recordedValues(run.values) }));
+    return { ...study, runs, isComplete: this.#isComplete };
+  }
+
+  /** Different values of a Secret get different numbers, so that the study still tells its runs apart. */
+  #recordedValues(values: StudyRun['values']): StudyRun['values'] {
+    const recorded = { ...values };
+    for (const name of this.#checked.secretParameters) {
+      const value = String(values[name]);
+      const number = getOrInsert(this.#secretNumbers, value, () => this.#secretNumbers.size + 1);
+      recorded[name] = `${REDACTED}-${number}`;
+    }
+    return recorded;
   }
 
   /** Returns early on Ctrl-C. */
@@ -203,9 +217,9 @@ class StudySession {
   /** A terminal has the status line instead, unless the runs take long. */
   #showRun({ values, seed, verdict }: StudyRun): void {
     const { terminal } = this.#context;
-    const { flags, plan, secrets } = this.#checked;
+    const { flags, plan } = this.#checked;
     if (!terminal.interactive || !flags.simulate || flags.verbose) {
-      const which = [describeValues(secrets.hideParameters(pick(values, ...plan.varied))), `seed ${seed}`]
+      const which = [describeValues(pick(this.#recordedValues(values), ...plan.varied)), `seed ${seed}`]
         .filter(Boolean)
         .join(', ');
       terminal.err(`  ${hasHeld({ verdict }) ? '✓' : '✗'} ${this.#runs.length}/${this.#planned} ${which}: ${verdict}`);

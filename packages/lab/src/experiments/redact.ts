@@ -1,25 +1,44 @@
 // Finds the values of Secrets by their place: in manifests, in commands, and in the steps of an experiment's file.
+// No value is ever looked for elsewhere, because a name or an image may have the same word.
 import { readDocuments, toYaml } from '@wherry/client';
 import { isObject } from '@wherry/formats';
-import { hideBraces, restoreBraces } from '../experiments/bare-placeholders.ts';
+import { hideBraces, restoreBraces } from './bare-placeholders.ts';
 
 /** kubectl's word. It is valid base64, so a manifest with it can still be applied. */
 export const REDACTED = 'REDACTED';
 
 /** Gets each value that is taken out. */
-export type OnValue = (value: string) => void;
+type OnValue = (value: string) => void;
 
-const MENTIONS_SECRET = /secret/i;
-const PLACEHOLDER = /^\{\{ *[\w-]+ *\}\}$/;
+const ignore: OnValue = () => undefined;
+
+const MAY_HAVE_VALUES = /secret|token|password|\bConfig\b/i;
+/** A parameter, a saved value or a variable says where a value comes from, and is none. */
+const PLACEHOLDER = /^(\{\{ *[\w-]+ *\}\}|\$[({]?\w+[)}]?)$/;
 /** A word of a command line, in which quotes may begin anywhere. */
 const WORD = /(?:"[^"]*"|'[^']*'|[^\s"'])+/g;
-const VALUE_FLAG = /^(--from-literal(?:=[^=]*)?|--docker-password|-p|--patch)(?:=(.*))?$/s;
-const NAMES_SECRETS = /(^|[\s,])secrets?($|[\s,/.])|\/secrets\b/i;
+const CREDENTIAL_FLAG = /^(--(?:docker-)?password|--token|--exec-env(?:=[^=]*)?)(?:=(.*))?$/s;
+const VALUE_FLAG = /^(--from-literal(?:=[^=]*)?|-p|--patch|--for=jsonpath=\{\.data[^}]*\})(?:=(.*))?$/s;
+/** The ID before the dot is public. */
+const BOOTSTRAP_TOKEN = /(?<=\btoken (?:create|delete)\b.*[\s"'][a-z0-9]{6}\.)[a-z0-9]{16}\b/g;
+const CREDENTIAL_PROPERTY = /(?<=\bconfig set\s.*users\.\S+\.(?:token|password|client-key-data)\s+)\S+/;
+export const NAMES_SECRETS = /(^|[\s,])secrets?($|[\s,/.])|\/secrets\b/i;
 /** The API server refuses Secrets of Docker's types unless these are JSON. */
 const jsonKeys = ['.dockerconfigjson', '.dockercfg'];
 
-/** Whether a command, or the description of its step, prints the values of Secrets. */
-export function printsSecrets(command: string): boolean {
+// When a file is read, these marks are put around the texts that the record must not have. They change no meaning:
+// the first are empty quotes in a command, and the second empty groups in a regular expression.
+export const markInCommand = (text: string): string => `""''${text}''""`;
+export const markInPattern = (text: string): string => `(?:)${text}(?:)`;
+const MARKED = /""''.*''""|\(\?:\).*\(\?:\)/s;
+export const isMarked = (text: string): boolean => MARKED.test(text);
+
+/** Whether the step or condition looks for a text in what a container prints, which may be the value of a Secret. */
+export function matchesContainerOutput(step: Readonly<Record<string, unknown>>): boolean {
+  return typeof step['matches'] === 'string' && /(^|\s)(exec|logs|attach|debug)\s/.test(String(step['run']));
+}
+
+function printsSecrets(command: string): boolean {
   const showsObjects = /\s(--raw|--template|(-o|--output)(?![ =]?(name|wide)\b))/.test(command);
   const showsNoData = /jsonpath=\S?\{(\.items\[\S*\])?\.(type|metadata\.(name|uid|resourceVersion))\}\S?(\s|$)/.test(
     command,
@@ -27,16 +46,14 @@ export function printsSecrets(command: string): boolean {
   return NAMES_SECRETS.test(command) && showsObjects && !showsNoData;
 }
 
-/** A command line without the values that it gives to a Secret. Any other text stays as it is. */
-export function redactCommand(line: string, onValue: OnValue): string {
-  if (!NAMES_SECRETS.test(line)) {
-    return line;
-  }
+/** A command line without its credentials, and without the values that it gives to a Secret. Any other text stays as it is. */
+export function redactCommand(line: string, onValue = ignore): string {
+  const isAboutSecret = NAMES_SECRETS.test(line);
   let pendingFlag: string | undefined;
-  return line.replace(WORD, (word) => {
+  const redactWord = (word: string): string => {
     const plain = word.replace(/"([^"]*)"|'([^']*)'/g, (_, double, single) => double ?? single);
     const given = pendingFlag === undefined ? plain : `${pendingFlag}=${plain}`;
-    const [, flag, value] = VALUE_FLAG.exec(given) ?? [];
+    const [, flag, value] = CREDENTIAL_FLAG.exec(given) ?? (isAboutSecret ? VALUE_FLAG.exec(given) : null) ?? [];
     const skipped = pendingFlag === undefined ? 0 : pendingFlag.length + 1;
     pendingFlag = value === undefined && skipped === 0 ? flag : undefined;
     if (flag === undefined || value === undefined) {
@@ -44,7 +61,12 @@ export function redactCommand(line: string, onValue: OnValue): string {
     }
     const redacted = flag === '-p' || flag === '--patch' ? redactPatch(value, onValue) : take(value, onValue);
     return redacted === value ? word : `${flag}=${redacted}`.slice(skipped);
-  });
+  };
+  const takeValue = (value: string) => take(value, onValue);
+  const redacted = MAY_HAVE_VALUES.test(line)
+    ? line.replace(WORD, redactWord).replace(BOOTSTRAP_TOKEN, takeValue).replace(CREDENTIAL_PROPERTY, takeValue)
+    : line;
+  return redacted.replace(MARKED, REDACTED);
 }
 
 function redactPatch(text: string, onValue: OnValue): string {
@@ -61,7 +83,7 @@ function redactPatch(text: string, onValue: OnValue): string {
 }
 
 /** A copy of a manifest, of a kustomization or of an experiment's file, without the values of its Secrets. */
-export function redactDocument(value: unknown, onValue: OnValue): unknown {
+export function redactDocument(value: unknown, onValue = ignore): unknown {
   if (typeof value === 'string') {
     return redactCommand(value, onValue);
   }
@@ -86,6 +108,12 @@ export function redactDocument(value: unknown, onValue: OnValue): unknown {
       return redactSecret(field, onValue);
     }
     if (key === 'matches' && printsSecrets(String(value['run']))) {
+      return takeAll(field, onValue);
+    }
+    if (key === 'users' && value['kind'] === 'Config' && Array.isArray(field)) {
+      return field.map((each) => ({ ...each, user: takeAll(each?.user, onValue) }));
+    }
+    if (key === 'spec' && value['kind'] === 'TokenReview') {
       return takeAll(field, onValue);
     }
     if (key === 'secretGenerator' && Array.isArray(field)) {
@@ -135,45 +163,67 @@ function redactGenerator(generator: unknown, onValue: OnValue): unknown {
   return { ...generator, literals: generator['literals'].map(redact) };
 }
 
+/** What an experiment's file gives to Secrets. */
+export interface SecretInputs {
+  readonly hasValues: boolean;
+  /** The parameters from which it takes values. */
+  readonly parameters: readonly string[];
+}
+
+export function secretInputsOf(document: unknown): SecretInputs {
+  const values: string[] = [];
+  redactDocument(document, (value) => values.push(value));
+  const names = values.flatMap((value) => [...value.matchAll(/\{\{ *([\w-]+) *\}\}/g)].map(([, name = '']) => name));
+  const declared = isObject(document) && isObject(document['parameters']) ? document['parameters'] : {};
+  return { hasValues: values.length > 0, parameters: Object.keys(declared).filter((name) => names.includes(name)) };
+}
+
+export function redactParameters<T>(
+  values: Readonly<Record<string, T>>,
+  secretNames: readonly string[] = [],
+): Readonly<Record<string, T | string>> {
+  return mapFields(values, (name, value) => (secretNames.includes(name) ? REDACTED : value)) as Record<string, T>;
+}
+
 /**
  * A file of YAML or JSON without the values of its Secrets. One that has any is written anew, without its comments.
  * @returns undefined if it cannot be parsed, and may have some
  */
-export function redactFile(text: string, onValue: OnValue): string | undefined {
-  if (!MENTIONS_SECRET.test(text)) {
-    return text;
-  }
-  const documents = documentsIn(text);
+export function redactFile(text: string): string | undefined {
+  const documents = MAY_HAVE_VALUES.test(text) ? documentsIn(text) : [];
   if (documents === undefined) {
-    return undefined;
+    return /secret/i.test(text) ? undefined : text;
   }
-  const parameters = new Set<string>();
-  const note = (value: string) => {
-    onValue(value);
-    for (const name of placeholdersIn(value)) {
-      parameters.add(name);
-    }
-  };
-  const redacted = documents
-    .map((document) => redactDocument(document, note))
-    .map((document) => redactDefaults(document, parameters, onValue));
+  const redacted = documents.map(redactWholeDocument);
   const isSame = JSON.stringify(redacted) === JSON.stringify(documents);
   return isSame ? text : redacted.map((document) => toYaml(document)).join('---\n');
 }
 
-export const placeholdersIn = (value: string): readonly string[] =>
-  [...value.matchAll(/\{\{ *([\w-]+) *\}\}/g)].map(([, name = '']) => name);
-
-function redactDefaults(document: unknown, names: ReadonlySet<string>, onValue: OnValue): unknown {
-  if (!isObject(document) || !isObject(document['parameters'])) {
-    return document;
+function redactWholeDocument(document: unknown): unknown {
+  const { hasValues, parameters } = secretInputsOf(document);
+  const redacted = redactDocument(document);
+  if (!hasValues || !isObject(redacted)) {
+    return redacted;
   }
-  const redact = (name: string, value: unknown) => (names.has(name) ? takeAll(value, onValue) : value);
-  return { ...document, parameters: mapFields(document['parameters'], redact) };
+  return mapFields(redacted, (key, field) => {
+    if (key === 'parameters' && isObject(field)) {
+      return redactParameters(field, parameters);
+    }
+    return key === 'steps' ? redactPatterns(field) : field;
+  });
+}
+
+function redactPatterns(steps: unknown): unknown {
+  if (!isObject(steps)) {
+    return Array.isArray(steps) ? steps.map(redactPatterns) : steps;
+  }
+  return matchesContainerOutput(steps)
+    ? { ...steps, matches: REDACTED }
+    : mapFields(steps, (_, field) => redactPatterns(field));
 }
 
 /** @returns undefined if the text is not YAML */
-export function documentsIn(text: string): readonly unknown[] | undefined {
+function documentsIn(text: string): readonly unknown[] | undefined {
   try {
     return readDocuments(hideBraces(text)).map(restoreBraces);
   } catch {
@@ -182,7 +232,6 @@ export function documentsIn(text: string): readonly unknown[] | undefined {
   }
 }
 
-/** A bare placeholder says where a value comes from, and is none. */
 function take(value: string, onValue: OnValue): string {
   onValue(value);
   return value === '' || PLACEHOLDER.test(value) ? value : REDACTED;
@@ -198,6 +247,6 @@ function takeAll(value: unknown, onValue: OnValue): unknown {
   return value === null || value === undefined ? value : take(String(value), onValue);
 }
 
-export function mapFields(object: object, change: (key: string, value: unknown) => unknown): Record<string, unknown> {
+function mapFields(object: object, change: (key: string, value: unknown) => unknown): Record<string, unknown> {
   return Object.fromEntries(Object.entries(object).map(([key, value]) => [key, change(key, value)]));
 }
