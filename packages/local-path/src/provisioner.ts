@@ -111,7 +111,7 @@ export class Provisioner {
   }
 
   async #provision(claim: Claim, storageClass: StorageClass, nodeName: string, signal: AbortSignal) {
-    const { client, events, logger, folder, name, directories } = this.#options;
+    const { client, events, logger, folder, name, nodes, directories } = this.#options;
     const key = objectKey(claim);
     const regarding = aboutClaim(claim);
     events.event(regarding, 'Normal', 'Provisioning', `External provisioner is provisioning volume for claim "${key}"`);
@@ -125,7 +125,7 @@ export class Provisioner {
       return;
     }
     const path = await directories.make(folder, directoryName(claim));
-    const volume = newVolume(claim, storageClass, node, path, name);
+    const volume = newVolume(claim, storageClass, node, path, name, nodes);
     try {
       await client.create(resources.persistentvolumes, volume, { signal });
     } catch (error) {

@@ -57,9 +57,10 @@ test('what pods need and the manifests lack is made up, but no data that a runni
   ];
   const spec = { accessModes: ['ReadWriteMany'], storageClassName: 'efs', resources: { requests: { storage: '1Gi' } } };
   const claim = object('PersistentVolumeClaim', 'shared', { spec });
-  const { byLabel, labels, notes } = plan([web({ volumes, serviceAccountName: 'web' }, { env }), claim]);
+  const { byLabel, notes } = plan([web({ volumes, serviceAccountName: 'web' }, { env }), claim]);
   expect(byLabel['Secret shop/db'].data).toEqual({ user: '', password: '' });
-  expect(labels).toContain(`PersistentVolume ${byLabel['PersistentVolumeClaim shop/shared'].spec.volumeName}`);
+  const { storageClassName } = byLabel['PersistentVolumeClaim shop/shared'].spec;
+  expect(byLabel[`StorageClass ${storageClassName}`].parameters).toEqual({ sharedFileSystem: 'true' });
   expect(notes).toContain('lack them: ServiceAccount shop/web, Secret shop/db.');
   expect(plan([web({}, { env, image: 'nginx' })]).labels).not.toContain('Secret shop/db');
 });

@@ -7,6 +7,9 @@ import { templateOf } from './pod-templates.ts';
 import { ZONAL_DRIVER, zonalClass } from './zonal-disks.ts';
 
 const LOCAL_PATH = { provisioner: 'wherry.io/local-path', volumeBindingMode: 'WaitForFirstConsumer' };
+/** A `hostPath` would be each node's own. The provisioner also removes the files with their claim. */
+const SHARED_PATH = { ...LOCAL_PATH, parameters: { sharedFileSystem: 'true' } };
+const SHARED_CLASS = 'wherry-lab-shared';
 const ZONAL =
   "These have a cloud's disks, which move within their zone, and take no time to attach. With volumes=local they would stay on their node";
 const MISSING = 'Made up, because the manifests need them and lack them';
@@ -107,7 +110,7 @@ function storageFor(
     const isClaim = object.kind === 'PersistentVolumeClaim';
     const claims = isClaim ? [object as PersistentVolumeClaim] : claimTemplatesOf(object);
     return claims.flatMap((claim) => {
-      const { volumeName, storageClassName, accessModes, resources } = claim.spec ?? {};
+      const { volumeName, storageClassName, accessModes } = claim.spec ?? {};
       const isGiven = ({ metadata, spec }: PersistentVolumeClaim) =>
         metadata?.name === volumeName ||
         (storageClassName !== undefined && spec?.storageClassName === storageClassName);
@@ -117,11 +120,9 @@ function storageFor(
       }
       const spec = omit(claim.spec ?? {}, 'volumeName', 'selector', 'dataSource', 'dataSourceRef', 'storageClassName');
       if (isClaim && accessModes?.some((mode) => mode.endsWith('Many'))) {
-        const name = `wherry-lab-${object.metadata?.namespace}-${object.metadata?.name}`;
-        const volume = { accessModes, capacity: resources?.requests, hostPath: { path: `/tmp/${name}` } };
-        Object.assign(claim, { spec: { ...spec, storageClassName: '', volumeName: name } });
+        Object.assign(claim, { spec: { ...spec, storageClassName: SHARED_CLASS } });
         notes.add('Every node reaches the volumes of', labelOf(object.kind, object));
-        return objectOf('v1', 'PersistentVolume', name, undefined, { spec: volume });
+        return objectOf('storage.k8s.io/v1', 'StorageClass', SHARED_CLASS, undefined, SHARED_PATH);
       }
       if (!isClaim) {
         // An old annotation may name a class too.

@@ -65,10 +65,21 @@ describe('a claim', () => {
 
   it('pins its volume to the node by the node’s label', () => {
     const node = { metadata: { name: 'n1', labels: { 'kubernetes.io/hostname': 'host-1' } } };
-    const { metadata, spec } = newVolume(claim(), late, node, '/data/x', provisioner);
+    const { metadata, spec } = newVolume(claim(), late, node, '/data/x', provisioner, ['n1', 'n2']);
     expect(metadata).toMatchObject({ name: 'pvc-u', finalizers: [FINALIZER] });
     expect(spec).toMatchObject({ local: { path: '/data/x' }, persistentVolumeReclaimPolicy: 'Delete' });
     expect(JSON.stringify(spec?.nodeAffinity)).toContain('"values":["host-1"]');
+  });
+
+  it.each([
+    [['n1', 'n2'], { operator: 'In', values: ['n1', 'n2'] }],
+    [[], { operator: 'Exists' }],
+  ])('of a shared class gets a volume for all of the nodes %j', (nodes, expression) => {
+    const storageClass = { ...late, parameters: { sharedFileSystem: 'true' } };
+    const many = claim({ node: 'n1', spec: { accessModes: ['ReadWriteMany'] } });
+    expect(planClaim({ claim: many, storageClass, provisioner, serves: () => true }).kind).toBe('provision');
+    const { spec } = newVolume(many, storageClass, { metadata: { name: 'n1' } }, '/data/x', provisioner, nodes);
+    expect(spec.nodeAffinity.required.nodeSelectorTerms).toMatchObject([{ matchExpressions: [expression] }]);
   });
 });
 

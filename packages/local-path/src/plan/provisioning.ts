@@ -55,9 +55,13 @@ export function planClaim({ claim, volume, storageClass, provisioner, serves }: 
   if (!serves(node)) return NONE;
   if (spec?.volumeMode === 'Block') return refuse('a directory cannot be a block volume');
   const shared = (spec?.accessModes ?? []).filter((mode) => mode !== 'ReadWriteOnce' && mode !== 'ReadWriteOncePod');
-  if (shared.length > 0) return refuse(`a directory of one node cannot be ${shared.join(', ')}`);
+  if (shared.length > 0 && !isShared(storageClass))
+    return refuse(`a directory of one node cannot be ${shared.join(', ')}`);
   return { kind: 'provision', node, storageClass };
 }
+
+/** Whether the volumes of the class are for all nodes that share the provisioner's file system. */
+const isShared = ({ parameters }: StorageClass): boolean => parameters?.['sharedFileSystem'] === 'true';
 
 function planGrowth(claim: Claim, volume: PersistentVolume): ClaimPlan {
   const wanted = claim.spec?.resources?.requests?.['storage'];
@@ -80,16 +84,21 @@ export function directoryName(claim: Claim): string {
 
 const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 
+/** @param servedNodes those that share the provisioner's file system; empty for all */
 export function newVolume(
   claim: Claim,
   storageClass: StorageClass,
   node: Stored<Node>,
   path: string,
   provisioner: string,
+  servedNodes: readonly string[],
 ): PersistentVolume {
   const { name, namespace = '', uid, resourceVersion } = claim.metadata;
   const { reclaimPolicy = 'Delete' } = storageClass;
-  const values = [node.metadata.labels?.[HOSTNAME_LABEL] ?? node.metadata.name];
+  const values = isShared(storageClass)
+    ? [...servedNodes]
+    : [node.metadata.labels?.[HOSTNAME_LABEL] ?? node.metadata.name];
+  const onNodes = values.length === 0 ? ({ operator: 'Exists' } as const) : ({ operator: 'In', values } as const);
   return {
     apiVersion: 'v1',
     kind: 'PersistentVolume',
@@ -107,7 +116,7 @@ export function newVolume(
       volumeMode: 'Filesystem',
       local: { path },
       nodeAffinity: {
-        required: { nodeSelectorTerms: [{ matchExpressions: [{ key: HOSTNAME_LABEL, operator: 'In', values }] }] },
+        required: { nodeSelectorTerms: [{ matchExpressions: [{ key: HOSTNAME_LABEL, ...onNodes }] }] },
       },
     },
   };

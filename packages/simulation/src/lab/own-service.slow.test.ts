@@ -254,3 +254,40 @@ test.each([
   const { steps } = await play(rollout, {}, files);
   expect([steps.length, steps.at(-1).problem ?? '']).toEqual([4, expect.stringMatching(problem)]);
 });
+
+test('pods on several nodes share a claim for many, whose volume goes with it', async () => {
+  const spec = { accessModes: ['ReadWriteMany'], resources: { requests: { storage: '1Gi' } } };
+  const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'pair' }, spec };
+  const apart = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: 'pair' } } };
+  const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [apart] } };
+  const files = {
+    'app.json': JSON.stringify({
+      kind: 'List',
+      apiVersion: 'v1',
+      items: [claim, ...withDisk('pair', 2, { affinity })],
+    }),
+  };
+  const file = `title: t
+cluster: { nodes: 2 }
+steps:
+  - { load: app.json, name: app }
+  - until: { pods: app=pair, ready: 2 }
+  - { run: get pv, matches: RWX +Delete +Bound }
+  - stop: app
+  - until: { run: get pv, matches: No resources }`;
+  const { steps } = await play(file, {}, files);
+  expect(steps.map(({ problem }) => problem)).toEqual(Array(5).fill(undefined));
+});
+
+test('a run without a result for a workload is not played again', async () => {
+  const { readSource } = textFiles({ 'app.json': JSON.stringify(deployment('web', 1)) });
+  const own = asOwnService(readExperiment('own-service', file, true, small), small);
+  const parts = [];
+  const playNothing = async (_, part) => {
+    expect(parts.push(part)).toBeLessThan(10);
+    return { steps: [], expectations: [] };
+  };
+  const options = { readSource, whatIsNotSimulated: whatALoadLacks, parallel: 1, play: playNothing };
+  await expect(playOwnService(own, options)).rejects.toThrow('no result for Deployment default/web');
+  expect(parts).toEqual(['room', 'death']);
+});
