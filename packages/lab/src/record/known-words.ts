@@ -20,5 +20,5 @@ const PHRASE = new RegExp(phrases.map(({ source }) => source).join('|'), 'g');
 /** What a record has in the place of a text that could hold anything. */
 export function knownWordsOf(text: string): string {
   const found = [...new Set(text.match(PHRASE))].slice(0, PHRASES_MAX);
-  return found.length === 0 ? `(${NOT_RECORDED})` : [...found, `(the rest is ${NOT_RECORDED})`].join(': ');
+  return found.length === 0 ? `[${NOT_RECORDED}]` : [...found, `[the rest is ${NOT_RECORDED}]`].join(': ');
 }

@@ -63,7 +63,7 @@ test('a failed branch interrupts the others, whose faults still end', async () =
 
 test('an assertion without a duration checks once', async () => {
   const { failed } = await run([{ assert: { run: 'print this', matches: 'that' } }]);
-  expect(failed).toMatchObject({ problem: 'output: (not recorded)', unrecorded: 'print this' });
+  expect(failed).toMatchObject({ problem: 'output: [not recorded]', unrecorded: 'print this' });
 });
 
 test('saved output is put into objects, and other templates stay', async () => {
