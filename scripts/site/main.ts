@@ -1,11 +1,12 @@
 // npm run site [-- <folder>] [--no-docs] [--progress]: writes the playground and the manual as static files.
 import { existsSync, readdirSync } from 'node:fs';
-import { readFile, rm } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { bundledLibraries, licenseNotices } from '../../packages/cli/src/bundles/license-notices.ts';
-import { writeFiles } from '../../packages/cli/src/bundles/release.ts';
 import { releaseVersion, versionWithCommit } from '../../packages/cli/src/bundles/release-version.ts';
+import { replaceFiles } from '../../packages/cli/src/bundles/replace-files.ts';
+import { WRITTEN_FILES } from '../../packages/cli/src/host/written-files.ts';
 import { SITE_MARKER } from '../../packages/playground/src/course/site.ts';
 import { root } from './browser-bundle.ts';
 import { brokenLinks, type Files } from './manual/links.ts';
@@ -15,16 +16,17 @@ try {
   const options = { docs: { type: 'boolean', default: true }, progress: { type: 'boolean' } } as const;
   const { positionals, values } = parseArgs({ options, allowPositionals: true, allowNegative: true });
   const out = resolve(process.env['INIT_CWD'] ?? '.', positionals[0] ?? join(root, '.cache/site'));
-  if (existsSync(out) && readdirSync(out).length > 0 && !existsSync(join(out, SITE_MARKER)))
+  const isEarlierSite = [SITE_MARKER, WRITTEN_FILES].some((name) => existsSync(join(out, name)));
+  if (existsSync(out) && readdirSync(out).length > 0 && !isEarlierSite)
     throw new Error(`Cannot write the site to ${out}: the folder is neither empty nor an earlier site`);
   const tell = (text: string) => {
     if (values.progress) process.stdout.write(`${text}\n`);
   };
   const files = await siteFiles(values.docs, tell);
-  for (const folder of ['assets', 'docs']) await rm(join(out, folder), { recursive: true, force: true });
-  await writeFiles(
+  await replaceFiles(
     out,
     [...files].map(([path, content]) => ({ path, mode: 0o644, content: Buffer.from(content) })),
+    (text) => process.stderr.write(`${text}\n`),
   );
   if (!values.progress) process.stdout.write(`${out}\n`);
 } catch (error) {

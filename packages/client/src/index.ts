@@ -42,7 +42,12 @@ export {
 } from './informer/informer-factory.ts';
 export { OwnWrites } from './informer/own-writes.ts';
 export { type Kubeconfig, loadKubeconfig, selectContext } from './kubeconfig/kubeconfig.ts';
-export { decodeKubeconfig, type KubeconfigUser } from './kubeconfig/kubeconfig-file.ts';
+export {
+  checkIsKubeconfig,
+  checkKubeconfigKind,
+  decodeKubeconfig,
+  type KubeconfigUser,
+} from './kubeconfig/kubeconfig-file.ts';
 export { followConnection, readConnection } from './kubeconfig/read-connection.ts';
 export { type LeaderElectionOptions, LeaderElector } from './leader/leader-elector.ts';
 export { leaderElectionFlags } from './leader/leader-flags.ts';

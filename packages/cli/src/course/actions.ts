@@ -1,13 +1,15 @@
 // `wherry course`.
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import { counted, messageOf } from '@wherry/formats';
 import { Exit, Failure } from '@wherry/kubectl/failure';
 import { escapeControls } from '@wherry/kubectl/lazy';
-import { readTree, writeFiles } from '../bundles/release.ts';
+import { readTree } from '../bundles/release.ts';
 import { releaseVersion, versionWithCommit } from '../bundles/release-version.ts';
+import { replaceFiles } from '../bundles/replace-files.ts';
 import type { Context } from '../context/context.ts';
+import { realPathOf } from '../host/real-path.ts';
+import { WRITTEN_FILES } from '../host/written-files.ts';
 import { loadPlayground, readCourse, withFolder } from './read-course.ts';
 import { coursePage, siteFolder } from './site-folder.ts';
 
@@ -33,23 +35,19 @@ export async function check(context: Context, folder: string): Promise<void> {
 export async function publish(context: Context, folder: string, out: string): Promise<void> {
   const course = await readCourse(context, folder);
   const { SITE_MARKER } = await loadPlayground(context);
-  const isEarlierSite = existsSync(join(out, SITE_MARKER));
+  const isEarlierSite = [SITE_MARKER, WRITTEN_FILES].some((name) => existsSync(join(out, name)));
   if (!isEarlierSite && hasFiles(out)) {
     throw new Failure(`Cannot write the site to ${out}: that is neither an empty folder nor an earlier site`);
   }
-  const replaced = ['assets', 'docs'].map((name) => join(out, name));
-  if (replaced.some((each) => !relative(each, folder).startsWith('..'))) {
-    throw new Failure(`Cannot write the site to ${out}: that would replace the course's folder`);
+  const inSite = (name: string) => `${realPathOf(folder)}/`.startsWith(`${realPathOf(join(out, name))}/`);
+  if (realPathOf(folder) === realPathOf(out) || ['assets', 'docs'].some(inSite)) {
+    throw new Failure(`Cannot write the site to ${out}: the course's folder is among the site's files`);
   }
 
   const site = await siteFolder(context);
   const page = Buffer.from(await coursePage(context, site, course));
   const files = readTree(site, '.').map((file) => (file.path === 'index.html' ? { ...file, content: page } : file));
-  // With the marker first, the command can be repeated after an interruption.
-  const marker = files.filter(({ path }) => path === SITE_MARKER);
-  await writeFiles(out, marker);
-  for (const each of replaced) await rm(each, { recursive: true, force: true });
-  await writeFiles(out, files);
+  await replaceFiles(out, files, context.terminal.err);
   const parts = `${counted(course.lessons.length, 'lesson')} and ${counted(course.challenges.length, 'challenge')}`;
   context.terminal.out(`Wrote a site with ${parts} to ${out}. Any static host can serve it, below any path.`);
 }

@@ -1,11 +1,13 @@
 import { createHash } from 'node:crypto';
 import { join, resolve } from 'node:path';
-import { writeAtomically } from '@wherry/daemon';
+import { readTextIfExists, writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { userCache } from '../bundles/cache-folders.ts';
 import type { Context } from '../context/context.ts';
 import { daemonProgram } from '../daemons/start.ts';
 import { shellWord } from '../host/shell-quote.ts';
+
+const MARK = '# Written by "wherry envtest".';
 
 /** The programs that envtest looks for, and the arguments of `wherry` that each stands for. */
 const programs: Readonly<Record<string, readonly string[]>> = {
@@ -29,12 +31,20 @@ export async function writeAssets(context: Context, binDir: string | undefined):
     const command = [join(context.root, 'wherry'), ...args].map(shellWord).join(' ');
     // Like kubectl, this one knows no local clusters: the folder has none.
     const settings = name === 'kubectl' ? `export WHERRY_HOME=${shellWord(folder)} WHERRY_CLUSTER=\n` : '';
-    const script = `#!/bin/sh\n# Written by "wherry envtest".\n${settings}exec ${command} "$@"\n`;
-    await writeAtomically(join(folder, name), script, 0o755).catch((cause: unknown) => {
+    const script = `#!/bin/sh\n${MARK}\n${settings}exec ${command} "$@"\n`;
+    await replaceScript(join(folder, name), script).catch((cause: unknown) => {
       throw new Failure('Cannot make the folder for envtest (name another place with --bin-dir)', { cause });
     });
   }
   // A checkout compiles them now, and not within envtest's time limit for a start.
   await Promise.all([daemonProgram(context, 'store'), daemonProgram(context, 'apiserver')]);
   return folder;
+}
+
+async function replaceScript(path: string, script: string): Promise<void> {
+  const found = await readTextIfExists(path);
+  if (found && !found.includes(MARK)) {
+    throw new Error(`${path} was not written by wherry`);
+  }
+  await writeAtomically(path, script, 0o755);
 }

@@ -1,5 +1,5 @@
 // Puts a cluster's address and credentials into a kubeconfig to which its user may have added.
-import { readYaml, toYaml, YamlError } from '@wherry/client';
+import { checkIsKubeconfig, readYaml, toYaml } from '@wherry/client';
 import { isObject, jsonEqual } from '@wherry/formats';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -93,12 +93,11 @@ export function hasIdentity(existing: string, generated: string): boolean {
 function parse(text: string): Kubeconfig | undefined {
   let value: unknown;
   try {
+    checkIsKubeconfig(text);
     value = readYaml(text).value;
-  } catch (error) {
-    if (error instanceof YamlError) {
-      return undefined;
-    }
-    throw error;
+  } catch {
+    // The caller keeps a copy of such a file, or refuses it.
+    return undefined;
   }
   if (!isObject(value)) {
     return undefined;

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
-import { seededRandom, writeAtomically } from '@wherry/daemon';
+import { seededRandom } from '@wherry/daemon';
 import { formatDuration, parseDuration } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import {
@@ -23,6 +23,7 @@ import { readLabFile } from '../host/lab-file.ts';
 import { shellWord } from '../host/shell-quote.ts';
 import { countOf } from './count-flag.ts';
 import { relativeTo } from './experiments.ts';
+import { writeRunFile } from './run-folder.ts';
 import { CHECK_FAILED, chooseSeed, createRunFolder, saveRun } from './runs.ts';
 import { PARALLEL_MAX, TrialPool } from './trial-pool.ts';
 
@@ -133,7 +134,7 @@ async function saveFinding(
   ].join(' ');
   const save = async ({ result, text }: Trial): ReturnType<typeof saveRun> => {
     const saved = await saveRun(context, { ...result, command, bugs }, folder);
-    await writeAtomically(file, redactFile(text) ?? '', 0o600);
+    await writeRunFile(folder, basename(file), redactFile(text) ?? '');
     return saved;
   };
 

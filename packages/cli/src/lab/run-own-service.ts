@@ -1,7 +1,4 @@
 // `wherry lab run own-service`: plays its experiments, saves their reports beside the answer, and prints that.
-
-import { join } from 'node:path';
-import { writeAtomically } from '@wherry/daemon';
 import { omit } from '@wherry/formats';
 import { columnsOf } from '@wherry/kubectl';
 import {
@@ -20,6 +17,7 @@ import { workloadsText } from './own-service/print-workloads.ts';
 import { forPeople } from './prepare-run.ts';
 import { invariantLines } from './print-result.ts';
 import { printJson, type RunRequest, type RunSetting, repeatingCommand, showProgress } from './report-run.ts';
+import { writeRunFile } from './run-folder.ts';
 import { CHECK_FAILED, createRunFolder, pageAssets, saveRun } from './runs.ts';
 import { defaultParallel, TrialPool } from './trial-pool.ts';
 import { makesItsCluster } from './where.ts';
@@ -72,7 +70,7 @@ export async function runOwnService(
   const result = { ...combined, ...common, ...shown, reports: pages.map((page) => omit(page, 'html')) };
   const folder = await createRunFolder(context, result, values);
   for (const { file, html } of pages) {
-    await writeAtomically(join(folder, file), html, 0o600);
+    await writeRunFile(folder, file, html);
   }
   const saved = await saveRun(context, result, folder);
 

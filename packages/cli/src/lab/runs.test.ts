@@ -1,9 +1,10 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { Context } from '../context/context.ts';
 import { identify } from '../host/process-identity.ts';
+import { writeRunFile } from './run-folder.ts';
 import { allSaved, createRunFolder, findSaved, mapSaved, readRun, removeOldest } from './runs.ts';
 import { removeRuns } from './study/remove-runs.ts';
 
@@ -84,4 +85,25 @@ test('"lab remove" takes a study with its runs, and nothing that is being writte
   expect(left().join(' ')).toBe('a b d e interrupted');
   await removeRuns(context, [], true);
   expect(left()).toEqual(['b']);
+});
+
+test.each([
+  ['"lab remove --all"', () => removeRuns(context, [], true)],
+  ['the limit', () => removeOldest(context, 0)],
+])("%s leaves the user's notes, edits and copies", async (_, remove) => {
+  const name = 'a-20260101-100000';
+  const folder = join(context.home, '.lab', name);
+  save(name, { 'run.json': '{}', '.writer': `${ended['.writer']}\n${name}` });
+  await writeRunFile(folder, 'report.html', 'page');
+  await writeRunFile(folder, 'a.yaml', 'steps');
+  cpSync(folder, join(folder, `../best-${name}`), { recursive: true });
+  save(name, { 'notes.txt': 'mine', 'a.yaml': 'my steps' });
+  save('b-20250101-100000', { 'run.json': '{}', 'report.html': 'page', '1-room.html': 'page', ...ended });
+  save('copy-of-b', { 'run.json': '{}', ...ended });
+
+  await remove();
+  expect(left()).toEqual(['a', 'best', 'copy']);
+  expect(readdirSync(folder)).toEqual(['a.yaml', 'notes.txt']);
+  await removeRuns(context, [`best-${name}`], false);
+  expect(left()).toEqual(['a', 'copy']);
 });

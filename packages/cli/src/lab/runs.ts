@@ -1,6 +1,6 @@
 // The saved runs and studies. Each has a folder with its record and its page.
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { mkdir, rm } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { didYouMean, hasCode, isObject, messageOf } from '@wherry/formats';
@@ -10,11 +10,11 @@ import type { Context } from '../context/context.ts';
 import { noteWriter, writerOf } from '../host/folder-writer.ts';
 import { namesIn, visibleNamesIn } from '../state/folder-contents.ts';
 import { migrateRun, migrateStudy, type StoredRun } from './migrate.ts';
+import { isRenamed, recordFiles, removeRunFolder, writeRunFile } from './run-folder.ts';
 
 /** Cannot collide with a cluster's folder, because cluster names have no dot. */
 const runsFolder = (context: Context): string => join(context.home, '.lab');
 
-export const recordFiles = { run: 'run.json', study: 'study.json' } as const;
 export const PAGE_FILE = 'report.html';
 
 export interface Saved {
@@ -88,7 +88,7 @@ export async function saveRun(
   const folder = existingFolder ?? (await createRunFolder(context, result));
   const page = join(folder, PAGE_FILE);
   await writeAtomically(join(folder, recordFiles.run), JSON.stringify(result), 0o600);
-  await writeAtomically(page, renderReport(result, pageAssets(context, 'report.js')), 0o600);
+  await writeRunFile(folder, PAGE_FILE, renderReport(result, pageAssets(context, 'report.js')));
   await removeOldest(context);
   return { run: basename(folder), page };
 }
@@ -138,7 +138,9 @@ export function savedGroups(context: Context): readonly SavedGroup[] {
   const parent = runsFolder(context);
   const all = allSaved(context);
   const runsOf = new Map(
-    all.filter(({ kind }) => kind === 'study').map((study) => [study.name, savedRunsOf(study, all)]),
+    all
+      .filter(({ kind, folder }) => kind === 'study' && !isRenamed(folder))
+      .map((study) => [study.name, savedRunsOf(study, all)]),
   );
   const inStudies = new Set([...runsOf.values()].flat());
   const recorded = new Set(all.map(({ name }) => name));
@@ -167,7 +169,7 @@ function savedRunsOf(study: Saved, all: readonly Saved[]): readonly string[] {
 
 /**
  * Keeps the saved runs within their limits. The latest stays, and so does what is being written. A folder that names no
- * writer was saved without such limits, so it does not count, and only its user removes it.
+ * writer was saved without such limits, so it does not count, and only its user removes it. The same holds for one that the user has renamed.
  */
 export async function removeOldest(context: Context, countMax = SAVED_MAX, bytesMax = SAVED_BYTES_MAX): Promise<void> {
   const sizeOf = (folder: string) =>
@@ -179,14 +181,14 @@ export async function removeOldest(context: Context, countMax = SAVED_MAX, bytes
   let bytes = 0;
   for (const { folders } of savedGroups(context).toReversed()) {
     const writers = folders.map(writerOf);
-    if (writers.includes('unknown')) {
+    if (writers.includes('unknown') || folders.some(isRenamed)) {
       continue;
     }
     count += 1;
     bytes += folders.reduce((sum, folder) => sum + sizeOf(folder), 0);
     const isBeyond = count > countMax || (count > 1 && bytes > bytesMax);
     for (const folder of isBeyond && !writers.includes('running') ? folders : []) {
-      await rm(folder, { recursive: true, force: true });
+      await removeRunFolder(folder);
     }
   }
 }

@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { operate } from '../daemons/operate.ts';
+import { realPathOf } from '../host/real-path.ts';
 import { encryptionConfigText, keysInFile } from '../state/encryption-config.ts';
 
 function hasContents(path: string): boolean {
@@ -16,6 +17,9 @@ function hasContents(path: string): boolean {
  */
 export async function checkBackupTargets(context: Context, file: string, keysFile: string | undefined): Promise<void> {
   const advice = 'remove it, or name another file';
+  if (keysFile !== undefined && realPathOf(keysFile) === realPathOf(file)) {
+    throw new Failure("Cannot use --keys-file with the backup's own name");
+  }
   if (hasContents(file)) {
     await operate(context, { kind: 'snapshotStatus', file: resolve(file), skipHashCheck: false }).catch(() => {
       throw new Failure(`Cannot replace ${file}, which is not a whole backup for "store snapshot status": ${advice}`);

@@ -26,9 +26,8 @@ export function storeSite(context: Context, flags: StoreFlags): StoreSite {
     withLock: (work) => withLockInTurn(context, layout(), work),
     recordMembers: (isMember) => recordMembers(layout(), isMember),
     setAsideData: (name) => setAsideData(context, flags.name, name),
-    async saveKeys(backup, keysFile) {
-      if (keysFile !== undefined && (!isOwn || resolve(keysFile) === resolve(backup)))
-        throw new Failure("Cannot use --keys-file with --endpoints, or with the backup's own name");
+    async saveKeys(keysFile) {
+      if (keysFile !== undefined && !isOwn) throw new Failure('Cannot use --keys-file with --endpoints');
       return isOwn ? saveBackupKeys(layout(), keysFile) : undefined;
     },
     printEnvironment: () => printEnvironment(context, flags),

@@ -1,6 +1,7 @@
 // The fields of a kubeconfig, and their rules. Upstream: loader.go and validation.go in k8s.io/client-go/tools/clientcmd.
-import type { Decoded } from '@wherry/formats';
+import { checkKind, type Decoded, isObject } from '@wherry/formats';
 import { proxyUrlProblem } from '../transport/proxy-rules.ts';
+import { readDocuments } from '../yaml/documents.ts';
 import type { Source } from '../yaml/encoding.ts';
 import { decodeTypedFile, type Warn } from '../yaml/typed-file.ts';
 import { readYaml } from '../yaml/yaml.ts';
@@ -56,6 +57,29 @@ export function decodeKubeconfig(source: Source, warn: Warn): KubeconfigFile {
     if (repeated !== undefined) throw new Error(`duplicate name ${JSON.stringify(repeated)} in list ${list}`);
   }
   return file;
+}
+
+/** @throws Error if a parsed file has another kind or version. As for kubectl, it may name none */
+export function checkKubeconfigKind(value: unknown): void {
+  checkKind(value, { forms: [form], assumed: form });
+}
+
+/**
+ * For a file that is about to be written anew. It is stricter than kubectl, which drops further documents, and takes any
+ * file without a kind for a kubeconfig.
+ * @throws Error that says why it is none
+ */
+export function checkIsKubeconfig(source: Source): void {
+  const [first = {}, ...others] = readDocuments(source);
+  checkKubeconfigKind(first);
+  if (others.length > 0) {
+    throw new Error('it has more than one document');
+  }
+  if (!isObject(first) || first['kind'] !== form.kind) {
+    decodeKubeconfig(source, (problem) => {
+      throw new Error(`it lacks "kind: Config", and has the ${problem}`);
+    });
+  }
 }
 
 export function clusterProblems(name: string, cluster: KubeconfigCluster): readonly string[] {

@@ -143,3 +143,26 @@ it('-v logs neither the token nor the body of a Secret or a TokenRequest', async
 it('--request-timeout ends a request that gets no response', async () => {
   await expect(requests({}, ['/silent'], { requestTimeout: '50ms' })).rejects.toThrow('Client.Timeout exceeded');
 });
+
+it.each([
+  ['apiVersion: v1\nkind: ConfigMap\n', 'no kind "ConfigMap" is registered for version "v1"'],
+  ['apiVersion: v2\nname: chart\n', 'no kind "Config" is registered for version "v2"'],
+  ['kind: Config\n---\nkind: Pod\n', 'more than one document'],
+  ['{"name":"package"}', 'unknown field "name"'],
+  ['users: [{ name: ann, shell: bash }]\n', 'shell'],
+  ['kind: Config\nusers: [{ name: a }, { name: a }]\n', 'duplicate name "a"'],
+  ['kind: Config\ncurrent-context: 3\n', 'current-context'],
+])('leaves the file %j alone', async (text, problem) => {
+  const path = write('other', text);
+  await expect(setContext(contextOf(path), 'x', { namespace: 'web' })).rejects.toThrow(problem);
+  expect(readFileSync(path, 'utf8')).toBe(text);
+});
+
+it.each(['', '# a comment\n', 'apiVersion: v1\n', '---\nkind: Config\nfuture: 1\n---\n'])(
+  'edits the file %j',
+  async (text) => {
+    const path = write('bare', text);
+    await setContext(contextOf(path), 'x', { namespace: 'web' });
+    expect(readKubeconfigFile(path).contexts).toMatchObject([{ name: 'x' }]);
+  },
+);

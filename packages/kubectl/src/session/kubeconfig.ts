@@ -1,7 +1,7 @@
 // Upstream: k8s.io/client-go/tools/clientcmd/loader.go.
 import { existsSync, readFileSync } from 'node:fs';
 import { delimiter, resolve } from 'node:path';
-import { readYaml } from '@wherry/client';
+import { checkKubeconfigKind, readYaml } from '@wherry/client';
 import { isObject, messageOf } from '@wherry/formats';
 import type { Context } from '../command-line/context.ts';
 import type { ConnectionFlags } from '../command-line/flags.ts';
@@ -63,6 +63,7 @@ export function readKubeconfigFile(path: string): KubeconfigFile {
   let file: unknown;
   try {
     file = readYaml(readFileSync(path)).value ?? {};
+    checkKubeconfigKind(file);
   } catch (cause) {
     throw new CommandError(`error loading config file "${path}": ${messageOf(cause)}`, { cause });
   }

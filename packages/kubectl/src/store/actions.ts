@@ -188,7 +188,7 @@ interface SavedSnapshot {
 }
 
 export async function saveSnapshot(site: StoreSite, file: string, keysFile: string | undefined): Promise<void> {
-  const keys = await site.saveKeys(file, keysFile);
+  const keys = await site.saveKeys(keysFile);
   const request = { kind: 'snapshotSave', file: site.pathOf(file) };
   const saved = await site.operateOnStore<SavedSnapshot>(request);
   site.terminal.out(`Saved revision ${saved.revision} in ${file} (${formatSize(saved.sizeBytes)})`);

@@ -30,7 +30,7 @@ export interface StoreSite {
    * Keeps the keys that a backup's Secrets are encrypted with.
    * @returns a line about them
    */
-  saveKeys(backup: string, keysFile: string | undefined): Promise<string | undefined>;
+  saveKeys(keysFile: string | undefined): Promise<string | undefined>;
   printEnvironment(): void;
   recover(flags: RecoverFlags): Promise<void>;
   restore(file: string, flags: RestoreFlags): Promise<void>;

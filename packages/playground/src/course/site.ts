@@ -1,7 +1,7 @@
 // The static site: the playground's page, and the manual below it.
 import { COURSE_ELEMENT_ID, type ForeignCourse } from './course.ts';
 
-/** Marks a folder whose `assets` and `docs` may be replaced. */
+/** Marks a folder as a site. */
 export const SITE_MARKER = 'wherry-version.txt';
 
 /** Where the site has a file or folder of the repository. */

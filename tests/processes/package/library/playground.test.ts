@@ -45,10 +45,10 @@ test("the installed package plays, checks, publishes and links a teacher's cours
 
   expect(await wherry('course', 'publish', 'my course', 'my course')).toMatchObject({ code: 1 });
   expect(await wherry('course', 'publish', 'my course', 'site')).toMatchObject({ code: 0 });
-  for (const path of ['site/CNAME', 'site/assets/old.js']) writeFileSync(join(user.cwd, path), '');
+  for (const path of ['site/CNAME', 'site/assets/logo.svg']) writeFileSync(join(user.cwd, path), '');
   expect(await wherry('course', 'publish', 'my course', 'site')).toMatchObject({ code: 0 });
-  const kept = ['CNAME', 'assets/old.js', 'docs/index.html'].map((path) => existsSync(join(user.cwd, 'site', path)));
-  expect(kept).toEqual([true, false, true]);
+  const kept = ['CNAME', 'assets/logo.svg', 'docs/index.html'].map((path) => existsSync(join(user.cwd, 'site', path)));
+  expect(kept).toEqual([true, true, true]);
   expect(readFileSync(join(user.cwd, 'site/index.html'), 'utf8')).toContain('Where pods come from');
 
   const lesson = 'my course/1-no-scheduler.md';

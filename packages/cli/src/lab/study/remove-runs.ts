@@ -1,8 +1,8 @@
-import { rm } from 'node:fs/promises';
 import { counted } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../../context/context.ts';
 import { writerOf } from '../../host/folder-writer.ts';
+import { isRenamed, removeRunFolder } from '../run-folder.ts';
 import { findSaved, savedGroups } from '../runs.ts';
 
 /**
@@ -25,10 +25,18 @@ export async function removeRuns(context: Context, names: readonly string[], all
       throw new Failure(`"${name}" is still being written: wait until its command has ended`);
     }
   }
-  const chosen = groups.filter((group) => (all ? !isWritten(group) : names.includes(group.name)));
-  for (const folder of chosen.flatMap(({ folders }) => folders)) {
-    await rm(folder, { recursive: true, force: true });
+  const { own = [], renamed = [] } = Object.groupBy(groups, ({ folders }) =>
+    folders.some(isRenamed) ? 'renamed' : 'own',
+  );
+  const chosen = all ? own.filter((group) => !isWritten(group)) : groups.filter(({ name }) => names.includes(name));
+  for (const { name } of all ? renamed : []) {
+    context.terminal.err(`Kept "${name}", which you have renamed or copied: name it to remove it`);
   }
-  const kept = all && chosen.length < groups.length ? `; ${groups.length - chosen.length} still being written` : '';
+  for (const folder of chosen.flatMap(({ folders }) => folders)) {
+    if (await removeRunFolder(folder)) {
+      context.terminal.err(`Kept the files that you have added or edited in ${folder}`);
+    }
+  }
+  const kept = all && chosen.length < own.length ? `; ${own.length - chosen.length} still being written` : '';
   context.terminal.err(`Removed ${counted(chosen.flatMap(({ folders }) => folders).length, 'record')}${kept}`);
 }

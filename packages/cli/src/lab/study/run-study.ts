@@ -25,7 +25,8 @@ import type { Context } from '../../context/context.ts';
 import { effectsOn, requireConsent } from '../guest/consent.ts';
 import { withEveryEnding } from '../guest/endings.ts';
 import { forPeople, MITIGATED_ADVICE } from '../prepare-run.ts';
-import { CHECK_FAILED, createFolder, PAGE_FILE, recordFiles, removeOldest, studyAssets } from '../runs.ts';
+import { recordFiles, writeRunFile } from '../run-folder.ts';
+import { CHECK_FAILED, createFolder, PAGE_FILE, removeOldest, studyAssets } from '../runs.ts';
 import type { RunFlags } from '../where.ts';
 import { hostOf } from '../where.ts';
 import { type CheckedStudy, checkStudy } from './check-study.ts';
@@ -152,7 +153,7 @@ class StudySession {
     const folder = await this.#folder;
     this.#saving = this.#saving.then(async () => {
       const { study } = this;
-      await writeAtomically(join(folder, PAGE_FILE), renderStudy(study, studyAssets(context)));
+      await writeRunFile(folder, PAGE_FILE, renderStudy(study, studyAssets(context)));
       await writeAtomically(join(folder, recordFiles.study), JSON.stringify(study));
     });
     await this.#saving;

@@ -2,17 +2,19 @@ import { createHash } from 'node:crypto';
 import { existsSync, lstatSync, readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
 import { mkdir, readFile, rm, symlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { findSystemProgram, KUBERNETES_VERSION, renameDurably, writeAtomically } from '@wherry/daemon';
+import { findSystemProgram, KUBERNETES_VERSION, writeAtomically } from '@wherry/daemon';
 import { architectureOf, type ImageSource, imageArchive } from '@wherry/images';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { PROGRAMS_FOLDER } from '../../bundles/programs.ts';
-import { writeRelease } from '../../bundles/release.ts';
+import { releaseFiles } from '../../bundles/release.ts';
+import { replaceFiles } from '../../bundles/replace-files.ts';
 import type { Context } from '../../context/context.ts';
 import { standInScript, type UpstreamProgram } from '../../daemons/stand-ins.ts';
 import { confirmInstall } from '../../engine/install.ts';
 import { runtimeWrapper } from '../../engine/runtime-wrapper.ts';
 import { nodeForImages } from '../../host/pinned-node.ts';
+import { realPathOf } from '../../host/real-path.ts';
 import { runProgram } from '../../host/run-program.ts';
 import {
   isOfficialKubernetes,
@@ -157,12 +159,8 @@ async function installPrograms(
   programs: ReadonlyMap<OutsideProgram, string>,
   official: readonly UpstreamProgram[],
 ): Promise<void> {
-  if (context.root !== RELEASE_FOLDER) {
-    const staged = `${RELEASE_FOLDER}.new`;
-    await rm(staged, { recursive: true, force: true });
-    await writeRelease(context.root, staged);
-    await rm(RELEASE_FOLDER, { recursive: true, force: true });
-    await renameDurably(staged, RELEASE_FOLDER);
+  if (realPathOf(context.root) !== realPathOf(RELEASE_FOLDER)) {
+    await replaceFiles(RELEASE_FOLDER, await releaseFiles(context.root), context.terminal.err);
   }
 
   for (const [name, from] of [...programs, ['node', realpathSync(nodeForImages(context))] as const]) {

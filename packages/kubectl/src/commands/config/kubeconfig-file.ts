@@ -1,20 +1,38 @@
-import { mkdirSync, realpathSync, statSync } from 'node:fs';
+import { mkdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { checkIsKubeconfig, decodeKubeconfig } from '@wherry/client';
 import { writeAtomically } from '@wherry/daemon';
-import { byBytes } from '@wherry/formats';
+import { byBytes, messageOf } from '@wherry/formats';
 import { readFlagFile } from '../../command-line/read-file.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { toYaml } from '../../printers/printer.ts';
 import type { Fields, KubeconfigFile } from '../../session/kubeconfig.ts';
 
-/** Replaces the file atomically, so that a concurrent reader never sees a partial one. A link to it and its mode stay. */
+/**
+ * Replaces the file atomically, so that a concurrent reader never sees a partial one. A link to it and its mode stay.
+ * @throws CommandError if it is no kubeconfig
+ */
 export function writeKubeconfigFile(path: string, file: KubeconfigFile): Promise<void> {
   const existing = statSync(path, { throwIfNoEntry: false });
+  if (existing?.isFile()) {
+    requireKubeconfig(path);
+  }
   // With kubectl's mode.
   mkdirSync(dirname(path), { recursive: true, mode: 0o755 });
   const target = existing === undefined ? path : realpathSync(path);
   const mode = existing === undefined ? 0o600 : existing.mode & 0o777;
   return writeAtomically(target, toYaml(canonical(file)), mode);
+}
+
+function requireKubeconfig(path: string): void {
+  const source = readFileSync(path);
+  try {
+    checkIsKubeconfig(source);
+    // Unknown fields stay, so they need no warning.
+    decodeKubeconfig(source, () => undefined);
+  } catch (cause) {
+    throw new CommandError(`cannot change "${path}" as a kubeconfig: ${messageOf(cause)}`, { cause });
+  }
 }
 
 /** As kubectl writes a kubeconfig: entries by name, and without the empty fields that Go omits. */
