@@ -21,6 +21,8 @@ test.each([
   ['steps: [{ clients: 1, request: /api/v1/namespaces/a/secrets/b, body: { stringData: { key: xyz } } }]'],
   ["steps: [{ run: 'get secret key -o yaml', matches: xyz }]"],
   ['steps: [{ run: create secret generic a --from-literal=key=xyz }, { until: { run: logs p, matches: xyz } }]'],
+  ['patches: [{ target: { kind: Secret, name: key }, patch: "[{op: add, path: /data/a, value: xyz}]" }]'],
+  ['key: |\n  kind: Secret\n  stringData: { a: xyz }'],
   ['kind: Config\nusers: [{ name: a, user: { client-key-data: xyz } }]'],
   ['kind: TokenReview\nmetadata: { name: key }\nspec: { token: xyz }'],
   ['parameters: { word: xyz }\nsteps: [{ apply: [{ kind: Secret, stringData: { key: {{word}} } }] }]'],

@@ -1,7 +1,7 @@
 // Finds the values of Secrets by their place: in manifests, in commands, and in the steps of an experiment's file.
 // No value is ever looked for elsewhere, because a name or an image may have the same word.
 import { readDocuments, toYaml } from '@wherry/client';
-import { isObject } from '@wherry/formats';
+import { isObject, ownValue } from '@wherry/formats';
 import { hideBraces, restoreBraces } from './bare-placeholders.ts';
 
 /** kubectl's word. It is valid base64, so a manifest with it can still be applied. */
@@ -23,6 +23,9 @@ const VALUE_FLAG = /^(--from-literal(?:=[^=]*)?|-p|--patch|--for=jsonpath=\{\.da
 const BOOTSTRAP_TOKEN = /(?<=\btoken (?:create|delete)\b.*[\s"'][a-z0-9]{6}\.)[a-z0-9]{16}\b/g;
 const CREDENTIAL_PROPERTY = /(?<=\bconfig set\s.*users\.\S+\.(?:token|password|client-key-data)\s+)\S+/;
 export const NAMES_SECRETS = /(^|[\s,])secrets?($|[\s,/.])|\/secrets\b/i;
+/** A text that is a manifest itself, such as a patch in a kustomization. */
+const SECRET_IN_TEXT = /^\s*kind: *Secret\s*$/m;
+const credentialFields = { Config: 'users', TokenReview: 'spec', EncryptionConfiguration: 'resources' };
 /** The API server refuses Secrets of Docker's types unless these are JSON. */
 const jsonKeys = ['.dockerconfigjson', '.dockercfg'];
 
@@ -85,7 +88,7 @@ function redactPatch(text: string, onValue: OnValue): string {
 /** A copy of a manifest, of a kustomization or of an experiment's file, without the values of its Secrets. */
 export function redactDocument(value: unknown, onValue = ignore): unknown {
   if (typeof value === 'string') {
-    return redactCommand(value, onValue);
+    return SECRET_IN_TEXT.test(value) ? take(value, onValue) : redactCommand(value, onValue);
   }
   if (Array.isArray(value)) {
     return value.map((item) => redactDocument(item, onValue));
@@ -110,10 +113,10 @@ export function redactDocument(value: unknown, onValue = ignore): unknown {
     if (key === 'matches' && printsSecrets(String(value['run']))) {
       return takeAll(field, onValue);
     }
-    if (key === 'users' && value['kind'] === 'Config' && Array.isArray(field)) {
-      return field.map((each) => ({ ...each, user: takeAll(each?.user, onValue) }));
+    if (key === ownValue(credentialFields, String(value['kind']))) {
+      return takeAll(field, onValue);
     }
-    if (key === 'spec' && value['kind'] === 'TokenReview') {
+    if (key === 'patch' && isObject(value['target']) && value['target']['kind'] === 'Secret') {
       return takeAll(field, onValue);
     }
     if (key === 'secretGenerator' && Array.isArray(field)) {
@@ -223,7 +226,7 @@ function redactPatterns(steps: unknown): unknown {
 }
 
 /** @returns undefined if the text is not YAML */
-function documentsIn(text: string): readonly unknown[] | undefined {
+export function documentsIn(text: string): readonly unknown[] | undefined {
   try {
     return readDocuments(hideBraces(text)).map(restoreBraces);
   } catch {

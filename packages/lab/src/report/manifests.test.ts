@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readExperiment } from '../experiments/read-experiment.ts';
-import { ManifestRecord, manifestPaths } from './manifests.ts';
+import { ManifestRecord, manifestPaths, recordedInputs } from './manifests.ts';
 
 const stepsOf = (steps, given = {}) =>
   readExperiment('a', JSON.stringify({ title: 'a', parameters: { v: 'x' }, steps }), true, given).steps;
@@ -24,4 +24,16 @@ test('a record has each manifest once, with its values, and only the source of o
     { source: 'apply ConfigMap a', text: expect.stringContaining('a: $n!\n') },
     { source: expect.stringContaining('(5)') },
   ]);
+});
+
+test('a record has the files that are manifests, and no objects that a parameter of a Secret may have filled', () => {
+  const pod = 'apiVersion: v1\nkind: Pod\n';
+  const manifests = [
+    { source: 'app/pod.yaml', text: pod },
+    { source: 'app/account.json', text: '{"private_key":"xyz"}' },
+    { source: 'apply Pod a', text: pod },
+  ];
+  const texts = (parameters) => recordedInputs({ file: '', manifests }, parameters).manifests.map(({ text }) => text);
+  expect(texts([])).toEqual([pod, undefined, pod]);
+  expect(texts(['word'])).toEqual([pod, undefined, undefined]);
 });

@@ -1,7 +1,8 @@
 // The manifests that an experiment applies, for its record.
 import { toYaml } from '@wherry/client';
+import { isObject } from '@wherry/formats';
 import { allSteps, type Step } from '../experiments/experiment.ts';
-import { redactFile } from '../experiments/redact.ts';
+import { documentsIn, redactFile } from '../experiments/redact.ts';
 import { describeStep } from '../run/describe.ts';
 import type { Manifest } from '../run/result.ts';
 import { splitArguments, substituteInObject } from '../steps/command-line.ts';
@@ -38,10 +39,16 @@ export function recordedInputs(
 ): { readonly file: string; readonly manifests: readonly Manifest[] } {
   const manifests = inputs.manifests.map(({ source, text }) => {
     const isLeftOut = text === undefined || (secretParameters.length > 0 && source.startsWith('apply '));
-    const recorded = isLeftOut ? undefined : redactFile(text);
+    const recorded = isLeftOut || !isManifest(source, text) ? undefined : redactFile(text);
     return recorded === undefined ? { source } : { source, text: recorded };
   });
   return { file: redactFile(inputs.file) ?? '', manifests };
+}
+
+/** A folder can also have the values of a chart, or a file from which a kustomization makes a Secret. */
+function isManifest(source: string, text: string): boolean {
+  const isApiObject = (document: unknown) => isObject(document) && 'apiVersion' in document && 'kind' in document;
+  return /\bkustomization\.ya?ml$/.test(source) || documentsIn(text)?.every(isApiObject) === true;
 }
 
 /** Collects different manifests. Beyond a limit, only their sources are kept. */

@@ -98,7 +98,7 @@ async function mayHandleSecret(command: Command, readSource: ReadSource | undefi
     return true;
   }
   for (const path of valuesOf(command, '-f', '--filename').flatMap((value) => value.split(','))) {
-    if (readSource === undefined || path.includes('://')) {
+    if (readSource === undefined || /:\/\/|^\/dev\//.test(path)) {
       return true;
     }
     // The command could not read such a file either, and its error says why.

@@ -285,7 +285,7 @@ test('a run without a result for a workload is not played again', async () => {
   const parts = [];
   const playNothing = async (_, part) => {
     expect(parts.push(part)).toBeLessThan(10);
-    return { steps: [], expectations: [] };
+    return { steps: [], expectations: [{ name: 'death: longest without a pod', workloads: [] }] };
   };
   const options = { readSource, whatIsNotSimulated: whatALoadLacks, parallel: 1, play: playNothing };
   await expect(playOwnService(own, options)).rejects.toThrow('no result for Deployment default/web');
