@@ -1,9 +1,9 @@
 // The record of the files that Wherry has written into a folder to which the user may add. Only a file that still has
 // a recorded content is replaced or removed.
+import { hash } from 'node:crypto';
 import { lstatSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
-import { sha256 } from '@wherry/formats';
 import { unlessCode } from './unless-code.ts';
 
 /** It has the format of `sha256sum`. */
@@ -12,8 +12,7 @@ export const WRITTEN_FILES = '.wherry-files';
 /** The lines of a record. A path can have several, while its file is being replaced. */
 export type Written = ReadonlySet<string>;
 
-export const lineFor = (path: string, content: string | Uint8Array): string =>
-  `${sha256(content).toString('hex')}  ${path}`;
+export const lineFor = (path: string, content: string | Uint8Array): string => `${hash('sha256', content)}  ${path}`;
 
 /** Empty if the folder has no record. A path that leads out of the folder is passed over. */
 export function readWritten(folder: string): Written {

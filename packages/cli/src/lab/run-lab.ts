@@ -81,7 +81,16 @@ export async function runLab(context: Context, given: string, flags: RunFlags): 
   const { secretParameters = [] } = experiment;
   const inputs = { file: file.text, manifests: record.manifests };
   const written = experimentOf(file, false, values, flags.profile).cluster;
-  const run = { name, seed: chooseSeed(context, flags.seed), flags, values, isChanged, inputs, written, secretParameters };
+  const run = {
+    name,
+    seed: chooseSeed(context, flags.seed),
+    flags,
+    values,
+    isChanged,
+    inputs,
+    written,
+    secretParameters,
+  };
   requireRunnable(context, experiment, flags);
   if (flags.simulate) {
     return runSimulated(context, experiment, run);
