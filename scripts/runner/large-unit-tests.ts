@@ -22,6 +22,7 @@ export const largeUnitTests: readonly string[] = [
   'packages/lab/src/explore/explore.test.ts',
   'packages/pki/src/tree.test.ts',
   'packages/proxy/src/dataplane/userspace/tcp-listener.test.ts',
+  'packages/simulation/src/lab/guest-property.test.ts',
   'packages/simulation/src/shell/index.test.ts',
   'packages/store/src/client/contract.test.ts',
   'packages/store/src/client/leader-only.test.ts',

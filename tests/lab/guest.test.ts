@@ -1,5 +1,5 @@
 // However a run ends, it leaves a cluster as it found it, and removes one that it made.
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -42,8 +42,10 @@ function experiment(steps) {
 async function begin(steps, ...flags) {
   const child = spawn('sh', [join(repository, 'wherry'), 'lab', 'run', experiment(steps + ticking), ...flags], {
     env: { ...process.env, WHERRY_HOME: cluster.home },
-    stdio: ['ignore', 'pipe', 'inherit'],
+    stdio: ['ignore', 'pipe', 'pipe'],
   });
+  // The watcher of a killed run has this pipe too, so the run is closed only when that has ended.
+  child.stderr.on('data', (text) => process.stderr.write(text));
   const closed = once(child, 'close');
   await new Promise((resolve, reject) => {
     child.stdout.on('data', (text) => String(text).includes('wait 1s') && resolve(undefined));
@@ -60,7 +62,8 @@ async function state() {
     '-o',
     'jsonpath={range .items[*]}{.metadata.name} {.metadata.labels} {.spec}{"\\n"}{end}',
   ]);
-  const daemons = (await cluster.daemons()).map(({ name, state }) => `${name} ${state}`);
+  const listed = await cluster.wherryOk(['daemon', 'list', '--name', cluster.name]);
+  const daemons = [...listed.matchAll(/^(\S+) .*?\b(running|paused|gone)\b/gm)].map(([, name, is]) => `${name} ${is}`);
   const { extraFlags = {} } = JSON.parse(cluster.read('cluster.json'));
   return { objects, daemons, extraFlags, hasBackup: existsSync(cluster.path('backup.db')) };
 }
@@ -75,9 +78,6 @@ const endings = {
 async function end({ child, closed }, ending) {
   endings[ending](child);
   await closed;
-  if (ending === 'SIGKILL') {
-    await cluster.wherryOk(['lab', 'runs']);
-  }
 }
 
 test.each([
@@ -123,6 +123,44 @@ test.each(['Ctrl-C', 'SIGKILL'])('after %s, objects, daemons, flags and files ar
   }
   await end(run, ending);
   expect(await state()).toEqual(before);
+});
+
+test('"down" lets a run put the cluster back first', async () => {
+  const before = await state();
+  const run = await begin(intrusive, '--cluster', cluster.name, '--yes');
+  await cluster.wherryOk(['down', '--name', cluster.name]);
+  await run.closed;
+  await cluster.wherryOk(['up', '--name', cluster.name]);
+  expect(await state()).toEqual(before);
+});
+
+test('what a run has left whose watcher was killed too is named, and only "lab tidy" takes it back', async () => {
+  const before = await state();
+  const { child, closed } = await begin(intrusive, '--cluster', cluster.name, '--yes');
+  const children = execFileSync('ps', ['-ww', '-o', 'pid,args', '--ppid', String(child.pid)], { encoding: 'utf8' });
+  process.kill(Number(/^ *(\d+) .* lab tidy /m.exec(children)[1]), 'SIGKILL');
+  child.kill('SIGKILL');
+  await closed;
+  const left = await state();
+  const tidy = `lab tidy --cluster ${cluster.name}`;
+  const next = ['lab', 'run', experiment('\n  - wait: 1s'), '--cluster', cluster.name];
+  for (const words of [['status', '--name', cluster.name], ['up', '--name', cluster.name], next]) {
+    expect((await cluster.wherry(words)).stderr).toContain(tidy);
+  }
+  await cluster.wherryOk(['lab', 'list']);
+  expect(await state()).toEqual(left);
+  expect(left).not.toEqual(before);
+  await cluster.wherryOk(tidy.split(' '));
+  expect(await state()).toEqual(before);
+});
+
+test("the end of a run leaves alone what the cluster's user has done to a daemon", async () => {
+  const run = await begin('\n  - run: daemon kill controller-manager', '--cluster', cluster.name, '--yes');
+  await cluster.wherryOk(['daemon', 'kill', 'scheduler', '--name', cluster.name]);
+  await end(run, 'Ctrl-C');
+  const stopped = (await state()).daemons.filter((line) => !line.endsWith(' running'));
+  await cluster.wherryOk(['daemon', 'start', 'scheduler', '--name', cluster.name]);
+  expect(stopped).toEqual([expect.stringMatching(/^scheduler/)]);
 });
 
 test.each(['a closed terminal', 'a broken pipe', 'SIGKILL'])(

@@ -79,7 +79,10 @@ try {
     const program = createProgram(context).hook('preAction', (_, action) => {
       if (takesClusterName(action)) cluster = { name: action.opts()['name'] };
     });
-    await program.parseAsync(normalizeArguments(words, program), { from: 'user' });
+    const run = () => program.parseAsync(normalizeArguments(words, program), { from: 'user' });
+    await (visit === undefined
+      ? run()
+      : (await import('./lab/guest/restore-daemons.ts')).noteDaemons(context, visit, run));
   }
 } catch (error) {
   process.exitCode = report(error);

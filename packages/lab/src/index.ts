@@ -59,7 +59,7 @@ export {
 export { type Journal, type JournalEntry, journaledCluster, withJournal } from './guest/journal.ts';
 export { describeObject, type ObjectName } from './guest/object-name.ts';
 export { type Effect, type Reach, reachOf } from './guest/reach.ts';
-export { undoWrites } from './guest/undo-writes.ts';
+export { reasonsToRefuse, undoWrites } from './guest/undo-writes.ts';
 export { historyText } from './history/history-text.ts';
 export { type ObjectHistory, objectHistory } from './history/object-history.ts';
 export { checkLinearizable, type Verdict } from './linearizability/check.ts';

@@ -15,6 +15,7 @@ import { down } from '../lifecycle/down.ts';
 import { recordLocation } from '../lifecycle/record-location.ts';
 import { removeClusterFolder } from '../lifecycle/remove-folder.ts';
 import { removeSharedKubeconfig } from '../lifecycle/sudo-user.ts';
+import { endRunsOn } from '../operations/lab-runs.ts';
 import { hasClusterData, hasRecord } from '../state/folder-contents.ts';
 import { isForeignFolder, rejectSecondLink } from '../state/foreign-folder.ts';
 import { unlessDamaged } from '../state/format-version.ts';
@@ -62,6 +63,7 @@ export async function runDown(context: Context, name: string, remove: boolean): 
     const killed = await down(context, layout, remove, progress);
     if (killed.length > 0) terminal.err(`  ! did not exit on SIGTERM, and were killed: ${killed.join(', ')}`);
   };
+  if (!remove && !isCopy) await endRunsOn(context, layout);
   await withLockInTurn(context, layout, stopCluster, { freesSpace: true });
   if (!hasFolder) terminal.err(noCluster + similarCluster(layout));
   else

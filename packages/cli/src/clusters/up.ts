@@ -18,6 +18,7 @@ import { type UpResult, up } from '../lifecycle/up.ts';
 import { showSummary, summarizeUp, type UpSummary } from '../lifecycle/up-summary.ts';
 import { UnreadableSecret, withAdminClient } from '../lifecycle/wait.ts';
 import { faultLines, warnOfFaults } from '../operations/active-faults.ts';
+import { interruptedRunLines } from '../operations/lab-runs.ts';
 import { checkFlags, hollowWarning, NODES_DEFAULT, nodeNetwork, type UpFlags } from '../state/config.ts';
 import { addEncryptionKeys, keptKeys } from '../state/encryption-config.ts';
 import { readFaults } from '../state/fault-records.ts';
@@ -157,6 +158,7 @@ async function upOnHost(
   const isTold = result.actions.length > 0 || readFaults(layout).length === 0;
   for (const line of isTold ? describeActions(result) : []) context.terminal.err(`  ✓ ${line}`);
   for (const note of await dataPlaneNotes(layout)) progress.note(note);
+  for (const line of interruptedRunLines(context, layout)) context.terminal.err(`Warning: ${line}`);
   return summarizeUp(result);
 }
 

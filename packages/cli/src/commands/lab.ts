@@ -3,6 +3,7 @@ import { Option } from 'commander';
 import { selectCluster, withClusterFlags } from '../clusters/select.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { ExploreFlags } from '../lab/explore.ts';
+import type { TidyFlags } from '../lab/guest/tidy-up.ts';
 import type { WatchFlags } from '../lab/watch-lab.ts';
 import type { RunFlags } from '../lab/where.ts';
 import { challengeCommands } from './challenge.ts';
@@ -16,16 +17,6 @@ export const labCommands: CommandDefinition = (parent, context) => {
   const group = parent
     .command('lab')
     .description('run failure experiments on a cluster, and see what happened and why');
-  group.hook('preAction', async (_, action) => {
-    // The workers of a search are many, and its own command has done this.
-    if (action.name() !== 'play-trials') {
-      await (await import('../lab/guest/tidy-up.ts')).tidyUp(context);
-    }
-  });
-  group
-    .command('tidy', { hidden: true })
-    .description('remove what killed runs have left, as every command of the lab does first')
-    .action(() => undefined);
   const actions = () => import('../lab/lab-actions.ts');
   group
     .command('list')
@@ -125,6 +116,12 @@ export const labCommands: CommandDefinition = (parent, context) => {
       if (isStudy(flags)) return (await import('../lab/study/run-study.ts')).runStudy(context, name, flags);
       await (await import('../lab/run-lab.ts')).runLab(context, name, flags);
     });
+  group
+    .command('tidy')
+    .description('take back what interrupted runs have changed, and remove the clusters that they made')
+    .option('--cluster <name>', 'only for this cluster')
+    .addOption(new Option('--of <pid>').hideHelp())
+    .action(async (flags: TidyFlags) => (await import('../lab/guest/tidy-up.ts')).runTidy(context, flags));
   group
     .command('explore')
     .description('play random faults on simulated clusters until an invariant breaks, and save them as an experiment')

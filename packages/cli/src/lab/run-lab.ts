@@ -268,7 +268,7 @@ interface RunTarget extends RunSetting {
 
 function execute(context: Context, experiment: Experiment, run: RunRequest, target: RunTarget): Promise<void> {
   const { profile, official, journal } = target;
-  const cluster = journal === undefined ? target.cluster : journaledCluster(target.cluster, journal);
+  const cluster = journal === undefined ? target.cluster : journaledCluster(target.cluster, journal, context.clock);
   const parts = { cluster, profile, clock: context.clock, cpus: hostCpus(), random: seededRandom(run.seed) };
   const onWait = (what: string, waitedMs: number) =>
     showProgress(context, run.flags, `  … ${what} (${formatDuration(waitedMs)} so far)`);

@@ -6,6 +6,7 @@ import { askBriefly, daemonStatuses } from '../daemons/health.ts';
 import { hasLostNode } from '../daemons/lost-node.ts';
 import { allDaemons } from '../operations/all-daemons.ts';
 import { describeExpiry, expiredCertificates } from '../operations/expired-certificates.ts';
+import { interruptedRunLines } from '../operations/lab-runs.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
 
@@ -38,10 +39,13 @@ export async function processStatus(context: Context, layout: ClusterLayout): Pr
     daemons,
     isIntact: unrecorded.length === 0 && !expired.some(({ inUse }) => inUse),
     notes,
-    warnings: unrecorded.map(
-      ({ record, recordProblem }) =>
-        `the record of ${record.spec.name} is ${recordProblem}: ${up} restarts that daemon`,
-    ),
+    warnings: [
+      ...unrecorded.map(
+        ({ record, recordProblem }) =>
+          `the record of ${record.spec.name} is ${recordProblem}: ${up} restarts that daemon`,
+      ),
+      ...interruptedRunLines(context, layout),
+    ],
     fields: { etcd, disabled, expiredCertificates: expired },
     ...(daemons.length === 0 && { resumeWith: up }),
   };

@@ -119,7 +119,7 @@ function rejectIfHeld({ name, lock }: Lockable): void {
 }
 
 /** @returns undefined if the lock is free or damaged */
-function holderOf(path: string): ProcessIdentity | undefined {
+export function holderOf(path: string): ProcessIdentity | undefined {
   const target = unlessCode(['ENOENT', 'EINVAL'], () => readlinkSync(path));
   const [, pid, startTime = '', bootId = ''] = /^(\d+)_(.*)_(.*)$/.exec(target ?? '') ?? [];
   return pid === undefined ? undefined : { pid: Number(pid), startTime, bootId };

@@ -1,19 +1,28 @@
 // On a cluster that outlives a run, each write is noted before it is sent, so that any later process can take it back.
-import type { ApiObject, StatefulSet } from '@wherry/api';
-import { type ApiRequest, type ApiResponse, readBody, readDocuments, type Transport } from '@wherry/client';
-import { withoutUndefined } from '@wherry/formats';
+import { type ApiObject, type DeleteOptions, type ManagedFieldsEntry, type Resource, resources } from '@wherry/api';
+import {
+  ApiClient,
+  type ApiRequest,
+  type ApiResponse,
+  readBody,
+  readDocuments,
+  type Transport,
+  WholeBody,
+} from '@wherry/client';
+import type { Clock } from '@wherry/daemon';
+import { isObject, ownValue } from '@wherry/formats';
 import type { Cluster } from '../cluster/cluster.ts';
-import { NAMESPACE } from '../run/invariant-checker.ts';
-import { reversePatch } from './reverse-patch.ts';
+import { JsonClient } from './inventory.ts';
+import { canTakeOver, isRunManager, Ownership, RUN_MANAGER, transientNamespaces } from './ownership.ts';
 
 /** A write that is about to be sent. */
 export interface Intent {
   readonly kind: 'intent';
   readonly id: string;
   readonly act: 'create' | 'change' | 'delete';
-  /** Of the object, without a subresource. */
+  /** Of the object, without a subresource. With `generateName` it ends before the name. */
   readonly path: string;
-  /** Absent for `create`. */
+  /** The version on which the write is conditional. Absent for `create`. */
   readonly before?: ApiObject;
 }
 
@@ -24,13 +33,18 @@ export interface Outcome {
   readonly isRefused?: true;
   /** Of the object that was created. */
   readonly uid?: string;
-  /** The merge patch that takes a change back. */
-  readonly patch?: object;
-  /** For a StatefulSet, whose claims outlive it: how their names begin, and when it was created. */
-  readonly claims?: { readonly prefixes: readonly string[]; readonly since: string };
+  readonly path?: string;
+  /** What a change has made of the object. */
+  readonly after?: ApiObject;
 }
 
-export type JournalEntry = Intent | Outcome;
+/** The run's end is done with this object of the cluster's user, and must not write to it a second time. */
+interface Settled {
+  readonly kind: 'settled';
+  readonly uid: string;
+}
+
+export type JournalEntry = Intent | Outcome | Settled;
 
 /** Shared by the run and the processes of its commands. */
 export interface Journal {
@@ -41,140 +55,255 @@ export interface Journal {
   entries(): readonly JournalEntry[];
 }
 
+/** Has the ID of the intent, by which an object is found if the answer to its creation is lost. */
+export const INTENT_ANNOTATION = 'wherry.io/lab-write';
+
 const API_PATH =
-  /^(\/api\/v1|\/apis\/[^/]+\/[^/]+)(\/namespaces\/[^/]+(?=\/(?!status$|finalize$)))?(\/[^/]+)(\/[^/]+)?(\/.*)?$/;
+  /^(\/api\/v1|\/apis\/[^/]+\/[^/]+)(?:\/namespaces\/([^/]+)(?=\/(?!status$|finalize$)))?\/([^/]+)(\/[^/]+)?(\/.*)?$/;
 const STORES_NOTHING = /[?&]dryRun=All|^\/apis\/(authentication|authorization)\.k8s\.io\/|\/bindings(\?|$)/;
+const STREAM = /^\/(proxy|exec|attach|portforward)/;
+const MANAGER_CHARACTERS_MAX = 128;
+/** How often a write is sent if others keep writing to its object in between. */
+const ATTEMPTS_MAX = 20;
+const CREATED = 201;
+const FORBIDDEN = 403;
 const NOT_FOUND = 404;
+const CONFLICT = 409;
 const SERVER_ERROR = 500;
 
 const isSuccess = ({ status }: ApiResponse): boolean => status >= 200 && status < 300;
+const isRefusal = (response: ApiResponse): boolean => !isSuccess(response) && response.status < SERVER_ERROR;
 
 /** The writes of its commands are not noted here, because other processes send them. */
-export function journaledCluster(cluster: Cluster, journal: Journal): Cluster {
-  return { ...cluster, connect: async (options) => withJournal(await cluster.connect(options), journal) };
+export function journaledCluster(cluster: Cluster, journal: Journal, clock: Clock): Cluster {
+  return { ...cluster, connect: async (options) => withJournal(await cluster.connect(options), journal, clock) };
 }
 
-/** A transport that notes its writes in the journal. One whose object cannot be read first is not sent. */
-export function withJournal(inner: Transport, journal: Journal): Transport {
-  const request = async (sent: ApiRequest): Promise<ApiResponse> => {
-    const target = targetOf(sent);
-    if (target === undefined) {
-      return inner.request(sent);
-    }
-    const { collection, name } = target;
-    if (name === undefined) {
-      return createUnnamed(inner, journal, sent, collection);
-    }
-    const path = `${collection}${name}`;
-    const read = () => readObject(inner, path, sent.signal);
-    const found = await read();
-    if (!isSuccess(found.response) && found.response.status !== NOT_FOUND) {
-      return found.response;
-    }
-    const before = found.object;
-    const act = actOf(sent, before);
-    if (act === undefined || isCreatedIn(journal, before)) {
-      return inner.request(sent);
-    }
+/**
+ * A transport that notes its writes in the journal. It refuses to create an object that would take over one of the
+ * cluster's user, and to delete one of the run's with which such an object would go.
+ */
+export function withJournal(inner: Transport, journal: Journal, clock: Clock): Transport {
+  const writer = new JournalWriter(inner, journal, clock);
+  return { request: (request) => writer.request(request), close: () => inner.close() };
+}
 
-    const id = journal.newId();
-    journal.add({ kind: 'intent', id, act, path, ...(before && { before }) });
-    const { response, object } = await buffered(await inner.request(sent));
-    if (!isSuccess(response) && response.status < SERVER_ERROR) {
-      journal.add({ kind: 'outcome', id, isRefused: true });
-    } else if (object !== undefined && act === 'create') {
-      journal.add(creationOf(id, object));
-    } else if (object !== undefined && before !== undefined && act === 'change') {
-      // The answer of `scale` is another kind, and that to a client which wants a table has no object.
-      const after = object.kind === before.kind ? object : (await read()).object;
-      journal.add({ kind: 'outcome', id, ...(after && { patch: reversePatch(before, after) }) });
+/** By UID, the paths of the objects that the run has made. */
+export function madeIn(entries: readonly JournalEntry[]): ReadonlyMap<string, string> {
+  const made = new Map<string, string>();
+  for (const entry of entries) {
+    if (entry.kind === 'outcome' && entry.uid !== undefined) {
+      const intent = () => entries.find((each): each is Intent => each.kind === 'intent' && each.id === entry.id);
+      made.set(entry.uid, entry.path ?? intent()?.path ?? '');
+    }
+  }
+  return made;
+}
+
+/** For an object that the control plane has made for the run, and that is about to lose the sign of that. */
+export function noteAsMade(journal: Journal, path: string, { metadata }: ApiObject): void {
+  journal.add({ kind: 'outcome', id: journal.newId(), path, uid: metadata?.uid ?? '' });
+}
+
+class JournalWriter {
+  readonly #inner: Transport;
+  readonly #journal: Journal;
+  readonly #client: JsonClient;
+  /** Whether the latest inventory lacks objects of the run. */
+  #hasCreated = false;
+
+  constructor(inner: Transport, journal: Journal, clock: Clock) {
+    this.#inner = inner;
+    this.#journal = journal;
+    this.#client = new JsonClient(new ApiClient(inner), clock);
+  }
+
+  async request(given: ApiRequest): Promise<ApiResponse> {
+    const [, root, namespace, plural, name, subresource = ''] = API_PATH.exec(given.path.split('?')[0] ?? '') ?? [];
+    if (given.method === 'GET' || root === undefined || STORES_NOTHING.test(given.path) || STREAM.test(subresource)) {
+      return this.#inner.request(given);
+    }
+    const request = given.method === 'DELETE' ? given : withRunManager(given);
+    const collection = `${root}${namespace === undefined ? '' : `/namespaces/${namespace}`}/${plural}`;
+    const isNoted = !transientNamespaces.includes(namespace ?? '') && ['', '/scale'].includes(subresource);
+    if (isNoted && name !== undefined) {
+      return this.#write(request, `${collection}${name}`, namespace);
+    }
+    return isNoted && request.method === 'POST'
+      ? this.#create(request, collection, namespace)
+      : this.#inner.request(request);
+  }
+
+  async #create(request: ApiRequest, collection: string, namespace: string | undefined): Promise<ApiResponse> {
+    const body = bodyOf(request);
+    if (!isObject(body)) {
+      return this.#inner.request(request);
+    }
+    const builtIn = ownValue<Resource>(resources, collection.slice(collection.lastIndexOf('/') + 1));
+    const manifest: ApiObject = { ...(builtIn && { kind: builtIn.kind }), ...body };
+    if (canTakeOver(manifest)) {
+      const placed = { ...manifest, metadata: { ...manifest.metadata, ...(namespace && { namespace }) } };
+      const reason = (await this.#ownership(false)).reasonToRefuse(placed);
+      if (reason !== undefined) {
+        return refusal(reason);
+      }
+    }
+    const id = this.#journal.newId();
+    const pathOf = ({ metadata }: ApiObject) => `${collection}/${encodeURIComponent(metadata?.name ?? '')}`;
+    const annotations = { ...manifest.metadata?.annotations, [INTENT_ANNOTATION]: id };
+    this.#journal.add({ kind: 'intent', id, act: 'create', path: pathOf(manifest) });
+    this.#hasCreated = true;
+    const { response, object } = await this.#send(request, {
+      ...body,
+      metadata: { ...manifest.metadata, annotations },
+    });
+    const uid = object?.metadata?.uid;
+    if (isSuccess(response) && request.method !== 'POST' && response.status !== CREATED) {
+      // Another writer has created the object a moment before, so this was a change of theirs.
+      this.#journal.add({ kind: 'outcome', id });
+    } else if (object !== undefined && uid !== undefined) {
+      this.#journal.add({ kind: 'outcome', id, uid, path: pathOf(object) });
+    } else if (isRefusal(response)) {
+      this.#journal.add({ kind: 'outcome', id, isRefused: true });
     }
     return response;
-  };
-  return { request, close: () => inner.close() };
-}
+  }
 
-/** @returns undefined for a request that leaves nothing to take back */
-function targetOf({ method, path, body }: ApiRequest): { collection: string; name: string | undefined } | undefined {
-  if (method === 'GET' || STORES_NOTHING.test(path)) {
-    return undefined;
+  /** The write is conditional on the version that was read, so the journal never has another writer's change. */
+  async #write(request: ApiRequest, path: string, namespace: string | undefined): Promise<ApiResponse> {
+    const { method, headers, signal } = request;
+    const get = { method: 'GET', path, headers: { accept: 'application/json' }, whole: true } as const;
+    let refused: { readonly response: ApiResponse; readonly version: string | undefined } | undefined;
+    for (let attempt = 1; ; attempt++) {
+      const { response: found, object: before } = await this.#send({ ...get, ...(signal && { signal }) });
+      if (before === undefined) {
+        const mayCreate = method === 'PUT' || String(headers?.['content-type']).includes('apply-patch');
+        const collection = path.slice(0, path.lastIndexOf('/'));
+        return found.status === NOT_FOUND && mayCreate ? this.#create(request, collection, namespace) : found;
+      }
+      const version = before.metadata?.resourceVersion;
+      if (refused !== undefined && (refused.version === version || attempt > ATTEMPTS_MAX)) {
+        return refused.response;
+      }
+      const response = await this.#writeOnce(request, path, before);
+      if (response.status !== CONFLICT) {
+        return response;
+      }
+      refused = { response, version };
+    }
   }
-  const [, root, namespace = '', resource, name, subresource] = API_PATH.exec(path.split('?')[0] ?? '') ?? [];
-  // The background load goes with its namespace, and the Lease of a node with that node.
-  const isTransient = [NAMESPACE, 'kube-node-lease'].some((each) => namespace === `/namespaces/${each}`);
-  if (root === undefined || isTransient || (subresource !== undefined && subresource !== '/scale')) {
-    return undefined;
-  }
-  const collection = `${root}${namespace}${resource}`;
-  if (name !== undefined) {
-    return { collection, name };
-  }
-  if (method !== 'POST') {
-    return undefined;
-  }
-  const [object] = readDocuments(body ?? '') as readonly (ApiObject | undefined)[];
-  const given = object?.metadata?.name;
-  return { collection, name: given ? `/${encodeURIComponent(given)}` : undefined };
-}
 
-/** @returns undefined if the API server will refuse the request */
-function actOf({ method }: ApiRequest, before: ApiObject | undefined): Intent['act'] | undefined {
-  if (before === undefined) {
-    return method === 'DELETE' ? undefined : 'create';
-  }
-  if (method === 'POST') {
-    return undefined;
-  }
-  return method === 'DELETE' ? 'delete' : 'change';
-}
+  async #writeOnce(request: ApiRequest, path: string, before: ApiObject): Promise<ApiResponse> {
+    const journal = this.#journal;
+    const act = request.method === 'DELETE' ? 'delete' : 'change';
+    const body = conditional(request, before);
+    let isRuns = journal.entries().some((entry) => entry.kind === 'outcome' && entry.uid === before.metadata?.uid);
+    if (isRuns && act === 'delete') {
+      const ownership = await this.#ownership(true);
+      const reason = ownership.reasonToKeep(before);
+      if (reason !== undefined) {
+        return refusal(`${before.kind} ${before.metadata?.name} stays, because ${reason}`);
+      }
+      // The default of a Job and of a ReplicationController is to orphan their pods.
+      const policy = (body as DeleteOptions).propagationPolicy ?? 'Orphan';
+      for (const item of ownership.leftBehindBy(before, policy === 'Orphan')) {
+        noteAsMade(journal, item.path, item);
+      }
+    } else if (!isRuns && act === 'change' && before.metadata?.ownerReferences !== undefined) {
+      // A controller lets go of a pod whose labels change.
+      isRuns = (await this.#ownership(true)).isRuns(before);
+      if (isRuns) {
+        noteAsMade(journal, path, before);
+      }
+    }
+    if (isRuns) {
+      return (await this.#send(request, body)).response;
+    }
 
-function isCreatedIn(journal: Journal, object: ApiObject | undefined): boolean {
-  const uid = object?.metadata?.uid;
-  return uid !== undefined && journal.entries().some((entry) => entry.kind === 'outcome' && entry.uid === uid);
-}
-
-/** With `generateName`, only the answer tells which object it is. */
-async function createUnnamed(
-  inner: Transport,
-  journal: Journal,
-  request: ApiRequest,
-  collection: string,
-): Promise<ApiResponse> {
-  const { response, object } = await buffered(await inner.request(request));
-  const name = object?.metadata?.name;
-  if (object !== undefined && name !== undefined) {
     const id = journal.newId();
-    journal.add({ kind: 'intent', id, act: 'create', path: `${collection}/${encodeURIComponent(name)}` });
-    journal.add(creationOf(id, object));
+    journal.add({ kind: 'intent', id, act, path, before });
+    const { response, object } = await this.#send(request, body);
+    if (isRefusal(response)) {
+      journal.add({ kind: 'outcome', id, isRefused: true });
+    } else if (object !== undefined && act === 'change') {
+      const after = object.kind === before.kind ? object : scaled(before, object);
+      journal.add({ kind: 'outcome', id, ...(after && { after }) });
+    }
+    return response;
   }
-  return response;
-}
 
-function creationOf(id: string, object: ApiObject): Outcome {
-  const { name, uid, creationTimestamp: since = '' } = object.metadata ?? {};
-  const templates = object.kind === 'StatefulSet' ? (object as StatefulSet).spec?.volumeClaimTemplates : undefined;
-  const claims = templates && { prefixes: templates.map(({ metadata }) => `${metadata?.name}-${name}-`), since };
-  return { kind: 'outcome', id, ...withoutUndefined({ uid, claims }) };
-}
-
-interface Answer {
-  /** Its body can still be read. */
-  readonly response: ApiResponse;
-  /** Absent unless the request succeeded, and was answered with JSON. */
-  readonly object?: ApiObject;
-}
-
-async function readObject(transport: Transport, path: string, signal: AbortSignal | undefined): Promise<Answer> {
-  const headers = { accept: 'application/json' };
-  return buffered(await transport.request({ method: 'GET', path, headers, whole: true, ...(signal && { signal }) }));
-}
-
-async function buffered(received: ApiResponse): Promise<Answer> {
-  const bytes = await readBody(received);
-  async function* body(): AsyncGenerator<Uint8Array> {
-    yield bytes;
+  async #ownership(needsAll: boolean): Promise<Ownership> {
+    const isFresh = needsAll && this.#hasCreated;
+    this.#hasCreated &&= !isFresh;
+    return new Ownership(await this.#client.inventory(isFresh), madeIn(this.#journal.entries()));
   }
-  const response = { status: received.status, headers: received.headers, body: body() };
-  const text = String(bytes);
-  return isSuccess(response) && text.startsWith('{') ? { response, object: JSON.parse(text) } : { response };
+
+  /** @returns a response whose body can still be read, and the object in it if the request succeeded */
+  async #send(request: ApiRequest, body?: unknown): Promise<{ response: ApiResponse; object?: ApiObject }> {
+    const headers = { 'content-type': 'application/json', ...request.headers };
+    const sent = body === undefined ? request : { ...request, headers, body: JSON.stringify(body) };
+    const received = await this.#inner.request(sent);
+    const bytes = await readBody(received);
+    const response = { status: received.status, headers: received.headers, body: new WholeBody(bytes) };
+    const text = String(bytes);
+    return isSuccess(response) && text.startsWith('{') ? { response, object: JSON.parse(text) } : { response };
+  }
+}
+
+/** The user's own kubectl has the same field managers as that of a step. */
+function withRunManager(request: ApiRequest): ApiRequest {
+  const [path, ...rest] = request.path.split('?');
+  const query = new URLSearchParams(rest.join('?'));
+  query.set('fieldManager', runManager(query.get('fieldManager') ?? RUN_MANAGER));
+  return { ...request, path: `${path}?${query}` };
+}
+
+const runManager = (given: string): string =>
+  isRunManager(given) ? given : `${RUN_MANAGER}-${given}`.slice(0, MANAGER_CHARACTERS_MAX);
+
+/** The first server-side apply after a client-side one names its manager in a JSON patch. */
+function withRunManagers(operation: { readonly path?: string; readonly value?: unknown }, before: ApiObject): object {
+  if (operation.path !== '/metadata/managedFields' || !Array.isArray(operation.value)) {
+    return operation;
+  }
+  const known = before.metadata?.managedFields?.map(({ manager }) => manager) ?? [];
+  const entries: readonly ManagedFieldsEntry[] = operation.value;
+  const renamed = entries.map((entry) =>
+    known.includes(entry.manager) ? entry : { ...entry, manager: runManager(entry.manager ?? '') },
+  );
+  return { ...operation, value: renamed };
+}
+
+const bodyOf = ({ body }: ApiRequest): unknown => readDocuments(body ?? '')[0];
+
+/** The request's body with a precondition, unless it has one of its own. */
+function conditional(request: ApiRequest, before: ApiObject): unknown {
+  const { uid, resourceVersion } = before.metadata ?? {};
+  const body = bodyOf(request) ?? {};
+  if (Array.isArray(body)) {
+    return [
+      { op: 'replace', path: '/metadata/resourceVersion', value: resourceVersion },
+      ...body.map((each) => withRunManagers(each, before)),
+    ];
+  }
+  if (request.method === 'DELETE') {
+    return { ...body, preconditions: { uid, resourceVersion, ...(body as DeleteOptions).preconditions } };
+  }
+  const { metadata } = body as ApiObject;
+  return { ...body, metadata: { ...metadata, resourceVersion: metadata?.resourceVersion || resourceVersion } };
+}
+
+type Scalable = ApiObject & { readonly spec?: { readonly replicas?: number } };
+
+/** @returns undefined for a custom resource that keeps the number in another field */
+function scaled(before: Scalable, scale: Scalable): Scalable | undefined {
+  const isKnown = scale.kind === 'Scale' && before.spec?.replicas !== undefined;
+  return isKnown ? { ...before, spec: { ...before.spec, replicas: scale.spec?.replicas ?? 0 } } : undefined;
+}
+
+function refusal(reason: string): ApiResponse {
+  const message = `the lab refuses this on a cluster that it did not make: ${reason}`;
+  const status = { kind: 'Status', apiVersion: 'v1', status: 'Failure', reason: 'Forbidden', code: FORBIDDEN, message };
+  const body = new WholeBody(Buffer.from(JSON.stringify(status)));
+  return { status: FORBIDDEN, headers: { 'content-type': 'application/json' }, body };
 }

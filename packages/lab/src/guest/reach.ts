@@ -1,7 +1,7 @@
 // Works out, before a run, what an experiment does to a cluster beyond objects of its own.
 import type { ApiObject } from '@wherry/api';
 import { readDocuments } from '@wherry/client';
-import { isObject } from '@wherry/formats';
+import { isObject, omit } from '@wherry/formats';
 import { allSteps, type Experiment, type Step } from '../experiments/experiment.ts';
 import { redactCommand } from '../experiments/redact.ts';
 import type { FaultName } from '../faults/request.ts';
@@ -9,6 +9,7 @@ import { describeStep } from '../run/describe.ts';
 import type { Manifest } from '../run/result.ts';
 import { splitArguments } from '../steps/command-line.ts';
 import { describeObject, isBuiltIn, type ObjectName, objectNamed } from './object-name.ts';
+import { canTakeOver } from './ownership.ts';
 import { readCommand } from './read-command.ts';
 
 export interface Effect {
@@ -22,6 +23,8 @@ export interface Reach {
   readonly effects: readonly Effect[];
   /** What the experiment takes for its own. That holds only if the cluster has none of these before the run. */
   readonly objects: readonly ObjectName[];
+  /** Those of its objects that could take over another, as far as they are known before the run. */
+  readonly manifests: readonly ApiObject[];
 }
 
 export interface ReachOptions {
@@ -77,12 +80,13 @@ export function reachOf({ steps, cluster }: Pick<Experiment, 'steps' | 'cluster'
   for (const step of allSteps(steps)) {
     survey.addStep(step);
   }
-  return { effects: [...survey.effects.values()], objects: [...survey.own.values()] };
+  return { effects: [...survey.effects.values()], objects: [...survey.own.values()], manifests: survey.manifests };
 }
 
 class Survey {
   readonly effects = new Map<string, Effect>();
   readonly own = new Map<string, ObjectName>();
+  readonly manifests: ApiObject[] = [];
   readonly #options: ReachOptions;
 
   constructor(options: ReachOptions) {
@@ -159,6 +163,11 @@ class Survey {
         return;
       case 'creates':
         this.#addObject(act.object, true);
+        if (act.object.resource.kind === 'Deployment') {
+          const { resource, ...metadata } = act.object;
+          const spec = { selector: { matchLabels: { app: metadata.name } } };
+          this.manifests.push({ kind: resource.kind, metadata, spec } as ApiObject);
+        }
         return;
       case 'applies':
         this.#addFiles(line, act.paths, act.namespace, true);
@@ -214,6 +223,9 @@ class Survey {
       this.add(`${label}: the lab cannot tell what it acts on`, true);
     } else {
       this.#addObject(object, overwrites);
+    }
+    if (object !== undefined && canTakeOver(manifest)) {
+      this.manifests.push({ ...manifest, metadata: { ...metadata, ...omit(object, 'resource') } });
     }
     if (JSON.stringify(manifest).includes('"priorityClassName":')) {
       this.add(`${label}: its pods may preempt yours`, false);

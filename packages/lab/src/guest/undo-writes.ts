@@ -1,12 +1,13 @@
-// Takes back the writes of a journal, the latest first.
-import { type ApiObject, ignoreErrors, isAlreadyExists, isNotFound, type Node, resources } from '@wherry/api';
-import { type ApiClient, type ApiRequest, readBody, withTimeout } from '@wherry/client';
+// Takes back the writes of a journal. What others have written since stays, and is named.
+import { type ApiObject, ignoreErrors, isBeingDeleted, isInvalid, isNotFound } from '@wherry/api';
+import type { ApiClient } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
-import { applyMergePatch, type Json, messageOf, omit, pick } from '@wherry/formats';
-import type { Intent, JournalEntry, Outcome } from './journal.ts';
-import { reversePatch } from './reverse-patch.ts';
+import { jsonEqual, messageOf, omit, pick } from '@wherry/formats';
+import { JsonClient } from './inventory.ts';
+import { INTENT_ANNOTATION, type Intent, type Journal, madeIn, noteAsMade, type Outcome } from './journal.ts';
+import { isRunManager, Ownership } from './ownership.ts';
+import { withoutChanges, writable } from './reverse-patch.ts';
 
-const REQUEST_MS_MAX = 10_000;
 const POLL_MS = 500;
 /** A copy of one of these would do its work again, or would lack what the original held. */
 const unrepeatableKinds = ['Pod', 'Job', 'PersistentVolumeClaim', 'PersistentVolume', 'Event'];
@@ -15,163 +16,204 @@ interface Write extends Intent {
   readonly outcome: Outcome | undefined;
 }
 
-/** By the UID of their object, the latest first. */
-type Changes = ReadonlyMap<string | undefined, readonly Write[]>;
+export interface Remains {
+  /** What stays because it is not the run's alone any more. */
+  readonly kept: readonly string[];
+  /** What could not be undone in time. Another call may succeed. */
+  readonly failed: readonly string[];
+}
 
-/**
- * It tries again until all is undone, because one object can be in the way of another, as a webhook is. It may be
- * called again with the same entries.
- * @returns what is not undone after `msMax`, and why
- */
-export async function undoWrites(
-  client: ApiClient,
-  entries: readonly JournalEntry[],
-  clock: Clock,
-  msMax: number,
-): Promise<readonly string[]> {
-  const outcomes = new Map(entries.flatMap((entry) => (entry.kind === 'outcome' ? [[entry.id, entry] as const] : [])));
-  const writes = entries.flatMap((entry) =>
-    entry.kind === 'intent' ? { ...entry, outcome: outcomes.get(entry.id) } : [],
-  );
-  const sent = writes.filter(({ outcome }) => outcome?.isRefused !== true).toReversed();
-  const changes = Map.groupBy(
-    sent.filter(({ act }) => act === 'change'),
-    ({ before }) => before?.metadata?.uid,
-  );
-  const undoer = new Undoer(client, clock, changes);
+/** It tries again until `msMax` is over, because one object can be in the way of another, as a webhook is. */
+export async function undoWrites(client: ApiClient, journal: Journal, clock: Clock, msMax: number): Promise<Remains> {
+  const undoer = new Undoer(new JsonClient(client, clock), journal);
   const endMs = clock.monotonicMs() + msMax;
-  let open = sent.filter((write) => write.act !== 'change' || changes.get(write.before?.metadata?.uid)?.[0] === write);
   for (;;) {
-    const problems = new Map<string, string>();
-    const remaining: Write[] = [];
-    for (const write of open) {
-      // The writes to one object are taken back in their order.
-      const problem = problems.get(write.path) ?? (await undoer.undo(write).catch(messageOf));
-      if (problem !== undefined) {
-        problems.set(write.path, problem);
-        remaining.push(write);
-      }
-    }
-    open = remaining;
-    if (open.length === 0 || clock.monotonicMs() >= endMs) {
-      return [...problems].map(([path, problem]) => `${path}: ${problem}`);
+    const failed = await undoer.tryAll();
+    if (failed.length === 0 || clock.monotonicMs() >= endMs) {
+      return { kept: [...undoer.kept.values()], failed };
     }
     await clock.sleep(POLL_MS);
   }
 }
 
 class Undoer {
-  readonly #client: ApiClient;
-  readonly #clock: Clock;
-  readonly #changes: Changes;
-  /** By path, the UIDs of the objects that were made again. */
-  readonly #restored = new Map<string, string | undefined>();
+  /** By UID. */
+  readonly kept = new Map<string, string>();
+  readonly #client: JsonClient;
+  readonly #journal: Journal;
+  readonly #writes: readonly Write[];
+  /** The UIDs that need nothing more. */
+  readonly #done: Set<string>;
+  #unanswered: readonly Write[];
+  #made: ReadonlyMap<string, string> = new Map();
 
-  constructor(client: ApiClient, clock: Clock, changes: Changes) {
-    this.#changes = changes;
+  constructor(client: JsonClient, journal: Journal) {
+    const entries = journal.entries();
+    const outcomes = new Map(
+      entries.flatMap((entry) => (entry.kind === 'outcome' ? [[entry.id, entry] as const] : [])),
+    );
+    const all = entries.flatMap((entry) =>
+      entry.kind === 'intent' ? { ...entry, outcome: outcomes.get(entry.id) } : [],
+    );
     this.#client = client;
-    this.#clock = clock;
-  }
-
-  /** @returns what it still waits for */
-  async undo(write: Write): Promise<string | undefined> {
-    const current = await this.#send('GET', write.path).catch(ignoreErrors(isNotFound));
-    switch (write.act) {
-      case 'create':
-        return this.#remove(write, current);
-      case 'change':
-        return this.#changeBack(write, current);
-      case 'delete':
-        return this.#restore(write, current);
+    this.#journal = journal;
+    this.#writes = all.filter(({ outcome }) => outcome?.isRefused !== true);
+    this.#done = new Set(entries.flatMap((entry) => (entry.kind === 'settled' ? entry.uid : [])));
+    const creations = this.#writes.filter(({ act }) => act === 'create');
+    this.#unanswered = creations.filter(({ outcome }) => outcome === undefined);
+    for (const { id, path } of creations.filter(({ outcome }) => outcome && outcome.uid === undefined)) {
+      this.kept.set(id, `${path} keeps what the run has applied, because another writer created it at the same moment`);
     }
   }
 
-  async #remove({ path, outcome }: Write, current: ApiObject | undefined): Promise<string | undefined> {
-    const { uid, deletionTimestamp, finalizers = [] } = current?.metadata ?? {};
-    if (current === undefined || (outcome?.uid !== undefined && outcome.uid !== uid)) {
-      return this.#removeClaims(path, outcome?.claims);
+  /** @returns what is still to be done */
+  async tryAll(): Promise<readonly string[]> {
+    const failed: string[] = [];
+    const attempt = async (path: string, work: Promise<string | undefined>) => {
+      const problem = await work.catch(messageOf);
+      if (problem !== undefined) {
+        failed.push(`${path}: ${problem}`);
+      }
+    };
+    await attempt('the objects that the run may have created', this.#findUnanswered());
+    this.#made = madeIn(this.#journal.entries());
+    // The user's objects come first, because a change may have made one of them depend on one of the run's.
+    const ofUser = this.#writes.filter(({ act }) => act !== 'create');
+    for (const [uid, writes] of Map.groupBy(ofUser.toReversed(), ({ before }) => before?.metadata?.uid ?? '')) {
+      const path = writes[0]?.path ?? '';
+      if (!this.#done.has(uid) && !this.#made.has(uid)) {
+        await attempt(path, this.#putBack(uid, path, writes.toReversed()));
+      }
     }
-    if (deletionTimestamp === undefined) {
-      const options = { preconditions: { uid }, propagationPolicy: hasPods(current) ? 'Foreground' : 'Background' };
-      await this.#send('DELETE', path, options).catch(ignoreErrors(isNotFound));
+    const count = this.#made.size;
+    for (const [uid, path] of [...this.#made].toReversed()) {
+      if (!this.#done.has(uid)) {
+        await attempt(path, this.#remove(uid, path, failed.length === 0));
+      }
     }
-    // No controller answers for a finalizer that an experiment has made up.
-    const kept = finalizers.filter((finalizer) => !isSetByRun(current, finalizer));
-    if (deletionTimestamp !== undefined && kept.length < finalizers.length) {
-      const metadata = { resourceVersion: current.metadata?.resourceVersion, finalizers: kept };
-      await this.#send('PATCH', path, { metadata }).catch(ignoreErrors(isNotFound));
+    return failed.length === 0 && this.#made.size > count ? this.tryAll() : failed;
+  }
+
+  async #findUnanswered(): Promise<undefined> {
+    for (const { id, path } of this.#unanswered) {
+      const { items } = await this.#client.inventory();
+      const isIt = (found: string) => found === path || (path.endsWith('/') && found.startsWith(path));
+      const item = items.find((each) => isIt(each.path) && each.metadata?.annotations?.[INTENT_ANNOTATION] === id);
+      if (item !== undefined) {
+        noteAsMade(this.#journal, item.path, item);
+      }
     }
+    this.#unanswered = [];
+  }
+
+  /**
+   * @param isFinal whether nothing else is open that could release the object
+   * @returns what it still waits for
+   */
+  async #remove(uid: string, path: string, isFinal: boolean): Promise<string | undefined> {
+    const current = await this.#client.send('GET', path).catch(ignoreErrors(isNotFound));
+    this.kept.delete(uid);
+    if (current?.metadata?.uid !== uid) {
+      this.#done.add(uid);
+      return undefined;
+    }
+    const { resourceVersion = '', finalizers = [] } = current.metadata;
+    if (isBeingDeleted(current)) {
+      // No controller answers for a finalizer that an experiment has made up.
+      const others = finalizers.filter((finalizer) => !isSetByRun(current, finalizer));
+      if (others.length < finalizers.length) {
+        const released = { ...current, metadata: { ...current.metadata, finalizers: others } };
+        await this.#client.send('PUT', path, released).catch(ignoreErrors(isNotFound));
+      }
+      return 'it is still being deleted';
+    }
+    const ownership = new Ownership(await this.#client.inventory(), this.#made);
+    const reason = ownership.reasonToKeep(current);
+    if (reason !== undefined) {
+      this.kept.set(uid, `${path} stays, because ${reason}`);
+      if (isFinal) {
+        this.#done.add(uid);
+      }
+      return undefined;
+    }
+    for (const item of ownership.leftBehindBy(current, false)) {
+      noteAsMade(this.#journal, item.path, item);
+    }
+    const propagationPolicy = hasPods(current) ? 'Foreground' : 'Background';
+    const options = { preconditions: { uid, resourceVersion }, propagationPolicy };
+    await this.#client.send('DELETE', path, options).catch(ignoreErrors(isNotFound));
     return 'it is still being deleted';
   }
 
-  async #removeClaims(setPath: string, claims: Outcome['claims']): Promise<undefined> {
-    const namespace = /\/namespaces\/([^/]+)\//.exec(setPath)?.[1];
-    if (claims === undefined || namespace === undefined) {
-      return;
-    }
-    const { items } = await withTimeout(this.#clock, REQUEST_MS_MAX, (signal) =>
-      this.#client.list(resources.persistentvolumeclaims, { namespace, signal }),
-    );
-    for (const { metadata } of items) {
-      const { name, uid, creationTimestamp = '' } = metadata;
-      if (claims.prefixes.includes(name.replace(/\d+$/, '')) && creationTimestamp >= claims.since) {
-        const path = `/api/v1/namespaces/${namespace}/persistentvolumeclaims/${name}`;
-        await this.#send('DELETE', path, { preconditions: { uid } }).catch(ignoreErrors(isNotFound));
+  /**
+   * All changes of an object go in one request, or a taint that the run has set and removed would come back for a moment.
+   * @param writes oldest first
+   */
+  async #putBack(uid: string, path: string, writes: readonly Write[]): Promise<string | undefined> {
+    const current = await this.#client.send('GET', path).catch(ignoreErrors(isNotFound));
+    const deleted = writes.findLast(({ act }) => act === 'delete')?.before;
+    const isSame = current?.metadata?.uid === uid;
+    const successor = isSame ? undefined : current?.metadata?.uid;
+    if (deleted !== undefined && isRepeatable(deleted) && current !== undefined) {
+      const isRuns = successor !== undefined && this.#made.has(successor) && !this.kept.has(successor);
+      if (isRuns || isBeingDeleted(current)) {
+        return 'it is still being deleted';
       }
     }
-  }
-
-  /** All changes of an object go in one request, or a taint that the run has set and removed would come back for a moment. */
-  async #changeBack({ path, before = {} }: Write, current: ApiObject | undefined): Promise<undefined> {
-    const { uid, resourceVersion } = current?.metadata ?? {};
-    if (current === undefined || (uid !== before.metadata?.uid && uid !== this.#restored.get(path))) {
-      return;
+    if (isSame) {
+      await this.#changeBack(path, current, writes);
+    } else if (deleted !== undefined && isRepeatable(deleted) && current === undefined) {
+      await this.#createAgain(path, this.#withoutChanges(path, deleted, writes));
+    } else if (deleted !== undefined && isRepeatable(deleted)) {
+      this.kept.set(uid, `${path} is not created again, because another object has its name now`);
     }
-    let wanted = current;
-    for (const change of this.#changes.get(before.metadata?.uid) ?? []) {
-      const reverse = change.outcome?.patch ?? reversePatch(change.before ?? {}, wanted);
-      wanted = applyMergePatch(structuredClone(wanted) as Json, reverse as Json) as ApiObject;
-    }
-    const patch: ApiObject = reversePatch(withOwners(wanted, this.#changes.get(before.metadata?.uid)?.at(-1)), current);
-    if (Object.keys(patch).length > 0) {
-      const exact = current.kind === 'Node' ? withPresentTaints(patch, current) : patch;
-      await this.#send('PATCH', path, { ...exact, metadata: { ...patch.metadata, resourceVersion } });
-    }
-  }
-
-  async #restore({ path, before = {} }: Write, current: ApiObject | undefined): Promise<string | undefined> {
-    const { kind = '', metadata = {} } = before;
-    if (unrepeatableKinds.includes(kind) || metadata.ownerReferences?.length || metadata.deletionTimestamp) {
-      return undefined;
-    }
-    if (current !== undefined) {
-      return current.metadata?.deletionTimestamp === undefined ? undefined : 'it is still being deleted';
-    }
-    const copy = {
-      ...omit(before as ApiObject & { readonly status?: unknown }, 'status'),
-      metadata: pick(metadata, 'name', 'namespace', 'labels', 'annotations', 'finalizers'),
-    };
-    const collection = path.slice(0, path.lastIndexOf('/'));
-    const created = await this.#send('POST', collection, copy).catch(ignoreErrors(isAlreadyExists));
-    this.#restored.set(path, created?.metadata?.uid);
+    this.#journal.add({ kind: 'settled', uid });
+    this.#done.add(uid);
     return undefined;
   }
 
-  #send(method: ApiRequest['method'], path: string, body?: object): Promise<ApiObject> {
-    const type = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json';
-    const content = body && { body: JSON.stringify(body), headers: { 'content-type': type } };
-    return withTimeout(this.#clock, REQUEST_MS_MAX, async (signal) => {
-      const response = await this.#client.raw({ method, path, signal, whole: true, ...content });
-      return JSON.parse(String(await readBody(response)));
+  async #changeBack(path: string, current: ApiObject, writes: readonly Write[]): Promise<void> {
+    const wanted = this.#withoutChanges(path, current, writes);
+    if (jsonEqual(wanted, current)) {
+      return;
+    }
+    // It has the version that was read, so it fails if somebody has written since.
+    await this.#client.send('PUT', path, wanted).catch((error: unknown) => {
+      ignoreErrors(isInvalid)(error);
+      this.kept.set(current.metadata?.uid ?? '', `${path} keeps the run's changes: ${messageOf(error)}`);
     });
+  }
+
+  async #createAgain(path: string, object: ApiObject): Promise<void> {
+    const { metadata = {} } = object;
+    await this.#client.send('POST', path.slice(0, path.lastIndexOf('/')), {
+      ...omit(object as ApiObject & { readonly status?: unknown }, 'status'),
+      metadata: pick(metadata, 'name', 'namespace', 'labels', 'annotations', 'finalizers'),
+    });
+  }
+
+  #withoutChanges(path: string, current: ApiObject, writes: readonly Write[]): ApiObject {
+    const changes = writes.flatMap(({ before, outcome }) =>
+      before && outcome?.after ? { before, after: outcome.after } : [],
+    );
+    const { object, kept } = withoutChanges(current, changes);
+    const isUnknown = ({ act, before = {}, outcome }: Write) =>
+      act === 'change' && outcome?.after === undefined && !jsonEqual(writable(before), writable(current));
+    const notes = [
+      ...(kept.length > 0 ? [`keeps ${kept.join(', ')} as another writer has set it since`] : []),
+      ...(writes.some(isUnknown) ? ['may keep a change of the run, whose result was not recorded'] : []),
+    ];
+    if (notes.length > 0) {
+      this.kept.set(current.metadata?.uid ?? '', `${path} ${notes.join(', and ')}`);
+    }
+    return object;
   }
 }
 
-/** A controller lets go of a pod whose labels change. Without its owner, that pod would outlive its workload. */
-function withOwners(object: ApiObject, firstChange: Write | undefined): ApiObject {
-  const ownerReferences = object.metadata?.ownerReferences ?? firstChange?.before?.metadata?.ownerReferences;
-  return ownerReferences === undefined ? object : { ...object, metadata: { ...object.metadata, ownerReferences } };
-}
+const isRepeatable = (object: ApiObject): boolean =>
+  !unrepeatableKinds.includes(object.kind ?? '') &&
+  !object.metadata?.ownerReferences?.length &&
+  !isBeingDeleted(object);
 
 /** The run waits for these pods to go. Other objects go at once, which matters for a webhook. */
 const hasPods = ({ kind = '' }: ApiObject): boolean =>
@@ -179,19 +221,20 @@ const hasPods = ({ kind = '' }: ApiObject): boolean =>
 
 function isSetByRun({ metadata }: ApiObject, finalizer: string): boolean {
   const key = JSON.stringify(`v:${JSON.stringify(finalizer)}`);
-  const isRun = (manager = '') => /^(kubectl|wherry)/.test(manager);
   return (metadata?.managedFields ?? []).some(
-    ({ manager, fieldsV1 }) => isRun(manager) && JSON.stringify(fieldsV1 ?? {}).includes(key),
+    ({ manager, fieldsV1 }) => isRunManager(manager) && JSON.stringify(fieldsV1 ?? {}).includes(key),
   );
 }
 
-/** A patch replaces all taints, and those for the node's conditions are the control plane's to set. */
-function withPresentTaints(patch: Node, { spec }: Node): Node {
-  if (patch.spec?.taints === undefined) {
-    return patch;
+/** @returns why a run that creates these objects must not begin */
+export async function reasonsToRefuse(
+  client: ApiClient,
+  clock: Clock,
+  objects: readonly ApiObject[],
+): Promise<readonly string[]> {
+  if (objects.length === 0) {
+    return [];
   }
-  const isAutomatic = ({ key }: { readonly key: string }) => /^node\.kubernetes\.io\/(?!out-of-service)/.test(key);
-  const wanted = (patch.spec.taints ?? []).filter((taint) => !isAutomatic(taint));
-  const taints = [...wanted, ...(spec?.taints ?? []).filter(isAutomatic)];
-  return { ...patch, spec: { ...patch.spec, taints } };
+  const ownership = new Ownership(await new JsonClient(client, clock).inventory(), new Set());
+  return [...new Set(objects.flatMap((object) => ownership.reasonToRefuse(object) ?? []))];
 }

@@ -49,7 +49,10 @@ async function planOf({ settings }: OwnService, options: OwnServiceOptions, note
   return { ...plan, objects: plan.objects.map(withoutLastingClaims) };
 }
 
-/** The volumes of one run would decide where the pods of the next run go. */
+/**
+ * The volumes of one run would decide where the pods of the next run go. On a cluster of the user's, a StatefulSet is
+ * refused if a claim with one of its names exists, so the claims that go are the run's.
+ */
 function withoutLastingClaims(object: ApiObject): ApiObject {
   const spec = { ...(object as StatefulSet).spec, persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } };
   return object.kind === 'StatefulSet' ? ({ ...object, spec } as ApiObject) : object;

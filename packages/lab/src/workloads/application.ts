@@ -2,6 +2,7 @@ import {
   type ApiObject,
   ignoreErrors,
   isAlreadyExists,
+  isConflict,
   isNotFound,
   type Node,
   objectKey,
@@ -51,7 +52,7 @@ export class Application {
   readonly #notes: Assumptions;
   readonly #readiness: Readiness;
   readonly #standstillMs: number;
-  #created: { readonly resource: Resource; readonly object: ApiObject }[] = [];
+  #created: { readonly resource: Resource; readonly object: ApiObject; readonly uid: string }[] = [];
   #standsStillSinceMs: number | undefined;
   /** Who lacked pods when nothing more was under way. */
   #obstacles: readonly Obstacle[] = [];
@@ -153,16 +154,17 @@ export class Application {
     const send = (fieldValidation: 'Strict' | 'Ignore') =>
       client.create(resource, withoutSource(object), { ...placeOf(resource, object), fieldValidation, signal });
     try {
-      await send('Strict').catch(async (error: unknown) => {
+      const { metadata } = await send('Strict').catch(async (error: unknown) => {
         const fields = messageOf(error).match(/(?<=unknown field )".*?"/g);
         if (fields === null) throw error;
-        await send('Ignore');
+        const created = await send('Ignore');
         this.#notes.add(
           'Ignored, although kubectl refuses such unknown fields',
           ...fields.map((field) => `${field} of ${label}`),
         );
+        return created;
       });
-      this.#created.push({ resource, object });
+      this.#created.push({ resource, object, uid: metadata.uid });
     } catch (error) {
       const message = object.kind === 'Secret' ? knownWordsOf(messageOf(error)) : messageOf(error);
       if (isAlreadyExists(error)) {
@@ -181,9 +183,16 @@ export class Application {
 
   /** Deletes what `create` has created, and nothing that the cluster had before. */
   async delete(signal: AbortSignal): Promise<void> {
-    for (const { resource, object } of this.#created.toReversed()) {
-      const options = { ...placeOf(resource, object), propagationPolicy: 'Background', signal } as const;
-      await this.#options.client.delete(resource, object.metadata?.name ?? '', options).catch(ignoreErrors(isNotFound));
+    for (const { resource, object, uid } of this.#created.toReversed()) {
+      const options = {
+        ...placeOf(resource, object),
+        propagationPolicy: 'Background',
+        preconditions: { uid },
+        signal,
+      } as const;
+      await this.#options.client
+        .delete(resource, object.metadata?.name ?? '', options)
+        .catch(ignoreErrors(isNotFound, isConflict));
     }
   }
 
@@ -193,11 +202,11 @@ export class Application {
     const check = async (): Promise<true | string> => {
       const pod = (await this.#readiness.pods(signal)).find((each) => labels.has(workloadOf('Pod', each)));
       if (pod !== undefined) return `pod ${objectKey(pod)} still exists`;
-      for (const { resource, object } of this.#created) {
+      for (const { resource, object, uid } of this.#created) {
         const found = await unlessNotFound(
           client.get(resource, object.metadata?.name ?? '', { ...placeOf(resource, object), signal }),
         );
-        if (found !== undefined) return `${labelOf(object.kind, object)} still exists`;
+        if (found?.metadata.uid === uid) return `${labelOf(object.kind, object)} still exists`;
       }
       return true;
     };

@@ -2,7 +2,7 @@ import { resources } from '@wherry/api';
 import { ApiClient } from '@wherry/client';
 import { readExperiment, undoWrites, withJournal } from '@wherry/lab';
 import { expect, test } from 'vitest';
-import { SimulatedCluster } from '../cluster/cluster.ts';
+import { startedCluster } from '../testing/started-cluster.ts';
 import { playOn } from './simulate.ts';
 
 const namespace = 'default';
@@ -11,19 +11,13 @@ const options = { seed: 1, profile: 'upstream', command: '', node: '', signal: n
 const labels = { app: 'a' };
 const template = { metadata: { labels }, spec: { containers: [{ name: 'c', image: 'app:1' }] } };
 
-async function started(size = { hollowNodes: 1 }) {
-  const cluster = new SimulatedCluster({ seed: 1, nextTurn: setImmediate, ...size });
-  await cluster.run(cluster.up());
-  return cluster;
-}
-
 test("the writes of a journal are taken back, and those of the cluster's user stay", async () => {
-  const cluster = await started();
+  const cluster = await startedCluster();
   const { client: user } = cluster;
   const { clock } = cluster.world;
   const entries = [];
   const journal = { newId: () => String(entries.length), add: (entry) => entries.push(entry), entries: () => entries };
-  const lab = new ApiClient(withJournal(cluster.transport(), journal));
+  const lab = new ApiClient(withJournal(cluster.transport(), journal, clock));
   const map = (name, more = {}) => ({ metadata: { name, namespace }, ...more });
   const patchNode = (client, patch) => client.patch(nodes, 'hollow-node-1', patch);
   const names = async (resource) =>
@@ -75,7 +69,7 @@ test("the writes of a journal are taken back, and those of the cluster's user st
       sent.push(request.body);
       return send(request);
     });
-    expect(await undoWrites(undoing, entries, clock, 120_000)).toEqual([]);
+    expect(await undoWrites(undoing, journal, clock, 120_000)).toEqual({ kept: [], failed: [] });
     expect(sent.join(), 'a taint that was removed does not come back').not.toContain('NoExecute');
     await clock.sleep(60_000);
 
@@ -144,7 +138,7 @@ steps:
 `;
 
 test('a result has no Secret and no token, whoever has printed it, and no name changes', async () => {
-  const cluster = await started({ nodes: 1 });
+  const cluster = await startedCluster({ nodes: 1 });
   const users = { metadata: { name: 'users', namespace }, stringData: { key: 'users-password' } };
   await cluster.run(cluster.client.create(resources.secrets, users));
   const live = [];

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { decodeKubeconfig, readConnection, selectContext, unlessNotFound, withTimeout } from '@wherry/client';
 import { describeError, Failure } from '@wherry/kubectl/failure';
-import { describeObject, type Effect, type ObjectName, type Reach } from '@wherry/lab';
+import { describeObject, type Effect, type ObjectName, type Reach, reasonsToRefuse } from '@wherry/lab';
 import type { Context } from '../../context/context.ts';
 import { REQUEST_MS_MAX, withHostClient } from './host-client.ts';
 
@@ -23,12 +23,28 @@ export function namespaceOf({ kubeconfig }: Host): string {
   return selectContext(decodeKubeconfig(readFileSync(kubeconfig), () => undefined)).namespace;
 }
 
-/** The effects of a reach, and those that it has because the cluster already holds objects of the same names. */
-export async function effectsOn(context: Context, host: Host, { effects, objects }: Reach): Promise<readonly Effect[]> {
-  const taken = await existing(context, host, objects).catch((error: unknown) => {
+/**
+ * The effects of a reach, and those that it has because the cluster already holds objects of the same names.
+ * @throws Failure if its objects would take over one of the user's
+ */
+export async function effectsOn(context: Context, host: Host, reach: Reach): Promise<readonly Effect[]> {
+  const { effects, objects, manifests } = reach;
+  const unreachable = (error: unknown): never => {
     context.signal.throwIfAborted();
     throw new Failure(`Cannot reach ${host.name}: ${describeError(error)}`);
-  });
+  };
+  const taken = await existing(context, host, objects).catch(unreachable);
+  const reasons = await withHostClient(host.kubeconfig, (client) =>
+    reasonsToRefuse(client, context.clock, manifests),
+  ).catch(unreachable);
+  if (reasons.length > 0) {
+    const advice = `Nothing was changed: use another namespace, or leave out ${host.flag} to give the run a cluster of its own`;
+    throw new Failure(
+      [`Cannot run on ${host.name}:`, ...reasons.slice(0, LISTED_MAX).map((reason) => `  - ${reason}`), advice].join(
+        '\n',
+      ),
+    );
+  }
   const clashes = taken.map((object) => ({
     what: `${describeObject(object)} exists, and the experiment may change or delete it as its own`,
     isUndone: false,

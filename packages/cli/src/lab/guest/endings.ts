@@ -8,7 +8,7 @@ const WATCHER_SCRIPT = 'read -r _ || exec "$@"';
 
 /**
  * For a run on real processes, which must clean up however it ends. A closed terminal or pipe interrupts it as Ctrl-C
- * does, and if it is killed, a watcher runs `wherry lab tidy`.
+ * does, and if it is killed, a watcher runs `wherry lab tidy` for this run alone.
  */
 export async function withEveryEnding(context: Context, work: (context: Context) => Promise<void>): Promise<void> {
   const closed = new AbortController();
@@ -19,15 +19,16 @@ export async function withEveryEnding(context: Context, work: (context: Context)
 
   const watcher = spawn(
     '/bin/sh',
-    ['-c', WATCHER_SCRIPT, 'sh', context.node, commandLineFile(context.root), 'lab', 'tidy'],
+    ['-c', WATCHER_SCRIPT, 'sh', context.node, commandLineFile(context.root), 'lab', 'tidy', `--of=${context.pid}`],
     {
       detached: true,
-      stdio: ['pipe', 'ignore', 'ignore'],
+      // It says what it leaves where the run would have, and whoever reads that output waits for it.
+      stdio: ['pipe', 'ignore', 'inherit'],
       env: { ...context.environment, WHERRY_HOME: context.home },
     },
   );
   const complain = (error: Error) =>
-    context.terminal.err(`If this run is killed, only the next command of the lab will clean up: ${error.message}`);
+    context.terminal.err(`If this run is killed, only "wherry lab tidy" will clean up: ${error.message}`);
   watcher.on('error', complain);
   watcher.stdin.on('error', complain);
   try {

@@ -2,9 +2,9 @@ import { appendFileSync, closeSync, fstatSync, openSync, readSync } from 'node:f
 import { join } from 'node:path';
 import { randomSuffix } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Journal, JournalEntry } from '@wherry/lab';
+import type { JournalEntry } from '@wherry/lab';
 import type { Context } from '../../context/context.ts';
-import type { Place } from './place.ts';
+import type { Place } from '../../operations/lab-runs.ts';
 
 const BYTES_MAX = 256 << 20;
 const NEWLINE = 10;
@@ -12,10 +12,10 @@ const NEWLINE = 10;
 export const journalFileOf = ({ folder }: Pick<Place, 'folder'>): string => join(folder, 'lab-journal.jsonl');
 
 /** One entry to a line. The file must exist, so a command that outlives its run can write nothing more. */
-export class JournalFile implements Journal {
+export class JournalFile<Entry extends { readonly kind: string } = JournalEntry> {
   readonly #path: string;
   readonly #idPrefix: string;
-  readonly #entries: JournalEntry[] = [];
+  readonly #entries: Entry[] = [];
   #ids = 0;
   #readBytes = 0;
 
@@ -29,7 +29,7 @@ export class JournalFile implements Journal {
     return `${this.#idPrefix}-${this.#ids}`;
   }
 
-  add(entry: JournalEntry): void {
+  add(entry: Entry): void {
     this.entries();
     if (entry.kind === 'intent' && this.#readBytes > BYTES_MAX) {
       throw new Failure('The run has changed more than the lab can take back, 256 MiB: give it a cluster of its own');
@@ -38,14 +38,16 @@ export class JournalFile implements Journal {
     appendFileSync(this.#path, `\n${JSON.stringify(entry)}\n`);
   }
 
-  entries(): readonly JournalEntry[] {
+  entries(): readonly Entry[] {
     const file = openSync(this.#path, 'r');
     try {
       const added = Buffer.alloc(fstatSync(file).size - this.#readBytes);
       readSync(file, added, 0, added.length, this.#readBytes);
       const whole = added.subarray(0, added.lastIndexOf(NEWLINE) + 1);
       this.#readBytes += whole.length;
-      for (const entry of String(whole).split('\n').flatMap(entryIn)) {
+      for (const entry of String(whole)
+        .split('\n')
+        .flatMap(entryIn<Entry>)) {
         this.#entries.push(entry);
       }
     } finally {
@@ -55,7 +57,7 @@ export class JournalFile implements Journal {
   }
 }
 
-function entryIn(line: string): readonly JournalEntry[] {
+function entryIn<Entry>(line: string): readonly Entry[] {
   try {
     return line === '' ? [] : [JSON.parse(line)];
   } catch {

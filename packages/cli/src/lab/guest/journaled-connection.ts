@@ -23,7 +23,10 @@ export async function connectWithJournal(
   }
   const connected = await nodeMachine.connect(caller, flags);
   if (connected.connection.server === visit.server) {
-    return { ...connected, transport: withJournal(connected.transport, new JournalFile(context, place)) };
+    return {
+      ...connected,
+      transport: withJournal(connected.transport, new JournalFile(context, place), context.clock),
+    };
   }
   const { kubeconfig = visit.kubeconfig, context: chosen, cluster, server } = flags;
   if (kubeconfig === visit.kubeconfig && (chosen ?? cluster ?? server) === undefined) {

@@ -1,4 +1,4 @@
-// Puts a cluster back as a run found it. The run does that itself, or a later command if the run was killed.
+// Puts a cluster back as a run found it. The run does that itself, or its watcher if it is killed, or `wherry lab tidy`.
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readConnection } from '@wherry/client';
@@ -6,10 +6,11 @@ import { describeError } from '@wherry/kubectl/failure';
 import { undoWrites } from '@wherry/lab';
 import type { Context } from '../../context/context.ts';
 import { observeDaemons } from '../../daemons/records.ts';
+import { type Place, tidyCommand, visitFileOf } from '../../operations/lab-runs.ts';
+import { hasRecord } from '../../state/folder-contents.ts';
 import { layoutAt } from '../../state/layout.ts';
 import { clusterUid, withHostClient } from './host-client.ts';
 import { JournalFile } from './journal-file.ts';
-import type { Place } from './place.ts';
 import { restoreDaemons } from './restore-daemons.ts';
 import { readVisit, removeVisit, type Visit } from './visit-record.ts';
 
@@ -18,18 +19,13 @@ const UNDO_MS_MAX = 120_000;
 /** How long an API server may take to answer again after the run's faults. */
 const RECOVERY_MS_MAX = 60_000;
 const RETRY_MS = 500;
-/** After a week, the record for a cluster that does not answer is dropped. */
-const RECORD_MS_MAX = 7 * 24 * 3_600_000;
 
 /**
- * The caller holds the place. Ctrl-C does not interrupt this.
- * @returns `postponed` if the cluster does not answer; its record then stays for a later command
+ * The caller holds the place. Ctrl-C does not interrupt this. The record stays as long as another call could undo more.
+ * @param waits whether the run has only just ended, so that the cluster may still be recovering from its faults
+ * @returns whether nothing of the run is left
  */
-export async function leave(
-  caller: Context,
-  place: Place,
-  { isOwnRun = false } = {},
-): Promise<'undone' | 'partly undone' | 'postponed'> {
+export async function leave(caller: Context, place: Place, { waits }: { readonly waits: boolean }): Promise<boolean> {
   const context = { ...caller, signal: new AbortController().signal };
   const { terminal, clock } = context;
   const visit = readVisit(place);
@@ -38,41 +34,44 @@ export async function leave(
     if (visit === 'damaged') {
       terminal.err(`Cannot undo what a run has changed on cluster "${place.name}": its record is damaged`);
     }
-    return visit === 'damaged' ? 'partly undone' : 'undone';
+    return visit !== 'damaged';
   }
-  const { daemons, experiment, server, kubeconfig } = visit;
+  const { experiment, server, kubeconfig } = visit;
   const layout = layoutAt(place.folder);
-  const isStoppedByUser = daemons?.verbs.includes('down') === false && observeDaemons(layout).length === 0;
-  if (isStoppedByUser) {
-    return 'postponed';
-  }
-
-  const subject = `what ${isOwnRun ? 'the' : 'an earlier'} run of ${experiment} has changed on ${server}`;
+  const isOwn = hasRecord(layout, 'cluster');
+  const subject = `what the run of ${experiment} has changed on ${server}`;
   terminal.err(`Undoing ${subject}`);
-  const problems: string[] = [];
-  if (daemons !== undefined) {
-    await restoreDaemons(context, layout, daemons).catch((error: unknown) => problems.push(describeError(error)));
+  const kept: string[] = [];
+  const failed: string[] = [];
+  if (isOwn) {
+    await restoreDaemons(context, layout).then(
+      (notes) => kept.push(...notes),
+      (error: unknown) => failed.push(describeError(error)),
+    );
   }
-  const found = await findCluster(context, visit, isOwnRun || daemons !== undefined ? RECOVERY_MS_MAX : 0);
-  if (found.kind === 'silent' && clock.now() < visit.startedMs + RECORD_MS_MAX) {
-    terminal.err(`Cannot undo that yet, so the next command of the lab will try again. ${found.why}`);
-    return 'postponed';
-  }
+  const mayRecover = isOwn ? observeDaemons(layout).length > 0 : waits;
+  const found = await findCluster(context, visit, mayRecover ? RECOVERY_MS_MAX : 0);
   if (found.kind === 'same') {
-    const entries = new JournalFile(context, place).entries();
-    problems.push(...(await withHostClient(kubeconfig, (client) => undoWrites(client, entries, clock, UNDO_MS_MAX))));
+    const journal = new JournalFile(context, place);
+    const remains = await withHostClient(kubeconfig, (client) => undoWrites(client, journal, clock, UNDO_MS_MAX));
+    kept.push(...remains.kept);
+    failed.push(...remains.failed);
   } else if (found.kind === 'silent') {
-    problems.push(found.why);
+    failed.push(found.why);
+  }
+  if (kept.length > 0) {
+    terminal.err([`Not all of ${subject} is taken back:`, ...kept].join('\n  '));
+  }
+  if (failed.length > 0) {
+    terminal.err([`Cannot undo all of ${subject}:`, ...failed].join('\n  '));
+    terminal.err(`"${tidyCommand(context, place)}" tries again. To leave it as it is, delete ${visitFileOf(place)}`);
+    return false;
   }
   for (const name of visit.files) {
     await rm(join(place.folder, name), { recursive: true, force: true });
   }
   await removeVisit(place);
-  if (problems.length === 0) {
-    return 'undone';
-  }
-  terminal.err([`Cannot undo all of ${subject}:`, ...problems].join('\n  '));
-  return 'partly undone';
+  return kept.length === 0;
 }
 
 type Found = { readonly kind: 'same' | 'replaced' } | { readonly kind: 'silent'; readonly why: string };

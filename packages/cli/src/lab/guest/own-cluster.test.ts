@@ -5,7 +5,7 @@ import { systemClock } from '@wherry/daemon';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { Context } from '../../context/context.ts';
 import { withOwnCluster } from './own-cluster.ts';
-import { tidyUp } from './tidy-up.ts';
+import { runTidy } from './tidy-up.ts';
 
 let context: Context;
 beforeEach(() => {
@@ -26,7 +26,7 @@ test("a run takes neither a user's cluster nor that of a run which goes on, and 
   create('lab-e', 'cluster.json');
   const failing = withOwnCluster(context, wanted, (first) =>
     withOwnCluster(context, wanted, async (second) => {
-      await tidyUp(context);
+      await runTidy(context, {});
       expect(existsSync(first.folder)).toBe(true);
       throw new Error(`${first.name} ${second.name}`);
     }),
@@ -35,10 +35,10 @@ test("a run takes neither a user's cluster nor that of a run which goes on, and 
   expect(readdirSync(context.home)).toEqual(['lab-e']);
 });
 
-test('the next command removes the cluster of a killed run, but no kept one and no copy', async () => {
+test('"lab tidy" removes the cluster of a killed run, but no kept one and no copy', async () => {
   await withOwnCluster(context, { ...wanted, keeps: true }, async ({ name }) => create(name, 'cluster.json'));
   create('lab-killed', 'made-by-lab-run', join(context.home, 'lab-killed'));
   cpSync(join(context.home, 'lab-killed'), join(context.home, 'copy'), { recursive: true });
-  await tidyUp(context);
+  await runTidy(context, {});
   expect(readdirSync(context.home)).toEqual(['copy', 'lab-e']);
 });

@@ -6,9 +6,10 @@ import { hintFor } from '@wherry/presets';
 import { providerEvenIfDamaged } from '../../clusters/open.ts';
 import { type Context, uninterrupted } from '../../context/context.ts';
 import { unlessCode } from '../../host/unless-code.ts';
+import { markOf, RUN_LOCK } from '../../operations/lab-runs.ts';
 import { holdsCluster, namesIn } from '../../state/folder-contents.ts';
 import { type ClusterLayout, clusterLayout, NAME_CHARACTERS_MAX } from '../../state/layout.ts';
-import { markOf, Occupied, RUN_LOCK, withPlace } from './place.ts';
+import { Occupied, withPlace } from './place.ts';
 
 /** Of one experiment, running or kept. */
 const CLUSTERS_MAX = 99;

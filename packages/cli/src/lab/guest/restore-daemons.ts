@@ -1,70 +1,159 @@
-import { jsonEqual } from '@wherry/formats';
+// A command of a step notes in the run's journal what it has done to the daemons, and the run's end takes back just that.
+import { existsSync } from 'node:fs';
+import { jsonEqual, withoutUndefined } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Cluster } from '@wherry/lab';
+import type { Cluster, Member } from '@wherry/lab';
+import { holdOn } from '@wherry/presets';
 import type { Context } from '../../context/context.ts';
-import { processCluster } from '../../processes/process-cluster.ts';
-import { readFaults } from '../../state/fault-records.ts';
-import type { ClusterLayout } from '../../state/layout.ts';
+import { isBackingOff, type ObservedDaemon, observeDaemons } from '../../daemons/records.ts';
+import type { ClusterConfig } from '../../state/config.ts';
+import { isDue, readFaults } from '../../state/fault-records.ts';
+import { type ClusterLayout, layoutAt } from '../../state/layout.ts';
 import { withLockInTurn } from '../../state/lock.ts';
-import { requireConfig, writeConfig } from '../../state/stored-config.ts';
-import type { FoundDaemons } from './visit-record.ts';
+import { readConfig, requireConfig, writeConfig } from '../../state/stored-config.ts';
+import { JournalFile, journalFileOf } from './journal-file.ts';
 
-/** How long a daemon may take to exit after a fatal fault. */
-const EXIT_DELAY_MS = 3_000;
-const daemonVerbs = ['up', 'down', 'daemon', 'node', 'fault', 'store', 'pki'];
+const daemonVerbs = ['up', 'down', 'daemon', 'node', 'fault', 'pki'];
 
-/** Ends a run's faults, and gives the daemons the flags and the states that they had before it. */
-export async function restoreDaemons(context: Context, layout: ClusterLayout, found: FoundDaemons): Promise<void> {
-  const { verbs, hasFaults, states, extraFlags } = found;
-  if (!hasFaults && !verbs.some((verb) => daemonVerbs.includes(verb))) {
-    return;
-  }
-  const cluster = processCluster(context, layout);
-  for (const { id, owner } of readFaults(layout).toReversed()) {
-    if (!found.faults.includes(id) && (owner.startsWith('lab ') || verbs.includes('fault'))) {
-      await succeed(cluster, ['fault', 'clear', id]);
-    }
-  }
-  await context.clock.sleep(EXIT_DELAY_MS);
-
-  const members = await cluster.members();
-  for (const { name, state } of members) {
-    if (state === 'paused' && states[name] === 'running' && verbs.includes('daemon')) {
-      await cluster.resume(name);
-    }
-  }
-  const hasOtherFlags = verbs.includes('up') && !jsonEqual(requireConfig(layout).extraFlags ?? {}, extraFlags);
-  if (hasOtherFlags) {
-    await withLockInTurn(context, layout, () => writeConfig(layout, { ...requireConfig(layout), extraFlags }));
-  }
-  const stateOf = (name: string) => members.find((member) => member.name === name && !member.backingOff)?.state;
-  const exited = Object.keys(states).filter((name) => states[name] === 'running' && stateOf(name) === 'gone');
-  const isMissing = Object.keys(states).some((name) => !members.some((member) => member.name === name));
-  // Only `up` starts a node, and the daemons of a cluster that is down.
-  const isStopped = (verbs.includes('down') && isMissing) || (verbs.includes('node') && exited.length > 0);
-  // It also renews the certificates that were given a short life.
-  if (hasOtherFlags || isStopped || verbs.includes('pki')) {
-    await succeed(cluster, ['up']);
-  } else {
-    for (const name of exited) {
-      await cluster.start(name);
-    }
-  }
-  await stopAgain(cluster, found);
+interface Daemons {
+  /** A daemon of a cluster that is down is absent. */
+  readonly states: Readonly<Record<string, Member['state']>>;
+  readonly faults: readonly string[];
+  readonly extraFlags: NonNullable<ClusterConfig['extraFlags']>;
 }
 
-/** `up` has also started what the cluster's user had stopped. */
-async function stopAgain(cluster: Cluster, { verbs, states }: FoundDaemons): Promise<void> {
-  if (!verbs.some((verb) => daemonVerbs.includes(verb))) {
+/** It is written twice, at first without `after`. */
+interface DaemonsEntry {
+  readonly kind: 'daemons';
+  readonly id: string;
+  readonly verb: string;
+  readonly before: Daemons;
+  readonly after?: Daemons;
+}
+
+function readDaemons(layout: ClusterLayout): Daemons {
+  const faults = readFaults(layout);
+  // One that waits for its restart, or for the end of a fault, will run without anybody's help.
+  const stateOf = (daemon: ObservedDaemon) =>
+    isBackingOff(daemon) || holdOn(faults, daemon.record.spec) !== undefined ? 'running' : daemon.state;
+  return {
+    states: Object.fromEntries(observeDaemons(layout).map((daemon) => [daemon.record.spec.name, stateOf(daemon)])),
+    faults: faults.map(({ id }) => id),
+    extraFlags: readConfig(layout)?.extraFlags ?? {},
+  };
+}
+
+/** Runs the command of a step. */
+export async function noteDaemons(context: Context, folder: string, run: () => Promise<unknown>): Promise<void> {
+  const [verb = '', action] = context.words;
+  if (!daemonVerbs.includes(verb) || ['list', 'logs', 'kinds', 'keep', 'expiration'].includes(action ?? '')) {
+    await run();
     return;
   }
-  for (const { name, state } of await cluster.members()) {
-    if (state === 'running' && states[name] === 'gone') {
-      await cluster.kill(name);
-    } else if (state === 'running' && states[name] === 'paused') {
-      await cluster.pause(name);
+  const layout = layoutAt(folder);
+  const journal = new JournalFile<DaemonsEntry>(context, layout);
+  const entry = { kind: 'daemons', id: journal.newId(), verb, before: readDaemons(layout) } as const;
+  journal.add(entry);
+  try {
+    await run();
+  } finally {
+    // `down --delete` takes the journal with it.
+    if (existsSync(journalFileOf(layout))) {
+      journal.add({ ...entry, after: readDaemons(layout) });
     }
   }
+}
+
+/**
+ * Ends a run's faults, and gives the daemons the flags and the states that they had before its commands.
+ * @returns what stays as it is, and why
+ */
+export async function restoreDaemons(context: Context, layout: ClusterLayout): Promise<readonly string[]> {
+  const noted = new JournalFile<DaemonsEntry>(context, layout).entries().filter(({ kind }) => kind === 'daemons');
+  const entries = [...new Map(noted.map((entry) => [entry.id, entry])).values()];
+  const commands = entries.flatMap(({ after, ...entry }) => (after === undefined ? [] : { ...entry, after }));
+  const killed = entries.filter(({ after }) => after === undefined);
+  const kept = killed.map(({ verb }) => `what "wherry ${verb}" has done stays, because that command was killed`);
+  const { processCluster } = await import('../../processes/process-cluster.ts');
+  const cluster = processCluster(context, layout);
+
+  const added = commands.flatMap(({ verb, before, after }) =>
+    verb === 'fault' ? after.faults.filter((id) => !before.faults.includes(id)) : [],
+  );
+  for (const fault of readFaults(layout).toReversed()) {
+    // One that ends with its run does not wait for its keeper, which may have been killed too.
+    if (added.includes(fault.id) || (fault.ownerProcess !== undefined && isDue(fault, context.clock.now()))) {
+      const { output } = await cluster.command(['fault', 'clear', fault.id]);
+      // The keeper may have been quicker, and then the command fails.
+      if (readFaults(layout).some(({ id }) => id === fault.id)) {
+        throw new Failure(output.trim());
+      }
+    }
+  }
+
+  const now = readDaemons(layout);
+  const changes = commands.filter(({ verb }) => verb !== 'fault');
+  const extraFlags = takeBack(
+    now.extraFlags,
+    changes.map(({ before, after }) => [before.extraFlags, after.extraFlags]),
+  );
+  const states = takeBack(
+    now.states,
+    changes.map(({ before, after }) => [before.states, after.states]),
+  );
+  kept.push(...extraFlags.kept.map((name) => `the flags of ${name} stay, because they were changed again since`));
+  const hasOtherFlags = !jsonEqual(extraFlags.values, now.extraFlags);
+  if (hasOtherFlags) {
+    await withLockInTurn(context, layout, () =>
+      writeConfig(layout, { ...requireConfig(layout), extraFlags: extraFlags.values }),
+    );
+  }
+  const isStopped = (name: string) => states.values[name] === 'running' && (now.states[name] ?? 'gone') === 'gone';
+  const stopped = Object.keys(states.values).filter(isStopped);
+  const verbs = changes.map(({ verb }) => verb);
+  // Only `up` starts a node, and the daemons of a cluster that is down. It also renews certificates with a short life.
+  const needsUp =
+    hasOtherFlags || verbs.includes('pki') || (stopped.length > 0 && verbs.some((verb) => verb !== 'daemon'));
+  const isDownByUser = Object.keys(states.values).length === 0;
+  if (needsUp && !isDownByUser) {
+    await succeed(cluster, ['up']);
+  }
+  for (const [name, state] of Object.entries(readDaemons(layout).states)) {
+    await setState(cluster, name, state, states.values[name]);
+  }
+  return kept;
+}
+
+/** Gives each entry its former value, unless it no longer has the one that a change gave it. */
+function takeBack<T extends Readonly<Record<string, unknown>>>(
+  now: T,
+  changes: readonly (readonly [before: T, after: T])[],
+): { readonly values: T; readonly kept: readonly string[] } {
+  const values = new Map(Object.entries(now));
+  const kept = new Set<string>();
+  for (const [before, after] of changes.toReversed()) {
+    for (const key of new Set([before, after].flatMap(Object.keys))) {
+      if (jsonEqual(values.get(key), after[key])) {
+        values.set(key, before[key]);
+      } else if (!jsonEqual(before[key], after[key]) && !jsonEqual(values.get(key), before[key])) {
+        kept.add(key);
+      }
+    }
+  }
+  return { values: withoutUndefined(Object.fromEntries(values)) as T, kept: [...kept] };
+}
+
+async function setState(cluster: Cluster, name: string, state: Member['state'], wanted = state): Promise<void> {
+  if (state === wanted) {
+    return;
+  }
+  if (wanted === 'gone') {
+    return cluster.kill(name);
+  }
+  if (state === 'gone') {
+    await cluster.start(name);
+  }
+  await (wanted === 'paused' ? cluster.pause(name) : cluster.resume(name));
 }
 
 async function succeed(cluster: Cluster, words: readonly string[]): Promise<void> {

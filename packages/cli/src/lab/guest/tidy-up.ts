@@ -1,36 +1,71 @@
 import { join } from 'node:path';
-import { describeError } from '@wherry/kubectl/failure';
+import { describeError, Exit } from '@wherry/kubectl/failure';
+import { providerOf, targetOf } from '../../clusters/open.ts';
 import type { Context } from '../../context/context.ts';
-import { layoutAt } from '../../state/layout.ts';
-import { withLockInTurn } from '../../state/lock.ts';
+import { type Place, placesOfCluster, RUN_LOCK, usedPlaces } from '../../operations/lab-runs.ts';
+import { hasRecord } from '../../state/folder-contents.ts';
+import { clusterLayout, layoutAt } from '../../state/layout.ts';
+import { holderOf } from '../../state/lock.ts';
 import { endsWithItsRun, removeCluster } from './own-cluster.ts';
-import { Occupied, type Place, usedPlaces, withPlace } from './place.ts';
-import { readVisit } from './visit-record.ts';
+import { inTurnToTidy, Occupied, withPlace } from './place.ts';
 
-/** Removes the clusters of runs that were killed, and undoes what such runs have changed on other clusters. */
-export async function tidyUp(caller: Context): Promise<void> {
-  // The command's own output may be data.
-  const context = { ...caller, terminal: { ...caller.terminal, out: caller.terminal.err } };
-  for (const place of usedPlaces(context)) {
-    // A second command waits, and so finds the place tidy.
-    const turn = { ...place, lock: join(place.folder, 'lab-tidy.lock') };
-    try {
-      await withLockInTurn(context, turn, () => withPlace(context, place, () => tidyPlace(context, place)));
-    } catch (error) {
-      context.signal.throwIfAborted();
-      if (!(error instanceof Occupied)) {
-        context.terminal.err(`Cannot remove what a run has left in ${place.folder}: ${describeError(error)}`);
-      }
-    }
+export interface TidyFlags {
+  readonly cluster?: string;
+  /** The process ID of a run that was killed. What others have left stays. */
+  readonly of?: string;
+}
+
+/**
+ * `wherry lab tidy`.
+ * @throws Exit if something is left
+ */
+export async function runTidy(context: Context, flags: TidyFlags): Promise<void> {
+  const isDone = await tidyUp(context, flags);
+  const target = flags.cluster === undefined ? undefined : targetOf(context, flags.cluster);
+  // A run on a cluster in a container has its records in there.
+  if (target !== undefined && hasRecord(target.layout, 'container')) {
+    await providerOf(target).enter();
+  }
+  if (!isDone) {
+    throw new Exit(1);
   }
 }
 
-async function tidyPlace(context: Context, place: Place): Promise<void> {
-  const layout = layoutAt(place.folder);
-  if (endsWithItsRun(layout)) {
-    context.terminal.err(`Removing cluster "${place.name}", whose run was killed`);
-    await removeCluster(context, layout);
-  } else if (readVisit(place) !== 'missing') {
-    await (await import('./leave.ts')).leave(context, place);
+/**
+ * Removes the clusters of runs that were killed, and undoes what interrupted runs have changed on other clusters.
+ * @returns whether nothing of them is left
+ */
+async function tidyUp(caller: Context, { cluster, of }: TidyFlags): Promise<boolean> {
+  // The command's own output may be data.
+  const context = { ...caller, terminal: { ...caller.terminal, out: caller.terminal.err } };
+  const places =
+    cluster === undefined ? usedPlaces(context) : placesOfCluster(context, clusterLayout(context.home, cluster));
+  let isDone = true;
+  for (const place of places) {
+    const tidy = async () => {
+      const isChosen = of === undefined || holderOf(join(place.folder, RUN_LOCK))?.pid === Number(of);
+      return !isChosen || (await withPlace(context, place, () => tidyPlace(context, place, of !== undefined)));
+    };
+    try {
+      isDone = (await inTurnToTidy(context, place, tidy)) && isDone;
+    } catch (error) {
+      context.signal.throwIfAborted();
+      // A run that goes on has left nothing yet.
+      if (!(error instanceof Occupied)) {
+        context.terminal.err(`Cannot remove what a run has left in ${place.folder}: ${describeError(error)}`);
+        isDone = false;
+      }
+    }
   }
+  return isDone;
+}
+
+async function tidyPlace(context: Context, place: Place, waits: boolean): Promise<boolean> {
+  const layout = layoutAt(place.folder);
+  if (!endsWithItsRun(layout)) {
+    return (await import('./leave.ts')).leave(context, place, { waits });
+  }
+  context.terminal.err(`Removing cluster "${place.name}", whose run was killed`);
+  await removeCluster(context, layout);
+  return true;
 }

@@ -1,39 +1,26 @@
 import { rm } from 'node:fs/promises';
 import { writeAtomically } from '@wherry/daemon';
 import type { Shape } from '@wherry/formats';
-import type { Member } from '@wherry/lab';
-import type { ClusterConfig } from '../../state/config.ts';
+import { type Place, visitFileOf } from '../../operations/lab-runs.ts';
 import { readJsonFile } from '../../state/json-file.ts';
 import { journalFileOf } from './journal-file.ts';
-import { type Place, visitFileOf } from './place.ts';
 
 /** How a run found a cluster that it did not make. It is written before the run changes anything. */
 export interface Visit {
   readonly folder: string;
   readonly experiment: string;
-  readonly startedMs: number;
+  /** Of the run. Absent in the record of 0.8.0. */
+  readonly pid?: number;
   readonly kubeconfig: string;
   readonly server: string;
   /** Of the namespace `default`, which tells the cluster from a later one at its address. */
   readonly uid: string;
   /** The files that commands name below `{{folder}}`, and that did not exist. */
   readonly files: readonly string[];
-  /** Only for a cluster of `wherry up`. */
-  readonly daemons?: FoundDaemons;
-}
-
-export interface FoundDaemons {
-  readonly states: Readonly<Record<string, Member['state']>>;
-  readonly faults: readonly string[];
-  /** The first words of the experiment's commands. What none of them can have changed is left to its user. */
-  readonly verbs: readonly string[];
-  readonly hasFaults: boolean;
-  readonly extraFlags: NonNullable<ClusterConfig['extraFlags']>;
 }
 
 const visitShape: Shape = {
   folder: 'string',
-  startedMs: 'float',
   kubeconfig: 'string',
   server: 'string',
   uid: 'string',

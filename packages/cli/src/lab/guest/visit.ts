@@ -6,15 +6,13 @@ import { readConnection } from '@wherry/client';
 import { Failure } from '@wherry/kubectl/failure';
 import { allSteps, type Experiment, type Journal, splitArguments } from '@wherry/lab';
 import type { Context } from '../../context/context.ts';
-import { processCluster } from '../../processes/process-cluster.ts';
-import { readFaults } from '../../state/fault-records.ts';
+import { type Place, tidyCommand, visitsFolder } from '../../operations/lab-runs.ts';
 import type { ClusterLayout } from '../../state/layout.ts';
-import { requireConfig } from '../../state/stored-config.ts';
 import { clusterUid } from './host-client.ts';
 import { JournalFile } from './journal-file.ts';
 import { leave } from './leave.ts';
-import { type Place, visitsFolder, withPlace } from './place.ts';
-import { type FoundDaemons, writeVisit } from './visit-record.ts';
+import { inTurnToTidy, withPlace } from './place.ts';
+import { readVisit, writeVisit } from './visit-record.ts';
 import { VISIT_VARIABLE } from './visit-variable.ts';
 
 export interface Stay {
@@ -40,28 +38,33 @@ export async function withVisit(
   const { server } = readConnection(kubeconfig);
   const place = typeof host === 'string' ? placeOfServer(context, server) : host;
   const { folder } = place;
+  // The watcher of a run that was killed may still be at work.
+  await inTurnToTidy(context, place, async () => undefined);
   await withPlace(context, place, async () => {
     const uid = await clusterUid(context, kubeconfig);
-    if ((await leave(context, place)) === 'postponed') {
-      throw new Failure(`Cannot run on cluster "${place.name}" until what an earlier run has changed is undone`);
+    const earlier = readVisit(place);
+    // The record of another cluster, as in a copy of a folder, is of no use here.
+    if (earlier === 'damaged' || (earlier !== 'missing' && earlier.folder === folder && earlier.uid === uid)) {
+      throw new Failure(
+        `An interrupted run has left changes on cluster "${place.name}": "${tidyCommand(context, place)}" takes them back`,
+      );
     }
     const commands = commandsOf(experiment);
     const named = commands.flat().flatMap((word) => /\{\{folder\}\}\/([\w-][\w.-]*)$/.exec(word)?.[1] ?? []);
     await writeVisit(place, {
       folder,
       experiment: experiment.name,
-      startedMs: context.clock.now(),
+      pid: context.pid,
       kubeconfig,
       server,
       uid,
       files: named.filter((name) => !existsSync(join(folder, name))),
-      ...(typeof host !== 'string' && { daemons: await findDaemons(context, host, experiment) }),
     });
     try {
       const environment = { ...context.environment, [VISIT_VARIABLE]: folder };
       await work({ context: { ...context, environment }, journal: new JournalFile(context, place), folder });
     } finally {
-      if ((await leave(context, place, { isOwnRun: true })) !== 'undone') {
+      if (!(await leave(context, place, { waits: true }))) {
         process.exitCode ||= 1;
       }
     }
@@ -80,15 +83,4 @@ function commandsOf({ steps }: Experiment): readonly (readonly string[])[] {
     }
     return 'condition' in step && step.condition.kind === 'run' ? [splitArguments(step.condition.run)] : [];
   });
-}
-
-async function findDaemons(context: Context, layout: ClusterLayout, experiment: Experiment): Promise<FoundDaemons> {
-  const members = await processCluster(context, layout).members();
-  return {
-    states: Object.fromEntries(members.map(({ name, state, backingOff }) => [name, backingOff ? 'running' : state])),
-    faults: readFaults(layout).map(({ id }) => id),
-    verbs: [...new Set(commandsOf(experiment).map(([verb = '']) => verb))],
-    hasFaults: allSteps(experiment.steps).some(({ kind }) => kind === 'fault'),
-    extraFlags: requireConfig(layout).extraFlags ?? {},
-  };
 }

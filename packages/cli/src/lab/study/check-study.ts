@@ -171,6 +171,7 @@ async function checkCombinations(
   const host = await hostOf(context, flags);
   const namespace = host && namespaceOf(host);
   const effects = new Map<string, Effect>();
+  const created: Reach['manifests'][number][] = [];
   const objects = new Map<string, ObjectName>();
   for (const values of plan.combinations) {
     const experiment = check(values);
@@ -184,6 +185,7 @@ async function checkCombinations(
     for (const effect of reach?.effects ?? []) {
       effects.set(effect.what, effect);
     }
+    created.push(...(reach?.manifests ?? []));
     for (const object of reach?.objects ?? []) {
       objects.set(describeObject(object), object);
     }
@@ -193,7 +195,7 @@ async function checkCombinations(
       }
     }
   }
-  const reach = { effects: [...effects.values()], objects: [...objects.values()] };
+  const reach = { effects: [...effects.values()], objects: [...objects.values()], manifests: created };
   return { manifests: record.manifests, first, differsIn, reach };
 }
 

@@ -7,7 +7,6 @@ import type { Context } from '../../context/context.ts';
 import { shellWord } from '../../host/shell-quote.ts';
 import { runLabInChild } from '../child-run.ts';
 import { countOf } from '../count-flag.ts';
-import { tidyUp } from '../guest/tidy-up.ts';
 import { answerOf } from '../own-service/answer.ts';
 import { experimentFor, setFlags } from '../prepare-run.ts';
 import { defaultParallel, PARALLEL_MAX, TrialPool } from '../trial-pool.ts';
@@ -58,9 +57,6 @@ export function realPlayer(context: Context, checked: CheckedStudy, onLine: (lin
     };
     const words = [...runFlags(flags, values, seed), ...(flags.yes ? ['--yes'] : []), '--', name];
     const result = await runLabInChild(context, words, take, context.signal);
-    if (result === undefined) {
-      await tidyUp({ ...context, signal: new AbortController().signal });
-    }
     // A run that was interrupted near its end can have a result, with checks that failed for that reason.
     context.signal.throwIfAborted();
     if (result === undefined) {
