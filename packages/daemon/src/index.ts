@@ -48,6 +48,7 @@ export { type CertificateFiles, certificateFiles, openBundle, openKeyPair, type 
 export { closeOnReset } from './host/http2-reset.ts';
 export { LOG_BYTES_MAX } from './host/log-output.ts';
 export { makeFolders } from './host/make-folders.ts';
+export { nodeFolderOf, nodeSystemPaths, prepareNodeFolder } from './host/node-folder.ts';
 export { createLogger } from './host/pino-logger.ts';
 export { platformName } from './host/platform-name.ts';
 export { type ProcessInfo, psEnvironment, readProcess, readProcStat } from './host/read-process.ts';

@@ -156,6 +156,10 @@ describe('volumes', () => {
     }
     expect(await read('node-1', '/host/proc/version')).toContain('Linux');
     expect(existsSync(join(path, 'file'))).toBe(false);
+    // The engine has the roots of all containers below its data, and these pods' own are among them.
+    const mounts = (await read('node-1', '/proc/self/mountinfo')).split('\n').map((line) => line.split(' '));
+    const ofSystem = mounts.filter((fields) => /^\/host\/(usr|boot|var\/lib\/docker|run\/docker)/.test(fields[4]));
+    expect(new Set(ofSystem.map((fields) => fields[5].split(',')[0]))).toEqual(new Set(['ro']));
     await cluster.kubectlOk(['delete', 'pod', ...nodes, ...inNamespace, '--timeout=60s']);
   });
 

@@ -2,6 +2,7 @@
 
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { prepareNodeFolder } from '@wherry/daemon';
 import { claimedDevices } from '../claims/cdi.ts';
 import { claimCheckpoint } from '../claims/checkpoint.ts';
 import { ClaimManager } from '../claims/claim-manager.ts';
@@ -187,8 +188,8 @@ async function locateInNode({ nodePlaces, nodeName }: KubeletConfig): Promise<Lo
   if (nodePlaces === undefined) {
     return undefined;
   }
+  await prepareNodeFolder(nodePlaces.rootDirectory, nodeName);
   const files = new NodeFiles(nodePlaces);
-  await files.prepare(nodeName);
   return (path) => files.locate(path);
 }
 

@@ -1,7 +1,8 @@
 // Plugins name paths of their node. Nodes that share a host cannot all use the same ones, so each maps them to its own.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { isBelow, isOfMachine, KUBELET_ROOT, ownFolderOf } from './node-places.ts';
+import { nodeFolderOf } from '@wherry/daemon';
+import { isBelow, isOfMachine, KUBELET_ROOT } from './node-places.ts';
 
 function rebase(path: string, from: string, to: string): string {
   return isBelow(path, from) ? join(to, path.slice(from.length)) : path;
@@ -17,7 +18,7 @@ export function realPath(path: string, rootDirectory: string): string {
   if (isBelow(path, KUBELET_ROOT)) {
     return rootedPath(path, rootDirectory);
   }
-  const own = join(ownFolderOf(rootDirectory), path);
+  const own = join(nodeFolderOf(rootDirectory), path);
   return !isOfMachine(path) && existsSync(own) ? own : path;
 }
 

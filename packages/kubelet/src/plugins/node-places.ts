@@ -1,5 +1,6 @@
 // Which paths of a node that shares its machine are not the node's own. All others lie in a folder of the node.
 import { join, relative, resolve } from 'node:path';
+import { nodeFolderOf, nodeSystemPaths } from '@wherry/daemon';
 
 /** Plugin manifests assume this root directory of the kubelet. */
 export const KUBELET_ROOT = '/var/lib/kubelet';
@@ -10,6 +11,8 @@ export interface Place {
   readonly onMachine: string;
   /** Read-only, so that no pod changes the machine's files. What the machine lacks there is the node's own. */
   readonly isSystem?: true;
+  /** A folder of the user. */
+  readonly isShared?: true;
   /** Only a volume that names it leads there. One of a folder above it does not show it. */
   readonly isUnlisted?: true;
 }
@@ -24,48 +27,36 @@ export interface NodePlacesSettings {
   readonly clusterFolders: readonly string[];
 }
 
-/** The kernel's files, and the folders in which the runtime looks for what plugins have made. */
-const writablePaths = ['/proc', '/sys', '/dev', '/run/netns', '/run/cdi', '/etc/cdi'];
-
-/** What agents read, and what a shell needs after `chroot` into a volume of `/`. */
-const systemPaths = [
-  ...['/bin', '/sbin', '/lib', '/lib64', '/boot'],
-  ...['/usr/bin', '/usr/sbin', '/usr/lib', '/usr/lib64', '/usr/src'],
-  ...['/usr/share/ca-certificates', '/usr/share/zoneinfo'],
-  ...['/etc/alternatives', '/etc/ssl/certs', '/etc/pki/ca-trust', '/etc/pki/tls/certs'],
-  ...['/run/udev', '/run/systemd', '/run/dbus', '/run/log/journal', '/var/log/journal'],
-];
+/** The kernel's files, and the folder in which the runtime looks for what plugins have made. */
+const writablePaths = ['/proc', '/sys', '/dev', '/run/netns', '/run/cdi'];
 const dockerPaths = ['/run/docker', '/run/containerd', '/var/lib/docker'];
-
-/** The folder that stands for the node's `/`. It lies in the root directory, whose mounts propagate. */
-export const ownFolderOf = (rootDirectory: string): string => join(rootDirectory, 'host-paths');
 
 export const isBelow = (path: string, folder: string): boolean =>
   path === folder || path.startsWith(folder === '/' ? folder : `${folder}/`);
 
 export const isOfMachine = (path: string): boolean =>
-  [...writablePaths, ...systemPaths].some((folder) => isBelow(path, folder));
+  [...writablePaths, ...nodeSystemPaths].some((folder) => isBelow(path, folder));
 
 /** Of two places with the same path, the earlier one holds. */
 export function nodePlaces(settings: NodePlacesSettings): readonly Place[] {
   const { rootDirectory, logDirectory, runtime, sharedFolders, clusterFolders } = settings;
-  const own = ownFolderOf(rootDirectory);
+  const own = nodeFolderOf(rootDirectory);
   const system = (path: string, onMachine = path): Place => ({ path, onMachine, isSystem: true });
   const usualSocket = runtime.kind === 'docker' ? '/run/docker.sock' : '/run/containerd/containerd.sock';
   const ofCluster = [rootDirectory, ...clusterFolders.map((folder) => resolve(rootDirectory, folder))];
   const places: readonly Place[] = [
-    ...sharedFolders.map((text) => {
+    ...sharedFolders.map((text): Place => {
       const [folder = '', path = folder] = text.split(':');
       // A node's /var/run is a link to /run.
-      return { path: resolve(path).replace(/^\/var\/run(?=\/|$)/, '/run'), onMachine: resolve(folder) };
+      return { path: resolve(path).replace(/^\/var\/run(?=\/|$)/, '/run'), onMachine: resolve(folder), isShared: true };
     }),
     { path: KUBELET_ROOT, onMachine: rootDirectory },
     { path: '/var/log', onMachine: logDirectory },
     ...ofCluster.map((path): Place => ({ path, onMachine: path, isUnlisted: true })),
     ...(runtime.socket === undefined ? [] : [system(usualSocket, runtime.socket)]),
-    ...[...systemPaths, ...(runtime.kind === 'docker' ? dockerPaths : [])].map((path) => system(path)),
+    ...[...nodeSystemPaths, ...(runtime.kind === 'docker' ? dockerPaths : [])].map((path) => system(path)),
     ...writablePaths.map((path) => ({ path, onMachine: path })),
-    { path: '/dev/shm', onMachine: join(own, 'dev/shm'), isUnlisted: true },
+    { path: '/dev/shm', onMachine: join(own, 'dev/shm') },
     { path: '/', onMachine: own, isUnlisted: true },
   ];
   return places.toSorted((one, other) => other.path.length - one.path.length);

@@ -57,8 +57,9 @@ export async function localVolume(
     return at(await mount.device({ name: metadata.name, device: path, fsType: spec?.local?.fsType, mountOptions }));
   }
   if (!stats.isDirectory()) throw new VolumeError('only directory and block device are supported');
-  const isBound = mountOptions.length > 0 || mount.bindsAll === true;
-  return at(isBound ? await mount.directory(path, mountOptions) : path);
+  // A mount of the machine's folder would be writable in the pod's directory, whatever the container gets.
+  const isBound = located?.isSystem !== true && (mountOptions.length > 0 || mount.bindsAll === true);
+  return { ...located, ...at(isBound ? await mount.directory(path, mountOptions) : path) };
 }
 
 /**

@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, statSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { prepareNodeFolder } from '@wherry/daemon';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { realPath } from '../plugins/node-paths.ts';
 import { NodeFiles } from './node-files.ts';
@@ -12,15 +13,16 @@ let files: NodeFiles;
 beforeEach(async () => {
   top = realpathSync(mkdtempSync(join(tmpdir(), 'wherry-node-files-')));
   own = join(top, 'node/host-paths');
-  for (const folder of ['private', 'shared', 'engine', 'node/log']) mkdirSync(join(top, folder), { recursive: true });
+  for (const folder of ['private', 'shared', 'vendor', 'engine', 'node/log'])
+    mkdirSync(join(top, folder), { recursive: true });
   files = new NodeFiles({
     rootDirectory: join(top, 'node'),
     logDirectory: join(top, 'node/log'),
     runtime: { kind: 'docker', socket: join(top, 'engine') },
-    sharedFolders: [`${top}/shared:/src`],
+    sharedFolders: [`${top}/shared:/src`, `${top}/vendor:/src/lib/vendor`, `${top}/vendor:/var/log/app/old`],
     clusterFolders: ['../local-path'],
   });
-  await files.prepare('node-1');
+  await prepareNodeFolder(join(top, 'node'), 'node-1');
   symlinkSync(join(top, 'private'), join(own, 'absolute'));
   symlinkSync('../../private', join(own, 'relative'));
   symlinkSync(join(top, 'private'), join(top, 'shared/out'));
@@ -66,14 +68,38 @@ it('shows the other places inside a volume of /, each with a mount point', async
   expect(path).toBe(own);
   expect(parts).toEqual(
     expect.arrayContaining([
-      { subPath: 'dev', path: '/dev', readOnly: false },
-      { subPath: 'usr/bin', path: '/usr/bin', readOnly: true },
-      { subPath: 'var/lib/kubelet', path: join(top, 'node'), readOnly: false },
-      { subPath: 'src', path: join(top, 'shared'), readOnly: false },
+      { subPath: 'dev', path: '/dev', readOnly: true, isSystem: false },
+      { subPath: 'usr/bin', path: '/usr/bin', readOnly: true, isSystem: true },
+      { subPath: 'var/lib/kubelet', path: join(top, 'node'), readOnly: false, isSystem: false },
+      { subPath: 'src', path: join(top, 'shared'), readOnly: false, isSystem: false },
     ]),
   );
   expect(statSync(join(own, 'var/lib/kubelet')).isDirectory()).toBe(true);
   expect(statSync(join(own, 'tmp')).mode & 0o7777).toBe(0o1777);
+});
+
+it.runIf(process.platform === 'linux').each([
+  ['/', 'dev/shm'],
+  ['/dev', 'shm'],
+])("a volume of %s has the node's shared memory at %s, also after that was deleted", async (asked, subPath) => {
+  rmSync(join(own, 'dev'), { recursive: true });
+  const { parts } = await files.locate(asked);
+  expect(parts).toContainEqual({ subPath, path: join(own, 'dev/shm'), readOnly: false, isSystem: false });
+});
+
+it.each([
+  ['/', 'src/lib/vendor', 'shared/lib/vendor'],
+  ['/src', 'lib/vendor', 'shared/lib/vendor'],
+  ['/var/log', 'app/old', 'node/log/app/old'],
+])('a volume of %s shows a folder of the user at %s, inside another place', async (asked, subPath, point) => {
+  const { parts } = await files.locate(asked);
+  expect(parts).toContainEqual({ subPath, path: join(top, 'vendor'), readOnly: false, isSystem: false });
+  expect(statSync(join(top, point)).isDirectory()).toBe(true);
+});
+
+it.each(['/src', '/src/app', '/'])('a volume of %s fails if the folder of the user has gone', async (asked) => {
+  rmSync(join(top, 'shared'), { recursive: true });
+  await expect(files.locate(asked)).rejects.toThrow(`/src of the node is the folder ${top}/shared of its machine`);
 });
 
 it('makes no mount point through a link', async () => {

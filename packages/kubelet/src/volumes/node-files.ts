@@ -1,15 +1,15 @@
 // The files of a node that shares its machine. A hostPath or a local volume names a path of the node, which is looked up
 // as the kernel would if the node's folder were its root: no `..` and no symbolic link leads out.
 
-import { chmod, lstat, readlink, rm, stat, symlink } from 'node:fs/promises';
+import { lstat, readlink, stat } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
-import { allSettledOrThrow, makeFolders, readBytes, renameDurably, writeAtomically } from '@wherry/daemon';
+import { nodeFolderOf } from '@wherry/daemon';
 import { assert } from '@wherry/formats';
 import {
   isBelow,
+  isOfMachine,
   type NodePlacesSettings,
   nodePlaces,
-  ownFolderOf,
   type Place,
   pathIn,
 } from '../plugins/node-places.ts';
@@ -19,7 +19,7 @@ import { unlessUnresolvable } from './mount/sub-path.ts';
 import { VolumeError } from './plan/volume-payload.ts';
 
 /** Where a path of the node is on this machine. */
-export type Located = Pick<HostVolume, 'path' | 'readOnly' | 'parts'>;
+export type Located = Pick<HostVolume, 'path' | 'readOnly' | 'isSystem' | 'parts'>;
 export type Locate = (path: string) => Promise<Located>;
 
 /** For a node that is its machine. */
@@ -28,54 +28,21 @@ export const locateOnMachine: Locate = (path) => Promise.resolve({ path, readOnl
 /** The limit of Linux. */
 const LINKS_MAX = 40;
 
-const usualFolders = ['etc', 'home', 'mnt', 'opt', 'root', 'run', 'srv', 'usr/local/bin', 'var/lib'];
-const temporaryFolders = ['tmp', 'var/tmp', 'dev/shm'];
-/** A node begins with copies of these, which it may change. */
-const copiedFiles = [
-  ...['group', 'hosts', 'ld.so.cache', 'localtime', 'machine-id', 'nsswitch.conf', 'os-release', 'passwd'],
-  'resolv.conf',
-];
-
 export class NodeFiles {
   readonly #places: readonly Place[];
   readonly #own: string;
 
   constructor(settings: NodePlacesSettings) {
     this.#places = nodePlaces(settings);
-    this.#own = ownFolderOf(settings.rootDirectory);
+    this.#own = nodeFolderOf(settings.rootDirectory);
   }
 
-  /** Gives a new node what manifests expect of any Linux. */
-  async prepare(nodeName: string): Promise<void> {
-    if (await exists(this.#own)) {
-      return;
-    }
-    const draft = `${this.#own}.new`;
-    const at = (path: string): string => join(draft, path);
-    await rm(draft, { recursive: true, force: true });
-    for (const folder of [...usualFolders, ...temporaryFolders]) {
-      await makeFolders(at(folder), 0o755);
-    }
-    for (const folder of temporaryFolders) {
-      await chmod(at(folder), 0o1777);
-    }
-    const copies = copiedFiles.map(async (name) => {
-      const original = join('/etc', name);
-      if (await exists(original)) await writeAtomically(at(`etc/${name}`), readBytes(original), 0o644);
-    });
-    await allSettledOrThrow([...copies, writeAtomically(at('etc/hostname'), `${nodeName}\n`, 0o644)]);
-    await symlink('../run', at('var/run'));
-    await renameDurably(draft, this.#own);
-  }
-
-  /** @throws VolumeError for a loop of symbolic links */
+  /** @throws VolumeError for a loop of symbolic links, or if a folder of the user is missing */
   async locate(asked: string): Promise<Located> {
     const { path, place } = await this.#follow(asked);
-    return {
-      path: pathIn(place, path),
-      readOnly: place.isSystem === true,
-      parts: place.path === '/' ? await this.#partsBelow(path) : [],
-    };
+    await assertShared(place);
+    const isSystem = place.isSystem === true;
+    return { path: pathIn(place, path), readOnly: isSystem, isSystem, parts: await this.#partsBelow(path, place) };
   }
 
   /** The path of the node without symbolic links, and the place that has it. */
@@ -122,25 +89,69 @@ export class NodeFiles {
     return place.path === '/proc' && /^\w+:/.test(target ?? '') ? undefined : target;
   }
 
-  /** The places that a volume of this folder shows too. Each gets its mount point, since the volume may be read-only. */
-  async #partsBelow(folder: string): Promise<readonly VolumePart[]> {
-    const parts: VolumePart[] = [];
-    const listed = this.#places.filter(({ path, isUnlisted }) => !isUnlisted && isBelow(path, folder));
-    for (const place of listed) {
-      const stats = await stat(place.onMachine).catch(unlessUnresolvable);
-      const isNested = listed.some(({ path }) => path !== place.path && isBelow(place.path, path));
-      if (stats === undefined || isNested || (await this.#hasLink(place.path))) continue;
-      await ensureMountPoint(join(this.#own, place.path), stats.isDirectory());
-      parts.push({ subPath: relative(folder, place.path), path: place.onMachine, readOnly: place.isSystem === true });
+  /** The places that a volume of this folder shows too, outermost first. */
+  async #partsBelow(folder: string, outermost: Place): Promise<readonly VolumePart[]> {
+    const below = this.#places.filter(
+      ({ path, isUnlisted }) => !isUnlisted && path !== folder && isBelow(path, folder),
+    );
+    const shown: Place[] = [];
+    for (const place of below.toSorted((one, other) => one.path.length - other.path.length)) {
+      const outer = shown.findLast(({ path }) => isBelow(place.path, path)) ?? outermost;
+      // A folder of the user shows what it has, and only another folder of the user covers a part of it.
+      const isHidden = outer.path === place.path || (outer.isShared && !place.isShared);
+      if (!isHidden && (await this.#prepare(place, outer))) {
+        shown.push(place);
+      }
     }
-    return parts;
+    return shown.map(({ path, onMachine, isSystem = false }) => ({
+      subPath: relative(folder, path),
+      path: onMachine,
+      // Its devices can still be written, but whoever cleans up a volume of / does not delete them.
+      readOnly: isSystem || onMachine === '/dev',
+      isSystem,
+    }));
   }
 
-  /** Whether a pod has made this path of the node's folder, or a folder above it, a symbolic link. */
-  async #hasLink(path: string): Promise<boolean> {
-    const stats = await lstat(join(this.#own, path)).catch(unlessUnresolvable);
-    return stats?.isSymbolicLink() === true || (path !== '/' && (await this.#hasLink(dirname(path))));
+  /**
+   * Gives a place its mount point, since the volume may be read-only.
+   * @returns whether it can be shown inside the outer place
+   */
+  async #prepare(place: Place, outer: Place): Promise<boolean> {
+    await assertShared(place);
+    if (isBelow(place.onMachine, this.#own)) {
+      // Without this place, the volume would show what the machine has there.
+      if (await hasLink(this.#own, place.onMachine)) {
+        throw new VolumeError(`${place.path} of the node is a symbolic link`);
+      }
+      await ensureMountPoint(place.onMachine, true);
+    }
+    const stats = await stat(place.onMachine).catch(unlessUnresolvable);
+    const point = pathIn(outer, place.path);
+    if (stats === undefined || (await hasLink(outer.onMachine, point))) {
+      return false;
+    }
+    if (!outer.isShared && (outer.isSystem || isOfMachine(outer.path))) {
+      return exists(point);
+    }
+    await ensureMountPoint(point, stats.isDirectory());
+    return true;
   }
+}
+
+/** The kubelet or the runtime would otherwise make an empty folder in its place. */
+async function assertShared({ isShared, path, onMachine }: Place): Promise<void> {
+  if (isShared && !(await exists(onMachine))) {
+    throw new VolumeError(`${path} of the node is the folder ${onMachine} of its machine, which does not exist`);
+  }
+}
+
+/** Whether the path, or a folder between it and `top`, is a symbolic link, as a pod may have made one. */
+async function hasLink(top: string, path: string): Promise<boolean> {
+  if (path === top) {
+    return false;
+  }
+  const stats = await lstat(path).catch(unlessUnresolvable);
+  return stats?.isSymbolicLink() === true || hasLink(top, dirname(path));
 }
 
 async function exists(path: string): Promise<boolean> {

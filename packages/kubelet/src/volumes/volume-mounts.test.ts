@@ -66,6 +66,7 @@ it.runIf(process.platform === 'linux')('a volume that has gone since its set-up 
     volumeMounts({
       container: { name: 'c', volumeMounts: [{ name: 'data', mountPath: '/data' }] },
       volumes: new Map([['data', volume]]),
+      paths: podPaths(tmpdir(), 'u'),
     });
   await expect(mount(files('/no/such/folder'))).rejects.toThrow(
     'cannot mount volume "data": path "/no/such/folder" does not exist',
@@ -103,4 +104,25 @@ it.runIf(process.platform === 'linux').each([
   });
   const shown = made.map((mount) => `${mount.containerPath} ${mount.readOnly ? 'ro' : 'rw'} ${mount.propagation}`);
   expect(shown).toEqual(expected);
+});
+
+it.runIf(process.platform === 'linux')('a part that has parts does not propagate them to the machine', async () => {
+  countReads();
+  const parts = [
+    { subPath: 'sys', path: '/sys', readOnly: false },
+    { subPath: 'sys/own', path: tmpdir(), readOnly: false },
+  ];
+  const mount = (options) =>
+    volumeMounts({
+      container: {
+        name: 'c',
+        volumeMounts: [{ name: 'root', mountPath: '/host', mountPropagation: 'Bidirectional', ...options }],
+      },
+      volumes: new Map([['root', { ...files(tmpdir()), parts }]]),
+      paths: podPaths(tmpdir(), 'u'),
+      run: async () => '',
+    });
+  const shown = (mounts) => mounts.map(({ containerPath, propagation }) => `${containerPath} ${propagation}`);
+  expect(shown(await mount({}))).toEqual(['/host rslave', '/host/sys rslave', '/host/sys/own rshared']);
+  expect(shown(await mount({ subPath: 'sys' }))).toEqual(['/host rslave', '/host/own rshared']);
 });

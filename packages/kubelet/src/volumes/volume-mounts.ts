@@ -14,7 +14,8 @@ import { makeMountPoints, visibleMounts } from './mount/mount-points.ts';
 import { mountTable } from './mount/mounts.ts';
 import { assertResponsive } from './mount/network-filesystem.ts';
 import type { PodPaths } from './mount/paths.ts';
-import { mountSubPath, unlessUnresolvable } from './mount/sub-path.ts';
+import { mountViews, type View } from './mount/read-only-views.ts';
+import { existingSubPath, mountSubPath, unlessUnresolvable } from './mount/sub-path.ts';
 import { subPathOf } from './plan/sub-path.ts';
 import { VolumeError } from './plan/volume-payload.ts';
 
@@ -31,6 +32,10 @@ export interface MountInputs {
 interface Prepared extends MountInputs {
   /** Read once for all mounts of the container. */
   readonly table: Promise<readonly MountEntry[]>;
+}
+
+interface PlannedMount extends Mount {
+  readonly isSystem: boolean;
 }
 
 export async function volumeMounts(inputs: MountInputs): Promise<readonly Mount[]> {
@@ -86,30 +91,63 @@ async function volumeMount(mount: VolumeMount, index: number, inputs: Prepared):
   await assertPresent(volume, mount);
   const { source, sub, parts } = narrowed(volume, subPathOf(mount, inputs.lookUp) ?? '');
   const table = await inputs.table;
+  const target = inputs.paths.subPath(volume.persistentName ?? mount.name, container.name, index);
+  const containerPath = resolve('/', mount.mountPath);
+  const readOnly = volume.keepsOptions !== true && (mount.readOnly === true || source.readOnly);
   // The mounts of the parts would propagate to the machine, and stay there.
-  const follows = parts.length > 0 && mount.mountPropagation === 'Bidirectional';
-  const asFollower: VolumeMount = follows ? { ...mount, mountPropagation: 'HostToContainer' } : mount;
-  const whole: Mount = {
-    hostPath: await hostPathOf(source, sub, mount, index, inputs),
-    containerPath: resolve('/', mount.mountPath),
-    readOnly: volume.keepsOptions !== true && (mount.readOnly === true || source.readOnly),
-    propagation: propagationOf(asFollower, source.path, table),
+  const asFollower: VolumeMount =
+    mount.mountPropagation === 'Bidirectional' ? { ...mount, mountPropagation: 'HostToContainer' } : mount;
+  const whole: PlannedMount = {
+    hostPath: await hostPathOf(source, sub, mount, target, inputs),
+    containerPath,
+    readOnly,
+    propagation: propagationOf(parts.length > 0 ? asFollower : mount, source.path, table),
     relabel: volume.relabel === true,
+    isSystem: source.isSystem === true,
   };
-  const taken = (container.volumeMounts ?? []).map(({ mountPath }) => resolve('/', mountPath));
-  const ofParts = parts.map(({ subPath, path, readOnly }): Mount => {
-    const isShared = !readOnly && mountAt(table, path)?.shared === true;
+  const ofParts = parts.map((part): PlannedMount => {
+    const hasParts = parts.some((other) => other !== part && isBelow(other.subPath, part.subPath));
+    const isShared = !part.readOnly && !hasParts && mountAt(table, part.path)?.shared === true;
     return {
-      hostPath: path,
-      containerPath: join(whole.containerPath, subPath),
-      readOnly: readOnly || whole.readOnly,
-      propagation: propagationOf(isShared ? mount : asFollower, path, table),
+      hostPath: part.path,
+      containerPath: join(containerPath, part.subPath),
+      readOnly: part.readOnly || mount.readOnly === true || volume.readOnly,
+      propagation: propagationOf(isShared ? mount : asFollower, part.path, table),
       relabel: false,
+      isSystem: part.isSystem,
     };
   });
   // Another volume inside this one hides the parts below it.
-  const inner = taken.filter((path) => path !== whole.containerPath && isBelow(path, whole.containerPath));
-  return [whole, ...ofParts.filter(({ containerPath }) => !inner.some((path) => isBelow(containerPath, path)))];
+  const taken = (container.volumeMounts ?? []).map(({ mountPath }) => resolve('/', mountPath));
+  const inner = taken.filter((path) => path !== containerPath && isBelow(path, containerPath));
+  const visible = ofParts.filter((part) => !inner.some((path) => isBelow(part.containerPath, path)));
+  return withViews([whole, ...visible], target, inputs).catch((cause: unknown) => {
+    throw new ContainerConfigError(`cannot mount volume "${mount.name}" read-only: ${messageOf(cause)}`, { cause });
+  });
+}
+
+/** Replaces each folder of the machine's system with a read-only view of it. A file has no mounts below it, and needs none. */
+async function withViews(
+  planned: readonly PlannedMount[],
+  target: string,
+  { run, table }: Prepared,
+): Promise<readonly Mount[]> {
+  const mounts: Mount[] = [];
+  const views: View[] = [];
+  for (const [index, { isSystem, ...mount }] of planned.entries()) {
+    if (!isSystem) {
+      mounts.push(mount);
+      continue;
+    }
+    const isFolder = (await stat(mount.hostPath)).isDirectory();
+    const hostPath = isFolder ? `${target}-${index}` : mount.hostPath;
+    if (isFolder) {
+      views.push({ folder: mount.hostPath, target: hostPath });
+    }
+    mounts.push({ ...mount, hostPath, readOnly: true, propagation: 'private' });
+  }
+  await mountViews(run, views, table);
+  return mounts;
 }
 
 /** What a subPath selects of a volume with parts: a path in one of them, or one that has some of them below it. */
@@ -119,17 +157,16 @@ function narrowed(
 ): { readonly source: HostVolume; readonly sub: string; readonly parts: readonly VolumePart[] } {
   const { parts = [] } = volume;
   const selected = resolve('/', sub);
-  const around = parts.find(({ subPath }) => isBelow(selected, `/${subPath}`));
-  if (around !== undefined) {
-    const source = { ...volume, path: around.path, readOnly: volume.readOnly || around.readOnly };
-    return { source, sub: relative(`/${around.subPath}`, selected), parts: [] };
+  const below = parts
+    .filter(({ subPath }) => `/${subPath}` !== selected && isBelow(`/${subPath}`, selected))
+    .map((part) => ({ ...part, subPath: relative(selected, `/${part.subPath}`) }));
+  const around = parts.findLast(({ subPath }) => isBelow(selected, `/${subPath}`));
+  if (around === undefined) {
+    return { source: volume, sub, parts: below };
   }
-  const below = parts.filter(({ subPath }) => isBelow(`/${subPath}`, selected));
-  return {
-    source: volume,
-    sub,
-    parts: below.map((part) => ({ ...part, subPath: relative(selected, `/${part.subPath}`) })),
-  };
+  const { path, readOnly, isSystem } = around;
+  const source = { ...volume, path, readOnly: volume.readOnly || readOnly, isSystem };
+  return { source, sub: relative(`/${around.subPath}`, selected), parts: below };
 }
 
 /**
@@ -146,13 +183,12 @@ async function hostPathOf(
   volume: HostVolume,
   sub: string,
   mount: VolumeMount,
-  index: number,
-  inputs: Prepared,
+  target: string,
+  { run, table }: Prepared,
 ): Promise<string> {
-  const { container, paths, run, table } = inputs;
   if (!sub) return volume.path;
   try {
-    const target = paths.subPath(volume.persistentName ?? mount.name, container.name, index);
+    if (volume.isSystem === true) return await existingSubPath(volume.path, sub);
     return await mountSubPath(run, volume.path, sub, target, table);
   } catch (error) {
     if (error instanceof ContainerConfigError) throw error;

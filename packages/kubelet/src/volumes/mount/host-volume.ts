@@ -18,7 +18,9 @@ export interface HostVolume {
   readonly mayBeMissing?: boolean;
   /** A supplemental group for the pod's containers. */
   readonly group?: number;
-  /** What is mounted inside it, where a node that shares its machine has its files in several places. */
+  /** Its files are those of a machine that the node shares, so containers get a read-only view of them. */
+  readonly isSystem?: boolean;
+  /** What is mounted inside it, outermost first, where a node that shares its machine has its files in several places. */
   readonly parts?: readonly VolumePart[];
 }
 
@@ -27,6 +29,7 @@ export interface VolumePart {
   readonly subPath: string;
   readonly path: string;
   readonly readOnly: boolean;
+  readonly isSystem: boolean;
 }
 
 /** A pod's volumes by name. */

@@ -7,6 +7,7 @@ import { dirname, join, sep } from 'node:path';
 import { makeFolders } from '@wherry/daemon';
 import { hasCode } from '@wherry/formats';
 import type { RunCommand } from '../../host/commands.ts';
+import { isBelow } from '../../plugins/node-places.ts';
 import { ContainerConfigError } from '../../podspec/environment.ts';
 import { mountTable, unmountBelow } from './mounts.ts';
 
@@ -43,14 +44,29 @@ export async function mountSubPath(
   return target;
 }
 
+/**
+ * The real path of a subPath in a volume that no pod can change, and in which nothing may be created.
+ * @throws ContainerConfigError when the path is missing, or leads out of the volume
+ */
+export async function existingSubPath(volume: string, sub: string): Promise<string> {
+  const root = await realpath(volume);
+  const found = await realpath(join(root, sub)).catch(unlessUnresolvable);
+  if (found === undefined) {
+    throw new ContainerConfigError(
+      `failed to prepare subPath for volumeMount: subPath "${sub}" does not exist, and its volume is read-only`,
+    );
+  }
+  if (!isBelow(found, root)) throw leavesVolume(sub);
+  return found;
+}
+
 const leavesVolume = (sub: string): ContainerConfigError =>
   new ContainerConfigError(`failed to prepare subPath for volumeMount: subPath "${sub}" is outside its volume`);
 
 /** Resolves the path's current symlinks, and creates missing directories. */
 async function resolveInside(root: string, sub: string): Promise<string> {
-  const isInside = (path: string): boolean => path === root || path.startsWith(root === sep ? sep : root + sep);
   const wanted = join(root, sub);
-  if (!isInside(wanted)) throw leavesVolume(sub);
+  if (!isBelow(wanted, root)) throw leavesVolume(sub);
   const missing: string[] = [];
   for (let path = wanted; ; path = dirname(path)) {
     const found = await realpath(path).catch(unlessUnresolvable);
@@ -58,7 +74,7 @@ async function resolveInside(root: string, sub: string): Promise<string> {
       missing.unshift(path.slice(dirname(path).length + 1));
       continue;
     }
-    if (found === undefined || !isInside(found)) throw leavesVolume(sub);
+    if (found === undefined || !isBelow(found, root)) throw leavesVolume(sub);
     if (missing.length === 0) return found;
     return makeSubFolders(root, found, missing, sub);
   }
