@@ -288,10 +288,18 @@ select_iptables() {
   done
 }
 
+# Before version 28, Docker lets other hosts reach a port that it publishes on loopback. Their packets keep their source
+# address, whereas those of the engine's host come from the network's gateway.
+keep_out_neighbours() {
+  [ -n "${WHERRY_CLIENTS:-}" ] || return 0
+  iptables -w -A INPUT -i eth+ -d "$WHERRY_CLIENTS" ! -s "$WHERRY_CLIENTS" -m conntrack --ctstate NEW -j DROP
+}
+
 # Hosts a whole cluster, for a user who is not root on the engine's host: `wherry up` runs in this container.
 cluster() {
   prepare_for_engine
   select_iptables
+  keep_out_neighbours
   # Docker switches IPv6 off in a container whose network has none; a dual-stack cluster makes its own.
   for setting in /proc/sys/net/ipv6/conf/all/disable_ipv6 /proc/sys/net/ipv6/conf/default/disable_ipv6; do
     if [ -f $setting ]; then echo 0 >$setting; fi

@@ -393,7 +393,7 @@ const full: Queue = [
     name: 'containers/netns',
     what: 'every `*.netns.test.ts`: Service rules and policies in a real kernel',
     load: 'waits',
-    packages: ['nftables', 'iptables', 'iproute2', 'conntrack'],
+    packages: ['nftables', 'iptables', 'iproute2', 'conntrack', 'haproxy'],
   },
   {
     name: 'containers/monitoring',

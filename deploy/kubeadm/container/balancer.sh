@@ -1,10 +1,13 @@
 #!/bin/sh
 # Runs HAProxy in front of the machines: on port 6443 for the API servers, and on each published port.
 #   balancer.sh 'SERVER...' 'NODE...' [PORT:TARGET]...
+# With WHERRY_CLIENTS, a range, it closes the connections that come from any other.
 set -eu
 servers=$1
 nodes=$2
 shift 2
+guard=
+[ -z "${WHERRY_CLIENTS:-}" ] || guard="tcp-request connection reject unless { src $WHERRY_CLIENTS }"
 
 {
   cat <<END
@@ -22,13 +25,14 @@ defaults
   default-server inter 2s downinter 500ms rise 1 fall 2
 listen api
   bind :6443
+  $guard
   option httpchk GET /healthz
 END
   # A single API server gets the requests whatever its health, so that clients see its own answers.
   case $servers in *' '*) check='check check-ssl verify none' ;; *) check= ;; esac
   for address in $servers; do echo "  server $address $address:6443 $check"; done
   for published in "$@"; do
-    printf 'listen port-%s\n  bind :%s\n  retries 20\n' "${published%:*}" "${published%:*}"
+    printf 'listen port-%s\n  bind :%s\n  %s\n  retries 20\n' "${published%:*}" "${published%:*}" "$guard"
     # The health port of kube-proxy, as a cloud's balancer checks it. A check of the target would reach the pods.
     for address in $nodes; do echo "  server $address $address:${published#*:} check port 10256"; done
   done

@@ -8,6 +8,7 @@ import {
   checkFirewall,
   checkInotify,
   checkKernel,
+  checkLoopback,
   checkMachinesInotify,
   checkNodeJs,
   checkPacketFilters,
@@ -81,4 +82,18 @@ test('the firewall is opened for the ranges of the cluster, unless a VPN has one
 test('only an engine with little memory gets a line', () => {
   const verdicts = [2 * GIB, 4 * GIB, undefined].map((bytes) => checkEngineMemory(bytes)?.verdict);
   expect(verdicts).toEqual(['warn', undefined, undefined]);
+});
+
+const debian = { ServerVersion: '26.1.5', OperatingSystem: 'Debian GNU/Linux 13' };
+
+test.each([
+  [debian, false, 'ok', /^free\. Docker before 28 .* cannot close docker-compose's$/],
+  [debian, true, 'warn', /also these\. Fix: run "wherry up"/],
+  [{ ...debian, ServerVersion: '28.0.0' }, true, 'ok', /^free$/],
+  [{ ...debian, OperatingSystem: 'Docker Desktop' }, true, 'ok', /^free$/],
+  [{ ...debian, SecurityOptions: ['name=rootless'] }, true, 'ok', /^free$/],
+  [undefined, false, 'ok', /^free$/],
+])('ports on loopback of %j, open to any client: %s, are %s', (info, isOpen, verdict, text) => {
+  const check = checkLoopback({ name: 'ports', verdict: 'ok', finding: 'free' }, info, isOpen);
+  expect([check.verdict, describeCheck(check)]).toEqual([verdict, expect.stringMatching(text)]);
 });

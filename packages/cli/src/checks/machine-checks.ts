@@ -3,6 +3,8 @@
 import { DEFAULT_CLUSTER, hintFor } from '@wherry/presets';
 import type { DataPlane } from '../daemons/data-plane.ts';
 import { type EngineDecision, oldKernel } from '../engine/decide.ts';
+import type { EngineInfo } from '../engine/docker.ts';
+import { exposesLoopbackPorts } from '../engine/loopback-ports.ts';
 import { findOverlap, type TakenRange } from '../state/ranges/ranges.ts';
 import { type Check, fail, ok, warn } from './check.ts';
 
@@ -155,6 +157,27 @@ export function checkEngineMemory(memoryBytes: number | undefined): Check | unde
     `the engine has ${(memoryBytes / 2 ** 30).toFixed(1)} GiB, and one control plane takes 0.5 GiB, or 0.9 GiB with the official programs`,
     'for several control planes or for machines, give the engine or its virtual machine 4 GiB',
   );
+}
+
+/**
+ * Adds to the check of the ports whether other hosts can reach them.
+ * @param isOpen whether the cluster has a container that publishes ports and accepts any client
+ */
+export function checkLoopback(
+  ports: Check,
+  info: EngineInfo | undefined,
+  isOpen: boolean,
+  cluster = DEFAULT_CLUSTER,
+): Check {
+  if (ports.verdict !== 'ok' || info === undefined || !exposesLoopbackPorts(info)) {
+    return ports;
+  }
+  const flaw = 'Docker before 28 lets neighbours on its network reach ports that it publishes on 127.0.0.1';
+  if (isOpen) {
+    const cure = `run ${hintFor(cluster, 'up')}, which closes them, or upgrade Docker`;
+    return warn(ports.name, `${ports.finding}. ${flaw}, also these`, cure);
+  }
+  return ok(ports.name, `${ports.finding}. ${flaw}: Wherry closes those of "up", but cannot close docker-compose's`);
 }
 
 export interface Resolver {

@@ -7,12 +7,14 @@ import { Exit, Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type Docker from 'dockerode';
 import { type Check, ok } from '../checks/check.ts';
+import { checkLoopback } from '../checks/machine-checks.ts';
 import type { ClusterContainer } from '../container/cluster-container.ts';
 import { dialIn } from '../container/exec.ts';
 import { hostPorts } from '../container/record.ts';
 import { printWrapped } from '../context/columns.ts';
 import type { Context } from '../context/context.ts';
-import { dockerThrough } from '../engine/docker.ts';
+import { dockerThrough, type EngineInfo } from '../engine/docker.ts';
+import { acceptsAnyClient } from '../engine/loopback-ports.ts';
 import * as checks from '../operations/doctor.ts';
 import { engineImage, type ImportOptions, importWith, isArchiveFile, loadArchive } from '../operations/image.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
@@ -36,22 +38,23 @@ export async function doctor(context: Context, container: ClusterContainer, outp
   const { layout, record } = container;
   const { info, where, check } = await checks.examineEngine(context, layout, record.engine, true);
   if (info !== undefined && (await container.isRunning())) {
-    return checks.showChecks(context, await checkInside(container, where), output);
+    return checks.showChecks(context, await checkInside(container, info, where), output);
   }
-  const ports = await checks.checkPorts(layout, hostPorts(record), false);
+  const ports = checkLoopback(await checks.checkPorts(layout, hostPorts(record), false), info, false);
   const machine = [check, ...checks.checksFromEngineInfo(info), ports, ...checks.checkDiskAndNodeJs(context, layout)];
   checks.showChecks(context, [...machine, checks.clusterIsDown(layout)], output);
 }
 
 /** Runs the checks inside the container, and substitutes the host's results for the engine and the ports. */
-async function checkInside(container: ClusterContainer, engine: string): Promise<readonly Check[]> {
+async function checkInside(container: ClusterContainer, info: EngineInfo, engine: string): Promise<readonly Check[]> {
   const output: Buffer[] = [];
   const code = await container.wherry(['doctor', '-o', 'json'], (bytes) => {
     output.push(bytes);
   });
   if (code !== 0 && code !== checks.FAILED) throw new Exit(code);
   const inside: readonly Check[] = JSON.parse(Buffer.concat(output).toString()).checks;
-  const ports = await checks.checkPorts(container.layout, hostPorts(container.record), true);
+  const listening = await checks.checkPorts(container.layout, hostPorts(container.record), true);
+  const ports = checkLoopback(listening, info, await acceptsAnyClient(container.handle), container.layout);
   const runs = ok('engine', `${engine}; the cluster runs inside container ${container.record.container}`);
   return inside.map(
     (check) => (check.verdict === 'ok' && [runs, ports].find(({ name }) => name === check.name)) || check,

@@ -11,6 +11,7 @@ import { releaseDigest } from '../bundles/release.ts';
 import type { Context } from '../context/context.ts';
 import { connectEngine, hasStatus, isLocalSocket, unlessMissing } from '../engine/docker.ts';
 import { containerProxies } from '../engine/endpoint.ts';
+import { clientsSetting } from '../engine/loopback-ports.ts';
 import { HOME_LABEL, mtuOption, ROLE_LABEL } from '../nodes/network.ts';
 import { readOuterRanges, readSurroundings, takenCidrs } from '../nodes/taken-ranges.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
@@ -20,6 +21,7 @@ import { reserveSubnet } from '../state/ranges/subnet.ts';
 import { ENTRYPOINT, type ExecOptions, execIn } from './exec.ts';
 import { copyRelease, ensureClusterImage } from './image.ts';
 import { type ContainerRecord, hostFolders, hostPorts } from './record.ts';
+import { assertEngineHas, bindOf } from './shared-folders.ts';
 
 /** A hash of what cannot be changed in an existing container: its Wherry release, published ports and folders. */
 const DIGEST_LABEL = 'io.wherry.digest';
@@ -82,6 +84,9 @@ export class ClusterContainer {
     // A container that was never started may not have received the release.
     if (found?.Config.Labels[DIGEST_LABEL] !== digest || found.State.Status === 'created' || !isAttached) {
       const image = await ensureClusterImage(this.#context, this.record.engine, progress);
+      for (const folder of hostFolders(this.record)) {
+        await assertEngineHas(this.#context, this.docker, image, folder);
+      }
       if (found !== undefined) {
         const why = isAttached ? 'for another release, other ports or other folders' : 'that has lost its network';
         progress.note(`replacing the container ${why}: all pods restart, data stay`);
@@ -209,13 +214,22 @@ export class ClusterContainer {
     const byPort = <T>(value: (port: number) => T) =>
       Object.fromEntries(ports.map((port) => [`${port}/tcp`, value(port)]));
     const targets = { home, docker: '/var/lib/docker' };
+    const ofVolumes = volumes.map(
+      (name): Docker.MountSettings => ({
+        Type: 'volume',
+        Source: `${prefix}-${name}`,
+        Target: targets[name],
+        VolumeOptions: { NoCopy: true, Labels: labels, DriverConfig: { Name: 'local', Options: {} } },
+      }),
+    );
+    const clients = await clientsSetting(docker, prefix);
     await docker.createContainer(
       createRequest({
         name: record.container,
         Image: image,
         Cmd: ['cluster'],
         Hostname: `wherry-${layout.name}`,
-        Env: [`WHERRY_HOME=${home}`, `WHERRY_CLUSTER=${layout.name}`, 'WHERRY_IN_CONTAINER=true'],
+        Env: [`WHERRY_HOME=${home}`, `WHERRY_CLUSTER=${layout.name}`, 'WHERRY_IN_CONTAINER=true', ...clients],
         Labels: { ...labels, [DIGEST_LABEL]: digest, [PORT_LABEL]: String(record.port) },
         ExposedPorts: byPort(() => ({})),
         StopTimeout: STOP_SECONDS,
@@ -230,13 +244,7 @@ export class ClusterContainer {
           NetworkMode: prefix,
           PortBindings: byPort((port) => [{ HostIp: LOOPBACK, HostPort: String(port) }]),
           Tmpfs: { '/run': 'exec', '/tmp': 'exec' },
-          Binds: hostFolders(record).map((folder) => `${folder}:${folder}`),
-          Mounts: volumes.map((name) => ({
-            Type: 'volume',
-            Source: `${prefix}-${name}`,
-            Target: targets[name],
-            VolumeOptions: { NoCopy: true, Labels: labels, DriverConfig: { Name: 'local', Options: {} } },
-          })),
+          Mounts: [...ofVolumes, ...hostFolders(record).map(bindOf)],
         },
       }),
     );

@@ -3,7 +3,7 @@
 
 import { createReadStream } from 'node:fs';
 import { basename, join } from 'node:path';
-import { withoutUndefined } from '@wherry/formats';
+import { omit, withoutUndefined } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Exit, Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
@@ -17,15 +17,16 @@ import { readOuterRanges } from '../nodes/taken-ranges.ts';
 import { findOfficialPrograms } from '../official/find-programs.ts';
 import { checkOfficialFlags } from '../official/refusals.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
-import { changeMounts } from '../specs/mounts.ts';
+import { changeMounts, isRemoval, sharesAllFiles } from '../specs/mounts.ts';
 import { chooseApiserverPort, isFree, portInUse } from '../specs/ports.ts';
 import { changePublished } from '../specs/published-ports.ts';
-import { checkFlags, NODES_DEFAULT, type UpFlags } from '../state/config.ts';
+import { checkFlags, type Mount, NODES_DEFAULT, type UpFlags } from '../state/config.ts';
 import { hasRecord } from '../state/folder-contents.ts';
 import { unlessDamaged } from '../state/format-version.ts';
 import { updateKubeconfig } from '../state/kubeconfig-file.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { chosenComponents } from '../state/official.ts';
+import { readConfig } from '../state/stored-config.ts';
 import { ClusterContainer, PORT_LABEL } from './cluster-container.ts';
 import { warnOfLostVolumes } from './lost-volumes.ts';
 import { moveIn } from './move-in.ts';
@@ -39,6 +40,7 @@ import {
   writeContainerRecord,
 } from './record.ts';
 import { copyRegistrySettings } from './registry-settings.ts';
+import { innerMount } from './shared-folders.ts';
 import { accepts, startTunnel } from './tunnel.ts';
 
 /** Creates or starts the container and runs `up` in it. If a first `up` fails and leaves no cluster, all is removed. */
@@ -54,11 +56,12 @@ export async function upInContainer(
   const programs = await officialProgramsOnHost(context, flags, progress);
   const recorded = unlessDamaged(() => readContainerRecord(layout));
   const before = recorded ?? (await newRecord(context, layout, engine, flags.port));
+  const mounts = wantedMounts(layout, before, flags.mount);
   const wanted = {
-    ...before,
+    ...omit(before, 'mounts'),
     port: flags.port ?? before.port,
     published: changePublished(before.published, flags.publish ?? []),
-    ...(flags.mount !== undefined && { mounts: changeMounts(before.mounts, flags.mount) }),
+    ...(mounts.length > 0 && { mounts }),
   };
   if (hostFolders(wanted).length > 0 && !isLocalSocket(engine.host)) {
     throw new Failure(`Cannot use --mount: the engine at ${engine.host} does not have this computer's folders`);
@@ -91,6 +94,7 @@ export async function upInContainer(
         input: createReadStream(program),
       });
     }
+    const removals = (flags.mount ?? []).filter(isRemoval);
     const { officialDir: _onHost, ...others } = flags;
     const inner: UpFlags = {
       // Force the docker runtime: if the inner engine does not start, fail instead of falling back to hollow nodes.
@@ -98,7 +102,7 @@ export async function upInContainer(
       ...others,
       ...(programs.length > 0 && { officialDir }),
       port: wanted.port,
-      mount: [...(flags.mount ?? []), ...(wanted.mounts ?? []).map(({ folder, path }) => `${folder}:${path}`)],
+      mount: [...removals, ...mounts.map(innerMount)],
       bindAddress: address,
       // Pods reach the host's networks through the container, unless they have such addresses themselves.
       ...(isLocalSocket(engine.host) && { outerRanges: await readOuterRanges(context) }),
@@ -119,6 +123,21 @@ export async function upInContainer(
     }
     throw error;
   }
+}
+
+/** A cluster that moves in from this host brings its mounts. */
+function wantedMounts(layout: ClusterLayout, before: ContainerRecord, changes?: readonly string[]): readonly Mount[] {
+  const recorded = before.mounts ?? readConfig(layout)?.mounts;
+  const added = changeMounts(
+    [],
+    changes?.filter((change) => !isRemoval(change)),
+  );
+  if (sharesAllFiles(added) && !sharesAllFiles(recorded)) {
+    throw new Failure(
+      'Cannot use --mount / for a cluster inside a container, which does not have all files of this computer: name the folders',
+    );
+  }
+  return changeMounts(recorded, changes);
 }
 
 /** The programs that `--official` names. They are found on the host and copied in, so they must be built for Linux. */

@@ -20,7 +20,7 @@ export interface ContainerRecord {
   /** The API port, the same on the host and in the container. */
   readonly port: number;
   readonly published: readonly PublishedPort[];
-  /** Their folders are mounted into the container at the same paths. */
+  /** Their folders are the computer's. */
   readonly mounts?: readonly Mount[];
   /** The process that forwards the ports when the engine's published ports are not reachable from this machine. */
   readonly tunnel?: ProcessIdentity;

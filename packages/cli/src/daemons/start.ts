@@ -26,8 +26,8 @@ export function daemonProgram(context: Context, kind: DaemonKind): Promise<strin
 }
 
 /** The file that this daemon runs: upstream's program, or a bundle. */
-export const specProgram = async (context: Context, { official, kind }: DaemonSpec): Promise<string> =>
-  official?.path ?? (kind === 'containerd' ? kind : daemonProgram(context, kind));
+export const specProgram = async (context: Context, { official, script, kind }: DaemonSpec): Promise<string> =>
+  official?.path ?? script ?? (kind === 'containerd' ? kind : daemonProgram(context, kind));
 
 /** Above the IDs that distributions give to users and groups, and below those of systemd's dynamic users. */
 const FIRST_GROUP_ID = 60_600;

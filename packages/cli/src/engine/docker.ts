@@ -150,15 +150,19 @@ export async function probeEngine(endpoint: Endpoint, signal: AbortSignal): Prom
   const abortSignal = AbortSignal.any([signal, AbortSignal.timeout(INFO_MS_MAX)]);
   const docker = connectEngine(endpoint);
   try {
-    const [info, version] = await Promise.all([
-      getJson<EngineInfo>(docker, '/info', abortSignal),
-      unlessMissing(getJson<Docker.DockerVersion>(docker, '/version', abortSignal)),
-    ]);
-    return { kind: 'answers', info: { ...info, Components: version?.Components } };
+    return { kind: 'answers', info: await readEngineInfo(docker, abortSignal) };
   } catch (error) {
     signal.throwIfAborted();
     return hasCode(error, 'EACCES') ? { kind: 'denied' } : { kind: 'absent', why: describeError(error) };
   }
+}
+
+export async function readEngineInfo(docker: Docker, signal = AbortSignal.timeout(INFO_MS_MAX)): Promise<EngineInfo> {
+  const [info, version] = await Promise.all([
+    getJson<EngineInfo>(docker, '/info', signal),
+    unlessMissing(getJson<Docker.DockerVersion>(docker, '/version', signal)),
+  ]);
+  return { ...info, Components: version?.Components };
 }
 
 const VERSION_MS_MAX = 3000;

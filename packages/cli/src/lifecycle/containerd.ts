@@ -1,8 +1,9 @@
 // Starts and stops the nodes of `--runtime containerd`.
 
-import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { findSystemProgram, nodeFolderOf, prepareNodeFolder } from '@wherry/daemon';
 import { architectureOf, type ImageSource, sandboxImage } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import { holdOn, timings } from '@wherry/presets';
@@ -13,16 +14,19 @@ import { type Say, writeGenerated } from '../host/generated-file.ts';
 import { runProgram } from '../host/run-program.ts';
 import { endContainers, ensureNodeImages, waitForContainerd } from '../nodes/containerd.ts';
 import { containerdConfigFiles } from '../specs/containerd.ts';
+import { containerdScript, containerdScriptPath, hasNodeRoots } from '../specs/node-root.ts';
 import { officialKubeletFiles, officialKubeletPaths } from '../specs/official-kubelet.ts';
 import { type ClusterConfig, nodeAddresses, nodeNames, nodeNetwork } from '../state/config.ts';
 import { faultsInForce } from '../state/fault-records.ts';
 import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
 import { cniFolderWith } from './node-programs.ts';
-import { readUsersKubeletFiles } from './official-kubelet-files.ts';
+import { readUsersKubeletFiles, usersKubeletPaths } from './official-kubelet-files.ts';
 import { removeFolder } from './remove-folder.ts';
 
 /** containerd's limit for a socket's path, less the ".ttrpc" of its second socket. */
 const SOCKET_BYTES_MAX = 104 - 6;
+
+const runtimePrograms = ['containerd', 'containerd-shim-runc-v2', 'runc'];
 
 /** containerd puts its paths into URLs, and into the options of overlay mounts. */
 const UNUSABLE_FOR_CONTAINERD = /[,:]|%(?![0-9a-f]{2})/i;
@@ -41,24 +45,37 @@ export function checkContainerdFolder({ folder }: ClusterLayout, config: Cluster
 }
 
 /** @throws Failure if the cluster's folder is too deep for a socket */
-export async function writeContainerdFiles(layout: ClusterLayout, config: ClusterConfig, say: Say): Promise<void> {
+export async function writeContainerdFiles(
+  context: Context,
+  layout: ClusterLayout,
+  config: ClusterConfig,
+  say: Say,
+): Promise<void> {
   const missing = missingCapabilities(readFileSync('/proc/self/status', 'utf8'));
   const runc = missing.length === 0 ? undefined : runtimeWrapper(missing);
   const program = config.official?.kubelet?.path;
   const plugins = program === undefined ? undefined : cniFolderWith('ptp');
   const user = program === undefined ? undefined : await readUsersKubeletFiles(config);
+  const readable = program === undefined ? [] : [program, ...(await usersKubeletPaths(config))];
+  const runtime = runtimePrograms.flatMap((name) => findSystemProgram(name, context.environment) ?? []);
   for (const [index, node] of nodeNames(config).entries()) {
     const { socket } = containerdFiles(layout, node);
     if (Buffer.byteLength(socket) > SOCKET_BYTES_MAX)
       throw new Failure(
         `Cannot start containerd: ${socket} is too long for a socket. Use a shorter WHERRY_HOME or --name`,
       );
-    const files = [
-      ...containerdConfigFiles(layout, node, nodeAddresses(config, index)[0] ?? '', runc, plugins),
-      ...(program === undefined
-        ? []
-        : officialKubeletFiles(config, layout, node, { program, timings: timings[config.profile].kubelet, user })),
-    ];
+    const files = [...containerdConfigFiles(layout, node, nodeAddresses(config, index)[0] ?? '', runc, plugins)];
+    if (program !== undefined) {
+      const inputs = { program, readable: withRealPaths(readable), timings: timings[config.profile].kubelet, user };
+      files.push(...officialKubeletFiles(config, layout, node, inputs));
+    }
+    if (hasNodeRoots(config)) {
+      await prepareNodeFolder(join(layout.data, node), node);
+      // A folder that is made later would not appear in the node.
+      await mkdir(containerdFiles(layout, node).registries, { recursive: true });
+      const programs = withRealPaths([...runtime, ...(plugins === undefined ? [] : [plugins])]);
+      files.push([containerdScriptPath(layout, node), containerdScript(config, layout, node, programs)]);
+    }
     await rm(officialKubeletPaths(layout, node).dropIns, { recursive: true, force: true });
     for (const [path, text] of files) {
       await mkdir(dirname(path), { recursive: true });
@@ -66,6 +83,10 @@ export async function writeContainerdFiles(layout: ClusterLayout, config: Cluste
     }
   }
 }
+
+/** A link is of no use in the node without its target. */
+const withRealPaths = (paths: readonly string[]): readonly string[] =>
+  paths.filter((path) => existsSync(path)).flatMap((path) => [path, realpathSync(path)]);
 
 /**
  * Readies a started containerd for its kubelet.
@@ -124,10 +145,12 @@ export async function powerOff(
 ): Promise<number> {
   const count = await endContainers(context, layout, node, graceMs);
   const { state } = containerdFiles(layout, node);
-  // Shims always put their sockets in /run.
+  // Shims always put their sockets in /run, which is the computer's or the node's.
   for (const file of globSync('io.containerd.runtime.v2.task/k8s.io/*/{address,bootstrap.json}', { cwd: state })) {
     const socket = /\/run\/containerd\/s\/[0-9a-f]+/.exec(readFileSync(join(state, file), 'utf8'))?.[0];
-    if (socket !== undefined) await rm(socket, { force: true });
+    if (socket === undefined) continue;
+    await rm(socket, { force: true });
+    await rm(join(nodeFolderOf(join(layout.data, node)), socket), { force: true });
   }
   await removeFolder(context, state);
   return count;

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
@@ -24,6 +25,9 @@ export async function restartDaemon(
   const found = findDaemon(layout, spec.name);
   const isStranded = found !== undefined && hasLostNode(found);
   if (found !== undefined && found.state !== 'gone' && !isStranded) return false;
+  if (spec.script !== undefined && !existsSync(spec.script)) {
+    throw new Failure(`Cannot start ${spec.name}: ${spec.script} is missing. ${hintFor(layout, 'up')} writes it`);
+  }
   const namespace = spec.namespace === undefined ? undefined : await findAnchorPid(context, layout, spec.namespace);
   if (isStranded) await stopDaemon(context, found);
   const program = await specProgram(context, spec);

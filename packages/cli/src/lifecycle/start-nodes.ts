@@ -47,10 +47,7 @@ export async function startNodes(
 ): Promise<AnchorPids> {
   const prepareFilter = async (): Promise<void> => {
     await network;
-    if (!isPrivate(config)) return admitNeighbours(context, layout.name);
-    const bridge = bridgeOf(await docker.getNetwork(networkName(layout.name)).inspect());
-    const ranges = [...nodeNetworks(config).map(({ cidr }) => cidr), ...clusterCidrFlag(config).split(',')];
-    await keepOutNeighbours(context, layout.name, bridge, ranges);
+    await filterNeighbours(context, docker, config, layout);
   };
   const prepareImage = async (): Promise<void> => {
     await ensureImages(docker, [sandboxImage(architectureOf((await docker.version()).Arch))]);
@@ -63,6 +60,19 @@ export async function startNodes(
     holdOnNode(faults, node) ? [] : startAnchor(node, index),
   );
   return new Map(await allSettledOrThrow(anchors));
+}
+
+/** Call it before a node boots: `down` and a reboot of this host remove the rules, and Docker may have none of its own. */
+export async function filterNeighbours(
+  context: Context,
+  docker: Docker,
+  config: ClusterConfig,
+  layout: ClusterLayout,
+): Promise<void> {
+  if (!isPrivate(config)) return admitNeighbours(context, layout.name);
+  const bridge = bridgeOf(await docker.getNetwork(networkName(layout.name)).inspect());
+  const ranges = [...nodeNetworks(config).map(({ cidr }) => cidr), ...clusterCidrFlag(config).split(',')];
+  await keepOutNeighbours(context, layout.name, bridge, ranges);
 }
 
 /**

@@ -34,10 +34,11 @@ import { specProgram } from '../daemons/start.ts';
 import { killOrphans } from '../daemons/stop.ts';
 import { dockerAt } from '../engine/docker.ts';
 import { engineFinder, type FindEngine } from '../engine/provider.ts';
+import { checkNetworkOpens } from '../nodes/network.ts';
 import { readSurroundings, type Surroundings } from '../nodes/taken-ranges.ts';
 import { findOfficialPrograms } from '../official/find-programs.ts';
 import { checkOfficialFlags } from '../official/refusals.ts';
-import { ALL_ADDRESSES, apiAddresses, LOOPBACK, publicAddress } from '../specs/addresses.ts';
+import { ALL_ADDRESSES, apiAddresses, isPrivate, LOOPBACK, publicAddress } from '../specs/addresses.ts';
 import { ensureIdentities } from '../specs/certificates.ts';
 import { readHostInfo } from '../specs/host-info.ts';
 import { manifestsFolder } from '../specs/node-specs.ts';
@@ -62,7 +63,7 @@ import { removeSurplusNodes, waitForHollowNodes } from './hollow-nodes.ts';
 import { neededBindAddress } from './joined-hosts.ts';
 import { electsLeader, type StartedLeaders, startLeaders } from './leaders.ts';
 import { ensureNodePrograms, setCniSample } from './node-programs.ts';
-import { checkUsersKubeletFiles } from './official-kubelet-files.ts';
+import { checkOfficialMounts, checkUsersKubeletFiles } from './official-kubelet-files.ts';
 import { dropCopiedTokens } from './origins/copied-credentials.ts';
 import { rejectForeignEtcd } from './origins/foreign-etcd.ts';
 import { flagsFromRemains, reportLostConfig } from './origins/lost-config.ts';
@@ -200,10 +201,13 @@ class Startup {
     };
     if (recorded === undefined) checkNodeControllers(config);
     if (config.runtime === 'containerd' && config.nodes > 0) checkContainerdFolder(this.#layout, config);
+    checkOfficialMounts(this.#layout, config, recorded, flags.mount);
     preflight(this.#context, config, this.#progress);
     const clash = nodeNetwork(config) && checkRanges(config, rangesOf(config), inUse);
     if (clash !== undefined) this.#progress.note(`${clash.name}: ${describeCheck(clash)}`);
     await checkPorts(this.#layout, config);
+    const host = isPrivate(config) ? undefined : await this.#engineHost(config);
+    if (host !== undefined) await checkNetworkOpens(dockerAt(host), this.#layout, config.bindAddress ?? ALL_ADDRESSES);
     if (config.etcd !== undefined && !flags.etcdAdopt) {
       await rejectForeignEtcd(this.#context, this.#layout, config.etcd, recorded?.etcd);
     }
@@ -385,7 +389,7 @@ class Startup {
     if (config.runtime !== 'containerd') return [];
     const context = this.#context;
     const layout = this.#layout;
-    await writeContainerdFiles(layout, config, (text) => this.#progress.note(text));
+    await writeContainerdFiles(context, layout, config, (text) => this.#progress.note(text));
     const own = specs.filter(({ kind }) => kind === 'containerd');
     const actions = await startDaemons(context, layout, own, pids, this.#undo);
     await allSettledOrThrow([...pids].map(([node, pid]) => prepareContainerd(context, layout, config, node, pid)));

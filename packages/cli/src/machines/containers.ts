@@ -1,5 +1,6 @@
 // The network, containers and volumes of a cluster of machines.
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { createRequest } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
@@ -7,11 +8,11 @@ import { tarStream } from '../container/image.ts';
 import { resourcePrefix } from '../container/record.ts';
 import { hasStatus, unlessMissing } from '../engine/docker.ts';
 import { containerProxies } from '../engine/endpoint.ts';
+import { clientsSetting } from '../engine/loopback-ports.ts';
 import { unlessCode } from '../host/unless-code.ts';
 import { mtuOption } from '../nodes/network.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-import { SCRIPTS } from './installer/paths.ts';
 import type { Machine } from './machine.ts';
 import { API_PORT, type MachineCluster } from './machine-cluster.ts';
 
@@ -20,6 +21,7 @@ const OWNER_LABEL = 'io.wherry.machines';
 const PORTS_LABEL = 'io.wherry.ports';
 /** The balancer listens on this and the following ports, since the user may publish any port, 6443 too. */
 const FIRST_PUBLISHED_PORT = 10_000;
+const BALANCER_SCRIPT = 'deploy/kubeadm/container/balancer.sh';
 const STOP_SECONDS = 30;
 const NOT_MODIFIED = 304;
 
@@ -134,12 +136,15 @@ export async function ensureBalancer(cluster: MachineCluster): Promise<void> {
     ...published.map(({ inner, target }) => `${inner}:${target}`),
   ];
   const ports = [{ inner: API_PORT, port: record.port }, ...published];
-  const wanted = JSON.stringify([args, ports]);
+  const clients = await clientsSetting(cluster.docker, record.prefix);
+  const wanted = JSON.stringify([args, ports, ...clients]);
   const found = await unlessMissing(balancer.container.inspect());
   if (found?.Config.Labels[PORTS_LABEL] !== wanted) {
     if (found !== undefined) await balancer.container.remove({ force: true });
     await create(cluster, balancer, {
-      Entrypoint: [`${SCRIPTS}/container/balancer.sh`],
+      // The image may be that of an earlier release, and so may its script.
+      Entrypoint: ['sh', '-c', readFileSync(join(cluster.context.root, BALANCER_SCRIPT), 'utf8'), 'balancer.sh'],
+      Env: [...clients],
       Cmd: args,
       User: 'haproxy',
       StopSignal: 'SIGKILL',

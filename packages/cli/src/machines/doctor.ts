@@ -2,12 +2,13 @@ import { existsSync } from 'node:fs';
 import type { ApiClient } from '@wherry/client';
 import { describeError } from '@wherry/kubectl/failure';
 import { type Check, fail, ok, skip, warn } from '../checks/check.ts';
-import { checkKernel, checkMachinesInotify } from '../checks/machine-checks.ts';
+import { checkKernel, checkLoopback, checkMachinesInotify } from '../checks/machine-checks.ts';
 import { checkRanges } from '../checks/range-clashes.ts';
 import { hostPorts } from '../container/record.ts';
 import { waitLimitMs } from '../context/wait-limit.ts';
 import { probeEngine } from '../engine/docker.ts';
 import { describeEndpoint } from '../engine/endpoint.ts';
+import { acceptsAnyClient } from '../engine/loopback-ports.ts';
 import { productOf } from '../engine/products.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
 import { readOuterRanges } from '../nodes/taken-ranges.ts';
@@ -42,12 +43,13 @@ export async function checkMachines(cluster: MachineCluster): Promise<readonly C
   const isUp = machines.some(({ state }) => state === 'running' || state === 'paused');
   const running = machines.find(({ state, problem }) => state === 'running' && problem === undefined);
   const clash = checkRanges(layout, [{ cidr: record.subnet.cidr, whose: "nodes'" }], await readOuterRanges(context));
+  const ports = await checkPorts(layout, hostPorts(record), isUp);
   const host = [
     ok('engine', `${productOf(info)} ${info.ServerVersion} at ${place}`),
     checkKernel(info.KernelVersion),
     ok('cgroups', `v${info.CgroupVersion}`),
     ...(running === undefined ? [] : [await checkInotifyOn(cluster.machine(running.name))]),
-    await checkPorts(layout, hostPorts(record), isUp),
+    checkLoopback(ports, info, isUp && (await acceptsAnyClient(cluster.balancer.container)), layout),
     ...(clash === undefined ? [] : [clash]),
   ];
   if (!isUp) return [...host, warn('cluster', `"${layout.name}" is down`, `${cluster.quote('up')} resumes it`)];

@@ -42,12 +42,14 @@ beforeAll(async () => {
   attach('near', 'other', '172.31.2.2', '172.31.2.1');
   attach('far', 'other', '172.31.2.3', '172.31.2.1');
   sh('node', 'ip address add 10.244.0.5/32 dev lo');
+  sh('node', 'ip address add 10.96.0.1/32 dev lo');
   sh('far', 'ip address add 10.244.0.9/32 dev lo');
   sh('near', 'ip route add 10.244.0.9 via 172.31.2.3');
   sh(
     'host',
     'sysctl -qw net.ipv4.ip_forward=1',
     'ip route add 10.244.0.0/16 via 172.31.1.2',
+    'ip route add 10.96.0.0/12 via 172.31.1.2',
     'iptables -t nat -A POSTROUTING -s 172.31.1.0/24 -o other -j MASQUERADE',
     'iptables -t nat -A PREROUTING -d 172.31.2.1 -p tcp --dport 8080 -j DNAT --to 172.31.1.2:80',
   );
@@ -80,6 +82,7 @@ describe.each(['nft', 'iptables'])('the rules of %s', (used) => {
     ['keep a neighbour from the gateway', 'near', '172.31.1.1', 80, false],
     ['keep it from a node', 'near', '172.31.1.2', 80, false],
     ['keep it from a pod', 'near', '10.244.0.5', 80, false],
+    ['keep it from whatever else the host routes to the bridge', 'near', '10.96.0.1', 80, false],
     ['let it reach a published port', 'near', '172.31.2.1', 8080, true],
     ['let the host reach a pod', 'host', '10.244.0.5', 80, true],
     ['let a node reach the gateway', 'node', '172.31.1.1', 80, true],

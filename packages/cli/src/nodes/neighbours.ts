@@ -1,4 +1,4 @@
-// Linux answers for its bridges' addresses on every link, and Docker before 28 may forward to them. So a neighbour that
+// Linux answers for its bridges' addresses on every link, and Docker may forward to them. So a neighbour that
 // sets a route through this host would reach a cluster's gateway, nodes and pods, although nothing listens on its link.
 
 import { findSystemProgram } from '@wherry/daemon';
@@ -18,7 +18,7 @@ const MANGLE = ['-w', '5', '-t', 'mangle'];
 const localLinks = ['lo', 'docker0'];
 
 /**
- * Drops what reaches these ranges by another link than the cluster's bridge, except for translated connections: the replies
+ * Drops what reaches these ranges or the cluster's bridge by another link, except for translated connections: the replies
  * to pods, and published ports. The rules apply after routing. With br_netfilter, the hook before it also sees what other
  * bridges only pass on, such as the traffic between the pods of machines or of kind, which have the same range.
  * @throws Failure if neither nft nor iptables takes the rules
@@ -34,15 +34,17 @@ export async function keepOutNeighbours(
     return;
   }
   await removeIptablesRules(context, cluster);
-  for (const cidr of ranges) {
-    for (const chain of [['INPUT'], ['FORWARD', '-o', bridge]]) {
-      const selector = [...chain, '-d', cidr, '-m', 'comment', '--comment', nameOf(cluster)];
-      const insert = (...rule: readonly string[]) =>
-        run(context, iptablesPrograms[familyOf(cidr)], [...MANGLE, '-I', ...selector, ...rule]);
-      await insert('-m', 'conntrack', '!', '--ctstate', 'SNAT,DNAT', '-j', 'DROP');
-      for (const link of links) {
-        await insert('-i', link, '-j', 'ACCEPT');
-      }
+  const selectors = [
+    ...ranges.map((cidr) => ({ family: familyOf(cidr), chain: ['INPUT', '-d', cidr] })),
+    ...[...new Set(ranges.map(familyOf))].map((family) => ({ family, chain: ['FORWARD', '-o', bridge] })),
+  ];
+  for (const { family, chain } of selectors) {
+    const selector = [...chain, '-m', 'comment', '--comment', nameOf(cluster)];
+    const insert = (...rule: readonly string[]) =>
+      run(context, iptablesPrograms[family], [...MANGLE, '-I', ...selector, ...rule]);
+    await insert('-m', 'conntrack', '!', '--ctstate', 'SNAT,DNAT', '-j', 'DROP');
+    for (const link of links) {
+      await insert('-i', link, '-j', 'ACCEPT');
     }
   }
 }
@@ -71,6 +73,7 @@ function tableScript(cluster: string, bridge: string, links: readonly string[], 
     `add rule ${table} input jump ranges`,
     `add chain ${table} forward { type filter hook forward priority -150; }`,
     `add rule ${table} forward oifname "${bridge}" jump ranges`,
+    `add rule ${table} forward oifname "${bridge}" drop`,
   ].join('\n');
 }
 

@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { findSystemProgram } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
 import type Docker from 'dockerode';
 import type { Context } from '../context/context.ts';
 import { unlessMissing } from '../engine/docker.ts';
@@ -30,9 +31,9 @@ export const bridgeOf = ({ Id, Options }: Docker.NetworkInspectInfo): string =>
   Options?.['com.docker.network.bridge.name'] ?? `br-${Id.slice(0, 12)}`;
 
 /**
- * Creates the cluster's Docker network if it is missing.
+ * Creates the cluster's Docker network if it is missing, and replaces one that keeps out the hosts of a public cluster.
  * @param isPublic whether other machines with a route to it may reach it
- * @returns whether it was created
+ * @returns whether it was missing
  * @throws Failure if a network of that name belongs to something else
  */
 export async function ensureNetwork(
@@ -49,8 +50,13 @@ export async function ensureNetwork(
     const other = owner === '' ? 'something else' : `the cluster in ${owner}`;
     throw new Failure(`Docker network "${name}" belongs to ${other}: choose another --name`);
   }
-  if ((await unlessMissing(docker.getNetwork(name).inspect())) !== undefined) return false;
-  const routed = isPublic && Number.parseInt((await docker.version()).Version, 10) >= 28;
+  const found = await unlessMissing(docker.getNetwork(name).inspect());
+  if (found !== undefined) {
+    if (!isPublic || !(await dropsRoutedPackets(docker, found))) return false;
+    // Docker cannot change a network's options. `checkNetworkOpens` has found it unused.
+    await docker.getNetwork(found.Id).remove();
+  }
+  const routed = await hasGatewayModes(docker);
   await docker
     .createNetwork({
       Name: name,
@@ -68,7 +74,8 @@ export async function ensureNetwork(
       },
       Options: {
         ...(await mtuOption(context, docker)),
-        // In any other mode, Docker 28 and later drop packets that other machines route to the bridge.
+        // In any other mode, Docker 28 and later drop packets that other machines route to the bridge. A private
+        // cluster gets it too, so that it can be opened while it runs: neighbours.ts keeps it closed until then.
         ...(routed && { [`${GATEWAY_MODE}_ipv4`]: 'nat-unprotected', [`${GATEWAY_MODE}_ipv6`]: 'nat-unprotected' }),
       },
       CheckDuplicate: true,
@@ -79,7 +86,36 @@ export async function ensureNetwork(
         { cause },
       );
     });
-  return true;
+  return found === undefined;
+}
+
+const hasGatewayModes = async (docker: Docker): Promise<boolean> =>
+  Number.parseInt((await docker.version()).Version, 10) >= 28;
+
+/** Such a network was made by an earlier release for a private cluster, or on an earlier Docker. */
+const dropsRoutedPackets = async (docker: Docker, { Options }: Docker.NetworkInspectInfo): Promise<boolean> =>
+  Options?.[`${GATEWAY_MODE}_ipv4`] !== 'nat-unprotected' && (await hasGatewayModes(docker));
+
+/**
+ * For a public cluster, before anything is changed.
+ * @throws Failure if its network must be replaced, and containers run on it
+ */
+export async function checkNetworkOpens(docker: Docker, layout: ClusterLayout, bindAddress: string): Promise<void> {
+  const network = await unlessMissing(docker.getNetwork(networkName(layout.name)).inspect());
+  const isOwn = network !== undefined && isSameFolder(network.Labels?.[HOME_LABEL], layout.folder);
+  if (!isOwn || !(await dropsRoutedPackets(docker, network))) {
+    return;
+  }
+  const running = await docker.listContainers({ filters: { network: [network.Id] } });
+  if (running.length === 0) {
+    return;
+  }
+  const others = running.filter(({ Labels }) => Labels[CLUSTER_LABEL] !== layout.name);
+  const names = others.map(({ Names }) => Names[0]?.slice(1)).join(', ');
+  const steps = `${hintFor(layout, 'down')} and then ${hintFor(layout, `up --bind-address ${bindAddress}`)}`;
+  throw new Failure(
+    `Cannot open cluster "${layout.name}" to other hosts: Docker 28 and later drop what they send to its network, which lacks the gateway mode nat-unprotected. ${others.length === 0 ? 'Run' : `Disconnect ${names} from "${network.Name}", and run`} ${steps}, which replaces the network. Pods then restart, and data stay`,
+  );
 }
 
 /**

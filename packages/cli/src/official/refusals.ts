@@ -47,11 +47,6 @@ function checkKubelet(isOfficial: boolean, flags: UpFlags, recorded: ClusterConf
       'Cannot run the official kubelet without a CRI runtime: add --runtime containerd to a new cluster',
     );
   }
-  if (isOfficial && flags.mount?.some((change) => change !== '/')) {
-    throw new Failure(
-      'Cannot use --mount with the official kubelet: its hostPath volumes name the files of this computer',
-    );
-  }
   if (isOfficial && flags.kubeletArg?.some((change) => /^(--)?cgroup-root=/.test(change))) {
     throw new Failure(
       'Cannot give the official kubelet a cgroup-root: it ends all pods below that cgroup that are not its own, so each node has one to itself',

@@ -95,7 +95,7 @@ async function runChecks(context: Context, layout: ClusterLayout): Promise<reado
     engine,
     ...(memory === undefined ? [] : [memory]),
     ...nodeChecks,
-    ports,
+    checks.checkLoopback(ports, info, false),
     ...checkDiskAndNodeJs(context, layout),
   ];
   if (isRunning) return [...machine, ...cluster, ...faults];

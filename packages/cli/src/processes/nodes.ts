@@ -6,7 +6,7 @@ import { dockerAt } from '../engine/docker.ts';
 import { dockerHost } from '../engine/provider.ts';
 import { powerOff, prepareContainerd } from '../lifecycle/containerd.ts';
 import { restartDaemon } from '../lifecycle/restart-daemon.ts';
-import { bootNode, clearKernelState } from '../lifecycle/start-nodes.ts';
+import { bootNode, clearKernelState, filterNeighbours } from '../lifecycle/start-nodes.ts';
 import { killContainers } from '../nodes/containers.ts';
 import { readHostInfo } from '../specs/host-info.ts';
 import { daemonSpecs } from '../specs/specs.ts';
@@ -36,6 +36,7 @@ export async function startNode(context: Context, layout: ClusterLayout, node: s
     // The command that held the lock may have changed the nodes or their flags.
     const config = requireConfig(layout);
     const addresses = nodeAddresses(config, nodeNames(config).indexOf(node));
+    if (addresses.length > 0) await filterNeighbours(context, dockerAt(host), config, layout);
     const anchor = addresses.length > 0 ? await bootNode(context, dockerAt(host), layout, node, addresses) : 0;
     const specs = daemonSpecs(config, layout, readHostInfo(context)).filter((spec) => spec.node === node);
     for (const spec of specs.filter(({ kind }) => kind === 'containerd')) {

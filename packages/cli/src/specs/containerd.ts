@@ -33,7 +33,7 @@ export function containerdConfigFiles(
   runc: string | undefined,
   plugins?: string,
 ): ReadonlyMap<string, string> {
-  const { folder, config, socket, state } = containerdFiles(layout, node);
+  const { folder, config, socket, state, registries } = containerdFiles(layout, node);
   const at = (path: string): string => JSON.stringify(join(folder, path));
   const cri = 'plugins."io.containerd.grpc.v1.cri"';
   const byKubelet = `bin_dir = ${at('bin')}\nconf_dir = ${at('net.d')}`;
@@ -61,7 +61,7 @@ enable_cdi = true
 disable_hugetlb_controller = true
 restrict_oom_score_adj = ${runc !== undefined}
 [${cri}.registry]
-config_path = ${JSON.stringify(join(folder, '..', 'certs.d'))}
+config_path = ${JSON.stringify(registries)}
 [${cri}.cni]
 ${plugins === undefined ? byKubelet : byContainerd}
 [${cri}.containerd.runtimes.runc]

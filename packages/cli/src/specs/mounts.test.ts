@@ -29,6 +29,14 @@ test.each([
   expect(() => changeMounts([], [change])).toThrow(problem);
 });
 
+test('a recorded folder that has gone is refused until its mount is removed', () => {
+  const recorded = [{ folder: `${here}/none`, path: '/src' }];
+  expect(() => changeMounts(recorded)).toThrow(
+    `there is no folder ${here}/none. Bring it back, or add "--mount /src-"`,
+  );
+  expect(changeMounts(recorded, ['/src-'])).toEqual([]);
+});
+
 test('no folder is added beside all files', () => {
   expect(() => changeMounts(everything, [here])).toThrow('--mount /-');
 });

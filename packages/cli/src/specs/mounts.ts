@@ -2,6 +2,7 @@
 import { statSync } from 'node:fs';
 import { posix, resolve } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
+import { shellWord } from '../host/shell-quote.ts';
 import { unlessCode } from '../host/unless-code.ts';
 import type { Mount } from '../state/config.ts';
 
@@ -13,13 +14,12 @@ export const sharesAllFiles = (mounts: readonly Mount[] = []): boolean => mounts
 
 /**
  * Applies `up --mount` values to the recorded mounts: `FOLDER[:PATH]` adds one, `PATH-` removes one.
- * @throws Failure for a malformed value, or a folder that does not exist
+ * @throws Failure for a malformed value, or if a folder does not exist, also one that was recorded
  */
 export function changeMounts(recorded: readonly Mount[] = [], changes: readonly string[] = []): readonly Mount[] {
   const mounts = new Map(recorded.map((mount) => [mount.path, mount]));
   for (const change of changes) {
-    const isRemoval = change.endsWith('-') && !change.includes(':') && !isFolder(change);
-    if (isRemoval) {
+    if (isRemoval(change)) {
       mounts.delete(resolve(change.slice(0, -1)));
     } else {
       const mount = parseMount(change);
@@ -31,11 +31,20 @@ export function changeMounts(recorded: readonly Mount[] = [], changes: readonly 
   }
   if (mounts.size > 1 && mounts.has('/')) {
     throw new Failure(
-      'Cannot use --mount while the nodes share all files of this computer: add "--mount /-" to end that',
+      'Cannot mount single folders beside all files of this computer: "--mount /-" removes those, and "--mount PATH-" a folder',
+    );
+  }
+  const lost = mounts.values().find(({ folder }) => !isFolder(folder));
+  if (lost !== undefined) {
+    throw new Failure(
+      `Cannot give the nodes ${lost.path}: there is no folder ${lost.folder}. Bring it back, or add "--mount ${shellWord(`${lost.path}-`)}" to remove that mount`,
     );
   }
   return [...mounts.values()];
 }
+
+export const isRemoval = (change: string): boolean =>
+  change.endsWith('-') && !change.includes(':') && !isFolder(change);
 
 function parseMount(text: string): Mount {
   const refuse = (problem: string) => new Failure(`Cannot use --mount ${JSON.stringify(text)}: ${problem}`);

@@ -7,6 +7,8 @@ import { quoted } from '../host/shell-quote.ts';
 import { CLUSTER_DOMAIN, type ClusterConfig, dnsIp } from '../state/config.ts';
 import { type DaemonSpec, flagValue } from '../state/daemon-spec.ts';
 import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
+import { sharesAllFiles } from './mounts.ts';
+import { enterNodeRoot, shareAndUnshare } from './node-root.ts';
 import { evictionThresholds } from './node-specs.ts';
 
 /** The flags of Wherry's kubelet that upstream's takes as they are. The others are fields of its file, or Wherry's own. */
@@ -79,6 +81,8 @@ export function isolatingFields(cluster: string, layout: ClusterLayout, node: st
 
 export interface OfficialKubeletInputs {
   readonly program: string;
+  /** The program, and the files of the computer that the user's flags and configuration name. */
+  readonly readable?: readonly string[];
   /** The profile's flags for a kubelet. */
   readonly timings: readonly string[];
   /** The fields that the user's `config` sets, and the texts of the drop-ins in their `config-dir`. */
@@ -90,10 +94,10 @@ export interface OfficialKubeletInputs {
  * has Wherry's defaults, then copies of the user's drop-ins, and last the fields that keep it inside its node.
  */
 export function officialKubeletFiles(
-  config: Pick<ClusterConfig, 'name' | 'serviceCidr'>,
+  config: Pick<ClusterConfig, 'name' | 'serviceCidr' | 'mounts'>,
   layout: ClusterLayout,
   node: string,
-  { program, timings, user }: OfficialKubeletInputs,
+  { program, readable = [], timings, user }: OfficialKubeletInputs,
 ): ReadonlyMap<string, string> {
   const { script, configuration, dropIns } = officialKubeletPaths(layout, node);
   const root = join(layout.data, node);
@@ -114,8 +118,11 @@ export function officialKubeletFiles(
     imageGCHighThresholdPercent: 100,
   };
   const isolating = isolatingFields(config.name, layout, node);
+  const isolation = sharesAllFiles(config.mounts)
+    ? HIDE_FIXED_FOLDERS
+    : enterNodeRoot(config, layout, node, [...readable, layout.pki, layout.kubeconfigs, layout.run]);
   const files = new Map([
-    [script, scriptOf(program, root, ['wherry', config.name, node])],
+    [script, scriptOf(program, layout, config.name, node, isolation)],
     [configuration, textOf({ ...defaults, ...isolating })],
   ]);
   if (user === undefined) {
@@ -141,13 +148,24 @@ function textOf(fields: object): string {
   return JSON.stringify({ ...type, ...fields }, undefined, 2);
 }
 
-const scriptOf = (program: string, root: string, cgroup: readonly string[]): string => `#!/bin/sh -e
+/** For a node with all files of the computer. */
+const HIDE_FIXED_FOLDERS = `# All other mounts stay in this namespace. These two folders have paths that no flag changes.
+for folder in /proc/sys /var/lib /var/log; do mount --make-slave "$(findmnt -n -o TARGET -T $folder | tail -n 1)"; done
+mount -t tmpfs tmpfs /var/lib
+mount -t tmpfs tmpfs /var/log`;
+
+const scriptOf = (
+  program: string,
+  layout: ClusterLayout,
+  cluster: string,
+  node: string,
+  isolation: string,
+): string => `#!/bin/sh -e
 # Written by "wherry up".
-root=${quoted(root)}
 if [ "$1" != --isolated ]; then
   # The pods' cgroups go below one of the node.
   for folder in $(findmnt -rn -t cgroup,cgroup2 -o TARGET); do
-    for name in ${cgroup.map(quoted).join(' ')}; do
+    for name in ${['wherry', cluster, node].map(quoted).join(' ')}; do
       [ ! -f "$folder/cgroup.controllers" ] || sed 's/[a-z_]\\+/+&/g' "$folder/cgroup.controllers" >"$folder/cgroup.subtree_control"
       mkdir -p "$folder/$name"
       [ ! -f "$folder/tasks" ] || for file in cpuset.cpus cpuset.mems; do
@@ -156,21 +174,15 @@ if [ "$1" != --isolated ]; then
       folder=$folder/$name
     done
   done
-  # containerd must see the volumes that the kubelet mounts.
-  mkdir -p "$root/manifests"
-  mountpoint -q "$root" || mount --bind "$root" "$root"
-  mount --make-shared "$root"
-  exec unshare --mount --propagation unchanged "$0" --isolated "$@"
+  mkdir -p ${quoted(join(layout.data, node, 'manifests'))}
+${shareAndUnshare(layout, node)}
 fi
 shift
-# All other mounts stay in this namespace. These two folders have paths that no flag changes.
-for folder in /proc/sys /var/lib /var/log; do mount --make-slave "$(findmnt -n -o TARGET -T $folder | tail -n 1)"; done
-mount -t tmpfs tmpfs /var/lib
-mount -t tmpfs tmpfs /var/log
+${isolation}
 # The kubelet insists on these settings of the whole machine. It finds plain files with its values.
 for setting in vm/overcommit_memory=1 vm/panic_on_oom=0 kernel/panic=10 kernel/panic_on_oops=1 \\
   kernel/keys/root_maxkeys=1000000 kernel/keys/root_maxbytes=25000000; do
-  file=$(mktemp /var/lib/sysctl.XXXXXX)
+  file=/var/lib/sysctl.$(basename "\${setting%=*}")
   echo "\${setting#*=}" >"$file"
   mount --bind "$file" "/proc/sys/\${setting%=*}"
 done

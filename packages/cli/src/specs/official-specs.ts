@@ -6,6 +6,7 @@ import { withFlags } from '../state/extra-flags.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { chosenComponents, componentOfKind, type OfficialComponent } from '../state/official.ts';
 import { isPrivate, LOOPBACK } from './addresses.ts';
+import { containerdScriptPath, hasNodeRoots } from './node-root.ts';
 import { officialKubelet } from './official-kubelet.ts';
 
 /** Flags of Wherry's daemons that upstream does not have, or has only for cloud providers. */
@@ -24,6 +25,10 @@ export function withOfficialProgram(
   config: ClusterConfig,
   layout: ClusterLayout,
 ): readonly DaemonSpec[] {
+  if (spec.kind === 'containerd' && spec.node !== undefined && hasNodeRoots(config)) {
+    const script = containerdScriptPath(layout, spec.node);
+    return [{ ...spec, script, files: [...spec.files, script] }];
+  }
   const component = componentOfKind(spec.kind, chosenComponents(undefined, config.official));
   const official = component && config.official?.[component];
   if (component === undefined || official === undefined) return [spec];

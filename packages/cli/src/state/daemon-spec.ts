@@ -37,6 +37,8 @@ export interface DaemonSpec {
   readonly order: number;
   /** Upstream's program, if that runs in the place of Wherry's. */
   readonly official?: { readonly path: string; readonly version: string };
+  /** A script that prepares the namespace of containerd, and then becomes it. */
+  readonly script?: string;
   /** Flags for its program. */
   readonly flags: readonly string[];
   /** Files named in `flags` that the daemon reads only at start; a change to one restarts it. */

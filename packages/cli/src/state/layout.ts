@@ -80,6 +80,8 @@ export function containerdFiles(layout: ClusterLayout, node: string) {
     config: join(folder, 'config.toml'),
     socket: join(folder, 'containerd.sock'),
     state: join(folder, 'state'),
+    /** The user's settings for registries, which all nodes read. */
+    registries: join(folder, '..', 'certs.d'),
   };
 }
 

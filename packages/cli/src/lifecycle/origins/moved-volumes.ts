@@ -61,7 +61,7 @@ export async function moveVolumes(
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const { folders, volume: interrupted } = readFormerPlace(layout);
-  const hasOwnFiles = nodeNetwork(config) !== undefined && !sharesAllFiles(config.mounts) && !config.official?.kubelet;
+  const hasOwnFiles = nodeNetwork(config) !== undefined && !sharesAllFiles(config.mounts);
   const nodes = [...nodeNames(config), ...hollowNodeNames(config)];
   const places = { layout, formerFolders: folders, nodes, hasOwnFiles };
   const notes: string[] = [];
