@@ -48,7 +48,6 @@ export { type CertificateFiles, certificateFiles, openBundle, openKeyPair, type 
 export { closeOnReset } from './host/http2-reset.ts';
 export { LOG_BYTES_MAX } from './host/log-output.ts';
 export { makeFolders } from './host/make-folders.ts';
-export { nodeFolderOf, nodeSystemPaths, prepareNodeFolder } from './host/node-folder.ts';
 export { createLogger } from './host/pino-logger.ts';
 export { platformName } from './host/platform-name.ts';
 export { type ProcessInfo, psEnvironment, readProcess, readProcStat } from './host/read-process.ts';
@@ -109,6 +108,7 @@ export {
   removeNftTables,
 } from './netfilter/nft.ts';
 export { commandRunner, type Refusal, type RunCommand, refusalOf } from './netfilter/run-command.ts';
+export { nodeFolderOf, nodeSystemPaths, prepareNodeFolder } from './nodes/node-folder.ts';
 export { openExtraListeners } from './ops/extra-listeners.ts';
 export { Health, type HealthCheck } from './ops/health.ts';
 export { closerOf, listenHost, listenOn, parseBindAddress } from './ops/listen.ts';

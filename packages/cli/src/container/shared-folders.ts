@@ -1,7 +1,7 @@
 // The folders of `up --mount` for a cluster inside a container. A Unix socket does not prove that the engine has this
 // computer's files: it may lead to a virtual machine, or out of a dev container, where the same path is another folder.
 
-import { readdirSync, readFileSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, realpathSync, rmdirSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { randomSuffix } from '@wherry/daemon';
 import { createRequest } from '@wherry/images';
@@ -45,10 +45,10 @@ export async function assertEngineHas(context: Context, docker: Docker, image: s
   if (await holds(`[ "$(cat ${BOOT_ID}) $(stat -c %d:%i .)" = "$1" ]`, [`${bootId} ${dev}:${ino}`])) {
     return;
   }
-  // A virtual machine shares a folder under other numbers. It must show a new file, or if none can be made, the old ones.
+  // A virtual machine shares a folder under other numbers. It must show a new entry, or if none can be made, the old ones.
   const name = `.wherry-${randomSuffix(context.random)}`;
   const isMarked = unlessCode(['EACCES', 'EPERM', 'EROFS'], () => {
-    writeFileSync(join(folder, name), '', { flag: 'wx' });
+    mkdirSync(join(folder, name));
     return true;
   });
   try {
@@ -58,7 +58,7 @@ export async function assertEngineHas(context: Context, docker: Docker, image: s
     }
   } finally {
     if (isMarked) {
-      rmSync(join(folder, name), { force: true });
+      rmdirSync(join(folder, name));
     }
   }
 }

@@ -1,5 +1,5 @@
-// Before version 28, Docker lets other hosts on its link reach a port that it publishes on 127.0.0.1
-// (https://github.com/moby/moby/issues/45610). Without root on that host, only the container can refuse them.
+// Before version 28, Docker lets other hosts on its link reach a port that it publishes on 127.0.0.1.
+// Without root on that host, only the container can refuse them.
 import { assert } from '@wherry/formats';
 import type Docker from 'dockerode';
 import { type EngineInfo, readEngineInfo, unlessMissing } from './docker.ts';

@@ -3,9 +3,9 @@ import { existsSync } from 'node:fs';
 import { chmod, rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readBytes } from '../files/read-file.ts';
+import { makeFolders } from '../host/make-folders.ts';
+import { renameDurably, writeAtomically } from '../host/state-files.ts';
 import { allSettledOrThrow } from '../scope/all-settled.ts';
-import { makeFolders } from './make-folders.ts';
-import { renameDurably, writeAtomically } from './state-files.ts';
 
 /** The machine's paths that a node may read: what agents look at, and what a shell needs after `chroot` into a volume of `/`. */
 export const nodeSystemPaths: readonly string[] = [
