@@ -1,4 +1,4 @@
-// Mounts an image as a volume: an overlay of hard links to the layers that the engine has already unpacked.
+// Mounts an image as a volume: an overlay of copies of the layers that the engine has already unpacked.
 import { mkdtemp, rm, symlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { makeFolders } from '@wherry/daemon';
@@ -16,15 +16,15 @@ export async function mountedImage(target: string): Promise<HostVolume | undefin
   return (await mountsBelow(target)).includes(target) ? volumeAt(target) : undefined;
 }
 
-/** Linking takes time for each file, and an image may have some hundred thousand. */
-const LINK_MS_MAX = 300_000;
+/** Copying takes time for each file, and an image may have some hundred thousand. */
+const COPY_MS_MAX = 300_000;
 
 /**
- * Gives the volume its own names for the files of the layers. The engine deletes its layers with the image, also while they
- * are mounted.
- * @returns the new layers; undefined if they cannot be linked, as across file systems
+ * The engine deletes its layers with the image, also while they are mounted. Hard links would not do either: a pod with a
+ * volume of the kubelet's directory could change the computer's image through them.
+ * @returns the new layers; undefined if they cannot be copied
  */
-export async function linkLayers(
+export async function copyLayers(
   run: RunCommand,
   layers: readonly string[],
   folder: string,
@@ -35,7 +35,7 @@ export async function linkLayers(
   try {
     for (const [index, layer] of layers.entries()) {
       const copy = join(folder, String(index));
-      await run('cp', ['-a', '-l', layer, copy], { timeoutMs: LINK_MS_MAX });
+      await run('cp', ['-a', '--reflink=auto', layer, copy], { timeoutMs: COPY_MS_MAX });
       own.push(copy);
     }
   } catch (error) {

@@ -13,7 +13,7 @@ import type { CsiVolumes } from './csi/csi-volumes.ts';
 import { emptyDir, markReady } from './empty-dir.ts';
 import { hostPath, mayBeMissing } from './host-path.ts';
 import { unpackImage } from './image-archive.ts';
-import { linkLayers, mountedImage, mountLayers } from './image-volume.ts';
+import { copyLayers, mountedImage, mountLayers } from './image-volume.ts';
 import { unmapDevices } from './mount/block-devices.ts';
 import { files, type HostVolume, type HostVolumes, relabelled } from './mount/host-volume.ts';
 import { mountsBelow, mountTmpfs, shareMounts, unmountBelow } from './mount/mounts.ts';
@@ -137,9 +137,9 @@ export class DiskVolumes implements PodVolumes {
     const target = this.#imagePath(pod, name);
     const copy = `${target}.files`;
     try {
-      const linked = layers && (await linkLayers(run, layers, copy));
-      if (linked === undefined) await unpackImage(await archive(), copy);
-      return await mountLayers(run, linked ?? [copy], target);
+      const copied = layers && (await copyLayers(run, layers, copy));
+      if (copied === undefined) await unpackImage(await archive(), copy);
+      return await mountLayers(run, copied ?? [copy], target);
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
       throw new RuntimeError('refused', `cannot mount image volume "${name}": ${error.message}`, { cause: error });
