@@ -3,7 +3,7 @@ import { succeed } from '../../tests/harness/run.ts';
 import type { RecordedRun } from '../runner/record.ts';
 
 /** The commit of the latest release. The rolling upgrade starts from it. */
-export const LATEST_RELEASE = 'cc358777';
+export const LATEST_RELEASE = '045c57b23';
 
 /** The commit that has all planned changes to the code of the next release. Earlier passes do not count. */
 export const CANDIDATE = '980d8dd35';

@@ -117,7 +117,9 @@ export function checkKilledCluster({ fixture, formatVersion, isEncrypted }) {
     await expectReleasedObjectsAfterUp();
     expect(storedVersion()).toBe(FORMAT_VERSION_MAX);
     expect(JSON.parse(await wherry('status', '-o', 'json')).failures).toBe(failures);
-    expect(await wherry('api-versions')).toContain('admissionregistration.k8s.io/v1beta1');
+    // Up to format 3, every version was served.
+    const servesBeta = (await wherry('api-versions')).includes('admissionregistration.k8s.io/v1beta1');
+    expect(servesBeta).toBe((formatVersion ?? 1) <= 3);
   });
 
   it('is restored from its backup, with every object as it was', async () => {

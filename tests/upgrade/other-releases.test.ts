@@ -14,6 +14,7 @@ describe.each([
   { fixture: '2e5bc7a8', formatVersion: 1, isEncrypted: false },
   { fixture: '2e5bc7a8-encrypted', formatVersion: 2, isEncrypted: true },
   { fixture: '44011726-encrypted', formatVersion: 2, isEncrypted: true },
+  { fixture: 'e2bffffb-encrypted', formatVersion: 2, isEncrypted: true },
 ])('what $fixture left when it was killed', checkKilledCluster);
 
 it.each(['6a494236', '2e5bc7a8', '44011726', 'e2bffffb'])(

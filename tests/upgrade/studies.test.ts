@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { repository } from '../harness/repository.ts';
 import { succeed } from '../harness/run.ts';
 import { testFolder } from '../harness/test-folder.ts';
@@ -22,6 +22,7 @@ async function unpack(release) {
 describe.each([
   ['e2bffffb', 20],
   ['cc358777', 24],
+  ['045c57b23', 22],
 ])('the runs and studies that %s saved', (release, searchRuns) => {
   let saved = [];
   beforeAll(async () => {
@@ -59,6 +60,16 @@ describe.each([
     const { expectations } = JSON.parse(await lab('compare', saved[0].name, run, '-o', 'json'));
     expect(expectations).toMatchObject([{ what: 'exit', observedMs: [expect.any(Number), expect.any(Number)] }]);
   });
+});
+
+it('what 045c57b23 saved of a file that names no mode is listed as upstream', async () => {
+  onTestFinished(remove);
+  const saved = (await unpack('045c57b23')).filter(({ experiment }) => experiment === 'no-mode');
+  expect(saved.map(({ kind }) => kind)).toEqual(['run', 'study']);
+  for (const { mode, command } of saved) {
+    expect(mode).toContain('failures upstream');
+    expect(command).not.toContain('mitigated');
+  }
 });
 
 describe('what cc358777 saved of a file that names no mode', () => {

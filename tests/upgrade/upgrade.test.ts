@@ -4,6 +4,7 @@ import { resources } from '@wherry/api';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { stateOf } from '../../packages/cli/src/host/process-identity.ts';
 import { FORMAT_VERSION_MAX } from '../../packages/cli/src/state/format-version.ts';
+import { LATEST_RELEASE } from '../../scripts/release/readiness.ts';
 import { eventually } from '../harness/eventually.ts';
 import {
   checkKilledCluster,
@@ -100,12 +101,12 @@ describe.each([
   { fixture: commit, formatVersion: undefined, isEncrypted: false },
   { fixture: '52e32b72', formatVersion: 1, isEncrypted: false },
   { fixture: '52e32b72-encrypted', formatVersion: 2, isEncrypted: true },
-  { fixture: 'e2bffffb-encrypted', formatVersion: 2, isEncrypted: true },
   { fixture: 'cc358777', formatVersion: 3, isEncrypted: false },
+  { fixture: '045c57b23', formatVersion: 4, isEncrypted: true },
 ])('what $fixture left when it was killed', checkKilledCluster);
 
-it('a cluster that cc358777 runs is taken over by "up", which restarts every daemon', async () => {
-  await open('cc358777');
+it('a cluster that the latest release runs is taken over by "up", which restarts every daemon', async () => {
+  await open(LATEST_RELEASE);
   const processes = await startServers();
   for (const name of [...records.keys()].filter((name) => !/^(store|apiserver)-/.test(name)))
     processes.push(await startAsReleased(records.get(name)));
@@ -159,9 +160,15 @@ describe('the store of 2e5bc7a8', () => {
   });
 });
 
-it.each(['a9a5644c', 'cc358777'])('a playground link of %s is played with its commands and files', expectLinkPlayed);
+it.each(['a9a5644c', 'cc358777', '045c57b23'])(
+  'a playground link of %s is played with its commands and files',
+  expectLinkPlayed,
+);
 
-it('a playground link of cc358777 to a file that names no mode is still mitigated', async () => {
-  const fragment = readFileSync(join(import.meta.dirname, 'release/cc358777.link'), 'utf8').trim();
-  expect(await wherry('playground', '--replay', `#${fragment}`)).toContain('Failures: mitigated');
+it.each([
+  ['cc358777', 'mitigated'],
+  ['045c57b23', 'upstream'],
+])('a playground link of %s to a file that names no mode is still %s', async (release, mode) => {
+  const fragment = readFileSync(join(import.meta.dirname, `release/${release}.link`), 'utf8').trim();
+  expect(await wherry('playground', '--replay', `#${fragment}`)).toContain(`Failures: ${mode}`);
 });
