@@ -27,6 +27,14 @@ x-control-plane: &control-plane
     pki:
       condition: service_completed_successfully
 
+x-apiserver: &apiserver
+  <<: *control-plane
+  command: [apiserver]
+  environment:
+    <<: *failures
+    WHERRY_FEATURE_GATES: ${WHERRY_FEATURE_GATES:-}
+    WHERRY_RUNTIME_CONFIG: ${WHERRY_RUNTIME_CONFIG:-}
+
 x-worker: &worker
   <<: *image
   command: [worker]
@@ -100,13 +108,11 @@ services:
     volumes: ["store-3:/var/lib/wherry/store", "credentials-store-3:/credentials:ro"]
 
   apiserver-1:
-    <<: *control-plane
-    command: [apiserver]
+    <<: *apiserver
     hostname: apiserver-1
     volumes: ["credentials-apiserver:/credentials:ro"]
   apiserver-2:
-    <<: *control-plane
-    command: [apiserver]
+    <<: *apiserver
     hostname: apiserver-2
     volumes: ["credentials-apiserver:/credentials:ro"]
   balancer:

@@ -13,6 +13,7 @@ import {
 import { formatHostPort, isIpv6, messageOf, parseIp } from '@wherry/formats';
 import { UnreadablePluginFile } from '../admission/configuration/admission-file.ts';
 import type { AdmissionOptions } from '../admission/plugins/enabled-plugins.ts';
+import { findUnappliedPolicies } from '../admission/unapplied-policies.ts';
 import { storageMediaTypes } from '../cache/stored-object.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import { parsePortRange } from '../registry/allocation/port-bitmap.ts';
@@ -94,7 +95,10 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
   };
   scope.onClose(() => storage.close());
   const watchScope = scopeOfWatches(host);
-  const cacheLoad = new CacheLoad(() => loadFromStore(server, watchScope), host);
+  const cacheLoad = new CacheLoad(async () => {
+    await loadFromStore(server, watchScope);
+    guardStoredPolicies(server, options, giveUp);
+  }, host);
   const hooks = new PostStartHooks(health, host.clock, flags['livez-grace-period'], (check) =>
     parts.cacheReadiness.isHookBlocked(server.registry.reader, check),
   );
@@ -154,6 +158,34 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
     });
   });
   return health;
+}
+
+/**
+ * Reports the stored policies that are not applied: now, and when the store has been restored under this server.
+ * @throws StartupFailure if no flag has asked for that; later, `giveUp` gets it
+ */
+function guardStoredPolicies(
+  { registry, watchCache }: Apiserver,
+  { flags, host }: StartOptions,
+  giveUp: (error: unknown) => void,
+): void {
+  const switches = { gates: host.gates, disabledPlugins: flags['disable-admission-plugins'] };
+  const check = (): void => {
+    for (const { switchedOffBy, message } of findUnappliedPolicies(registry.reader, switches)) {
+      if (switchedOffBy === undefined) {
+        throw new StartupFailure(message);
+      }
+      host.logger.warn({ switchedOffBy }, message);
+    }
+  };
+  check();
+  watchCache.onReload(() => {
+    try {
+      check();
+    } catch (error) {
+      giveUp(error);
+    }
+  });
 }
 
 /** A scope for the work that open watches need. It closes after the listener, whose `onClose` must come later. */

@@ -95,6 +95,7 @@ export class WatchCache {
   readonly #missed = new Map<string, StorageEvent[]>();
   /** Caches to fill again after the next batch. */
   readonly #toRefill = new Set<ResourceCache>();
+  readonly #reloadListeners: (() => void)[] = [];
   /** Counts the reloads of all caches. */
   #reloads = 0;
   /** Invariant: every event up to this revision is in the caches, so the watch on the store can resume after it. */
@@ -207,6 +208,11 @@ export class WatchCache {
     const { clock } = this.#options;
     if (!this.hasLoaded) return this.#loadingSinceMs === undefined ? 0 : clock.monotonicMs() - this.#loadingSinceMs;
     return this.#reinitializingSinceMs === undefined ? undefined : clock.monotonicMs() - this.#reinitializingSinceMs;
+  }
+
+  /** Calls the listener whenever all caches have been filled anew, as after a restore of the store. */
+  onReload(listener: () => void): void {
+    this.#reloadListeners.push(listener);
   }
 
   /** Yields to the event loop during long work. */
@@ -333,6 +339,7 @@ export class WatchCache {
       cache.reset(items.get(cache) ?? [], revision);
     }
     this.#revision = revision;
+    for (const listener of this.#reloadListeners) listener();
     this.#wakeWaiters();
   }
 

@@ -4,6 +4,9 @@ import { type Gated, gateOfResource, hasFeature } from '@wherry/formats';
 import { GatedFields } from '@wherry/kinds';
 import type { ServedKind } from '../resources/served-kind.ts';
 
+const POLICY_GATE_WARNING =
+  'the policy is not applied, and no API server will start with it until --feature-gates sets MutatingAdmissionPolicy';
+
 export class GatedApi {
   readonly #gated: Gated;
   readonly #fields: GatedFields;
@@ -25,6 +28,10 @@ export class GatedApi {
   warningsOfCreate({ custom, resource: { group, resource, kind } }: ServedKind): readonly string[] {
     if (custom !== undefined) {
       return [];
+    }
+    // A policy takes effect with its binding. Whoever has set the gate knows what it does.
+    if (kind === 'MutatingAdmissionPolicyBinding' && !this.#gated.gates?.has('MutatingAdmissionPolicy')) {
+      return [POLICY_GATE_WARNING];
     }
     const key = `${group}/${resource}`;
     if (!this.#warnings.has(key)) {

@@ -12,7 +12,7 @@ const STORE_RETRY_MS = 100;
 
 export const NO_STORAGE = 'Error creating leases: error creating storage factory';
 
-/** The server cannot start. The message is upstream's. */
+/** The server cannot start. The message is upstream's, where that fails too. */
 export class StartupFailure extends Error {
   override readonly name = 'StartupFailure';
 }

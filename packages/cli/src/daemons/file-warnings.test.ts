@@ -14,6 +14,7 @@ it('finds the new warnings about files, each once', async () => {
   const warnings = new FileWarnings({ logs }, ['first', 'second', 'without-a-log']);
   for (const daemon of ['first', 'second']) log(daemon, { configFile: '/a.yaml', msg: 'unknown field "user"' });
   log('first', { msg: 'a client has sent "configFile":"/b.yaml"' });
+  log('second', { switchedOffBy: '--flag', msg: 'a policy is not applied' });
 
-  expect(await warnings.read()).toEqual(['/a.yaml: unknown field "user"']);
+  expect(await warnings.read()).toEqual(['/a.yaml: unknown field "user"', '--flag: a policy is not applied']);
 });

@@ -5,10 +5,16 @@ import { logPath } from './logs.ts';
 
 /** A daemon reads its files at its start, so their warnings are among its first lines. */
 const START_BYTES_MAX = 1 << 20;
-/** As `fileWarnings` of the client logs them. */
-const FILE_WARNING = /^\{"level":40,.*"configFile":.*\}$/gm;
+/** As `fileWarnings` of the client logs them, and an API server the stored policies that it does not apply. */
+const FILE_WARNING = /^\{"level":40,.*"(configFile|switchedOffBy)":.*\}$/gm;
 
-/** The warnings about their configuration files that daemons log from now on. */
+interface LoggedWarning {
+  readonly configFile?: string;
+  readonly switchedOffBy?: string;
+  readonly msg: string;
+}
+
+/** The warnings about their configuration that daemons log from now on. */
 export class FileWarnings {
   readonly #sizesByLog: ReadonlyMap<string, number>;
 
@@ -25,8 +31,8 @@ export class FileWarnings {
       const logged = await text(createReadStream(path, { start, end: start + START_BYTES_MAX }));
       const wholeLines = logged.slice(0, logged.lastIndexOf('\n') + 1);
       for (const [line] of wholeLines.matchAll(FILE_WARNING)) {
-        const { configFile, msg } = JSON.parse(line) as { readonly configFile: string; readonly msg: string };
-        warnings.add(`${configFile}: ${msg}`);
+        const { configFile, switchedOffBy, msg } = JSON.parse(line) as LoggedWarning;
+        warnings.add(`${configFile ?? switchedOffBy}: ${msg}`);
       }
     }
     return [...warnings];

@@ -19,7 +19,7 @@ test.each([
   ['{"level":50,"msg":"cannot start","err":{"message":"EADDRINUSE"}}', 'cannot start: EADDRINUSE'],
   [
     '{"level":30,"reason":"Leaderelection lost","code":1,"msg":"stopping"}\n{"level":30,"code":1,"msg":"stopped"}',
-    'it logged no error; last message: stopping: Leaderelection lost',
+    'stopping: Leaderelection lost',
   ],
   ['unknown flag --x', 'unknown flag --x'],
   ['kubelet: unrecognized feature gate: A\nSee kubelet --help', 'kubelet: unrecognized feature gate: A'],

@@ -34,8 +34,9 @@ export async function lastLogMessage(layout: ClusterLayout, daemon: string): Pro
   const line = (await lastLines(path)).findLast((each) => !/^See \S+ --help$|"msg":"stopped"\}$/.test(each)) ?? '';
   if (line === '') return `it wrote nothing to ${path}`;
   const { level = ERROR_LEVEL, message } = parseLine(line);
+  const gaveUp = /"code":[1-9]\d*,.*"msg":"stopping"\}$/.test(line);
   // The last message of a daemon that was killed is not the reason.
-  return `${level < ERROR_LEVEL ? 'it logged no error; last message: ' : ''}${message} (see ${path})`;
+  return `${level < ERROR_LEVEL && !gaveUp ? 'it logged no error; last message: ' : ''}${message} (see ${path})`;
 }
 
 /** Why a daemon has exited, by the last error in its log or by the reason that it gave for stopping. */

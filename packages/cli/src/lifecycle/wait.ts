@@ -73,20 +73,19 @@ export async function waitForApi(context: Context, layout: ClusterLayout, client
 
 /**
  * Retries idempotent work until it succeeds: a balancer may still close connections to servers that have just started.
+ * @param needed the daemons whose end makes it fail
  */
 export function retryUntilDone(
   context: Context,
   layout: ClusterLayout,
   what: string,
   work: (signal: AbortSignal) => Promise<void>,
+  needed = isServer,
 ): Promise<void> {
-  return waitUntil(
-    { context, layout, needed: isServer, idleMsMax: IDLE_MS_MAX, everyMs: 500, what },
-    async (signal) => {
-      await work(signal);
-      return { done: true, detail: '' };
-    },
-  );
+  return waitUntil({ context, layout, needed, idleMsMax: IDLE_MS_MAX, everyMs: 500, what }, async (signal) => {
+    await work(signal);
+    return { done: true, detail: '' };
+  });
 }
 
 /**

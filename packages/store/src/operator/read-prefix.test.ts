@@ -41,5 +41,5 @@ it.each([
   ['the highest revision if none leads', [{}, { revision: 20 }]],
 ])('asks the member with %s', async (_, states) => {
   const members = states.map((state, index) => member(`m${index}`, ['/a/1'], state));
-  expect(await readPrefix(members, '/a/')).toEqual({ values: [{ value: 'm1 /a/1', modRevision: 2 }] });
+  expect(await readPrefix(members, '/a/')).toEqual({ values: [{ key: '/a/1', value: 'm1 /a/1', modRevision: 2 }] });
 });

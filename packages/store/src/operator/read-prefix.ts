@@ -6,15 +6,17 @@ import type { Channel } from './machine.ts';
 
 const PAGE_KEYS = 1_000;
 
-/** Reads the values below a prefix, as text, at one revision. */
+/** Reads the keys and values below a prefix, as text, at one revision. */
 export async function readPrefix(clients: readonly Channel[], prefix: string): Promise<object> {
   const client = await mostCurrentMember(clients);
-  const values: { readonly value: string; readonly modRevision: number }[] = [];
+  const values: { readonly key: string; readonly value: string; readonly modRevision: number }[] = [];
   let key: Bytes = prefix;
   for (let revision = 0; ;) {
     const request = { key, rangeEnd: prefixEnd(prefix), revision, limit: PAGE_KEYS };
     const page: RangeResponse = await client.unary('KV/Range', rangeRequest, request, rangeResponse);
-    values.push(...page.kvs.map(({ value, modRevision }) => ({ value: String(value), modRevision })));
+    values.push(
+      ...page.kvs.map((kv) => ({ key: String(kv.key), value: String(kv.value), modRevision: kv.modRevision })),
+    );
     const last = page.kvs.at(-1);
     if (!page.more || last === undefined) return { values };
     revision ||= page.revision;
