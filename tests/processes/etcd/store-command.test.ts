@@ -54,6 +54,35 @@ test('members are listed and leadership moves', async () => {
   expect(wrong.stderr).toContain('There is no member "nobody": there are store-');
 });
 
+// The first row is the cluster's first change of members.
+test.each([
+  ['etcdctl', 'wherry', []],
+  ['etcdctl', 'etcdctl', []],
+  ['wherry', 'etcdctl', ['--learner']],
+])('a member that %s has removed is added by %s %j, and "daemon start" starts it', async (remover, adder, flags) => {
+  await ensureProgram('etcdctl', 'etcd-client');
+  const script = `${await store('env')}\nexec etcdctl member "$@"`;
+  const tools = {
+    etcdctl: (...args) => succeed('sh', ['-c', script, 'sh', ...args]),
+    wherry: (...args) => store('member', ...args),
+  };
+  const members = async () => JSON.parse(await store('member', 'list', '-o', 'json')).members;
+  const find = async () => (await members()).find(({ name }) => name === 'store-2');
+  const { id, peerUrls } = await find();
+  // The store refuses a change while a connection among its members is young.
+  await eventually('the removal', () => tools[remover]('remove', id));
+  await eventually('the advice to add it', async () => {
+    const { stderr } = await cluster.wherry(['daemon', 'start', 'store-2']);
+    expect(stderr.replace(/\s+/g, ' ')).toContain(`store member add ${peerUrls[0]}`);
+  });
+  const words = adder === 'wherry' ? peerUrls : ['store-2', `--peer-urls=${peerUrls[0]}`];
+  await eventually('the addition', () => tools[adder]('add', ...words, ...flags));
+  await cluster.wherryOk(['daemon', 'start', 'store-2']);
+  await eventually('it has started', async () => expect(await find()).toMatchObject({ isLearner: flags.length > 0 }));
+  expect((await find()).id).not.toBe(id);
+  if (flags.length > 0) await eventually('the promotion', () => store('member', 'promote', 'store-2'));
+});
+
 /**
  * Watches ConfigMaps like an informer, across outages. `versions` holds the resourceVersions of all lists and events.
  */

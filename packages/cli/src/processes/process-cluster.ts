@@ -18,6 +18,7 @@ import { nodeNetwork } from '../state/config.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { officialVersions } from '../state/official.ts';
 import { readConfig, requireConfig } from '../state/stored-config.ts';
+import { adoptStoreMember } from '../store/adopt-member.ts';
 import { fetchHashes } from '../store/hashes.ts';
 import { storedHistory, storedObjects } from '../store/stored-objects.ts';
 import { daemonOperations, daemonStates, members } from './daemons.ts';
@@ -50,6 +51,7 @@ export function processCluster(caller: Context, layout: ClusterLayout): Cluster 
       return problem !== undefined && !isStoreAlarm(problem);
     },
     untilHealthy: (names, isWhole) => waitForStarted(context, layout, names, isWhole),
+    adoptStoreMember: (member, failure) => adoptStoreMember(context, layout, member, failure),
 
     logs: async () => listLogs(layout).map((file) => logFiles.open(file)),
     async metrics(member) {

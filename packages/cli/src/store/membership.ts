@@ -1,8 +1,11 @@
 import { existsSync } from 'node:fs';
 import { renameDurably } from '@wherry/daemon';
 import type { Slot } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
-import { observeDaemons } from '../daemons/records.ts';
+import { operate } from '../daemons/operate.ts';
+import { findDaemon, observeDaemons } from '../daemons/records.ts';
+import { killDaemon } from '../daemons/stop.ts';
 import { storeSpecs } from '../specs/server-specs.ts';
 import { type DaemonSpec, flagValue } from '../state/daemon-spec.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
@@ -23,11 +26,46 @@ export function readSlots(layout: ClusterLayout): readonly Slot[] {
   }));
 }
 
-/** Records which slots are members now. The caller holds the cluster's lock. */
+/**
+ * Records which slots are members now, after a change. The caller holds the cluster's lock. The first change is
+ * recorded even if all slots are members again, because from then on an empty member must join instead of bootstrapping.
+ */
 export async function recordMembers(layout: ClusterLayout, isMember: (slot: Slot) => boolean): Promise<void> {
   const slots = readSlots(layout);
-  if (slots.every((slot) => isMember(slot) === slot.isMember)) return;
-  await writeConfig(layout, { ...requireConfig(layout), storeMembers: slots.filter(isMember).map(({ name }) => name) });
+  const config = requireConfig(layout);
+  if (config.storeMembers !== undefined && slots.every((slot) => isMember(slot) === slot.isMember)) return;
+  await writeConfig(layout, { ...config, storeMembers: slots.filter(isMember).map(({ name }) => name) });
+}
+
+/** As `StoreSite.clearSlot`. */
+export async function clearSlot(
+  context: Context,
+  layout: ClusterLayout,
+  name: string,
+  memberId: string,
+): Promise<string | undefined> {
+  // A removed member may be paused or cut off. One that has exited is restarted, with its former flags.
+  const daemon = findDaemon(layout, name);
+  if (daemon !== undefined) {
+    await killDaemon(context, daemon);
+  }
+  const spec = storeSlots(layout).find((each) => each.name === name);
+  const owner = spec && (await ownerOf(context, flagValue(spec, 'data-dir')));
+  return owner === memberId ? undefined : setAsideData(context, layout.name, name);
+}
+
+/** The ID of the member whose data this is. Undefined if there is none that a member could start from. */
+async function ownerOf(context: Context, dataDir: string): Promise<string | undefined> {
+  try {
+    return (await operate<{ readonly id?: string }>(context, { kind: 'inspect', dataDir })).id;
+  } catch (error) {
+    context.signal.throwIfAborted();
+    // The directory is damaged, or etcd's.
+    if (error instanceof Failure) {
+      return undefined;
+    }
+    throw error;
+  }
 }
 
 /**

@@ -9,7 +9,7 @@ import { clusterLayout } from '../state/layout.ts';
 import { withLockInTurn } from '../state/lock.ts';
 import { saveBackupKeys } from './backup-keys.ts';
 import { storeConnection } from './connection.ts';
-import { readSlots, recordMembers, setAsideData } from './membership.ts';
+import { clearSlot, readSlots, recordMembers } from './membership.ts';
 import { operateOnStore } from './operate.ts';
 
 /** The store of a cluster on this machine, or the one at `--endpoints`. */
@@ -25,7 +25,7 @@ export function storeSite(context: Context, flags: StoreFlags): StoreSite {
     slots: () => (isOwn ? readSlots(layout()) : []),
     withLock: (work) => withLockInTurn(context, layout(), work),
     recordMembers: (isMember) => recordMembers(layout(), isMember),
-    setAsideData: (name) => setAsideData(context, flags.name, name),
+    clearSlot: (name, memberId) => clearSlot(context, layout(), name, memberId),
     async saveKeys(keysFile) {
       if (keysFile !== undefined && !isOwn) throw new Failure('Cannot use --keys-file with --endpoints');
       return isOwn ? saveBackupKeys(layout(), keysFile) : undefined;

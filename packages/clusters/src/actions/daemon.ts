@@ -59,6 +59,17 @@ export async function resumeDaemon({ terminal }: Context, cluster: Cluster, name
 
 /** Starts a stopped daemon, and waits until it is healthy. Does nothing if it is running. */
 export async function startDaemon(context: Context, cluster: Cluster, name: string): Promise<void> {
+  try {
+    await startAndWait(context, cluster, name);
+  } catch (error) {
+    if ((await cluster.adoptStoreMember?.(name, error)) !== true) {
+      throw error;
+    }
+    await startAndWait(context, cluster, name);
+  }
+}
+
+async function startAndWait(context: Context, cluster: Cluster, name: string): Promise<void> {
   const daemons = await cluster.daemons();
   // A cluster that is down lists no daemons, and `start` says whether it can have this one.
   const daemon = daemons.length === 0 ? undefined : findDaemon(daemons, name, cluster);

@@ -45,6 +45,7 @@ export { CommandError } from '../errors/command-error.ts';
 export { errorText, isServerError } from '../errors/error-text.ts';
 export { alignTabs } from '../printers/tabs.ts';
 export { simulatedMachine } from '../session/simulated.ts';
+export { adoptAddedMember } from '../store/actions.ts';
 export { storeCommands } from '../store/command.ts';
 export { confirmRecovery, inspectDataDir, reportRecovery, reportRestore } from '../store/recovery.ts';
 export type { RecoverFlags, RestoreFlags, Slot, StoreFlags, StoreSite } from '../store/site.ts';

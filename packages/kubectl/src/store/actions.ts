@@ -123,13 +123,15 @@ export async function addMember(site: StoreSite, peerUrl: string, isLearner: boo
   if (slot !== undefined) {
     return site.withLock(async () => {
       const before = await site.operateOnStore<Members>({ kind: 'memberList' });
-      // An interrupted run has told the store, but not cluster.json.
-      const isHalfAdded =
-        !slot.isMember && before.members.some(({ name, peerUrls }) => name === '' && peerUrls.includes(peerUrl));
-      showMembers(site, isHalfAdded ? before : await add());
-      const aside = await site.setAsideData(slot.name);
-      if (aside !== undefined) site.terminal.err(`The removed member's data is now in ${aside}`);
-      await site.recordMembers((each) => each.isMember || each.name === slot.name);
+      // etcdctl or an interrupted run may have told the store already.
+      const unstarted = findUnstarted(before, slot);
+      if (unstarted !== undefined && unstarted.isLearner !== isLearner) {
+        const role = unstarted.isLearner ? 'a learner: repeat this with --learner' : 'a voter: leave out --learner';
+        throw new Failure(`Member ${unstarted.id} at ${peerUrl} has been added already, as ${role}`);
+      }
+      const result = unstarted === undefined ? await add() : { ...before, added: unstarted.id };
+      showMembers(site, result);
+      await prepareSlot(site, slot, result.added);
       site.terminal.err(`Start it with: ${site.commandFor(`daemon start ${slot.name}`)}`);
     });
   }
@@ -139,6 +141,32 @@ export async function addMember(site: StoreSite, peerUrl: string, isLearner: boo
   site.terminal.err(
     `Start it with: wherry daemon exec store --name=NAME --initial-advertise-peer-urls=${peerUrl} --initial-cluster-state=existing --initial-cluster=${known.join(',')} …`,
   );
+}
+
+/**
+ * Lets a slot's daemon start as the member that another tool has added at its URL. The caller holds the lock.
+ * @returns whether the store has such a member, a started one, or none
+ */
+export async function adoptAddedMember(site: StoreSite, slot: Slot): Promise<'adopted' | 'started' | 'no-member'> {
+  // The store may have no quorum until this member runs.
+  const list = await site.operateOnStore<Members>({ kind: 'memberList', isSerializable: true });
+  const unstarted = findUnstarted(list, slot);
+  if (unstarted !== undefined) {
+    await prepareSlot(site, slot, unstarted.id);
+    return 'adopted';
+  }
+  const isOwn = ({ name, peerUrls }: Member): boolean => name === slot.name || peerUrls.includes(slot.peerUrl);
+  return list.members.some(isOwn) ? 'started' : 'no-member';
+}
+
+function findUnstarted({ members }: Members, { peerUrl }: Slot): Member | undefined {
+  return members.find(({ name, peerUrls }) => name === '' && peerUrls.includes(peerUrl));
+}
+
+async function prepareSlot(site: StoreSite, slot: Slot, memberId: string): Promise<void> {
+  const aside = await site.clearSlot(slot.name, memberId);
+  if (aside !== undefined) site.terminal.err(`The removed member's data is now in ${aside}`);
+  await site.recordMembers((each) => each.isMember || each.name === slot.name);
 }
 
 export async function removeMember(site: StoreSite, member: string): Promise<void> {

@@ -22,10 +22,11 @@ export interface StoreSite {
   /** Records which slots are members now. */
   recordMembers(isMember: (slot: Slot) => boolean): Promise<void>;
   /**
-   * Takes a stopped member's data away.
-   * @returns where it is kept, if it is
+   * Readies a slot for the member that the store has added: the process and the data of a former member make way.
+   * @param memberId that of the new member, whose own data stays
+   * @returns where the former data is kept, if it is
    */
-  setAsideData(name: string): Promise<string | undefined>;
+  clearSlot(name: string, memberId: string): Promise<string | undefined>;
   /**
    * Keeps the keys that a backup's Secrets are encrypted with.
    * @returns a line about them

@@ -117,6 +117,12 @@ export interface Cluster {
    * @returns whether it has started a process
    */
   start(member: string, command?: string): Promise<boolean>;
+  /**
+   * After a failed start: readies a store member that another tool has added. Absent if no other tool can.
+   * @returns whether it is one, so that a start now works
+   * @throws Error with the command that adds it, if the store has no such member
+   */
+  adoptStoreMember?(member: string, failure: unknown): Promise<boolean>;
   pause(member: string): Promise<void>;
   resume(member: string): Promise<void>;
   /**

@@ -50,7 +50,7 @@ function simulatedSite(
     slots: () => store.slots,
     withLock: (work) => work(),
     recordMembers: async (isMember) => store.setMembers(isMember),
-    async setAsideData(name) {
+    async clearSlot(name) {
       if (!runningMembers(cluster).some((process) => process.name === name)) store.loseData(name);
       return undefined;
     },

@@ -40,7 +40,7 @@ export async function changeMembers(client: Channel, operation: MemberOperation)
   const idOf = async (member: string) => findMember(await listMembers(client), member).id;
   switch (operation.kind) {
     case 'memberList':
-      return withHexIds(await listMembers(client));
+      return withHexIds(await listMembers(client, operation.isSerializable !== true));
     case 'memberAdd': {
       const { peerUrls, isLearner } = operation;
       const added = await client.unary(
@@ -198,8 +198,8 @@ export async function callLeader(
   throw last ?? new Error('no endpoint is given');
 }
 
-async function listMembers(client: Channel): Promise<readonly MemberMessage[]> {
-  return (await client.unary('Cluster/MemberList', memberListRequest, { linearizable: true }, membersResponse)).members;
+async function listMembers(client: Channel, linearizable = true): Promise<readonly MemberMessage[]> {
+  return (await client.unary('Cluster/MemberList', memberListRequest, { linearizable }, membersResponse)).members;
 }
 
 function findMember(members: readonly MemberMessage[], wanted: string): MemberMessage {

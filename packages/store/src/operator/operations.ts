@@ -24,7 +24,12 @@ export type Operation =
       readonly prefixes: readonly string[];
       readonly afterRevision: number;
     }
-  | { readonly kind: 'memberList'; readonly connection: Connection }
+  | {
+      readonly kind: 'memberList';
+      readonly connection: Connection;
+      /** Takes a member's own list, which may be stale but needs no quorum. */
+      readonly isSerializable?: boolean;
+    }
   | {
       readonly kind: 'memberAdd';
       readonly connection: Connection;

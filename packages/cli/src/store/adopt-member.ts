@@ -1,0 +1,43 @@
+// etcdctl changes the store's members without telling cluster.json, and leaves a removed member's data in place.
+import { adoptAddedMember } from '@wherry/kubectl';
+import { describeError, Failure } from '@wherry/kubectl/failure';
+import { hintFor } from '@wherry/presets';
+import type { Context } from '../context/context.ts';
+import { holdOf } from '../daemons/holds.ts';
+import { findDaemon } from '../daemons/records.ts';
+import { hasRecord } from '../state/folder-contents.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+import { withLockInTurn } from '../state/lock.ts';
+import { readSlots } from './membership.ts';
+import { storeSite } from './site.ts';
+
+/**
+ * As `Cluster.adoptStoreMember`. The store is asked only after a failed start, since a member usually starts when the
+ * store is in trouble.
+ */
+export async function adoptStoreMember(
+  context: Context,
+  layout: ClusterLayout,
+  name: string,
+  failure: unknown,
+): Promise<boolean> {
+  context.signal.throwIfAborted();
+  const slots = name.startsWith('store-') && hasRecord(layout, 'cluster') ? readSlots(layout) : [];
+  const slot = slots.find((each) => each.name === name);
+  if (slot === undefined || slots.length === 1) {
+    return false;
+  }
+  const isAlive = (findDaemon(layout, name)?.state ?? 'gone') !== 'gone';
+  if ((isAlive && slot.isMember) || holdOf(context, layout, { name, kind: 'store' }) !== undefined) {
+    return false;
+  }
+  const site = storeSite(context, { name: layout.name });
+  const found = await withLockInTurn(context, layout, () => adoptAddedMember(site, slot)).catch((cause: unknown) => {
+    throw new Failure(`${describeError(failure)}. Cannot ask the store whether ${name} is a member`, { cause });
+  });
+  if (found === 'no-member') {
+    const add = hintFor(layout, `store member add ${slot.peerUrl}`);
+    throw new Failure(`Cannot start ${name}: it is not a member of the store. Add it with ${add}`);
+  }
+  return found === 'adopted';
+}
