@@ -2,12 +2,17 @@
 import { cp, mkdir, symlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { writeRelease } from '../packages/cli/src/bundles/release.ts';
-import { nodeForImages } from '../packages/cli/src/host/pinned-node.ts';
+import { portableNode } from '../packages/cli/src/images/portable-node.ts';
 
 const out = process.argv[2];
 if (out === undefined) throw new Error('Say where to put the programs: programs.ts <folder>');
 
-await writeRelease(dirname(import.meta.dirname), out);
+const root = dirname(import.meta.dirname);
+const signal = new AbortController().signal;
+await writeRelease(root, out);
 await mkdir(join(out, 'bin'), { recursive: true });
-await cp(nodeForImages({ node: process.execPath, environment: process.env }), join(out, 'bin', 'node'));
+await cp(
+  await portableNode({ root, node: process.execPath, environment: process.env, signal }),
+  join(out, 'bin', 'node'),
+);
 await symlink('../wherry', join(out, 'bin', 'wherry'));

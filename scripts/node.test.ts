@@ -15,6 +15,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 
 const PINNED = `node_modules/node-${process.platform}-${process.arch}/bin`;
 const PROGRAM = 'lib/programs/cli/main.mjs';
+const WITHOUT_EXECVE = '--import=data:text/javascript,delete process.execve';
 let root: string;
 
 function write(path: string, text: string): void {
@@ -37,6 +38,8 @@ afterEach(() => rmSync(root, { recursive: true }));
 
 describe.each([
   ['the command', '/bin/sh', ['wherry']],
+  ['the command as Yarn runs it', process.execPath, ['wherry']],
+  ['the command as Yarn runs it without execve', process.execPath, [WITHOUT_EXECVE, 'wherry']],
   ['a script', process.execPath, ['scripts/node.mjs', PROGRAM]],
 ])('%s', (_, program, args) => {
   const runWith = (...folders: string[]): string =>
@@ -74,16 +77,19 @@ describe.each([
 
 describe('a release without a Node.js of its own', () => {
   const manifest = (path: string) => readFileSync(join(import.meta.dirname, '..', path), 'utf8');
-  const run = () => {
+  const run = (...args: string[]) => {
     const env = { PATH: `${root}/own:/usr/bin:/bin`, HOME: root };
-    return spawnSync('/bin/sh', ['wherry'], { cwd: root, encoding: 'utf8', env });
+    return spawnSync('/bin/sh', ['wherry', ...args], { cwd: root, encoding: 'utf8', env });
   };
 
   beforeEach(() => {
     rmSync(join(root, 'node_modules'), { recursive: true });
     write('packages/cli/package.json', manifest('packages/cli/package.json'));
     writeNode('package/bin', 'v26.20.2', 'fetched');
-    write('own/npm', '#!/bin/sh\necho "$2" >>asked\ntar -czf "$(echo "$3" | cut -d= -f2)/node.tgz" package\n');
+    // As npm does, it refuses to work in a project of pnpm.
+    write('package.json', '{ "devEngines": { "packageManager": { "name": "pnpm" } } }');
+    const refusal = '[ -f package.json ] && ! grep -q pnpm package.json || exit 1';
+    write('own/npm', `#!/bin/sh\n${refusal}\necho "$2" >>"$HOME/asked"\ntar -czf node.tgz -C "$HOME" package\n`);
   });
 
   test('has no dependency that npm would link into a project', () => {
@@ -101,6 +107,14 @@ describe('a release without a Node.js of its own', () => {
   test('fetches none beside a Node.js 26', () => {
     writeNode('own', 'v26.0.0', 'own');
     expect(run()).toMatchObject({ stdout: 'own\n', stderr: '' });
+  });
+
+  test('fetches it once for images, and goes on running under the Node.js 26 on PATH', () => {
+    writeNode('own', 'v26.0.0', 'own');
+    const [first, second] = [run('--print-pinned-node').stdout, run('--print-pinned-node').stdout];
+    expect([second, execFileSync(first, { encoding: 'utf8' })]).toEqual([first, 'fetched\n']);
+    expect(readFileSync(join(root, 'asked'), 'utf8')).toMatch(/^\S+\n$/);
+    expect(run().stdout).toBe('own\n');
   });
 
   test.each([

@@ -23,9 +23,9 @@ const unused = /^node_modules\/(node-(bin-|linux-)|@(biomejs|typescript|rolldown
  * @param scratch a folder for the build's Dockerfile
  */
 export async function ensureBaseImages(scratch: string): Promise<BaseImages> {
-  const host = hostImage({ environment: process.env, node: process.execPath, signal: AbortSignal.timeout(600_000) });
+  const host = hostImage({ environment: process.env, signal: AbortSignal.timeout(600_000) });
   if (host.lacking.length > 0) throw new Error(`Cannot make a base image without ${host.lacking.join(', ')}`);
-  const source = await host.source();
+  const source = await host.source(process.execPath);
   await ensureImages(new Docker(), [source]);
   const base = source.reference;
   const lock = readFileSync(join(repository, 'package-lock.json'), 'utf8');

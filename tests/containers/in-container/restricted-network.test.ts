@@ -112,7 +112,7 @@ describe('a cluster inside a container', () => {
 
   test('builds its image through the proxy, and takes the back end of iptables that works', async () => {
     const { signal } = new AbortController();
-    const host = await hostImage({ environment: process.env, node: process.execPath, signal }).source();
+    const host = await hostImage({ environment: process.env, signal }).source(process.execPath);
     await ensureImages(dockerAt(DEFAULT_DOCKER_HOST), [host]);
     const scripts = {
       // It installs what the base lacks.

@@ -1,4 +1,4 @@
-// These fetch npm 12, the optional Node and, for a git URL, the build tools, through npm's configured registry.
+// These fetch npm 12, pnpm, Yarn, the optional Node and, for a git URL, the build tools, through npm's configured registry.
 import { globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -60,4 +60,35 @@ describe.each(["this machine's npm", NPM_12])('%s', { timeout: 900_000 }, (npm) 
     const user = await newUser();
     await expectCommand(user, 'npx', '--yes', `--cache=${join(user.cwd, 'cache')}`, url);
   });
+});
+
+test.for([
+  ['pnpm@12.32.0', 'pnpm', {}],
+  ['@yarnpkg/cli-dist@4.19.0', 'yarn', { YARN_NODE_LINKER: 'pnp' }],
+  ['@yarnpkg/cli-dist@4.19.0', 'yarn', { YARN_NODE_LINKER: 'node-modules' }],
+])('under %s, %s %j runs the command and startCluster', { timeout: 900_000 }, async ([spec, manager, settings]) => {
+  const install = (tree) => succeed('npm', ['install', `--prefix=${tree}`, spec], { timeoutMs: 300_000 });
+  const folder = await cachedFolder(spec.replace(/^@.*\//, 'yarn-'), install);
+  const cwd = mkdtempSync(join(tmpdir(), 'wherry-manager-'));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const environment = {
+    ...settings,
+    PATH: `${folder}/node_modules/.bin:${dirname(process.execPath)}:${process.env.PATH}`,
+    WHERRY_HOME: join(cwd, 'home'),
+    XDG_CACHE_HOME: cwd,
+    XDG_DATA_HOME: join(cwd, 'data'),
+    XDG_STATE_HOME: join(cwd, 'state'),
+    YARN_GLOBAL_FOLDER: join(cwd, 'global'),
+    YARN_ENABLE_TELEMETRY: '0',
+  };
+  const manage = (...args) => succeed(manager, args, { cwd, environment, timeoutMs: 600_000 });
+  const tarball = await packCheckout(cwd);
+  writeFileSync(join(cwd, 'package.json'), '{ "private": true, "scripts": { "start": "node start.mjs" } }');
+  const script = `import { startCluster } from 'wherry';
+    await using cluster = await startCluster({ hollowNodes: 1 });
+    console.log(await cluster.wherry('get', 'nodes', '-o', 'name'));`;
+  writeFileSync(join(cwd, 'start.mjs'), script);
+  await manage('add', '-D', `wherry@file:${tarball}`);
+  expect(await manage('wherry', '--version')).toContain(`(commit ${commit.slice(0, 12)}`);
+  expect(await manage('start')).toContain('node/hollow-node-1');
 });

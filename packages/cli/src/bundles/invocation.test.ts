@@ -21,6 +21,13 @@ test('the command is named in a form that the user can run again', () => {
 });
 
 test.each([
+  ['/app/node_modules/.pnpm/wherry@0.8.0/node_modules/wherry', 'pnpm wherry'],
+  ['/app/.yarn/unplugged/wherry-npm-0.8.0-1/node_modules/wherry', 'yarn wherry'],
+])('in its project, %s is run with "%s"', (root, command) =>
+  expect(typedCommand({ root, environment: {} }, '/app/test')).toBe(command),
+);
+
+test.each([
   ['/src/wherry', '/src/wherry', 'docs/operate/etcd.md'],
   ['/app/node_modules/wherry', '/app', 'node_modules/wherry/docs/operate/etcd.md'],
   ['/app2/wherry', '/app', '/app2/wherry/docs/operate/etcd.md'],

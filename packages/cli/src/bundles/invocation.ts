@@ -6,7 +6,14 @@ import { shellWord } from '../host/shell-quote.ts';
 
 type Installation = Pick<Context, 'root' | 'environment'>;
 
-/** What the user types to run this installation: `wherry`, `./wherry`, `npx wherry` or its path. */
+/** By the folder in which a package manager keeps a project's packages. npx refuses to work in a project of pnpm. */
+const runners: Readonly<Record<string, string>> = {
+  '.yarn/unplugged': 'yarn',
+  'node_modules/.pnpm': 'pnpm',
+  node_modules: 'npx',
+};
+
+/** What the user types to run this installation: `wherry`, `./wherry`, `npx wherry`, the like of pnpm and Yarn, or its path. */
 export function typedCommand({ root, environment }: Installation, cwd = process.cwd()): string {
   const launcher = join(root, 'wherry');
   if (cwd === root) return './wherry';
@@ -14,8 +21,8 @@ export function typedCommand({ root, environment }: Installation, cwd = process.
   const folders = (environment['PATH'] ?? '').split(delimiter).filter((folder) => !folder.endsWith('/.bin'));
   const onPath = findProgram('wherry', { PATH: folders.join(delimiter) });
   if (onPath !== undefined && realpathSync(onPath) === launcher) return 'wherry';
-  const project = /^(.*?)\/node_modules\//.exec(root)?.[1];
-  if (project !== undefined && `${cwd}/`.startsWith(`${project}/`)) return 'npx wherry';
+  const [, project, folder = ''] = /^(.*?)\/(\.yarn\/unplugged|node_modules\/\.pnpm|node_modules)\//.exec(root) ?? [];
+  if (project !== undefined && `${cwd}/`.startsWith(`${project}/`)) return `${runners[folder]} wherry`;
   return shellWord(launcher);
 }
 

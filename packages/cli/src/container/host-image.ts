@@ -5,7 +5,6 @@ import { existsSync, realpathSync, statSync } from 'node:fs';
 import { findSystemProgram } from '@wherry/daemon';
 import type { ImageSource, LayerEntry } from '@wherry/images';
 import type { Context } from '../context/context.ts';
-import { nodeForImages } from '../host/pinned-node.ts';
 import { filesOfPrograms, readEntries } from '../images/program-files.ts';
 
 const words = (text: string): readonly string[] => text.trim().split(/\s+/);
@@ -32,12 +31,13 @@ export interface HostImage {
   readonly lacking: readonly string[];
   /** Whether the recommended programs are present too. */
   readonly isComplete: boolean;
-  source(): Promise<ImageSource>;
+  /** @param node the Node.js that it gets */
+  source(node: string): Promise<ImageSource>;
 }
 
-export function hostImage(context: Pick<Context, 'environment' | 'node' | 'signal'>): HostImage {
+export function hostImage(context: Pick<Context, 'environment' | 'signal'>): HostImage {
   const path = `${SYSTEM_PATH}:${context.environment['PATH'] ?? ''}`;
-  const programs = new Map([['node', nodeForImages(context)]]);
+  const programs = new Map<string, string>();
   for (const name of [...requiredPrograms, ...recommended, ...optional]) {
     const found = findSystemProgram(name, { PATH: path });
     if (found !== undefined) programs.set(name, realpathSync(found));
@@ -45,7 +45,7 @@ export function hostImage(context: Pick<Context, 'environment' | 'node' | 'signa
   return {
     lacking: requiredPrograms.filter((name) => !programs.has(name)),
     isComplete: [...requiredPrograms, ...recommended].every((name) => programs.has(name)),
-    source: () => buildSource(context, programs),
+    source: (node) => buildSource(context, new Map([['node', node], ...programs])),
   };
 }
 

@@ -10,7 +10,8 @@ import { releaseFiles } from '../bundles/release.ts';
 import type { Context } from '../context/context.ts';
 import { connectEngine } from '../engine/docker.ts';
 import { containerProxies, type Endpoint } from '../engine/endpoint.ts';
-import { nodeForImages, pinnedNodeVersion } from '../host/pinned-node.ts';
+import { pinnedNodeVersion } from '../host/pinned-node.ts';
+import { portableNodeIfAny } from '../images/portable-node.ts';
 import { engineArchitecture, enginePlatform, hasNativeImage, pullBase, refuseForeignImage } from './base-image.ts';
 import { type HostImage, hostImage } from './host-image.ts';
 
@@ -27,7 +28,7 @@ export async function ensureClusterImage(context: Context, engine: Endpoint, pro
   const docker = connectEngine(engine);
   const build = (base: string): Promise<string> => buildOn(context, engine, base, progress);
   const buildOnHost = async (host: HostImage): Promise<string> => {
-    const source = await host.source();
+    const source = await host.source((await portableNodeIfAny(context)) ?? context.node);
     await progress.step(
       "making an image of this machine's programs",
       () => ensureImages(docker, [source]),
@@ -62,8 +63,12 @@ export async function copyRelease(context: Context, docker: Docker, container: D
   const entries: LayerEntry[] = (await releaseFiles(context.root)).map((file) => ({ kind: 'file', ...file }));
   entries.push({ kind: 'link', path: 'bin/wherry', target: '../wherry' });
   // A user-supplied base image may have no Node.js.
-  if (context.environment['WHERRY_BASE_IMAGE'] && (await canRunHostPrograms(context, docker)))
-    entries.push({ kind: 'file', path: 'bin/node', mode: 0o755, content: await readFile(nodeForImages(context)) });
+  if (context.environment['WHERRY_BASE_IMAGE'] && (await canRunHostPrograms(context, docker))) {
+    const node = await portableNodeIfAny(context);
+    if (node !== undefined) {
+      entries.push({ kind: 'file', path: 'bin/node', mode: 0o755, content: await readFile(node) });
+    }
+  }
   await container.putArchive(await tarStream(entries), { path: '/opt/wherry' });
 }
 

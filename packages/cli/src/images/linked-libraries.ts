@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { open } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname, join, normalize } from 'node:path';
 import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
 
@@ -24,6 +24,19 @@ export async function linkedLibraries(
 /** On Arch Linux the loader has a path on both sides of `=>`, and programs name the left one. */
 export function librariesIn(listing: string): readonly string[] {
   return listing.match(/(?<=\s)\/\S+(?= => \/| \(0x)/g) ?? [];
+}
+
+/**
+ * Where an image must have a library. A program that finds it relative to itself, as conda's do, needs it at the same
+ * relative path there; `ldd` then prints the program's folder and `..`.
+ * @param program its path on this machine, and that in the image
+ */
+export function libraryPathInImage(library: string, program: { readonly from: string; readonly to: string }): string {
+  const origin = dirname(program.from);
+  if (library.startsWith(`${origin}/../`)) {
+    return join(dirname(program.to), library.slice(origin.length));
+  }
+  return normalize(library).slice(1);
 }
 
 const HEAD_BYTES = 4096;

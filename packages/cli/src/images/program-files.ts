@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { LayerEntry } from '@wherry/images';
 import type { Context } from '../context/context.ts';
-import { linkedLibraries } from './linked-libraries.ts';
+import { libraryPathInImage, linkedLibraries } from './linked-libraries.ts';
 
 const dataFiles = ['/etc/ld.so.cache', '/etc/protocols', '/etc/services'];
 
@@ -27,7 +27,8 @@ export async function filesOfPrograms(
   const linked = await linkedLibraries(context, [...new Set(programs.values())]);
   const extensions = linked.filter((library) => library.includes('/libxtables.')).flatMap(iptablesExtensions);
   const others = [...linked, ...extensions, ...(await linkedLibraries(context, extensions)), ...dataFiles];
-  for (const file of others.filter(existsSync)) files.set(file.slice(1), file);
+  const node = { from: programs.get('node') ?? '', to: 'usr/bin/node' };
+  for (const file of others.filter(existsSync)) files.set(libraryPathInImage(file, node), file);
   return { files, links };
 }
 

@@ -6,8 +6,8 @@ import { architectureOf, type ImageSource, type Layer, type LayerEntry } from '@
 import { Failure } from '@wherry/kubectl/failure';
 import { applets, samples } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
-import { nodeForImages } from '../host/pinned-node.ts';
-import { linkedLibraries } from './linked-libraries.ts';
+import { libraryPathInImage, linkedLibraries } from './linked-libraries.ts';
+import { portableNodeIfAny } from './portable-node.ts';
 
 /**
  * The sample images, built from this machine's Node.js and its libraries, busybox if present, and
@@ -52,13 +52,15 @@ async function filesToPack(context: Context): Promise<readonly FileToPack[]> {
   if (context.platform !== 'linux')
     throw new Failure(`this is ${context.platform}, and the image needs a Node for Linux`);
   const busybox = findSystemProgram('busybox', context.environment);
-  const node = nodeForImages(context);
-  const libraries = await linkedLibraries(context, [node, ...(busybox === undefined ? [] : [busybox])]);
-  return [
-    { from: node, to: 'bin/node' },
-    ...(busybox === undefined ? [] : [{ from: busybox, to: 'bin/busybox' }]),
-    ...libraries.map((path) => ({ from: path, to: path.slice(1) })),
-  ];
+  const node = { from: (await portableNodeIfAny(context)) ?? context.node, to: 'bin/node' };
+  const programs = [node, ...(busybox === undefined ? [] : [{ from: busybox, to: 'bin/busybox' }])];
+  const libraries = await linkedLibraries(
+    context,
+    programs.map(({ from }) => from),
+  );
+  const files = [...programs, ...libraries.map((from) => ({ from, to: libraryPathInImage(from, node) }))];
+  // An engine refuses a layer that has a path twice.
+  return [...new Map(files.map((file) => [file.to, file])).values()];
 }
 
 async function baseLayer(files: readonly FileToPack[]): Promise<Layer> {

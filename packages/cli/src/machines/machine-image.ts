@@ -15,8 +15,8 @@ import type { Context } from '../context/context.ts';
 import type { UpstreamProgram } from '../daemons/stand-ins.ts';
 import { connectEngine, unlessMissing } from '../engine/docker.ts';
 import { containerProxies, type Endpoint } from '../engine/endpoint.ts';
-import { nodeForImages } from '../host/pinned-node.ts';
 import { runProgram } from '../host/run-program.ts';
+import { portableNodeIfAny } from '../images/portable-node.ts';
 import { readEntries } from '../images/program-files.ts';
 import {
   formatOfficial,
@@ -63,7 +63,11 @@ export async function ensureMachineImage(
   const search = { architecture, controlPlane, needed, wanted, accepted, officialDir, yes };
   const found = await findOutsidePrograms(context, search, progress);
   const programs = new Map([...found].map(([name, file]) => [`programs/${name}`, file]));
-  if (await canRunHostPrograms(context, docker)) programs.set('programs/node', nodeForImages(context));
+  // Without one, the machines get the Node.js of the base image.
+  const node = (await canRunHostPrograms(context, docker)) ? await portableNodeIfAny(context) : undefined;
+  if (node !== undefined) {
+    programs.set('programs/node', node);
+  }
 
   const stamps = [...programs].map(([name, file]) => [name, statSync(file).size, statSync(file).mtimeMs]);
   const hash = createHash('sha256').update(

@@ -13,9 +13,9 @@ import type { Context } from '../../context/context.ts';
 import { standInScript, type UpstreamProgram } from '../../daemons/stand-ins.ts';
 import { confirmInstall } from '../../engine/install.ts';
 import { runtimeWrapper } from '../../engine/runtime-wrapper.ts';
-import { nodeForImages } from '../../host/pinned-node.ts';
 import { realPathOf } from '../../host/real-path.ts';
 import { runProgram } from '../../host/run-program.ts';
+import { portableNode } from '../../images/portable-node.ts';
 import {
   isOfficialKubernetes,
   isOldCoreDns,
@@ -159,11 +159,12 @@ async function installPrograms(
   programs: ReadonlyMap<OutsideProgram, string>,
   official: readonly UpstreamProgram[],
 ): Promise<void> {
+  const node = realpathSync(await portableNode(context));
   if (realPathOf(context.root) !== realPathOf(RELEASE_FOLDER)) {
     await replaceFiles(RELEASE_FOLDER, await releaseFiles(context.root), context.terminal.err);
   }
 
-  for (const [name, from] of [...programs, ['node', realpathSync(nodeForImages(context))] as const]) {
+  for (const [name, from] of [...programs, ['node', node] as const]) {
     const to = join(PROGRAMS, name);
     if (from !== to) await writeAtomically(to, async (file) => file.writeFile(await readFile(from)), 0o755);
   }
