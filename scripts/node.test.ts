@@ -75,6 +75,17 @@ describe.each([
   });
 });
 
+test.each([
+  '--require /app/.pnp.cjs --experimental-loader file:///app/.pnp.loader.mjs --use-system-ca',
+  '--require "/my app/.pnp.cjs" --experimental-loader file:///my%20app/.pnp.loader.mjs --use-system-ca',
+])("the program runs without Yarn's resolver in %s", (NODE_OPTIONS) => {
+  writeNode(PINNED, 'v26.20.2', '$NODE_OPTIONS|$WHERRY_USER_NODE_OPTIONS');
+  const env = { PATH: '/usr/bin:/bin', NODE_OPTIONS };
+  expect(execFileSync('/bin/sh', ['wherry'], { cwd: root, encoding: 'utf8', env })).toBe(
+    `--use-system-ca|${NODE_OPTIONS}\n`,
+  );
+});
+
 describe('a release without a Node.js of its own', () => {
   const manifest = (path: string) => readFileSync(join(import.meta.dirname, '..', path), 'utf8');
   const run = (...args: string[]) => {

@@ -2,7 +2,7 @@
 import { globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { cachedFolder } from '../../harness/cached-folder.ts';
 import { packCheckout } from '../../harness/npm-pack.ts';
 import { repository } from '../../harness/repository.ts';
@@ -62,33 +62,46 @@ describe.each(["this machine's npm", NPM_12])('%s', { timeout: 900_000 }, (npm) 
   });
 });
 
-test.for([
-  ['pnpm@12.32.0', 'pnpm', {}],
-  ['@yarnpkg/cli-dist@4.19.0', 'yarn', { YARN_NODE_LINKER: 'pnp' }],
-  ['@yarnpkg/cli-dist@4.19.0', 'yarn', { YARN_NODE_LINKER: 'node-modules' }],
-])('under %s, %s %j runs the command and startCluster', { timeout: 900_000 }, async ([spec, manager, settings]) => {
-  const install = (tree) => succeed('npm', ['install', `--prefix=${tree}`, spec], { timeoutMs: 300_000 });
-  const folder = await cachedFolder(spec.replace(/^@.*\//, 'yarn-'), install);
-  const cwd = mkdtempSync(join(tmpdir(), 'wherry-manager-'));
-  onTestFinished(() => rmSync(cwd, { recursive: true }));
-  const environment = {
-    ...settings,
-    PATH: `${folder}/node_modules/.bin:${dirname(process.execPath)}:${process.env.PATH}`,
-    WHERRY_HOME: join(cwd, 'home'),
-    XDG_CACHE_HOME: cwd,
-    XDG_DATA_HOME: join(cwd, 'data'),
-    XDG_STATE_HOME: join(cwd, 'state'),
-    YARN_GLOBAL_FOLDER: join(cwd, 'global'),
-    YARN_ENABLE_TELEMETRY: '0',
-  };
-  const manage = (...args) => succeed(manager, args, { cwd, environment, timeoutMs: 600_000 });
-  const tarball = await packCheckout(cwd);
-  writeFileSync(join(cwd, 'package.json'), '{ "private": true, "scripts": { "start": "node start.mjs" } }');
-  const script = `import { startCluster } from 'wherry';
+describe('other package managers', () => {
+  let packed = '';
+  let tarball = '';
+  beforeAll(async () => {
+    packed = mkdtempSync(join(tmpdir(), 'wherry-packed-'));
+    tarball = await packCheckout(packed);
+  }, 900_000);
+  afterAll(() => rmSync(packed, { recursive: true }));
+
+  test.for([
+    ['pnpm@12.32.0', 'pnpm', {}],
+    ['@yarnpkg/cli-dist@4.19.0', 'yarn', { YARN_NODE_LINKER: 'pnp' }],
+    ['@yarnpkg/cli-dist@4.19.0', 'yarn', { YARN_NODE_LINKER: 'node-modules' }],
+  ])('under %s, %s %j runs the command and startCluster', { timeout: 900_000 }, async ([spec, manager, settings]) => {
+    const install = (tree) => succeed('npm', ['install', `--prefix=${tree}`, spec], { timeoutMs: 300_000 });
+    const folder = await cachedFolder(spec.replace(/^@.*\//, 'yarn-'), install);
+    const cwd = mkdtempSync(join(tmpdir(), 'wherry-manager-'));
+    onTestFinished(() => rmSync(cwd, { recursive: true }));
+    const environment = {
+      ...settings,
+      PATH: `${folder}/node_modules/.bin:${dirname(process.execPath)}:${process.env.PATH}`,
+      WHERRY_HOME: join(cwd, 'home'),
+      XDG_CACHE_HOME: cwd,
+      XDG_DATA_HOME: join(cwd, 'data'),
+      XDG_STATE_HOME: join(cwd, 'state'),
+      YARN_GLOBAL_FOLDER: join(cwd, 'global'),
+      YARN_ENABLE_TELEMETRY: '0',
+    };
+    const manage = (...args) => succeed(manager, args, { cwd, environment, timeoutMs: 600_000 });
+    writeFileSync(join(cwd, 'package.json'), '{ "private": true, "scripts": { "start": "node start.mjs" } }');
+    const script = `import { startCluster } from 'wherry';
     await using cluster = await startCluster({ hollowNodes: 1 });
     console.log(await cluster.wherry('get', 'nodes', '-o', 'name'));`;
-  writeFileSync(join(cwd, 'start.mjs'), script);
-  await manage('add', '-D', `wherry@file:${tarball}`);
-  expect(await manage('wherry', '--version')).toContain(`(commit ${commit.slice(0, 12)}`);
-  expect(await manage('start')).toContain('node/hollow-node-1');
+    writeFileSync(join(cwd, 'start.mjs'), script);
+    await manage('add', '-D', `wherry@file:${tarball}`);
+    expect(await manage('wherry', '--version')).toContain(`(commit ${commit.slice(0, 12)}`);
+    expect(await manage('start')).toContain('node/hollow-node-1');
+    // The command writes files, and the user's program finds the project's packages.
+    await manage('wherry', 'envtest', '--bin-dir', 'bin');
+    const resolves = ['node', '--print', "require.resolve('wherry')"];
+    expect(await manage('wherry', 'with-cluster', '--', ...resolves)).toContain('index.cjs');
+  });
 });

@@ -127,16 +127,8 @@ async function recordStart(
   return written;
 }
 
-/** How Yarn has Node.js load its resolver. A daemon needs none, and outlives changes of the project's files. */
-const YARN_LOADER = /--(require|experimental-loader|import) ("[^"]*\.pnp\.[\w.]+"|\S*\.pnp\.[\w.]+) ?/g;
-
 /** This process's environment without WHERRY_* and ETCD_*, which a daemon would read as flags. */
 export function daemonEnvironment(context: Context): NodeJS.ProcessEnv {
   const inherited = Object.entries(context.environment).filter(([name]) => !/^(WHERRY|ETCD)_/.test(name));
-  const options = context.environment['NODE_OPTIONS']?.replace(YARN_LOADER, '');
-  return {
-    ...daemonSettings,
-    ...Object.fromEntries(inherited),
-    ...(options !== undefined && { NODE_OPTIONS: options }),
-  };
+  return { ...daemonSettings, ...Object.fromEntries(inherited) };
 }

@@ -112,6 +112,9 @@ function commandEnvironment({ environment, home, root }: Context, name: string, 
     // Where the tests themselves run in a pod, clients that try these first would use the pod's cluster.
     KUBERNETES_SERVICE_HOST: undefined,
     KUBERNETES_SERVICE_PORT: undefined,
+    // The launcher has taken Yarn's resolver out, without which the command would find none of its project's packages.
+    NODE_OPTIONS: environment['WHERRY_USER_NODE_OPTIONS'] ?? environment['NODE_OPTIONS'],
+    WHERRY_USER_NODE_OPTIONS: undefined,
     // Cached code would make V8's coverage of the user's tests less precise.
     ...(launchersCaches.includes(environment['NODE_COMPILE_CACHE'] ?? '') && { NODE_COMPILE_CACHE: undefined }),
   };
