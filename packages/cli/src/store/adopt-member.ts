@@ -1,10 +1,10 @@
 // etcdctl changes the store's members without telling cluster.json, and leaves a removed member's data in place.
 import { adoptAddedMember } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
-import { hintFor } from '@wherry/presets';
+import { hintFor, holdOn } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
-import { holdOf } from '../daemons/holds.ts';
 import { findDaemon } from '../daemons/records.ts';
+import { faultsInForce } from '../state/fault-records.ts';
 import { hasRecord } from '../state/folder-contents.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { withLockInTurn } from '../state/lock.ts';
@@ -28,7 +28,8 @@ export async function adoptStoreMember(
     return false;
   }
   const isAlive = (findDaemon(layout, name)?.state ?? 'gone') !== 'gone';
-  if ((isAlive && slot.isMember) || holdOf(context, layout, { name, kind: 'store' }) !== undefined) {
+  const hold = holdOn(faultsInForce(layout, context.clock.now()), { name, kind: 'store' });
+  if ((isAlive && slot.isMember) || hold !== undefined) {
     return false;
   }
   const site = storeSite(context, { name: layout.name });
