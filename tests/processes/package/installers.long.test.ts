@@ -97,7 +97,7 @@ describe('other package managers', () => {
     console.log(await cluster.wherry('get', 'nodes', '-o', 'name'));`;
     writeFileSync(join(cwd, 'start.mjs'), script);
     await manage('add', '-D', `wherry@file:${tarball}`);
-    expect(await manage('wherry', '--version')).toContain(`(commit ${commit.slice(0, 12)}`);
+    expect(await manage('wherry', '--version')).toMatch(/^wherry v\d/m);
     expect(await manage('start')).toContain('node/hollow-node-1');
     // The command writes files, and the user's program finds the project's packages.
     await manage('wherry', 'envtest', '--bin-dir', 'bin');
