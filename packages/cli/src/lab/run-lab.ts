@@ -163,7 +163,9 @@ async function runOnNamed(
     return play({ context, folder: '' });
   }
   const hasDaemons = layout !== undefined && kindOf(context, flags) === 'processes';
-  await withVisit(context, hasDaemons ? layout : host.kubeconfig, experiment, play);
+  const flag = layout === undefined ? host.flag : `--name=${layout.name}`;
+  const reached = { kubeconfig: host.kubeconfig, ...(flags.kubeconfig === undefined && { flag }) };
+  await withVisit(context, hasDaemons ? layout : reached, experiment, play);
 }
 
 /** @throws Exit if the cluster is inside a container, after the run has taken place there */

@@ -43,12 +43,10 @@ export async function leave(caller: Context, place: Place, { waits }: { readonly
   terminal.err(`Undoing ${subject}`);
   const kept: string[] = [];
   const failed: string[] = [];
-  if (isOwn) {
-    await restoreDaemons(context, layout).then(
-      (notes) => kept.push(...notes),
-      (error: unknown) => failed.push(describeError(error)),
-    );
-  }
+  await restoreDaemons(context, visit).then(
+    (notes) => kept.push(...notes),
+    (error: unknown) => failed.push(describeError(error)),
+  );
   const mayRecover = isOwn ? observeDaemons(layout).length > 0 : waits;
   const found = await findCluster(context, visit, mayRecover ? RECOVERY_MS_MAX : 0);
   if (found.kind === 'same') {

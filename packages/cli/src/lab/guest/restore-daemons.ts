@@ -2,16 +2,16 @@
 import { existsSync } from 'node:fs';
 import { jsonEqual, withoutUndefined } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Cluster, Member } from '@wherry/lab';
+import type { Cluster, DaemonState, Member } from '@wherry/lab';
 import { holdOn } from '@wherry/presets';
-import type { Context } from '../../context/context.ts';
-import { isBackingOff, type ObservedDaemon, observeDaemons } from '../../daemons/records.ts';
+import { type Context, uninterrupted } from '../../context/context.ts';
 import type { ClusterConfig } from '../../state/config.ts';
-import { isDue, readFaults } from '../../state/fault-records.ts';
 import { type ClusterLayout, layoutAt } from '../../state/layout.ts';
 import { withLockInTurn } from '../../state/lock.ts';
 import { readConfig, requireConfig, writeConfig } from '../../state/stored-config.ts';
 import { JournalFile, journalFileOf } from './journal-file.ts';
+import { readVisit, type Visit } from './visit-record.ts';
+import { visitedCluster } from './visited-cluster.ts';
 
 const daemonVerbs = ['up', 'down', 'daemon', 'node', 'fault', 'pki'];
 
@@ -31,13 +31,13 @@ interface DaemonsEntry {
   readonly after?: Daemons;
 }
 
-function readDaemons(layout: ClusterLayout): Daemons {
-  const faults = readFaults(layout);
+async function readDaemons(cluster: Cluster, layout: ClusterLayout): Promise<Daemons> {
+  const faults = cluster.faults.listed();
   // One that waits for its restart, or for the end of a fault, will run without anybody's help.
-  const stateOf = (daemon: ObservedDaemon) =>
-    isBackingOff(daemon) || holdOn(faults, daemon.record.spec) !== undefined ? 'running' : daemon.state;
+  const stateOf = (daemon: DaemonState) =>
+    daemon.backingOff || holdOn(faults, daemon) !== undefined ? 'running' : daemon.state;
   return {
-    states: Object.fromEntries(observeDaemons(layout).map((daemon) => [daemon.record.spec.name, stateOf(daemon)])),
+    states: Object.fromEntries((await cluster.daemons()).map((daemon) => [daemon.name, stateOf(daemon)])),
     faults: faults.map(({ id }) => id),
     extraFlags: readConfig(layout)?.extraFlags ?? {},
   };
@@ -45,21 +45,25 @@ function readDaemons(layout: ClusterLayout): Daemons {
 
 /** Runs the command of a step. */
 export async function noteDaemons(context: Context, folder: string, run: () => Promise<unknown>): Promise<void> {
-  const [verb = '', action] = context.words;
-  if (!daemonVerbs.includes(verb) || ['list', 'logs', 'kinds', 'keep', 'expiration'].includes(action ?? '')) {
+  const [verb = '', action = ''] = context.words;
+  const layout = layoutAt(folder);
+  const isChange = daemonVerbs.includes(verb) && !['list', 'logs', 'kinds', 'keep', 'expiration'].includes(action);
+  const visit = isChange ? readVisit(layout) : 'missing';
+  // What an interrupted command has done is noted too.
+  const cluster = typeof visit === 'string' ? undefined : await visitedCluster(uninterrupted(context), visit);
+  if (cluster === undefined) {
     await run();
     return;
   }
-  const layout = layoutAt(folder);
   const journal = new JournalFile<DaemonsEntry>(context, layout);
-  const entry = { kind: 'daemons', id: journal.newId(), verb, before: readDaemons(layout) } as const;
+  const entry = { kind: 'daemons', id: journal.newId(), verb, before: await readDaemons(cluster, layout) } as const;
   journal.add(entry);
   try {
     await run();
   } finally {
     // `down --delete` takes the journal with it.
     if (existsSync(journalFileOf(layout))) {
-      journal.add({ ...entry, after: readDaemons(layout) });
+      journal.add({ ...entry, after: await readDaemons(cluster, layout) });
     }
   }
 }
@@ -68,31 +72,40 @@ export async function noteDaemons(context: Context, folder: string, run: () => P
  * Ends a run's faults, and gives the daemons the flags and the states that they had before its commands.
  * @returns what stays as it is, and why
  */
-export async function restoreDaemons(context: Context, layout: ClusterLayout): Promise<readonly string[]> {
+export async function restoreDaemons(context: Context, visit: Visit): Promise<readonly string[]> {
+  const cluster = await visitedCluster(context, visit);
+  if (cluster === undefined) {
+    return [];
+  }
+  const layout = layoutAt(visit.folder);
   const noted = new JournalFile<DaemonsEntry>(context, layout).entries().filter(({ kind }) => kind === 'daemons');
   const entries = [...new Map(noted.map((entry) => [entry.id, entry])).values()];
   const commands = entries.flatMap(({ after, ...entry }) => (after === undefined ? [] : { ...entry, after }));
   const killed = entries.filter(({ after }) => after === undefined);
   const kept = killed.map(({ verb }) => `what "wherry ${verb}" has done stays, because that command was killed`);
-  const { processCluster } = await import('../../processes/process-cluster.ts');
-  const cluster = processCluster(context, layout);
 
   const added = commands.flatMap(({ verb, before, after }) =>
     verb === 'fault' ? after.faults.filter((id) => !before.faults.includes(id)) : [],
   );
-  for (const fault of readFaults(layout).toReversed()) {
+  for (const { id, isDue } of cluster.faults.listed().toReversed()) {
     // One that ends with its run does not wait for its keeper, which may have been killed too.
-    if (added.includes(fault.id) || (fault.ownerProcess !== undefined && isDue(fault, context.clock.now()))) {
-      const { output } = await cluster.command(['fault', 'clear', fault.id]);
-      // The keeper may have been quicker, and then the command fails.
-      if (readFaults(layout).some(({ id }) => id === fault.id)) {
-        throw new Failure(output.trim());
-      }
+    if (added.includes(id) || isDue) {
+      await cluster.faults.end(id);
     }
   }
 
-  const now = readDaemons(layout);
   const changes = commands.filter(({ verb }) => verb !== 'fault');
+  return changes.length === 0 ? kept : [...kept, ...(await undoChanges(context, cluster, layout, changes))];
+}
+
+/** @returns what stays as it is, and why */
+async function undoChanges(
+  context: Context,
+  cluster: Cluster,
+  layout: ClusterLayout,
+  changes: readonly Required<DaemonsEntry>[],
+): Promise<readonly string[]> {
+  const now = await readDaemons(cluster, layout);
   const extraFlags = takeBack(
     now.extraFlags,
     changes.map(({ before, after }) => [before.extraFlags, after.extraFlags]),
@@ -101,7 +114,6 @@ export async function restoreDaemons(context: Context, layout: ClusterLayout): P
     now.states,
     changes.map(({ before, after }) => [before.states, after.states]),
   );
-  kept.push(...extraFlags.kept.map((name) => `the flags of ${name} stay, because they were changed again since`));
   const hasOtherFlags = !jsonEqual(extraFlags.values, now.extraFlags);
   if (hasOtherFlags) {
     await withLockInTurn(context, layout, () =>
@@ -109,19 +121,28 @@ export async function restoreDaemons(context: Context, layout: ClusterLayout): P
     );
   }
   const isStopped = (name: string) => states.values[name] === 'running' && (now.states[name] ?? 'gone') === 'gone';
-  const stopped = Object.keys(states.values).filter(isStopped);
-  const verbs = changes.map(({ verb }) => verb);
-  // Only `up` starts a node, and the daemons of a cluster that is down. It also renews certificates with a short life.
+  const isStoppedBy = (wanted: string, name: string) =>
+    isStopped(name) &&
+    changes.some(({ verb, before, after }) => verb === wanted && before.states[name] !== after.states[name]);
+  // Only `up` starts the daemons of a cluster that is down. It also renews certificates with a short life.
   const needsUp =
-    hasOtherFlags || verbs.includes('pki') || (stopped.length > 0 && verbs.some((verb) => verb !== 'daemon'));
+    hasOtherFlags ||
+    changes.some(({ verb }) => verb === 'pki') ||
+    Object.keys(states.values).some((name) => isStoppedBy('down', name) || isStoppedBy('up', name));
   const isDownByUser = Object.keys(states.values).length === 0;
   if (needsUp && !isDownByUser) {
     await succeed(cluster, ['up']);
   }
-  for (const [name, state] of Object.entries(readDaemons(layout).states)) {
+  const offNodes = (await cluster.daemons())
+    .filter(({ name, state }) => state === 'gone' && isStoppedBy('node', name))
+    .flatMap(({ node, machine }) => node ?? machine ?? []);
+  for (const node of new Set(offNodes)) {
+    await succeed(cluster, ['node', 'start', node]);
+  }
+  for (const [name, state] of Object.entries((await readDaemons(cluster, layout)).states)) {
     await setState(cluster, name, state, states.values[name]);
   }
-  return kept;
+  return extraFlags.kept.map((name) => `the flags of ${name} stay, because they were changed again since`);
 }
 
 /** Gives each entry its former value, unless it no longer has the one that a change gave it. */

@@ -12,6 +12,8 @@ export interface Visit {
   /** Of the run. Absent in the record of 0.8.0. */
   readonly pid?: number;
   readonly kubeconfig: string;
+  /** Selects the cluster, as in `--compose=shop`. Absent if `folder` is its own, or if only its API is reached. */
+  readonly flag?: string;
   readonly server: string;
   /** Of the namespace `default`, which tells the cluster from a later one at its address. */
   readonly uid: string;

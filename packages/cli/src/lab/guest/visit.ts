@@ -12,7 +12,7 @@ import { clusterUid } from './host-client.ts';
 import { JournalFile } from './journal-file.ts';
 import { leave } from './leave.ts';
 import { inTurnToTidy, withPlace } from './place.ts';
-import { readVisit, writeVisit } from './visit-record.ts';
+import { readVisit, type Visit, writeVisit } from './visit-record.ts';
 import { VISIT_VARIABLE } from './visit-variable.ts';
 
 export interface Stay {
@@ -25,18 +25,18 @@ export interface Stay {
 
 /**
  * Runs `work`, and then puts the cluster back as it was, however that ends.
- * @param host a cluster of `wherry up`, or the path of a kubeconfig
+ * @param host a cluster of `wherry up`, or how any other is reached
  * @throws Failure if another run is using the cluster
  */
 export async function withVisit(
   context: Context,
-  host: ClusterLayout | string,
+  host: ClusterLayout | Pick<Visit, 'kubeconfig' | 'flag'>,
   experiment: Experiment,
   work: (stay: Stay) => Promise<void>,
 ): Promise<void> {
-  const kubeconfig = typeof host === 'string' ? host : host.kubeconfig;
+  const { kubeconfig } = host;
   const { server } = readConnection(kubeconfig);
-  const place = typeof host === 'string' ? placeOfServer(context, server) : host;
+  const place = 'folder' in host ? host : placeOfServer(context, server);
   const { folder } = place;
   // The watcher of a run that was killed may still be at work.
   await inTurnToTidy(context, place, async () => undefined);
@@ -56,6 +56,7 @@ export async function withVisit(
       experiment: experiment.name,
       pid: context.pid,
       kubeconfig,
+      ...('flag' in host && { flag: host.flag }),
       server,
       uid,
       files: named.filter((name) => !existsSync(join(folder, name))),
