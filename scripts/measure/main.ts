@@ -5,6 +5,7 @@ import type { Experiment } from '@wherry/lab';
 import { measuredFile } from '../../packages/cli/src/lab/measured.ts';
 import { ensurePackages } from '../../tests/harness/debian.ts';
 import { repository } from '../../tests/harness/repository.ts';
+import { machineExperiments, measureOnMachines } from './machines.ts';
 import { playAlone, sideBySide } from './play.ts';
 import { officialFolder } from './programs.ts';
 import {
@@ -23,7 +24,8 @@ const usage = `npm run measure -- [options] [experiment…]      as root on Linu
   --parallel N   run N experiments side by side (1)
   --again        drop the runs that these experiments have
   --file PATH    the records (packages/lab/measured.jsonl)
-  --keep FOLDER  keep each run's report there`;
+  --keep FOLDER  keep each run's report there
+  --kubeadm      instead, play the ten experiments of the page of results on machines and in the simulation`;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -33,12 +35,14 @@ const { values, positionals } = parseArgs({
     again: { type: 'boolean', default: false },
     file: { type: 'string', default: measuredFile(repository) },
     keep: { type: 'string' },
+    kubeadm: { type: 'boolean', default: false },
     help: { type: 'boolean', default: false },
   },
 });
 const { file } = values;
 
 if (values.help) console.log(usage);
+else if (values.kubeadm) await measureMachines();
 else await measureAll(count('runs'), count('parallel'));
 
 function count(option: 'runs' | 'parallel'): number {
@@ -75,5 +79,17 @@ async function measure(experiment: Experiment, folder: string): Promise<void> {
   } catch (error) {
     console.error(`${experiment.name}: did not run: ${messageOf(error)}`);
     process.exitCode = 1;
+  }
+}
+
+async function measureMachines(): Promise<void> {
+  const folder = await officialFolder();
+  for (const experiment of positionals.length > 0 ? positionals.map(experimentNamed) : machineExperiments) {
+    try {
+      console.log(`${experiment.name}: ${await measureOnMachines(experiment, folder)}`);
+    } catch (error) {
+      console.error(`${experiment.name}: did not run: ${messageOf(error)}`);
+      process.exitCode = 1;
+    }
   }
 }

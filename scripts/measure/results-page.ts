@@ -4,6 +4,8 @@ import { type Agreement, describePrograms, type Experiment, factRows, isVerdict 
 import { type MeasuredRun, measuredFile } from '../../packages/cli/src/lab/measured.ts';
 import { repository } from '../../tests/harness/repository.ts';
 import { acceptedDifferences } from '../../tests/lab/differences.ts';
+import { machinesSection } from './machines.ts';
+import { code, table } from './markdown.ts';
 import { agreementWithOfficial, currentRuns, experiments, isOverload, ownRunsFile, whyNotOfficial } from './records.ts';
 
 export const resultsFile = join(repository, 'docs/learn/lab/results.md');
@@ -88,6 +90,7 @@ export function resultsPage(): string {
     summary(all),
     '## Differences',
     table(['Experiment', 'Symptom', 'Only on', 'Why'], all.flatMap(differenceRows)),
+    ...machinesSection(),
     '## Not compared',
     table(
       ['Why', 'Experiments'],
@@ -138,11 +141,4 @@ function differenceRows({ experiment, agreement }: Results): readonly (readonly 
     official ? 'official' : 'Wherry',
     reasonOf(fact) ?? 'The reason is not known.',
   ]);
-}
-
-const code = (text: string): string => `\`${text.replaceAll('`', "'").replace(/\s+/g, ' ')}\``;
-
-function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
-  const line = (cells: readonly string[]) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
-  return [line(header), `|${'---|'.repeat(header.length)}`, ...rows.map(line)].join('\n');
 }
