@@ -10,6 +10,8 @@ x-image: &image
 x-failures: &failures
   WHERRY_FAILURES: ${WHERRY_FAILURES:-upstream}
   WHERRY_MITIGATION: ${WHERRY_MITIGATION:-}
+  # true lets "wherry fault" break their disks, clocks, caches and requests; see docs/learn/lab/faults.md.
+  WHERRY_FAULT_INJECTION: ${WHERRY_FAULT_INJECTION:-false}
 
 # Docker's snap starts no container with this option: set WHERRY_NO_NEW_PRIVILEGES=false there.
 x-no-new-privileges: &no-new-privileges ["no-new-privileges:${WHERRY_NO_NEW_PRIVILEGES:-true}"]
@@ -65,6 +67,8 @@ services:
         BUILD_IMAGE: ${WHERRY_BUILD_IMAGE:-node:26-trixie-slim}
     command: [pki]
     hostname: pki
+    # Where "wherry … --compose" finds the kubeconfig.
+    labels: ["io.wherry.host-folder=${WHERRY_HOST_FOLDER:-./deploy/compose}"]
     network_mode: none
     read_only: true
     cap_drop: [ALL]
@@ -110,11 +114,11 @@ services:
   apiserver-1:
     <<: *apiserver
     hostname: apiserver-1
-    volumes: ["credentials-apiserver:/credentials:ro"]
+    volumes: ["apiserver-1:/var/lib/wherry/logs", "credentials-apiserver:/credentials:ro"]
   apiserver-2:
     <<: *apiserver
     hostname: apiserver-2
-    volumes: ["credentials-apiserver:/credentials:ro"]
+    volumes: ["apiserver-2:/var/lib/wherry/logs", "credentials-apiserver:/credentials:ro"]
   balancer:
     <<: *control-plane
     command: [balancer]
@@ -198,6 +202,8 @@ volumes:
   store-1:
   store-2:
   store-3:
+  apiserver-1:
+  apiserver-2:
   worker-1:
   worker-2:
   worker-3:

@@ -23,8 +23,8 @@ RUN missing= && \
       rm -rf /var/lib/apt/lists/*; \
     fi && \
     # A new volume takes over the owner of the folder it is mounted on.
-    mkdir -p /var/lib/wherry/store && chown 65532:65532 /var/lib/wherry/store
-COPY deploy/entrypoint.sh deploy/worker.sh /opt/wherry/
+    mkdir -p /var/lib/wherry/store /var/lib/wherry/logs && chown 65532:65532 /var/lib/wherry/store /var/lib/wherry/logs
+COPY deploy/entrypoint.sh deploy/keep.sh deploy/worker.sh /opt/wherry/
 ENV PATH=/opt/wherry/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 ENTRYPOINT ["/opt/wherry/entrypoint.sh"]
 

@@ -16,10 +16,26 @@ cluster_cidr=10.244.0.0/16
 dns_address=10.96.0.10
 unprivileged=65532:65532
 
+# program FLAG…: becomes the daemon that `keep` runs. The lines of its two files replace the flags of the same names.
 program() {
-  name=$1
-  shift
-  exec "$home/bin/node" "$home/lib/programs/$name/main.mjs" "$@"
+  if [ "${WHERRY_FAULT_INJECTION:-}" = true ]; then
+    set -- "$@" --enable-fault-injection="$state/$member.sock" --fault-records="$state/faults"
+  fi
+  for file in "/settings/$member.flags" "$state/$member.flags"; do
+    [ -e "$file" ] || continue
+    for flag; do
+      shift
+      grep -q -e "^${flag%%=*}=" "$file" || set -- "$@" "$flag"
+    done
+    while IFS= read -r flag; do set -- "$@" "$flag"; done <"$file"
+  done
+  exec node "$home/lib/programs/$kind/main.mjs" "$@"
+}
+
+prepare_to_keep() {
+  . "$home/keep.sh"
+  mkdir -p -m 700 "$state"
+  mkdir -p "$state/faults/hits"
 }
 
 # This container's address in the compose network. In a privileged container, the AppArmor profile that Ubuntu 25.10
@@ -39,8 +55,8 @@ joined() {
 store() {
   name=$(busybox hostname)
   cluster=
-  for member in $stores; do cluster=$cluster${cluster:+,}$member=https://$member:2380; done
-  program store \
+  for peer in $stores; do cluster=$cluster${cluster:+,}$peer=https://$peer:2380; done
+  program \
     --name="$name" \
     --data-dir="$data/store" \
     --listen-client-urls=https://0.0.0.0:2379 \
@@ -60,8 +76,12 @@ store() {
 }
 
 apiserver() {
+  if [ -w "$data/logs" ]; then
+    set -- --audit-policy-file="$home/audit-policy.yaml" --audit-log-path="$data/logs/$member.audit.log" \
+      --audit-log-maxsize=32 --audit-log-maxbackup=1 "$@"
+  fi
   # Kubelets are dialled by name: their certificates name no address that the next `up` would change.
-  program apiserver \
+  program \
     --bind-address=0.0.0.0 \
     --secure-port=6443 \
     --advertise-address="$(address)" \
@@ -82,6 +102,7 @@ apiserver() {
     --kubelet-client-certificate="$credentials/apiserver-kubelet-client.crt" \
     --kubelet-client-key="$credentials/apiserver-kubelet-client.key" \
     --kubelet-preferred-address-types=Hostname,InternalIP \
+    --pods-by-kubelet \
     --proxy-client-cert-file="$credentials/front-proxy-client.crt" \
     --proxy-client-key-file="$credentials/front-proxy-client.key" \
     --requestheader-client-ca-file="$credentials/front-proxy-ca.crt" \
@@ -91,7 +112,7 @@ apiserver() {
 }
 
 balancer() {
-  program balancer \
+  program \
     --listen=0.0.0.0:6443 \
     --backend="$(joined '' :6443 $apiservers)" \
     --backend-ca-file="$credentials/ca.crt" \
@@ -99,16 +120,19 @@ balancer() {
 }
 
 scheduler() {
-  program scheduler \
+  program \
     --kubeconfig="$credentials/kubeconfig" \
     --bind-address=0.0.0.0 \
+    --tls-cert-file="$credentials/scheduler.crt" \
+    --tls-private-key-file="$credentials/scheduler.key" \
+    --client-ca-file="$credentials/ca.crt" \
     --leader-elect=true \
     "$@"
 }
 
 controller_manager() {
   if [ -e "$credentials/controller-accounts" ]; then set -- --use-service-account-credentials=true "$@"; fi
-  program controller-manager \
+  program \
     --kubeconfig="$credentials/kubeconfig" \
     --bind-address=0.0.0.0 \
     --leader-elect=true \
@@ -125,7 +149,7 @@ controller_manager() {
 }
 
 dns() {
-  program dns \
+  program \
     --kubeconfig="$credentials/kubeconfig" \
     --bind-address="$(address)" \
     --port=10053 \
@@ -136,7 +160,7 @@ dns() {
 
 # Kubelets are dialled by name, as the API server does.
 metrics_server() {
-  program metrics-server \
+  program \
     --kubeconfig="$credentials/kubeconfig" \
     --bind-address="$(address)" \
     --secure-port=4443 \
@@ -144,6 +168,11 @@ metrics_server() {
     --tls-private-key-file="$credentials/metrics-server.key" \
     --kubelet-preferred-address-types=Hostname,InternalIP \
     "$@"
+}
+
+# Only the projects of "wherry lab run --compose" have it, and give it its flags.
+hollow_nodes() {
+  program "$@"
 }
 
 startup_check() {
@@ -231,6 +260,7 @@ pki() {
     kubeconfig_for "$name" "$server" "$credentials/$name/kubeconfig"
     give "$name" "$unprivileged" "$pki/ca.crt"
   done
+  give scheduler "$unprivileged" "$pki/scheduler.crt" "$pki/scheduler.key"
   give controller-manager "$unprivileged" "$pki/ca.key" "$pki/sa.key"
   if [ -e "$data/controller-accounts" ]; then give controller-manager "$unprivileged" "$data/controller-accounts"; fi
   give metrics-server "$unprivileged" "$pki/metrics-server.crt" "$pki/metrics-server.key"
@@ -382,9 +412,11 @@ dial() {
 role=${1:?name a role: cluster, pki, store, apiserver, balancer, scheduler, controller-manager, dns, metrics-server, addons or worker}
 shift
 case $role in
-  pki | store | apiserver | balancer | scheduler | dns | addons | cluster | run | dial) "$role" "$@" ;;
-  controller-manager) controller_manager "$@" ;;
-  metrics-server) metrics_server "$@" ;;
+  pki | addons | cluster | run | dial) "$role" "$@" ;;
+  store | apiserver | balancer | scheduler | controller-manager | dns | metrics-server | hollow-nodes)
+    prepare_to_keep
+    keep "$(busybox hostname)" "$role" "$(echo "$role" | tr - _)" "$@"
+    ;;
   worker) . "$home/worker.sh" ;;
   *) exec "$role" "$@" ;;
 esac

@@ -1,23 +1,5 @@
 # Sourced by entrypoint.sh: a node. A Docker engine, a kubelet, a proxy and a volume provisioner share this container's
-# network namespace. This shell supervises them: it restarts one that exits, and `wait` reaps orphans.
-
-# keep NAME COMMAND… &: in a shell of its own, runs the command again whenever it ends, until told to stop
-keep() {
-  name=$1 ending= child=
-  shift
-  trap 'ending=yes; kill "$child" 2>/dev/null || :' TERM
-  while [ -z "$ending" ]; do
-    "$@" &
-    child=$!
-    status=0
-    wait "$child" || status=$?
-    [ -z "$ending" ] || break
-    echo "worker: $name ended with $status, starting it again" >&2
-    sleep 1 || :
-  done
-  # A trap ends the first wait before the program has ended.
-  wait "$child" || :
-}
+# network namespace. Each runs below `keep` in a shell of its own, and `wait` reaps orphans.
 
 # Stops the kubelet and the proxy first, so that neither uses the engine while it shuts down.
 stop() {
@@ -32,10 +14,11 @@ stop() {
 node=$(busybox hostname)
 engine= kubelet= proxy= volumes=
 trap stop TERM INT
+prepare_to_keep
 prepare_for_engine
 
 # The kubelet wires pods, so the engine makes no network and no rule. Its data are on a volume: overlays cannot be stacked.
-keep engine dockerd \
+keep docker docker dockerd \
   --host=unix:///var/run/docker.sock \
   --data-root="$data/docker" \
   --bridge=none --iptables=false --ip6tables=false --ip-masq=false \
@@ -46,7 +29,7 @@ until docker version >/dev/null 2>&1; do sleep 0.3; done
 # Before the node becomes Ready, or a pod of the tour would try to pull its image from a registry.
 wherry image samples || echo 'worker: no sample images' >&2
 
-keep kubelet program kubelet \
+keep "kubelet-$node" kubelet program \
   --kubeconfig="$credentials/kubelet.conf" \
   --hostname-override="$node" \
   --node-ip="$(address)" \
@@ -63,12 +46,12 @@ keep kubelet program kubelet \
   --capacity-divisor="$(echo "$workers" | wc -w)" \
   "$@" &
 kubelet=$!
-keep proxy program proxy \
+keep "proxy-$node" proxy program \
   --kubeconfig="$credentials/proxy.conf" \
   --hostname-override="$node" \
   --cluster-cidr="$cluster_cidr" &
 proxy=$!
-keep volumes program local-path \
+keep "local-path-$node" local-path program \
   --kubeconfig="$credentials/local-path.conf" \
   --path="$data/local-path" \
   --nodes="$node" &

@@ -430,7 +430,7 @@ const full: Queue = [
   },
   {
     name: 'containers/compose',
-    what: 'the cluster of docker-compose.yml under faults',
+    what: 'the cluster of docker-compose.yml under faults, and lab run --compose',
     load: 'waits',
     packages: nodes,
     needsKubectl: true,

@@ -19,7 +19,7 @@ const exceptions = {
   'cli/src/engine/start-engine.ts': 'a setting of the kernel',
   'cli/src/nodes/network.ts': 'settings of the kernel',
   'cli/src/host/limit-cgroup.ts': 'settings of cgroups',
-  'cli/src/processes/pod-faults.ts': 'settings of cgroups',
+  'cli/src/faults/pod-faults.ts': 'settings of cgroups',
   'kubelet/src/cgroups': 'settings of cgroups',
   'kubelet/src/host/host-checks.ts': 'settings of the kernel',
   'kubelet/src/network/kernel-plugin.ts': 'settings of the kernel',

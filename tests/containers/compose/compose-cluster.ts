@@ -8,7 +8,7 @@ import { ENGINE_IS_DOWN, logsOfPrefixedLines, reportDaemonLogs } from '../../har
 import { eventually } from '../../harness/eventually.ts';
 import { KubectlUser } from '../../harness/kubectl-user.ts';
 import { repository } from '../../harness/repository.ts';
-import { run, succeed } from '../../harness/run.ts';
+import { type Finished, run, succeed } from '../../harness/run.ts';
 import { echoPods, everyPodAnswers, fetchText, isReady } from '../docker/echo-app.ts';
 import { type BaseImages, ensureBaseImages } from './images.ts';
 
@@ -136,9 +136,16 @@ export class ComposeCluster extends KubectlUser {
   }
 
   /** `wherry fault …` on this cluster. */
-  fault(...words: readonly string[]): Promise<string> {
-    const environment = { WHERRY_HOME: this.home };
-    return succeed('sh', [join(repository, 'wherry'), 'fault', ...words, `--compose=${PROJECT}`], { environment });
+  async fault(...words: readonly string[]): Promise<string> {
+    const { code, stdout, stderr } = await this.attempt(['fault', ...words]);
+    expect(code, stderr).toBe(0);
+    return stdout;
+  }
+
+  /** `wherry … --compose=PROJECT`, which may fail. */
+  attempt(words: readonly string[]): Promise<Finished> {
+    const options = { ...SLOW, environment: { WHERRY_HOME: this.home } };
+    return run('sh', [join(repository, 'wherry'), ...words, `--compose=${PROJECT}`], options);
   }
 
   /** Runs a shell command in a service's container. */

@@ -1,5 +1,6 @@
 import type { ConfigMap, Deployment, Endpoints, Lease, Pod } from '@wherry/api';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { clusterContract, realSubject } from '../../harness/cluster-contract.ts';
 import { eventually } from '../../harness/eventually.ts';
 import { echoRequestsIn, PINGS, pingLine } from '../../harness/pings.ts';
 import { succeed } from '../../harness/run.ts';
@@ -22,6 +23,8 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
       const lines = (await cluster.kubectlOk(['top', 'nodes', '--no-headers'])).trim().split('\n');
       expect(lines.map((line) => line.split(' ')[0]).sort()).toEqual(workers);
     }));
+
+  it.each(clusterContract)('%s', (_, play) => play(realSubject((words) => cluster.attempt(words))));
 
   it('starts a killed container again, in its pod', async () => {
     const [pod] = await cluster.readyPods();
@@ -53,6 +56,8 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
 
   describe('wherry fault --compose', () => {
     const begin = (...words: readonly string[]) => cluster.fault('add', ...words, '--for', '10m');
+    const stateOf = async (daemon: string) =>
+      new RegExp(`^${daemon} +\\S+ +\\S+ +(\\S+)`, 'm').exec((await cluster.attempt(['daemon', 'list'])).stdout)?.[1];
     const endAll = () => cluster.fault('clear', '--all');
     const echoRequests = async (service: string) => echoRequestsIn(await cluster.inside(service, 'cat /proc/net/snmp'));
     /** How many of a worker's pings arrive, answered or not. */
@@ -104,10 +109,13 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
       const lease = await cluster.get<Lease>(['lease', 'kube-scheduler', '-n', 'kube-system']);
       const leader = lease.spec?.holderIdentity?.split('_')[0] ?? '';
       await begin('pause', 'scheduler-leader');
-      await expect(cluster.inside(leader, 'true')).rejects.toThrow('is paused');
+      expect(await stateOf(leader)).toBe('paused');
       await endAll();
-      await eventually('it goes on', () => cluster.inside(leader, 'true'));
+      await eventually('it goes on', async () => expect(await stateOf(leader)).toBe('running'));
     });
+
+    it('refuses a fault that needs hooks, and says how to switch them on', () =>
+      expect(begin('slow-disk', 'store', '--delay', '1s')).rejects.toThrow('WHERRY_FAULT_INJECTION=true'));
 
     it('kills a node, which restarts when the fault expires', async () => {
       await cluster.inside('worker-3', 'busybox touch /run/before');

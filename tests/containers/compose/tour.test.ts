@@ -34,7 +34,7 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
     const files = async (service: string) =>
       (await cluster.inside(service, 'cd /credentials && ls')).trim().split('\n').sort();
     expect(await files('store-2')).toEqual(['ca.crt', 'peer.crt', 'peer.key', 'server.crt', 'server.key']);
-    expect(await files('scheduler-1')).toEqual(['ca.crt', 'kubeconfig']);
+    expect(await files('scheduler-1')).toEqual(['ca.crt', 'kubeconfig', 'scheduler.crt', 'scheduler.key']);
     expect(await files('balancer')).toEqual(['ca.crt']);
     expect(await files('worker-3')).toEqual([
       'ca.crt',

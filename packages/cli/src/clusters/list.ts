@@ -26,7 +26,7 @@ interface Facts {
 
 interface ListedCluster extends Facts {
   readonly name: string;
-  readonly kind: 'host' | 'container' | 'machines' | 'joined';
+  readonly kind: 'host' | 'container' | 'machines' | 'compose' | 'joined';
   readonly folder: string;
 }
 
@@ -56,9 +56,16 @@ export async function listClusters(context: Context, output: 'json' | undefined)
 }
 
 async function describeCluster(context: Context, layout: ClusterLayout): Promise<ListedCluster> {
-  const kind = (['container', 'machines', 'joined'] as const).find((each) => hasRecord(layout, each)) ?? 'host';
+  const kind =
+    (['container', 'machines', 'compose', 'joined'] as const).find((each) => hasRecord(layout, each)) ?? 'host';
   const known = { name: layout.name, kind, folder: layout.folder } as const;
-  const readers = { host: readHost, container: readContainer, machines: readMachines, joined: readJoinedNode };
+  const readers = {
+    host: readHost,
+    container: readContainer,
+    machines: readMachines,
+    compose: readCompose,
+    joined: readJoinedNode,
+  };
   try {
     checkFormat(layout.folder);
     const origin = findOrigin(layout);
@@ -110,4 +117,11 @@ async function readMachines(context: Context, layout: ClusterLayout): Promise<Fa
   const running = await cluster.running();
   const state = stateOf(cluster.machines.map((machine) => running.includes(machine)));
   return { state, nodes: cluster.machines.length, server: serverAt(cluster.record.port) };
+}
+
+async function readCompose(context: Context, layout: ClusterLayout): Promise<Facts> {
+  const { apiPort, nodes, hollowNodes } = (await import('../compose/made/record.ts')).readRecord(layout);
+  const daemons = await (await import('../compose/made/made-cluster.ts')).madeCluster(context, layout).daemons();
+  const state = stateOf(daemons.map((daemon) => daemon.state === 'running'));
+  return { state, nodes: nodes + hollowNodes, server: serverAt(apiPort) };
 }

@@ -11,6 +11,7 @@ import { layoutOfKubeconfig } from '../state/kubeconfig-cluster.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { isOwnCluster, readConfig } from '../state/stored-config.ts';
 import { inContainer } from './in-container.ts';
+import { onCompose } from './on-compose.ts';
 import { onHost } from './on-host.ts';
 import { onMachines } from './on-machines.ts';
 import type { Entry, Provider, Target } from './provider.ts';
@@ -68,12 +69,14 @@ export async function targetOfKubeconfig(context: Context, flags: ConnectionFlag
 export function providerOf(target: Target): Provider {
   const record = readContainerRecord(target.layout);
   if (record !== undefined) return inContainer(target, record);
+  if (hasRecord(target.layout, 'compose')) return onCompose(target);
   return hasRecord(target.layout, 'machines') ? onMachines(target) : onHost(target);
 }
 
 /** For operations that a container shares with the host, and that must work without its record, such as `down`. */
 export function providerEvenIfDamaged(target: Target): Provider {
   if (hasRecord(target.layout, 'machines')) return onMachines(target);
+  if (hasRecord(target.layout, 'compose')) return onCompose(target);
   const record = hasRecord(target.layout, 'container')
     ? unlessDamaged(() => readContainerRecord(target.layout))
     : undefined;

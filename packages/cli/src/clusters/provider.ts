@@ -1,10 +1,12 @@
 // The life cycle of a cluster that has a folder in $WHERRY_HOME, and its images. All that a running cluster can do is in `Cluster`.
+import type { StoreFlags, StoreSite } from '@wherry/kubectl';
 import type { Cluster, ClusterKind } from '@wherry/lab';
 import type { Command } from 'commander';
 import type { Forwarded } from '../container/forward.ts';
 import type { Context } from '../context/context.ts';
 import type { MachineFlags } from '../machines/settings.ts';
 import type { ImportOptions } from '../operations/image.ts';
+import type { RotationSite } from '../pki/rotate.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 
 /** A cluster as the user's host sees it. */
@@ -32,6 +34,10 @@ export interface Provider {
    * @throws Exit if that is a container, after the user's command has run in it
    */
   enter(entry?: Entry): Promise<void>;
+  /** What `wherry store` acts on, if its members are no processes of this host. */
+  storeSite?(flags: StoreFlags): Promise<StoreSite>;
+  /** What `wherry pki rotate-ca` acts on, if the daemons are no processes of this host. */
+  rotationSite?(): Promise<RotationSite>;
   /** For a process on the host of the nodes: see `enter`. */
   cluster(): Promise<Cluster>;
 }

@@ -48,8 +48,8 @@ export async function otherCluster(
   { compose, host }: OtherClusterFlags,
 ): Promise<Cluster | undefined> {
   if (compose !== undefined) {
-    const { composeCluster } = await import('../compose/compose-cluster.ts');
-    return composeCluster(context, compose === true ? undefined : compose);
+    const { openProject } = await import('./compose-project.ts');
+    return openProject(context, compose === true ? undefined : compose);
   }
   if (host !== undefined) {
     return (await import('../standalone/standalone-host.ts')).standaloneHost(context);

@@ -19,7 +19,10 @@ export async function openWhySite(context: Context, flags: ConnectionFlags & Oth
 
 async function clusterOfKubeconfig(context: Context, flags: ConnectionFlags): Promise<Cluster> {
   const target = await targetOfKubeconfig(context, flags);
-  if (target !== undefined && (isOwnCluster(target.layout) || hasRecord(target.layout, 'machines'))) {
+  if (
+    target !== undefined &&
+    (isOwnCluster(target.layout) || hasRecord(target.layout, 'machines') || hasRecord(target.layout, 'compose'))
+  ) {
     return providerOf(target).cluster();
   }
   const kubeconfig = kubeconfigFile(context, flags);

@@ -11,4 +11,10 @@ export const faultCommands: CommandDefinition = (parent, context) => {
       const { keepFaults } = await import('../faults/fault-lifecycle.ts');
       await keepFaults(context, await selectCluster(uninterrupted(context), command, { needsOnlyFolder: true }));
     });
+  group
+    .command('on-pod <request>', { hidden: true })
+    .description('break or restore a pod of the node on which this runs')
+    .action(async (request: string) =>
+      (await import('../faults/pod-faults.ts')).servePodRequest(context, JSON.parse(request)),
+    );
 };

@@ -2,7 +2,7 @@ import { parseDuration } from '@wherry/formats';
 import { collect } from '@wherry/kubectl';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';
-import { type ReachOptions, reachDaemons } from '../clusters/open.ts';
+import { providerOf, type ReachOptions, reachDaemons, targetOf } from '../clusters/open.ts';
 import { clusterOption } from '../clusters/select.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { PkiFolderOptions } from '../pki/folder.ts';
@@ -83,7 +83,8 @@ export const pkiCommands: CommandDefinition = (parent, context) => {
     .option('--force', 'continue even if nodes have joined from other hosts; they must join again')
     .action(async (flags: RotateOptions, command) => {
       await reach(command, USE_CERTS_PHASE, { changes: 'kubeconfig' });
-      await (await import('../pki/rotate.ts')).rotateAuthorities(context, flags);
+      const site = await providerOf(targetOf(context, flags.name)).rotationSite?.();
+      await (await import('../pki/rotate.ts')).rotateAuthorities(context, flags, site);
     });
 };
 

@@ -1,7 +1,7 @@
 import * as kubectl from '@wherry/kubectl';
 import { hintFor } from '@wherry/presets';
 import { MANIFESTS } from '../clusters/on-machines.ts';
-import { reachDaemons } from '../clusters/open.ts';
+import { providerEvenIfDamaged, reachDaemons, targetOf } from '../clusters/open.ts';
 import type { Entry } from '../clusters/provider.ts';
 import { clusterOption } from '../clusters/select.ts';
 import type { CommandDefinition } from '../context/context.ts';
@@ -13,7 +13,12 @@ const ETCDCTL =
 export const storeCommands: CommandDefinition = (parent, context) =>
   kubectl.storeCommands(parent, {
     clusterOption,
-    open: async (flags) => (await import('../store/site.ts')).storeSite(context, flags),
+    async open(flags) {
+      // "snapshot status" reads a file, and takes no --name.
+      const hasOtherTarget = flags.endpoints !== undefined || flags.name === undefined;
+      const own = hasOtherTarget ? undefined : providerEvenIfDamaged(targetOf(context, flags.name)).storeSite?.(flags);
+      return own ?? (await import('../store/site.ts')).storeSite(context, flags);
+    },
     locate(flags, command, here) {
       const hasOtherTarget = flags.endpoints !== undefined || flags.dataDir !== undefined;
       const reach = (instead: string, entry?: Entry) =>

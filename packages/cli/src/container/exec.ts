@@ -83,9 +83,16 @@ export async function exitCodeOf(
   throw new Failure(`Lost the connection to "${command.join(' ')}" in the cluster's container`);
 }
 
-/** Connects to a loopback TCP port or a Unix socket inside the container. */
-export async function dialIn(container: Docker.Container, target: number | string): Promise<Duplex> {
-  const { socket } = await startExec(container, [ENTRYPOINT, 'dial', String(target)], []);
+/**
+ * Connects to a loopback TCP port or a Unix socket inside the container.
+ * @param command joins its standard input and output to the target
+ */
+export async function dialIn(
+  container: Docker.Container,
+  target: number | string,
+  command: readonly string[] = [ENTRYPOINT, 'dial', String(target)],
+): Promise<Duplex> {
+  const { socket } = await startExec(container, command, []);
   async function* output(): AsyncGenerator<Buffer> {
     for await (const { isError, bytes } of demultiplex(socket)) {
       if (isError) throw new Failure(`Cannot reach ${target} in the cluster's container: ${bytes.toString().trim()}`);
@@ -95,7 +102,7 @@ export async function dialIn(container: Docker.Container, target: number | strin
   return joinStreams(output(), socket, () => socket.destroy());
 }
 
-async function startExec(
+export async function startExec(
   container: Docker.Container,
   command: readonly string[],
   environment: readonly string[],

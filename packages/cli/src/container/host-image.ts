@@ -12,11 +12,12 @@ const words = (text: string): readonly string[] => text.trim().split(/\s+/);
 /** Programs that the engine, the kubelet and the scripts in deploy/ run. */
 export const requiredPrograms = words(`
   dockerd containerd containerd-shim-runc-v2 runc iptables ip nsenter unshare mount umount
-  sh bash ldd cat chmod chown cp cut dirname du find grep id ln ls mkdir mkfifo mv readlink rm sed sleep stat sync tar wc`);
+  sh bash ldd cat chmod chown cp cut date dirname du find grep head id ln ls mkdir mkfifo mv readlink rm sed sleep stat sync tail tar
+  timeout tr wc`);
 /** Without these NetworkPolicies are not enforced, UDP flows outlive their endpoints and the sample images have no shell. */
 const recommended = words('nft conntrack busybox docker');
 const optional = [
-  ...words('docker-init docker-proxy blkid bridge env head hostname ipvsadm ps tail timeout unpigz xz'),
+  ...words('docker-init docker-proxy blkid bridge env hostname ipvsadm ps unpigz xz'),
   ...['iptables', 'ip6tables'].flatMap((name) =>
     ['', '-nft', '-legacy'].flatMap((variant) => ['', '-save', '-restore'].map((use) => name + variant + use)),
   ),

@@ -60,6 +60,11 @@ export async function ensureClusterImage(context: Context, engine: Endpoint, pro
 
 /** Copies this release into a container before its first start. Images contain no release, so they survive upgrades. */
 export async function copyRelease(context: Context, docker: Docker, container: Docker.Container): Promise<void> {
+  await container.putArchive(await tarStream(await releaseEntries(context, docker)), { path: '/opt/wherry' });
+}
+
+/** What /opt/wherry holds besides the scripts of the image. */
+export async function releaseEntries(context: Context, docker: Docker): Promise<readonly LayerEntry[]> {
   const entries: LayerEntry[] = (await releaseFiles(context.root)).map((file) => ({ kind: 'file', ...file }));
   entries.push({ kind: 'link', path: 'bin/wherry', target: '../wherry' });
   // A user-supplied base image may have no Node.js.
@@ -69,7 +74,7 @@ export async function copyRelease(context: Context, docker: Docker, container: D
       entries.push({ kind: 'file', path: 'bin/node', mode: 0o755, content: await readFile(node) });
     }
   }
-  await container.putArchive(await tarStream(entries), { path: '/opt/wherry' });
+  return entries;
 }
 
 export async function canRunHostPrograms({ platform }: Context, docker: Docker): Promise<boolean> {
@@ -83,7 +88,7 @@ async function buildOn(context: Context, engine: Endpoint, base: string, progres
   const docker = connectEngine(engine);
   const hash = createHash('sha256').update(base);
   const files: LayerEntry[] = [];
-  for (const path of ['deploy/Dockerfile', 'deploy/entrypoint.sh', 'deploy/worker.sh']) {
+  for (const path of ['deploy/Dockerfile', 'deploy/entrypoint.sh', 'deploy/keep.sh', 'deploy/worker.sh']) {
     const content = await readFile(join(context.root, path));
     hash.update(content);
     files.push({ kind: 'file', path, mode: 0o755, content });

@@ -55,7 +55,16 @@ import { announce, announceOwn, type RunRequest, type RunSetting, report, showPr
 import { runOwnService, simulateOwnService } from './run-own-service.ts';
 import { chooseSeed, removeOldest } from './runs.ts';
 import type { RunFlags } from './where.ts';
-import { clusterWords, hostOf, kindOf, makeCluster, makesItsCluster, namedCluster, requireRunnable } from './where.ts';
+import {
+  clusterWords,
+  hostOf,
+  kindOf,
+  makeCluster,
+  makesItsCluster,
+  namedCluster,
+  requireFittingHost,
+  requireRunnable,
+} from './where.ts';
 
 const PROGRESS_EVERY_MS = 5_000;
 
@@ -107,6 +116,7 @@ export async function runLab(context: Context, given: string, flags: RunFlags): 
 /** @throws Failure unless the experiment fits a cluster that it did not make, and may do there what it does */
 async function askHost(context: Context, host: Host, experiment: Experiment, run: RunRequest): Promise<void> {
   const { flags, inputs } = run;
+  await requireFittingHost(context, experiment, flags);
   const size = await sizeOfHost(context, flags);
   const missing = size === undefined ? [] : missingFlags(size, experiment.cluster);
   if (missing.length > 0) {

@@ -83,6 +83,17 @@ export function requireRunnable(context: Context, experiment: Experiment, flags:
   }
 }
 
+/** @throws Failure if the running cluster that the flags name lacks what others of its kind have */
+export async function requireFittingHost(
+  context: Context,
+  experiment: Experiment,
+  { compose }: RunFlags,
+): Promise<void> {
+  if (typeof compose === 'string') {
+    await (await import('../clusters/compose-project.ts')).checkGuest(context, compose, experiment);
+  }
+}
+
 /** The running cluster on which a run is a guest; undefined if it has one of its own. */
 export async function hostOf(context: Context, flags: RunFlags): Promise<Host | undefined> {
   const { cluster, kubeconfig, ownCluster } = flags;
@@ -133,7 +144,7 @@ export async function makeCluster(
   // The run has no use for the advice that `up` prints.
   const quiet: Context = { ...context, terminal: { ...context.terminal, out: () => undefined } };
   if (flags.compose) {
-    await (await import('../compose/for-experiment.ts')).upForExperiment(quiet, layout, wanted);
+    await (await import('../compose/made/for-experiment.ts')).upForExperiment(quiet, layout, wanted);
   } else if (flags.kubeadm) {
     await (await import('../machines/for-experiment.ts')).upForExperiment(quiet, layout, wanted);
   } else {

@@ -33,7 +33,10 @@ const OFFICIAL_POLL_MS = 250;
 const SECRETS_CHECK_AFTER_MS = 2_000;
 
 /** Runs `work` with an admin client, and closes the client. */
-export async function withAdminClient<T>(layout: ClusterLayout, work: (client: ApiClient) => Promise<T>): Promise<T> {
+export async function withAdminClient<T>(
+  layout: Pick<ClusterLayout, 'kubeconfig'>,
+  work: (client: ApiClient) => Promise<T>,
+): Promise<T> {
   const client = createClient({ ...readConnection(layout.kubeconfig), connectionsMax: CONNECTIONS_MAX });
   return work(client).finally(() => client.close());
 }

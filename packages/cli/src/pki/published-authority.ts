@@ -13,11 +13,13 @@ const PUBLISHED_MS_MAX = 180_000;
 /**
  * Waits until every namespace has the current ca.crt.
  * @param inPods also wait for the volumes of all local pods
+ * @param authorityOf reads the ca.crt in a pod's token volume
  */
 export async function waitForPublishedAuthority(
   context: Context,
   layout: ClusterLayout,
   inPods: boolean,
+  authorityOf: (pod: Pod) => Promise<string | undefined> = async (pod) => localAuthorityOf(layout, pod),
 ): Promise<void> {
   const authority = readFileSync(join(layout.pki, 'ca.crt'), 'utf8');
   const wait = { context, layout, needed: () => true, idleMsMax: PUBLISHED_MS_MAX, everyMs: 500, what: NAME };
@@ -26,7 +28,9 @@ export async function waitForPublishedAuthority(
     if (namespace !== undefined) return { done: false, detail: `namespace ${namespace} has an outdated one` };
     if (!inPods) return { done: true, detail: '' };
     const { items } = await client.list(resources.pods, { fieldSelector: 'status.phase=Running', signal });
-    const stale = items.find((pod) => hasStaleAuthority(layout, pod, authority))?.metadata;
+    const staying = items.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+    const found = await Promise.all(staying.map(authorityOf));
+    const stale = staying.find((_, index) => (found[index] ?? authority) !== authority)?.metadata;
     return { done: stale === undefined, detail: `pod ${stale?.namespace}/${stale?.name} has an outdated one` };
   };
   await withAdminClient(layout, (client) => waitUntil(wait, (signal) => check(client, signal)));
@@ -49,9 +53,13 @@ async function findStaleNamespace(
  * The API does not expose volume contents, so read the kubelet's token volume on disk. Hollow and joined nodes have
  * none here.
  */
-function hasStaleAuthority(layout: ClusterLayout, { metadata, spec }: Pod, authority: string): boolean {
+function localAuthorityOf(layout: ClusterLayout, pod: Pod): string | undefined {
+  const file = authorityFile(join(layout.data, pod.spec?.nodeName ?? ''), pod);
+  return file !== undefined && existsSync(file) ? readFileSync(file, 'utf8') : undefined;
+}
+
+/** @param root the kubelet's --root-dir */
+export function authorityFile(root: string, { metadata, spec }: Pod): string | undefined {
   const volume = spec?.volumes?.find(({ name }) => name.startsWith('kube-api-access-'));
-  if (volume === undefined || metadata?.deletionTimestamp !== undefined) return false;
-  const file = join(layout.data, spec?.nodeName ?? '', 'memory', metadata?.uid ?? '', volume.name, 'ca.crt');
-  return existsSync(file) && readFileSync(file, 'utf8') !== authority;
+  return volume && join(root, 'memory', metadata?.uid ?? '', volume.name, 'ca.crt');
 }

@@ -1,4 +1,4 @@
-import { resources } from '@wherry/api';
+import { type Pod, resources } from '@wherry/api';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { advanceRotation, authorities, beginRotation, type RotationPhase, rotationPhases } from '@wherry/pki';
@@ -28,18 +28,31 @@ const goals: Readonly<Record<RotationPhase, string>> = {
   drop: 'the old CAs are no longer trusted',
 };
 
-/** `wherry pki rotate-ca`. It repeats the current phase, because an earlier run may have been interrupted. */
-export async function rotateAuthorities(context: Context, options: RotateOptions): Promise<void> {
+/** The daemons that get the certificates of each phase. */
+export interface RotationSite {
+  readonly config: Pick<ClusterConfig, 'etcd' | 'nodes' | 'hollowNodes'>;
+  /** Writes the files of the phase, and restarts the daemons whose files have changed. */
+  restart(progress: Progress): Promise<void>;
+  /** Undefined if the volumes of pods are files of this host. */
+  readonly authorityOf?: (pod: Pod) => Promise<string | undefined>;
+}
+
+/**
+ * `wherry pki rotate-ca`. It repeats the current phase, because an earlier run may have been interrupted.
+ * @param given by default the processes of `wherry up`
+ */
+export async function rotateAuthorities(context: Context, options: RotateOptions, given?: RotationSite): Promise<void> {
   const { terminal, clock } = context;
   const layout = clusterLayout(context.home, options.name);
   await withLockInTurn(context, layout, async () => {
-    const config = requireConfig(layout);
+    const site = given ?? processSite(context, layout);
+    const { config } = site;
     // An external etcd may trust `etcd/ca`, and wherry cannot restart it, so that CA is kept.
     const rotated = authorities.filter(({ name }) => config.etcd === undefined || name !== 'etcd/ca');
     let phase: RotationPhase | undefined = await beginRotation(layout.pki, rotated, clock.now());
     for (; phase !== undefined; phase = await advanceRotation(layout.pki)) {
       terminal.err(`Phase "${phase}", until ${goals[phase]}`);
-      await applyPhase(context, layout, phase).catch((cause: unknown) => {
+      await applyPhase(context, layout, site, phase).catch((cause: unknown) => {
         throw new Failure(`Cannot finish phase "${phase}" (run the same command to resume)`, { cause });
       });
       if (options.until !== undefined && rotationPhases.indexOf(phase) >= rotationPhases.indexOf(options.until)) {
@@ -52,24 +65,41 @@ export async function rotateAuthorities(context: Context, options: RotateOptions
   });
 }
 
-/** `up` writes the files of the phase and restarts the daemons whose files changed. */
-async function applyPhase(context: Context, layout: ClusterLayout, phase: RotationPhase): Promise<void> {
+function processSite(context: Context, layout: ClusterLayout): RotationSite {
+  return {
+    config: requireConfig(layout),
+    async restart(progress) {
+      // Stop controller-managers first: they can still release their Lease, and will not mark restarting nodes as dead.
+      const managers = observeDaemons(layout).filter(({ record }) => record.spec.kind === 'controller-manager');
+      await stopDaemons(context, layout, managers);
+      await up(context, layout, {}, progress);
+      await shareKubeconfig(context, layout);
+    },
+  };
+}
+
+async function applyPhase(
+  context: Context,
+  layout: ClusterLayout,
+  site: RotationSite,
+  phase: RotationPhase,
+): Promise<void> {
   const progress = new Progress(context.terminal, context.clock);
-  // Stop controller-managers first: they can still release their Lease, and will not mark restarting nodes as dead.
-  const managers = observeDaemons(layout).filter(({ record }) => record.spec.kind === 'controller-manager');
-  await stopDaemons(context, layout, managers);
-  await up(context, layout, {}, progress);
-  await shareKubeconfig(context, layout);
+  await site.restart(progress);
   // Pods must trust the new CA before the API server presents a certificate from it. Dropping the old one can lag.
   await progress.step(
     'publishing kube-root-ca.crt',
-    () => waitForPublishedAuthority(context, layout, phase === 'trust'),
+    () => waitForPublishedAuthority(context, layout, phase === 'trust', site.authorityOf),
     () => 'kube-root-ca.crt is published',
   );
 }
 
 /** The certificates of joined nodes are on other hosts, and cannot be reissued from here. */
-async function rejectJoinedNodes({ signal }: Context, layout: ClusterLayout, config: ClusterConfig): Promise<void> {
+async function rejectJoinedNodes(
+  { signal }: Context,
+  layout: ClusterLayout,
+  config: RotationSite['config'],
+): Promise<void> {
   const { items } = await withAdminClient(layout, (client) => client.list(resources.nodes, { signal }));
   const own = new Set([...nodeNames(config), ...hollowNodeNames(config)]);
   const joined = items.map(({ metadata }) => metadata.name).filter((name) => !own.has(name));

@@ -19,8 +19,8 @@ import type { ClusterLayout } from '../state/layout.ts';
 import { officialVersions } from '../state/official.ts';
 import { readConfig, requireConfig } from '../state/stored-config.ts';
 import { adoptStoreMember } from '../store/adopt-member.ts';
-import { fetchHashes } from '../store/hashes.ts';
-import { storedHistory, storedObjects } from '../store/stored-objects.ts';
+import { operateOnStore } from '../store/operate.ts';
+import { storeReading } from '../store/stored-objects.ts';
 import { daemonOperations, daemonStates, members } from './daemons.ts';
 import { processFaults } from './process-faults.ts';
 import { briefStatus, processStatus } from './process-status.ts';
@@ -70,9 +70,11 @@ export function processCluster(caller: Context, layout: ClusterLayout): Cluster 
       const urls = (ports?.schedulers ?? []).map((port) => `https://127.0.0.1:${port}`);
       return official?.scheduler === undefined ? urls : undefined;
     },
-    storeHashes: async () => (await fetchHashes(context, { name })).filter((result) => 'hash' in result),
-    storedObjects: (path) => storedObjects(context, layout, path),
-    storedHistory: (prefixes, afterRevision) => storedHistory(context, layout, prefixes, afterRevision),
+    ...storeReading(
+      context,
+      (request, signal) => operateOnStore({ ...context, signal }, { name }, request),
+      () => requireConfig(layout).etcd?.prefix,
+    ),
     observeContainers() {
       const config = requireConfig(layout);
       if (!nodeNetwork(config) || config.runtime !== 'docker') {

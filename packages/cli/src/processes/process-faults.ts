@@ -21,6 +21,7 @@ import { findDaemon } from '../daemons/records.ts';
 import { killEngine, requireOwnEngine, restartEngine } from '../engine/crash.ts';
 import { dockerHost } from '../engine/provider.ts';
 import { refreshFaults } from '../faults/injection-client.ts';
+import { breakPod, planOnPod, restorePod } from '../faults/pod-faults.ts';
 import { withLeadersFor } from '../faults/roles.ts';
 import { runNft } from '../nodes/nft.ts';
 import { faultSocket } from '../specs/specs.ts';
@@ -31,7 +32,6 @@ import { readConfig } from '../state/stored-config.ts';
 import { members as readMembers, readsFaults } from './daemons.ts';
 import { beginLimit, endLimit, requireCgroups, withCgroup } from './limit-faults.ts';
 import { checkOfficialFault } from './official-faults.ts';
-import { breakPod, planOnPod, restorePod } from './pod-faults.ts';
 
 /** The faults of a cluster of `wherry up`, beyond the killing and pausing of its daemons and nodes. */
 export function processFaults(context: Context, layout: ClusterLayout): Pick<Cluster, 'planFault'> & Partial<Cluster> {

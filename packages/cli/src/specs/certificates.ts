@@ -48,7 +48,7 @@ export async function ensureIdentities(
   for (const copy of issued.flatMap(({ copies = [] }) => copies)) {
     say(`a file of a certificate that another authority has signed is kept as ${copy}`);
   }
-  await writeKubeconfigs(config, layout, say);
+  await writeKubeconfigs(layout, config.name, kubeconfigsOf(config, layout), say);
   if (config.official?.['controller-manager'] !== undefined) {
     const [first] = parseCertificates(await readFile(join(layout.pki, 'ca.crt'), 'utf8'));
     await writeAtomically(signerFile(layout), encodePem('CERTIFICATE', first.raw), 0o644);
@@ -91,10 +91,10 @@ const localClients = [
   'vertical-pod-autoscaler',
 ] as const;
 
-async function writeKubeconfigs(config: ClusterConfig, layout: ClusterLayout, say: Say): Promise<void> {
+function kubeconfigsOf(config: ClusterConfig, layout: ClusterLayout): readonly KubeconfigSpec[] {
   const local = localServer(config);
   const remote = config.runtime !== 'hollow' ? nodeServer(config) : local;
-  const files = [
+  return [
     { path: layout.kubeconfig, user: 'kubernetes-admin', identity: clientIdentities.admin.name, server: local },
     ...([...localClients, 'proxy'] as const).map((name) => ({
       path: kubeconfigFile(layout, name),
@@ -110,12 +110,29 @@ async function writeKubeconfigs(config: ClusterConfig, layout: ClusterLayout, sa
     })),
     ...hollowKubeconfigs(config, layout),
   ];
+}
+
+export interface KubeconfigSpec {
+  readonly path: string;
+  readonly user: string;
+  /** The name of its certificate. */
+  readonly identity: string;
+  readonly server: string;
+}
+
+/** @param cluster its name in the files */
+export async function writeKubeconfigs(
+  layout: ClusterLayout,
+  cluster: string,
+  files: readonly KubeconfigSpec[],
+  say: Say,
+): Promise<void> {
   const authority = await readFile(join(layout.pki, 'ca.crt'), 'utf8');
   await allSettledOrThrow(
     files.map(async ({ path, user, identity, server }) => {
       const pair = await readPair(layout.pki, identity);
       if (pair === undefined) throw new Failure(`Cannot write ${path}: certificate ${identity} is missing`);
-      const options = { cluster: `wherry-${config.name}`, user, server, authority, identity: pair };
+      const options = { cluster: `wherry-${cluster}`, user, server, authority, identity: pair };
       if (path === layout.kubeconfig) {
         return updateKubeconfig(path, renderMergeableKubeconfig(options), say);
       }

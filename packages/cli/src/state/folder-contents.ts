@@ -19,7 +19,7 @@ export function jsonNamesIn(folder: string): readonly string[] {
 }
 
 /** A folder has one of these JSON files, which says what it holds. */
-const recordKinds = ['cluster', 'joined', 'container', 'machines'] as const;
+const recordKinds = ['cluster', 'joined', 'container', 'machines', 'compose'] as const;
 
 /** Whether the file or its copy exists, whole or not. */
 export const hasRecord = ({ folder }: ClusterLayout, kind: (typeof recordKinds)[number]): boolean =>
@@ -46,6 +46,7 @@ export const holdsCluster = (layout: ClusterLayout): boolean =>
   hasRecord(layout, 'cluster') ||
   hasRecord(layout, 'container') ||
   hasRecord(layout, 'machines') ||
+  hasRecord(layout, 'compose') ||
   hasClusterData(layout) ||
   existsSync(join(layout.pki, 'ca.key'));
 

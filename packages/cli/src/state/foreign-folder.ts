@@ -20,12 +20,13 @@ const TRACE =
   /^((drill\.|lab-run\.|lab-tidy\.)?lock(\.stale)*|\..+\.tmp|made-by-lab-run|challenge\.json(\.copy)?|removal-error\.log|\.DS_Store|\._.*)$/;
 /** The names of a cluster's parts. Any other program could use them too. */
 const PART =
-  /^(pki|data|logs|runs?|faults|fault-copies|cni|containerd|kubeconfigs?|audit-policy\.yaml|tunnel\.log|(cluster|container|joined|machines|location)\.json.*)$/;
+  /^(pki|data|logs|runs?|faults|fault-copies|cni|containerd|kubeconfigs?|audit-policy\.yaml|tunnel\.log|(cluster|compose|container|joined|machines|location)\.json.*)$/;
 
 const recordShapes: Readonly<Record<string, Shape>> = {
   'cluster.json': configShape,
   'container.json': { engine: { host: 'string' }, container: 'string', prefix: 'string' },
   'machines.json': { engine: { host: 'string' }, controlPlanes: 'float', prefix: 'string' },
+  'compose.json': { engine: { host: 'string' }, image: 'string' },
   'joined.json': { address: 'string', kubeletArgs: ['string'] },
 };
 

@@ -101,7 +101,9 @@ export async function removeVersioned(file: string): Promise<void> {
  * @returns an error if a newer release wrote the folder; undefined otherwise, even if its files are missing or damaged
  */
 export function unknownFormat(folder: string): UnknownFormat | undefined {
-  for (const name of ['cluster.json', 'joined.json', 'container.json', 'machines.json'].flatMap(withCopy)) {
+  for (const name of ['cluster.json', 'joined.json', 'container.json', 'machines.json', 'compose.json'].flatMap(
+    withCopy,
+  )) {
     try {
       readVersioned(join(folder, name), {});
     } catch (error) {

@@ -55,7 +55,7 @@ export async function clearSlot(
 }
 
 /** The ID of the member whose data this is. Undefined if there is none that a member could start from. */
-async function ownerOf(context: Context, dataDir: string): Promise<string | undefined> {
+export async function ownerOf(context: Context, dataDir: string): Promise<string | undefined> {
   try {
     return (await operate<{ readonly id?: string }>(context, { kind: 'inspect', dataDir })).id;
   } catch (error) {

@@ -116,12 +116,12 @@ async function recoverDirectory(
   );
 }
 
-async function fetchStatuses(context: Context, connection: StoreConnection): Promise<readonly MemberHealth[]> {
+export async function fetchStatuses(context: Context, connection: StoreConnection): Promise<readonly MemberHealth[]> {
   return (await operate<{ members: readonly MemberHealth[] }>(context, { kind: 'status', connection })).members;
 }
 
 /** @param replace puts the new directory in place, and renames the old one with the suffix */
-async function forceNewCluster(
+export async function forceNewCluster(
   context: Context,
   { name, dataDir, held }: Survivor,
   bumpRevisions: number,

@@ -32,7 +32,7 @@ export async function restoreSnapshot(context: Context, file: string, flags: Res
   await withLockInTurn(context, layout, () => restoreCluster(context, layout, file, flags));
 }
 
-function restoreInto(
+export function restoreInto(
   context: Context,
   file: string,
   flags: RestoreFlags,

@@ -1,25 +1,45 @@
 import { posix } from 'node:path';
 import type { ApiObject } from '@wherry/api';
 import { Failure } from '@wherry/kubectl/failure';
-import type { StoredHistory } from '@wherry/lab';
+import type { Cluster, StoreHash } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
-import type { ClusterLayout } from '../state/layout.ts';
-import { requireConfig } from '../state/stored-config.ts';
-import { operateOnStore } from './operate.ts';
 
 const READ_MS_MAX = 60_000;
 
+/** Sends a request to the running store; see `StoreSite.operateOnStore`. */
+export type OperateOnStore = <T extends object>(request: object, signal: AbortSignal) => Promise<T>;
+
 /**
- * Reads objects from the store itself, past the API servers' caches.
- * @param path such as `configmaps/default`
+ * The part of a `Cluster` that reads its store, past the API servers' caches.
+ * @param prefixOf the API servers' --etcd-prefix
  */
-export async function storedObjects(context: Context, layout: ClusterLayout, path: string): Promise<ApiObject[]> {
-  const request = { kind: 'readPrefix', prefix: `${rootOf(layout)}${path}/` };
-  const { values } = await read<{ values: readonly { value: string; modRevision: number }[] }>(
-    context,
-    layout,
-    request,
-  );
+export function storeReading(
+  context: Context,
+  operate: OperateOnStore,
+  prefixOf: () => string | undefined = () => undefined,
+): Required<Pick<Cluster, 'storeHashes' | 'storedObjects' | 'storedHistory'>> {
+  const root = (): string => posix.join('/', prefixOf() ?? 'registry', '/');
+  const read = <T extends object>(request: object): Promise<T> =>
+    operate<T>(request, AbortSignal.any([context.signal, AbortSignal.timeout(READ_MS_MAX)]));
+  return {
+    async storeHashes() {
+      const { members } = await read<{ members: readonly (StoreHash | { error: string })[] }>({ kind: 'hashKv' });
+      return members.filter((result) => 'hash' in result);
+    },
+    async storedObjects(path) {
+      const { values } = await read<{ values: readonly Stored[] }>({ kind: 'readPrefix', prefix: `${root()}${path}/` });
+      return parseObjects(values, path);
+    },
+    storedHistory: (prefixes, afterRevision) => read({ kind: 'readHistory', root: root(), prefixes, afterRevision }),
+  };
+}
+
+interface Stored {
+  readonly value: string;
+  readonly modRevision: number;
+}
+
+function parseObjects(values: readonly Stored[], path: string): readonly ApiObject[] {
   return values.map(({ value, modRevision }) => {
     if (!value.startsWith('{')) {
       throw new Failure(`Cannot read ${path} from the store: the lab needs them as JSON, and without encryption`);
@@ -27,25 +47,4 @@ export async function storedObjects(context: Context, layout: ClusterLayout, pat
     const object = JSON.parse(value) as ApiObject;
     return { ...object, metadata: { ...object.metadata, resourceVersion: String(modRevision) } };
   });
-}
-
-/**
- * Replays the store's history.
- * @param prefixes such as `pods/`
- */
-export function storedHistory(
-  context: Context,
-  layout: ClusterLayout,
-  prefixes: readonly string[],
-  afterRevision: number,
-): Promise<StoredHistory> {
-  return read(context, layout, { kind: 'readHistory', root: rootOf(layout), prefixes, afterRevision });
-}
-
-const rootOf = (layout: ClusterLayout): string =>
-  posix.join('/', requireConfig(layout).etcd?.prefix ?? 'registry', '/');
-
-function read<T extends object>(context: Context, { name }: ClusterLayout, request: object): Promise<T> {
-  const signal = AbortSignal.any([context.signal, AbortSignal.timeout(READ_MS_MAX)]);
-  return operateOnStore<T>({ ...context, signal }, { name }, request);
 }

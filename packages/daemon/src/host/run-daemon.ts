@@ -177,6 +177,8 @@ function enableFaultInjection(
   scope: Scope,
 ): FaultInjector {
   const registry = new FaultRegistry(systemClock, systemRandom);
+  // For a sender that has only a shell. A process that has not got this far ignores the signal.
+  process.on('SIGWINCH', () => registry.refresh());
   if (folder !== undefined) registry.follow(faultRecordsIn(folder, basename(socket, '.sock'), logger), logger);
   const kinds = new Set<FaultKind>(['link', 'clock', ...(daemon.faultKinds ?? [])]);
   scope.run('fault server', async () => {

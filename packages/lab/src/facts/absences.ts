@@ -15,6 +15,8 @@ export interface Absence {
   readonly goneMs: number;
   /** When it had a process again. */
   backMs?: number;
+  /** See `Member.restarter`. */
+  readonly restarter?: string;
 }
 
 /** Polls which daemons have a process, because that is all that Wherry's and upstream's programs show alike. */
@@ -26,6 +28,7 @@ export class AbsenceObserver {
   readonly #aliveMs = new Map<string, number>();
   /** Gone at the last poll only. A command that restarts a daemon leaves it so for a moment. */
   readonly #suspected = new Map<string, Absence>();
+  readonly #pids = new Map<string, number>();
   readonly #absent = new Map<string, Absence>();
 
   constructor(daemons: () => Promise<readonly DaemonState[]>, clock: Clock) {
@@ -42,9 +45,26 @@ export class AbsenceObserver {
   async poll(): Promise<void> {
     const daemons = await this.#daemons();
     const nowMs = this.#clock.now();
-    for (const { name, kind, state } of daemons) {
-      if (state === 'gone') this.#onGone(name, kind, nowMs);
-      else this.#onAlive(name, nowMs);
+    for (const daemon of daemons) {
+      if (daemon.state === 'gone') {
+        this.#onGone(daemon, nowMs);
+      } else {
+        this.#noticeRestart(daemon, nowMs);
+        this.#onAlive(daemon.name, nowMs);
+      }
+    }
+  }
+
+  /** A kubelet restarts a static pod at once the first time, so only its pid may show that. */
+  #noticeRestart(daemon: DaemonState, nowMs: number): void {
+    const { name, pid, restarter } = daemon;
+    if (pid === undefined || restarter === undefined) return;
+    const isOther = (this.#pids.get(name) ?? pid) !== pid;
+    this.#pids.set(name, pid);
+    if (isOther) {
+      // Twice, since the first time only makes it suspected.
+      this.#onGone(daemon, nowMs);
+      this.#onGone(daemon, nowMs);
     }
   }
 
@@ -56,12 +76,12 @@ export class AbsenceObserver {
     this.#aliveMs.set(daemon, nowMs);
   }
 
-  #onGone(daemon: string, kind: string, nowMs: number): void {
+  #onGone({ name: daemon, kind, restarter }: DaemonState, nowMs: number): void {
     const fromMs = this.#aliveMs.get(daemon);
     if (fromMs === undefined || this.#absent.has(daemon)) return;
     const suspected = this.#suspected.get(daemon);
     if (suspected === undefined) {
-      this.#suspected.set(daemon, { daemon, kind, fromMs, goneMs: nowMs });
+      this.#suspected.set(daemon, { daemon, kind, fromMs, goneMs: nowMs, ...(restarter && { restarter }) });
       return;
     }
     this.#absent.set(daemon, suspected);

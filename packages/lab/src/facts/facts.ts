@@ -21,6 +21,8 @@ export interface Exit {
   readonly kind: string;
   readonly atMs: number;
   readonly restartedMs?: number;
+  /** What has restarted it, if not Wherry, such as `systemd on node-1`. */
+  readonly restartedBy?: string;
   /** It was killed for exceeding its memory limit. */
   readonly isOutOfMemory?: true;
 }

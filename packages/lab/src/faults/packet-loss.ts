@@ -8,12 +8,16 @@ export interface PacketLoss {
   readonly to?: readonly string[];
   /** Drop all packets on this network device, in both directions. */
   readonly device?: string;
+  /** Drop the packets that go to this TCP port, or come from it, on the machine's loopback. */
+  readonly local?: { readonly port: number; readonly directions: readonly ('to' | 'from')[] };
   /** Drop packets of the connections that processes of one group open to these peers (`address:port`) on this host. */
   readonly connections?: {
     readonly group: number;
     readonly peers: readonly string[];
     readonly directions: readonly ('in' | 'out')[];
   };
+  /** TCP from and to these ports always passes. */
+  readonly spared?: readonly number[] | undefined;
   /** @default 100 */
   readonly percent?: number;
 }
@@ -31,9 +35,12 @@ export function beginLoss(loss: PacketLoss, forMs: number): string {
   const { group, peers = [], directions = [] } = loss.connections ?? {};
   const timeout = `timeout ${Math.ceil(forMs / 1000)}s`;
   const limit = Math.round((percent * RANDOM_END) / 100);
-  const drop = limit === RANDOM_END ? 'drop' : `meta random < ${limit} drop`;
+  const drop = limit === RANDOM_END ? 'counter drop' : `meta random < ${limit} counter drop`;
   // nft 1.1 refuses a match on an address after this lookup.
   const verdict = `meta nfproto @lasting ${drop}`;
+  const { port, directions: ways = [] } = loss.local ?? {};
+  const local = ways.map((way) => `iifname "lo" tcp ${way === 'to' ? 'dport' : 'sport'} ${port} ${verdict}`);
+  const spared = (loss.spared ?? []).flatMap((each) => [`tcp sport ${each} accept`, `tcp dport ${each} accept`]);
   const rules = (end: 'saddr' | 'daddr', addresses: readonly string[], way: 'iifname' | 'oifname') =>
     [
       ...addresses.map((address) => `${address.includes(':') ? 'ip6' : 'ip'} ${end} ${address}`),
@@ -41,9 +48,8 @@ export function beginLoss(loss: PacketLoss, forMs: number): string {
     ].map((match) => `${match} ${verdict}`);
   // An arriving packet has no owner, so the connection is marked as a packet leaves.
   const marks = peers.map((peer) => `meta skgid ${group} ${endpoint('d', peer)} ct mark set ${group}`);
-  const counted = verdict.replace(/drop$/, 'counter drop');
   const marked = directions.flatMap((direction) =>
-    peers.map((peer) => `ct mark ${group} ${endpoint(direction === 'in' ? 's' : 'd', peer)} ${counted}`),
+    peers.map((peer) => `ct mark ${group} ${endpoint(direction === 'in' ? 's' : 'd', peer)} ${verdict}`),
   );
   const chain = (hook: string, lines: readonly string[]) =>
     lines.length === 0 ? [] : [`chain tracked-${hook} { type filter hook ${hook} priority 0;`, ...lines, '}'];
@@ -51,9 +57,12 @@ export function beginLoss(loss: PacketLoss, forMs: number): string {
     `table ${tableName(fault)} {`,
     `set lasting { type nf_proto; flags timeout; elements = { ipv4 ${timeout}, ipv6 ${timeout} }; }`,
     'chain arriving { type filter hook prerouting priority -300;',
+    ...spared,
     ...rules('saddr', from, 'iifname'),
+    ...local,
     '}',
     'chain leaving { type filter hook postrouting priority 300;',
+    ...spared,
     ...rules('daddr', to, 'oifname'),
     '}',
     ...chain('output', marks),
@@ -75,10 +84,10 @@ export const endLoss = ({ fault }: PacketLoss): string =>
 /** The nft script whose output `lostPackets` reads. */
 export const listLoss = ({ fault }: PacketLoss): string => `list table ${tableName(fault)}`;
 
-/** @returns undefined if no rule counts the packets of this group's connections */
+/** @returns undefined if no rule counts the packets of this loss */
 export function lostPackets(listing: string, { connections }: PacketLoss): number | undefined {
-  const rules = [...listing.matchAll(/ct mark (0x[\da-f]+) .* counter packets (\d+)/g)];
-  const own = rules.filter(([, mark]) => Number(mark) === connections?.group);
+  const rules = [...listing.matchAll(/^\s*(?:ct mark (0x[\da-f]+) )?.* counter packets (\d+)/gm)];
+  const own = rules.filter(([, mark]) => connections === undefined || Number(mark) === connections.group);
   return own.length === 0 ? undefined : own.reduce((sum, [, , packets]) => sum + Number(packets), 0);
 }
 

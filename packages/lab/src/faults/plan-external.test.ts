@@ -1,20 +1,22 @@
 import { expect, test } from 'vitest';
-import type { Member } from '../members/member.ts';
-import { planInCompose, planOnHost } from './plan-external.ts';
+import { type ComposeMember, planInCompose, planOnHost } from './plan-external.ts';
 import type { FaultRequest } from './request.ts';
 
-const members = ['store-1', 'store-2', 'apiserver-1', 'apiserver-2', 'balancer', 'worker-1'].map(
-  (name): Member => ({
-    name,
-    kind: name.replace(/-\d$/, ''),
-    ...(name === 'worker-1' ? { node: name } : {}),
-    addresses: [name],
-    state: 'running',
-    leader: name === 'store-2',
-  }),
+const members = ['store-1', 'store-2', 'apiserver-1', 'apiserver-2', 'balancer', 'worker-1', 'worker-2'].flatMap(
+  (name) => {
+    const common = {
+      addresses: [`${name}:1`],
+      ipAddresses: [name],
+      state: 'running',
+      leader: name === 'store-2',
+    } as const;
+    return name.startsWith('worker')
+      ? ['kubelet', 'proxy'].map((kind): ComposeMember => ({ ...common, name: `${kind}-${name}`, kind, node: name }))
+      : [{ ...common, name, kind: name.replace(/-\d$/, '') }];
+  },
 );
 type Asked = Omit<FaultRequest, 'forMs'>;
-const inCompose = (asked: Asked) => planInCompose({ forMs: 1000, ...asked }, members, 'f');
+const inCompose = (asked: Asked, hasHooks = false) => planInCompose({ forMs: 1000, ...asked }, members, 'f', hasHooks);
 const onHost = (asked: Asked) => planOnHost({ forMs: 1000, ...asked }, members, 'f');
 const lose = (member: string, loss: object) => ({ act: 'lose', member, loss: { fault: 'f', ...loss } });
 
@@ -30,11 +32,21 @@ test.each([
   ['apiserver-1', 'worker-1', ['apiserver-1']],
   ['apiserver', 'balancer', ['apiserver-1', 'apiserver-2']],
 ])('the balancer counts among all API servers: %s to %s', (first, second, from) => {
-  expect(inCompose({ kind: 'partition', targets: [first, second], oneWay: true })).toEqual([lose(second, { from })]);
+  const receiver = second.replace('worker', 'kubelet-worker');
+  expect(inCompose({ kind: 'partition', targets: [first, second], oneWay: true })).toEqual([lose(receiver, { from })]);
 });
 
-test('kill-node kills the worker’s container', () => {
-  expect(inCompose({ kind: 'kill-node', targets: ['worker'] })).toEqual([{ act: 'kill', member: 'worker-1' }]);
+test('a kind at both ends cuts its members from each other', () => {
+  expect(inCompose({ kind: 'partition', targets: ['store', 'store'] })).toEqual([
+    lose('store-1', { from: ['store-2'] }),
+    lose('store-2', { from: ['store-1'] }),
+  ]);
+});
+
+test('with hooks the daemons break their own links, but nodes still drop packets', () => {
+  const acts = (...targets: string[]) => inCompose({ kind: 'partition', targets }, true).map(({ act }) => act);
+  expect(acts('store-1', 'store-2')).toEqual(['inject', 'inject']);
+  expect(acts('worker-1', 'worker-2')).toEqual(['lose', 'lose']);
 });
 
 test.each([
@@ -47,9 +59,9 @@ test.each([
 
 test.each([
   [
-    { kind: 'delay', targets: ['store', 'worker'], delayMs: 1 },
+    { kind: 'delay', targets: ['store', 'apiserver'], delayMs: 1 },
     inCompose,
-    'Cannot inject a fault "delay" in docker-compose',
+    'Cannot inject a fault "delay": the daemons run without fault hooks',
   ],
   [{ kind: 'kill-node', targets: ['store'] }, inCompose, '"store" is not a node'],
   [

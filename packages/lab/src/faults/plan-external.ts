@@ -1,7 +1,7 @@
 import type { Member } from '../members/member.ts';
-import { withBalancer } from './links.ts';
+import { DOCKER, withBalancer } from './links.ts';
 import type { PacketLoss } from './packet-loss.ts';
-import type { FaultStep } from './plan.ts';
+import { type FaultStep, planFault } from './plan.ts';
 import { checkRequest, type FaultRequest } from './request.ts';
 import { running, select } from './select.ts';
 
@@ -9,37 +9,38 @@ import { running, select } from './select.ts';
 const HOST = 'host';
 const ipAddress = /^(\d{1,3}(\.\d{1,3}){3}|[\da-f]*(:[\da-f]*){2,7})$/i;
 
+/** A daemon of docker-compose. Its `addresses` have the name of its service, by which the others dial it. */
+export interface ComposeMember extends Member {
+  /** Those of its container. */
+  readonly ipAddresses: readonly string[];
+}
+
 /**
- * Plans a fault in the docker-compose cluster.
- * @param members one per container, with IP addresses without ports
+ * Plans a fault on docker-compose. With fault hooks it is the plan of `wherry up`. Without them, and between nodes, whose
+ * daemons do not dial each other, nftables drops the containers' packets.
  * @param fault the fault's ID
- * @throws Error when the target does not exist, or the fault needs injection into a daemon
+ * @throws Error when the target does not exist, or the fault needs hooks that the daemons lack
  */
-export function planInCompose(request: FaultRequest, members: readonly Member[], fault: string): readonly FaultStep[] {
+export function planInCompose(
+  request: FaultRequest,
+  members: readonly ComposeMember[],
+  fault: string,
+  hasHooks: boolean,
+): readonly FaultStep[] {
   checkRequest(request);
   const { kind, targets } = request;
-  const [first = ''] = targets;
-  switch (kind) {
-    case 'kill':
-    case 'pause':
-      return running(members, first).map(({ name }) => ({ act: kind, member: name }));
-    case 'kill-node': {
-      const found = running(members, first);
-      if (found.some(({ node }) => node === undefined)) throw new Error(`"${first}" is not a node`);
-      return found.map(({ name }) => ({ act: 'kill', member: name }));
-    }
-    case 'disconnect-node':
-      return running(members, first).map(({ name }) => lossStep(request, name, { fault, device: 'eth0' }));
-    case 'partition':
-    case 'packet-loss':
-      return betweenContainers(request, members, fault);
-    default:
-      throw unsupportedFault(
-        request,
-        'in docker-compose',
-        'kill, pause, kill-node, disconnect-node, partition and packet-loss',
-      );
+  const isOnNodes = (target: string) => select(members, target).every(({ node }) => node !== undefined);
+  const dropsPackets = (kind === 'partition' || kind === 'packet-loss') && !targets.includes(DOCKER);
+  if (dropsPackets && (!hasHooks || targets.every(isOnNodes))) {
+    return betweenContainers(request, members, fault);
   }
+  const steps = planFault(request, members, '/var/run/docker.sock', fault);
+  if (!hasHooks && steps.some(({ act }) => act === 'inject')) {
+    throw new Error(
+      `Cannot inject a fault "${kind}": the daemons run without fault hooks. Allow it with "WHERRY_FAULT_INJECTION=true docker compose up -d --wait"`,
+    );
+  }
+  return steps;
 }
 
 /**
@@ -133,13 +134,27 @@ export function planOnMachines(
   }
 }
 
-function betweenContainers(request: FaultRequest, members: readonly Member[], fault: string): readonly FaultStep[] {
+/** The daemons of a worker share its address, so its kubelet stands for them all. */
+function betweenContainers(
+  request: FaultRequest,
+  members: readonly ComposeMember[],
+  fault: string,
+): readonly FaultStep[] {
   const [from = '', to = ''] = request.targets;
-  const first = running(members, from);
-  const second = select(members, to).filter((member) => member.state !== 'gone' && !first.includes(member));
+  const containers = members
+    .filter(({ kind, node, ipAddresses }) => ipAddresses.length > 0 && (node === undefined || kind === 'kubelet'))
+    .map((member) => ({ ...member, addresses: member.ipAddresses }));
+  const containersOf = (found: readonly Member[]): readonly Member[] =>
+    containers.filter(({ name, node = name }) => found.some((member) => (member.node ?? member.name) === node));
+  const first = containersOf(running(members, from));
+  if (from === to && first.length > 1) {
+    const othersThan = (own: Member) => first.filter((member) => member !== own);
+    return first.flatMap((own) => lossBetween({ ...request, oneWay: true }, othersThan(own), [own], fault));
+  }
+  const second = containersOf(select(members, to)).filter((member) => !first.includes(member));
   if (second.length === 0) throw new Error(`"${to}" has no running daemon other than "${from}"`);
-  const senders = withBalancer(members, first, second);
-  const receivers = withBalancer(members, second, first);
+  const senders = withBalancer(containers, first, second);
+  const receivers = withBalancer(containers, second, first);
   return lossBetween(request, senders, receivers, fault);
 }
 

@@ -27,6 +27,8 @@ export interface Member {
   readonly hasHooks?: boolean;
   /** Set for a kubelet whose pods only report that they run. */
   readonly isHollow?: true;
+  /** What starts it again after an exit, if not Wherry, such as `systemd on node-1`. */
+  readonly restarter?: string;
   /** The group ID that marks the sockets of one of upstream's programs, whose links are broken from outside. */
   readonly group?: number;
   /** The kinds of daemons, or `docker`, to which it has no connection that a link fault applies to, unlike a simulated one. */

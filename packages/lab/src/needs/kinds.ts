@@ -94,26 +94,7 @@ const processes: KindRow = {
   lacksCommands: {},
 };
 
-const NOT_IN_COMPOSE = 'its containers are only killed, paused and cut off from outside';
-
-const compose: KindRow = {
-  place: 'on docker-compose (--compose)',
-  short: 'compose',
-  has: {
-    ...processes.has,
-    logs: NOT_IN_COMPOSE,
-    metrics: NOT_IN_COMPOSE,
-    hooks: NOT_IN_COMPOSE,
-    limits: NOT_IN_COMPOSE,
-    pods: NOT_IN_COMPOSE,
-    'pod-cpu': NOT_IN_COMPOSE,
-    engine: NOT_IN_COMPOSE,
-    'engine-link': NOT_IN_COMPOSE,
-    addresses: NOT_IN_COMPOSE,
-    'hollow-nodes': NOT_IN_COMPOSE,
-  },
-  lacksCommands: { store: NOT_IN_COMPOSE, pki: NOT_IN_COMPOSE, up: NOT_IN_COMPOSE, down: NOT_IN_COMPOSE },
-};
+const compose: KindRow = { ...processes, place: 'on docker-compose (--compose)', short: 'compose' };
 
 const FROM_OUTSIDE = 'the programs that kubeadm installs are only killed, paused and cut off from outside';
 const BY_KUBEADM = 'kubeadm manages its programs and their files';

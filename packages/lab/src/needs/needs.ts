@@ -56,7 +56,7 @@ export function refusalOn(kind: ClusterKind, experiment: Needing & Pick<Experime
 
 const or = new Intl.ListFormat('en', { type: 'disjunction' });
 
-function* needsOf({ cluster, steps }: Needing): Generator<readonly [subject: string, need: Need]> {
+export function* needsOf({ cluster, steps }: Needing): Generator<readonly [subject: string, need: Need]> {
   if (cluster?.topology !== undefined) {
     yield ['its "topology"', 'topology'];
   }

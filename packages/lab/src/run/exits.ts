@@ -41,7 +41,7 @@ export function ownExits(absences: readonly Absence[], { outages, steps, events 
   return absences
     .filter((absence) => logLineOf(absence) !== undefined || !(ended.has(absence) || wasStopped(absence)))
     .map((absence) => {
-      const { daemon, kind, fromMs, goneMs, backMs } = absence;
+      const { daemon, kind, fromMs, goneMs, backMs, restarter } = absence;
       const restartedMs =
         backMs === undefined ? undefined : (loggedRestartMs(events, daemon, fromMs, backMs) ?? backMs);
       return {
@@ -49,6 +49,7 @@ export function ownExits(absences: readonly Absence[], { outages, steps, events 
         kind,
         atMs: loggedEndMs(events, daemon, fromMs, goneMs) ?? goneMs,
         ...(restartedMs !== undefined && { restartedMs }),
+        ...(restartedMs !== undefined && restarter !== undefined && { restartedBy: restarter }),
         ...(isOutOfMemory(logLineOf(absence)) && { isOutOfMemory: true }),
       };
     });

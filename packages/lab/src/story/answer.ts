@@ -85,6 +85,7 @@ function effectsOf(run: RunResult, { episodes }: Story): readonly string[] {
       .map(({ text }) => text),
     ...(endsBroken ? ['The API took no write at the end.'] : []),
     ...(exited.length === 0 ? [] : [`${enumerated(exited)} exited.`]),
+    ...exits.flatMap(({ daemon, restartedBy }) => (restartedBy ? `${daemon} was restarted by ${restartedBy}.` : [])),
     ...spared.map(({ text }) => text),
   ];
   return [...new Set(sentences)];

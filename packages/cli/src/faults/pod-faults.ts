@@ -16,12 +16,27 @@ const REQUEST_MS_MAX = 10_000;
 /** One percent of the kubelet's CFS period, and the smallest quota that the kernel takes. */
 const PERCENT_MICROS = 1_000;
 
-/** @throws Failure if the pod cannot be read, does not run here, or has such a fault already */
+/** What the machine of a pod's node knows of it. */
+export interface PodCgroups {
+  readonly isRunning: boolean;
+  readonly quotas: ReturnType<typeof lowerQuotas>;
+}
+
+const inspectPod = (uid: string, percent: number): PodCgroups => ({
+  isRunning: podProcesses(uid).length > 0,
+  quotas: lowerQuotas(uid, percent),
+});
+
+/**
+ * @param inspect for a pod whose node is not this machine
+ * @throws Failure if the pod cannot be read, does not run here, or has such a fault already
+ */
 export async function planOnPod(
-  layout: ClusterLayout,
+  layout: Pick<ClusterLayout, 'folder' | 'kubeconfig'>,
   { kind, targets: [pod = ''], percent = 0 }: FaultRequest,
   { namespace, name }: { readonly namespace: string; readonly name: string },
   id: string,
+  inspect: (uid: string, percent: number, node: string) => PodCgroups | Promise<PodCgroups> = inspectPod,
 ): Promise<PodStep> {
   const refusal = (reason: string) => new Failure(`Cannot inject the fault "${kind}" on ${pod}: ${reason}`);
   const { metadata, spec }: Pod = await withAdminClient(layout, (client) =>
@@ -31,8 +46,8 @@ export async function planOnPod(
   });
   // A static pod runs under another UID than its mirror pod has.
   const uid = metadata?.annotations?.['kubernetes.io/config.mirror'] ?? metadata?.uid ?? '';
-  if (podProcesses(uid).length === 0)
-    throw refusal('it has no process on this machine. It must be running, on a real node');
+  const { isRunning, quotas } = await inspect(uid, percent, spec?.nodeName ?? '');
+  if (!isRunning) throw refusal('it has no process on this machine. It must be running, on a real node');
   // Ending one of two such faults would end both.
   const same = readFaults(layout).find(
     ({ request, steps }) => request.kind === kind && steps.some(({ step }) => 'uid' in step && step.uid === uid),
@@ -40,7 +55,6 @@ export async function planOnPod(
   if (same !== undefined) throw refusal(`it has that fault already (${same.id})`);
   if (kind === 'pause') return { act: 'pausePod', pod, uid };
   if (kind === 'slow-cpu') {
-    const quotas = lowerQuotas(uid, percent);
     if (quotas.length === 0) throw refusal(`none of its containers may use more than ${percent} % of a core anyway`);
     return { act: 'slowPod', pod, uid, quotas };
   }
@@ -61,6 +75,23 @@ function lowerQuotas(uid: string, percent: number) {
 }
 
 const readQuota = (file: string): string | undefined => unlessRemoved(() => readFileSync(file, 'utf8').trim());
+
+/** What `wherry fault on-pod` does on the machine where it runs. */
+export type PodRequest =
+  | { readonly kind: 'inspect'; readonly uid: string; readonly percent: number }
+  | { readonly kind: 'break'; readonly step: PodStep; readonly forMs: number }
+  | { readonly kind: 'restore'; readonly step: PodStep };
+
+export async function servePodRequest(context: Context, request: PodRequest): Promise<void> {
+  switch (request.kind) {
+    case 'inspect':
+      return context.terminal.out(JSON.stringify(inspectPod(request.uid, request.percent)));
+    case 'break':
+      return breakPod(context, request.step, request.forMs);
+    case 'restore':
+      return restorePod(context, request.step);
+  }
+}
 
 export async function breakPod(context: Context, step: PodStep, forMs: number): Promise<void> {
   switch (step.act) {

@@ -1,0 +1,47 @@
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { repository } from '../../harness/repository.ts';
+import { run, succeed } from '../../harness/run.ts';
+import { composeProgram } from './compose-cluster.ts';
+
+const program = await composeProgram();
+const home = mkdtempSync(join(tmpdir(), 'wherry-compose-lab-'));
+const options = {
+  timeoutMs: 600_000,
+  environment: { WHERRY_HOME: home, PATH: `${dirname(program ?? '')}:${process.env['PATH']}` },
+};
+const wherry = (...words: readonly string[]) => run('sh', [join(repository, 'wherry'), ...words], options);
+
+/** Its steps alone decide, since the times depend on this machine's load. */
+async function play(name: string) {
+  const { stdout, stderr } = await wherry('lab', 'run', name, '--compose', '--profile', 'fast', '-o', 'json');
+  expect(stdout, stderr).toMatch(/^\{/);
+  const result = JSON.parse(stdout);
+  expect(result.steps.filter(({ problem }) => problem !== undefined)).toEqual([]);
+  return result;
+}
+
+describe.skipIf(program === undefined)('lab run --compose', () => {
+  beforeAll(async () => expect((await wherry('engine', 'start', '--yes')).code).toBe(0));
+  afterAll(async () => {
+    await wherry('engine', 'stop');
+    rmSync(home, { recursive: true, force: true });
+  });
+
+  it('plays node-dies on a project of its own, and leaves nothing behind', async () => {
+    const { gaps = [] } = await play('node-dies');
+    expect(gaps).toEqual([]);
+    expect(readdirSync(home).filter((name) => name.startsWith('lab-'))).toEqual([]);
+    const filter = `label=com.docker.compose.project.working_dir=${join(home, 'lab-node-dies')}`;
+    expect(await succeed('docker', ['ps', '-aq', '--filter', filter])).toBe('');
+  });
+
+  it('breaks a daemon from inside, and counts the hits', async () => {
+    const { faults } = await play('slow-disk');
+    expect(faults[0].hits).toBeGreaterThan(0);
+  });
+
+  it('runs the commands of the store', () => play('quorum-recovered'));
+});
