@@ -117,13 +117,17 @@ signal() {
   if [ "$pid" != 0 ]; then kill "-$2" "$pid" 2>/dev/null || :; fi
 }
 
-# halt NAME SIGNAL: ends a daemon, which stays down until `launch`
+# halt NAME SIGNAL: ends a daemon, which stays down until `launch`. As on "wherry up", it is killed after 12 s.
 halt() {
   : >"$state/$1.held"
   signal "$1" "$2"
   signal "$1" CONT
+  read_ticks
+  due=$((ticks + 1200))
   while [ "$pid" != 0 ] || [ "$is_backing_off" = yes ]; do
     sleep 0.02
+    read_ticks
+    if [ "$ticks" -gt "$due" ]; then signal "$1" KILL; fi
     read_state "$1"
   done
 }

@@ -19,7 +19,7 @@ import { isReady, withAdminClient } from '../../lifecycle/wait.ts';
 import { faultsInForce, removeFaultRecords } from '../../state/fault-records.ts';
 import { unlessDamaged } from '../../state/format-version.ts';
 import type { ClusterLayout } from '../../state/layout.ts';
-import { COMPOSE_LABEL, type Project } from '../project.ts';
+import { COMPOSE_LABEL, type Project, type Service } from '../project.ts';
 import type { Daemon } from '../roles.ts';
 import { createContainers } from './compose-program.ts';
 import { fingerprintOf, writeFiles } from './files.ts';
@@ -29,8 +29,8 @@ import { type ComposeRecord, readRecord, writeRecord } from './record.ts';
 
 const POLL_MS = 300;
 const REQUEST_MS_MAX = 30_000;
-/** As long as an API server may take to end its requests. */
-const STOP_SECONDS_MAX = 70;
+/** As docker-compose.yml gives a worker. */
+const STOP_SECONDS_MAX = 20;
 const SERVERS = ['store', 'apiserver', 'balancer'];
 
 /** Starts what does not run, and restarts the daemons whose flags or certificates have changed. */
@@ -177,8 +177,17 @@ export async function down(context: Context, layout: ClusterLayout): Promise<voi
   const running = (await project.services()).filter(({ state }) => state !== 'gone');
   for (const rank of [-1, 2, 1, 0]) {
     const wave = running.filter(({ role }) => SERVERS.indexOf(role) === rank);
-    await Promise.all(wave.map((service) => project.containerOf(service).stop({ t: STOP_SECONDS_MAX })));
+    await Promise.all(wave.map((service) => stopContainer(project, service)));
   }
+}
+
+async function stopContainer(project: Project, service: Service): Promise<void> {
+  const { name, role, state } = service;
+  // After SIGTERM an API server leaves the endpoints, and serves its open watches for a minute. It exits at a second one.
+  if (role === 'apiserver' && state === 'running') {
+    await project.succeed(service, `: >"$state/${name}.held"\nsignal ${name} TERM\nsleep 0.25`);
+  }
+  await project.containerOf(service).stop({ t: STOP_SECONDS_MAX });
 }
 
 /** Removes what Compose has labelled as the project's, and the folder. It needs neither Compose nor the record. */
