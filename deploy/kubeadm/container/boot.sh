@@ -108,13 +108,6 @@ pass_proxies() {
   printf '[Service]\nEnvironmentFile=%s\n' $own/proxies >/run/systemd/system/containerd.service.d/proxies.conf
 }
 
-# "wherry fault add kill" has set these aside. Like any other fault of a program, it ends with a boot.
-restore_manifests() {
-  for file in /etc/kubernetes/killed-*.yaml; do
-    if [ -e "$file" ]; then mv "$file" "/etc/kubernetes/manifests/${file#*/killed-}"; fi
-  done
-}
-
 gateway=$(ip -4 route show default | awk '{ print $3; exit }')
 prepare_cgroups
 protect_kernel_settings
@@ -124,7 +117,6 @@ own_files
 [ -s /etc/machine-id ] || first_boot
 own_product_uuid
 pass_proxies
-restore_manifests
 mount --make-rshared /
 # Without the argument, systemd 256 and 257 delay their start under cgroup v1.
 exec /usr/lib/systemd/systemd SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1

@@ -43,9 +43,10 @@ export { type FaultFlags, parseFaultFlags } from './faults/flags.ts';
 export { describeHits, HITS_NOT_KNOWN, sumHits, unitOfHits } from './faults/hits.ts';
 export { isLimit, isLimitStep, type LimitStep, rejectSecondLimit } from './faults/limits.ts';
 export { migrateFault, migrateFaultName } from './faults/migrate.ts';
-export { beginLoss, endLoss, listLoss, lostPackets } from './faults/packet-loss.ts';
+export { beginLoss, endLoss, listLoss, lostPackets, type PacketLoss } from './faults/packet-loss.ts';
 export { type FaultStep, killsEngine, type PodStep, planFault } from './faults/plan.ts';
-export { planInCompose, planOnHost, planOnMachines } from './faults/plan-external.ts';
+export { planInCompose, planOnHost } from './faults/plan-external.ts';
+export { planOnMachines } from './faults/plan-machines.ts';
 export { type FaultOwner, type FaultPlan, type FaultRecord, type Faults, stepsOf } from './faults/record.ts';
 export {
   allFaultNames,

@@ -151,14 +151,14 @@ test('an image of the engine runs on the machines', async () => {
   expect((await cluster.attempt('image load /etc/passwd')).stderr).toContain('Cannot load /etc/passwd');
 });
 
-test('a cut separates two machines and their pods, and ends also while one is paused', async () => {
+test('a cut separates two machines and their pods, and ends also while the programs of one are paused', async () => {
   const pod = await cluster.wherry('get pods -l app=echo -o jsonpath={.items[0].status.podIP}');
   const ping = async (target: string) =>
     (await cluster.attempt(`node shell ${FIRST} -- ping -c 1 -W 2 ${target}`)).code;
   const [cut] = (await cluster.wherry('fault add partition node-1 apiserver --for 10m')).split(':');
   expect([await ping('node-1'), await ping(pod)]).toEqual([1, 1]);
   await cluster.wherry('fault add pause node-1 --for 10m');
-  expect(await stateOf('node-1')).toBe('paused');
+  expect(await stateOf('kubelet-node-1')).toBe('paused');
   await cluster.wherry(`fault clear ${cut}`);
   await cluster.wherry('fault clear --all');
   expect([await ping('node-1'), await ping(pod)]).toEqual([0, 0]);
@@ -167,8 +167,8 @@ test('a cut separates two machines and their pods, and ends also while one is pa
 test('single programs are killed and paused, until their faults end', async () => {
   await cluster.wherry('fault add kill scheduler,kubelet-node-1 --for 10m');
   await cluster.wherry('fault add pause kube-proxy-node-1 --for 10m');
-  await eventually('the scheduler is gone', async () => expect(await stateOf(`kube-scheduler-${FIRST}`)).toBe('gone'));
-  expect([await stateOf('kubelet-node-1'), await stateOf('kube-proxy-node-1')]).toEqual(['gone', 'paused']);
+  await eventually('the scheduler is gone', async () => expect(await stateOf('scheduler-1')).toBe('gone'));
+  expect([await stateOf('kubelet-node-1'), await stateOf('proxy-node-1')]).toEqual(['gone', 'paused']);
   expect((await cluster.attempt('status')).code).toBe(2);
   await cluster.wherry('fault clear --all');
   await cluster.wherry('fault add pause node-1 --for 2s');

@@ -45,6 +45,6 @@ export function onMachines(target: Target): Provider {
         await withEngine();
       }
     },
-    cluster: async () => (await import('../machines/faults.ts')).kubeadmCluster(await machines()),
+    cluster: async () => (await import('../machines/installation.ts')).machinesCluster(await machines()),
   };
 }

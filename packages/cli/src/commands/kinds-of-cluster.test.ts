@@ -12,7 +12,7 @@ import { writeLocation } from '../state/location.ts';
 const implementations = `
   clusters/container-operations clusters/down clusters/up console/run-console container/forward
   joining/join joining/reset clusters/compose-project faults/fault-lifecycle lab/run-lab lab/watch-lab lifecycle/restart-exited machines/doctor
-  machines/down machines/engine machines/faults machines/images machines/nodes machines/shell
+  machines/down machines/engine machines/installation machines/images machines/nodes machines/shell
   machines/up processes/process-cluster standalone/standalone-host operations/doctor operations/image
   pki/encryption-keys pki/init pki/kubeconfig pki/node pki/renew pki/rotate pki/store store/site
   supervisor/supervise`;

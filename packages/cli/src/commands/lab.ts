@@ -1,6 +1,6 @@
 import { collect, collectArray } from '@wherry/kubectl';
 import { Option } from 'commander';
-import { selectCluster, withClusterFlags } from '../clusters/select.ts';
+import { hostsOptions, selectCluster, withClusterFlags } from '../clusters/select.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { ExploreFlags } from '../lab/explore.ts';
 import type { TidyFlags } from '../lab/guest/tidy-up.ts';
@@ -10,7 +10,7 @@ import { challengeCommands } from './challenge.ts';
 import { failureModeOptions, officialOptions, parsePort } from './options.ts';
 
 /** The flags that name a running cluster. */
-const RUNNING = ['cluster', 'kubeconfig'];
+const RUNNING = ['cluster', 'kubeconfig', 'hosts', 'vagrant'];
 
 /** `wherry lab`: runs failure experiments and shows their results. */
 export const labCommands: CommandDefinition = (parent, context) => {
@@ -25,6 +25,7 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .action(async (flags: { readonly output?: 'json' }) => (await actions()).list(context, flags.output));
   const [official, officialDir] = officialOptions();
   const [failures, mitigation] = failureModeOptions("the experiment's");
+  const [hosts, vagrant] = hostsOptions(['cluster', 'kubeconfig']);
   const bugOption = () =>
     new Option('--bug <names>', 'switch on some of "wherry lab bugs", as in a,b').argParser(collect);
   group
@@ -97,6 +98,8 @@ export const labCommands: CommandDefinition = (parent, context) => {
     )
     .addOption(new Option('--kubeadm', 'make machines that kubeadm installs').conflicts([...RUNNING, 'compose']))
     .option('--cluster <name>', 'use this running cluster instead of creating one')
+    .addOption(hosts)
+    .addOption(vagrant)
     .addOption(
       new Option(
         '--kubeconfig <file>',

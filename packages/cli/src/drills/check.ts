@@ -4,9 +4,10 @@ import { type ApiClient, withTimeout } from '@wherry/client';
 import { randomSuffix } from '@wherry/daemon';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type { Drill } from '@wherry/lab';
+import { problemsOf } from '../kubeadm/observe.ts';
 import { notReadyReason, withAdminClient } from '../lifecycle/wait.ts';
 import type { MachineCluster } from '../machines/machine-cluster.ts';
-import { observeMachine, problemsOf } from '../machines/observe.ts';
+import { observeMachine } from '../machines/observe.ts';
 import { ATTEMPT_MS_MAX, lastingProblem, MachinesFailure, runScript, verifyEach } from './scripts.ts';
 import { type Fingerprints, readFingerprints, requestJob, SHOP, SHOP_REPLICAS } from './shop.ts';
 

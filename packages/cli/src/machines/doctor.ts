@@ -10,6 +10,7 @@ import { probeEngine } from '../engine/docker.ts';
 import { describeEndpoint } from '../engine/endpoint.ts';
 import { acceptsAnyClient } from '../engine/loopback-ports.ts';
 import { productOf } from '../engine/products.ts';
+import { type MachineStatus, problemsOf } from '../kubeadm/observe.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
 import { readOuterRanges } from '../nodes/taken-ranges.ts';
 import {
@@ -26,7 +27,7 @@ import { checkAddons, checkPolicies, readWorkloads } from './addons.ts';
 import { PROGRAMS } from './installer/paths.ts';
 import type { Machine } from './machine.ts';
 import type { MachineCluster } from './machine-cluster.ts';
-import { type MachineStatus, observeMachine, problemsOf } from './observe.ts';
+import { observeMachine } from './observe.ts';
 
 const REQUEST_MS_MAX = 10_000;
 

@@ -5,14 +5,16 @@ import { loadKubeconfig } from '@wherry/client';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { renderMergeableKubeconfig } from '@wherry/pki';
+import { auditPolicy } from '@wherry/presets';
 import { waitLimitMs } from '../context/wait-limit.ts';
+import { HAS_KUBEADM_FILES } from '../kubeadm/observe.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import { updateKubeconfig } from '../state/kubeconfig-file.ts';
 import { initFile, joinFile } from './installer/kubeadm-files.ts';
 import { ADMIN_KUBECONFIG, KUBEADM_CONFIG } from './installer/paths.ts';
 import type { Machine } from './machine.ts';
 import type { MachineCluster } from './machine-cluster.ts';
-import { HAS_KUBEADM_FILES } from './observe.ts';
+import { AUDIT_POLICY, proxyPatch, tunedFile } from './tuning.ts';
 import { waitForApiOn } from './wait.ts';
 
 /**
@@ -37,15 +39,16 @@ export async function installCluster(cluster: MachineCluster, progress: Progress
     const upload = ['kubeadm', 'init', 'phase', 'upload-certs', '--upload-certs', '--config', KUBEADM_CONFIG];
     const key = (await first.run(upload)).trim().split('\n').at(-1) ?? '';
     // One at a time, since etcd allows one learner.
-    for (const machine of controlPlanes) await kubeadm(machine, 'join', joinFile(printed, limitMs, key), progress);
+    for (const machine of controlPlanes)
+      await kubeadm(cluster, machine, 'join', joinFile(printed, limitMs, key), progress);
   }
 
   const joinWorker = async (machine: Machine): Promise<void> => {
-    await kubeadm(machine, 'join', joinFile(printed, limitMs), progress);
+    await kubeadm(cluster, machine, 'join', joinFile(printed, limitMs), progress);
     await giveKubeconfig(first, machine);
   };
   await Promise.all(cluster.workers.filter((machine) => bare.has(machine)).map(joinWorker));
-  if (cluster.workers.length === 0) await Promise.all(controlPlanes.map(allowPods));
+  if (runsPodsOnControlPlanes(cluster)) await Promise.all(controlPlanes.map(allowPods));
   return true;
 }
 
@@ -60,9 +63,18 @@ export async function giveKubeconfig(controlPlane: Machine, worker: Machine): Pr
 
 async function initialize(cluster: MachineCluster, machine: Machine, progress: Progress): Promise<void> {
   const configuration = initFile(await machine.run(['cat', KUBEADM_CONFIG]), waitLimitMs(cluster.context, 0));
-  await kubeadm(machine, 'init', configuration, progress);
-  if (cluster.workers.length === 0) await allowPods(machine);
+  await kubeadm(cluster, machine, 'init', configuration, progress);
+  if (runsPodsOnControlPlanes(cluster)) await allowPods(machine);
+  const { tuning } = cluster.record;
+  if (tuning !== undefined) {
+    const patch = ['--type=json', `--patch=${proxyPatch(tuning)}`];
+    await machine.run(['kubectl', 'patch', 'daemonset/kube-proxy', '--namespace=kube-system', ...patch]);
+  }
 }
+
+/** An experiment without nodes expects that its pods do not run. */
+const runsPodsOnControlPlanes = ({ workers, record }: MachineCluster): boolean =>
+  workers.length === 0 && record.tuning === undefined;
 
 const allowPods = (machine: Machine): Promise<string> =>
   machine.run(['kubectl', 'taint', 'node', machine.name, 'node-role.kubernetes.io/control-plane-']);
@@ -70,8 +82,17 @@ const allowPods = (machine: Machine): Promise<string> =>
 /** In memory, since it may hold a token. */
 const RUN_CONFIG = '/run/kubeadm-by-wherry.yaml';
 
-async function kubeadm(machine: Machine, verb: 'init' | 'join', configuration: string, progress: Progress) {
-  await machine.shell('umask 077; cat >"$1"', [RUN_CONFIG], { input: Readable.from([Buffer.from(configuration)]) });
+async function kubeadm(
+  { record: { tuning } }: MachineCluster,
+  machine: Machine,
+  verb: 'init' | 'join',
+  configuration: string,
+  progress: Progress,
+): Promise<void> {
+  const write = (file: string, text: string) =>
+    machine.shell('umask 077; cat >"$1"', [file], { input: Readable.from([Buffer.from(text)]) });
+  await write(RUN_CONFIG, tuning === undefined ? configuration : tunedFile(configuration, tuning));
+  if (tuning !== undefined) await write(AUDIT_POLICY, auditPolicy);
   const title = `kubeadm ${verb} on ${machine.name}`;
   // Only the name of the phase is shown, since its text may have a token.
   const onOutput = (text: string): void => {

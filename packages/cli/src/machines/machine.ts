@@ -1,12 +1,13 @@
+import type { Socket } from 'node:net';
 import { Readable } from 'node:stream';
 import { stripVTControlCharacters } from 'node:util';
 import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
-import { execIn } from '../container/exec.ts';
+import { demultiplex, execIn } from '../container/exec.ts';
 import type { Context } from '../context/context.ts';
 import { hasStatus, unlessMissing } from '../engine/docker.ts';
-
-export type MachineState = 'running' | 'paused' | 'stopped' | 'missing';
+import type { MachineState } from '../kubeadm/installation.ts';
+import { type Shell, ShellPool } from '../kubeadm/shell-pool.ts';
 
 export interface RunOptions {
   readonly input?: AsyncIterable<Uint8Array>;
@@ -33,6 +34,8 @@ export class Machine {
   readonly name: string;
   readonly address: string;
   readonly container: Docker.Container;
+  /** For short scripts that run often. */
+  readonly shells: ShellPool;
   readonly #context: Context;
 
   constructor(context: Context, name: string, address: string, container: Docker.Container) {
@@ -40,6 +43,7 @@ export class Machine {
     this.name = name;
     this.address = address;
     this.container = container;
+    this.shells = new ShellPool(context, name, () => openShell(container));
   }
 
   async state(): Promise<MachineState> {
@@ -114,4 +118,18 @@ export class Machine {
   shell(script: string, args: readonly string[] = [], options?: RunOptions): Promise<string> {
     return this.run(['sh', '-ec', script, 'sh', ...args], options);
   }
+}
+
+async function openShell(container: Docker.Container): Promise<Shell> {
+  const exec = await container.exec({ Cmd: ['sh'], AttachStdin: true, AttachStdout: true });
+  const socket = (await exec.start({ hijack: true, stdin: true })) as Socket;
+  socket.unref();
+  // The next script finds the output at its end.
+  socket.on('error', () => undefined);
+  async function* output(): AsyncGenerator<Buffer> {
+    for await (const { bytes } of demultiplex(socket)) {
+      yield bytes;
+    }
+  }
+  return { write: (text) => socket.write(text), output: output(), close: () => socket.destroy() };
 }

@@ -12,10 +12,6 @@ import type { MachineCluster } from './machine-cluster.ts';
 import { ensureMachineImage } from './machine-image.ts';
 import { waitForBoot } from './wait.ts';
 
-export async function killMachine(cluster: MachineCluster, node: string): Promise<undefined> {
-  await cluster.machine(node).kill();
-}
-
 /** Waits for the boot only: a control plane cannot become healthy before a quorum of them runs. */
 export async function startMachine(cluster: MachineCluster, node: string): Promise<void> {
   const machine = cluster.machine(node);

@@ -8,6 +8,7 @@ import type { PublishedPort } from '../state/config.ts';
 import { readVersionedIfExists, writeVersioned } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import type { Subnet } from '../state/ranges/subnet.ts';
+import type { Tuning } from './tuning.ts';
 
 /** What the flags of `wherry up --kubeadm` ask for. */
 export interface MachineSettings {
@@ -21,6 +22,8 @@ export interface MachineSettings {
   readonly upgradable?: true;
   readonly cni: 'ptp' | 'none';
   readonly published: readonly PublishedPort[];
+  /** Only the machines that a run of the lab has made have it. */
+  readonly tuning?: Tuning;
 }
 
 /** machines.json. All that kubeadm writes is on the machines. */

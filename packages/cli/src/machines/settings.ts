@@ -4,6 +4,7 @@ import { formatOfficial, isOfficialKubernetes, parseOfficial, upstreamPrograms }
 import { changePublished } from '../specs/published-ports.ts';
 import type { UpFlags } from '../state/config.ts';
 import type { MachineSettings } from './record.ts';
+import type { Tuning } from './tuning.ts';
 
 export interface MachineFlags extends UpFlags {
   readonly kubeadm?: true;
@@ -11,6 +12,8 @@ export interface MachineFlags extends UpFlags {
   readonly bare?: true;
   readonly addons?: true;
   readonly upgradable?: true;
+  /** Only the lab gives it. */
+  readonly tuning?: Tuning;
 }
 
 const NODES_DEFAULT = 2;
@@ -19,7 +22,7 @@ const CONTROL_PLANES_MAX = 5;
 
 const ownFlags = new Set([
   ...['kubeadm', 'controlPlanes', 'nodes', 'bare', 'addons', 'upgradable', 'cni', 'official', 'officialDir'],
-  ...['port', 'publish', 'subnet', 'yes'],
+  ...['port', 'publish', 'subnet', 'yes', 'tuning'],
 ]);
 
 const COUNT_ADVICE = 'each of --control-planes has etcd, an API server, a scheduler and a controller-manager';
@@ -55,6 +58,7 @@ export function applyFlags(
     throw new Failure('With --kubeadm, --cni is ptp, or none for a network add-on of your own');
   const isUpgradable = flags.upgradable ?? before?.upgradable ?? false;
   const official = before?.official ?? (isUpgradable ? upstreamPrograms : []);
+  const tuning = flags.tuning ?? before?.tuning;
   const settings: MachineSettings = {
     controlPlanes: flags.controlPlanes ?? before?.controlPlanes ?? 1,
     nodes: flags.nodes ?? before?.nodes ?? NODES_DEFAULT,
@@ -63,6 +67,7 @@ export function applyFlags(
     ...(isUpgradable && { upgradable: true }),
     cni: flags.cni ?? before?.cni ?? 'ptp',
     published: changePublished(before?.published ?? [], flags.publish ?? []),
+    ...(tuning && { tuning }),
   };
   if (settings.controlPlanes < 1 || settings.controlPlanes > CONTROL_PLANES_MAX)
     throw new Failure(`--control-planes is ${settings.controlPlanes}, and must be from 1 to ${CONTROL_PLANES_MAX}`);

@@ -4,12 +4,13 @@ import { formatDuration } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { waitLimitMs } from '../context/wait-limit.ts';
+import { problemsOf } from '../kubeadm/observe.ts';
 import { releaseLease } from '../lifecycle/leaders.ts';
 import { notReadyReason, withAdminClient } from '../lifecycle/wait.ts';
 import { ADMIN_KUBECONFIG } from './installer/paths.ts';
 import type { Machine } from './machine.ts';
 import type { MachineCluster } from './machine-cluster.ts';
-import { observeMachine, problemsOf } from './observe.ts';
+import { observeMachine } from './observe.ts';
 
 /** A little more than the longest back-off of a container. */
 const WAIT_MS_MAX = 360_000;

@@ -7,12 +7,12 @@ import type { NamedCluster } from '@wherry/presets';
  * Finds a daemon by name or kind.
  * @throws Failure if none or several match
  */
-export function findDaemon<T extends Pick<DaemonState, 'name' | 'kind'>>(
+export function findDaemon<T extends Pick<DaemonState, 'name' | 'kind' | 'aliases'>>(
   daemons: readonly T[],
   name: string,
   cluster: NamedCluster,
 ): T {
-  const ofKind = daemons.filter(({ kind }) => kind === name);
+  const ofKind = daemons.filter(({ kind, aliases }) => kind === name || aliases?.includes(name));
   const found = daemons.find((daemon) => daemon.name === name) ?? (ofKind.length === 1 ? ofKind[0] : undefined);
   if (found !== undefined) {
     return found;

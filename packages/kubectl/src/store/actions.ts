@@ -35,15 +35,23 @@ export async function showStatus(site: StoreSite, output?: 'json'): Promise<void
   if (output === 'json') {
     site.terminal.out(JSON.stringify(result, undefined, 2));
   } else {
-    const header = ['MEMBER', 'ENDPOINT', 'ROLE', 'REVISION', 'TERM', 'INDEX', 'APPLIED', 'SIZE', 'VERSION', 'ERRORS'];
-    site.terminal.out(table(header, result.members.map(statusRow)));
+    site.terminal.out(storeStatusText(result.members));
   }
   if (result.members.every(({ error }) => error !== undefined)) throw new Failure('No member of the store answers');
 }
 
-function statusRow(member: MemberStatus): readonly string[] {
-  const { endpoint, error } = member;
-  if (error !== undefined) return ['', endpoint, '', '', '', '', '', '', '', error];
+type StatusOrError = MemberStatus | { readonly endpoint: string; readonly error: string };
+
+export function storeStatusText(members: readonly StatusOrError[]): string {
+  const header = ['MEMBER', 'ENDPOINT', 'ROLE', 'REVISION', 'TERM', 'INDEX', 'APPLIED', 'SIZE', 'VERSION', 'ERRORS'];
+  return table(header, members.map(statusRow));
+}
+
+function statusRow(member: StatusOrError): readonly string[] {
+  const { endpoint } = member;
+  if (!('member' in member) || member.error !== undefined) {
+    return ['', endpoint, '', '', '', '', '', '', '', member.error ?? ''];
+  }
   const { revision, raftTerm, raftIndex, raftAppliedIndex, dbSizeBytes, version, errors } = member;
   const role = roleOf(member);
   const numbers = [revision, raftTerm, raftIndex, raftAppliedIndex].map(String);

@@ -71,69 +71,6 @@ export function planOnHost(request: FaultRequest, members: readonly Member[], fa
   }
 }
 
-/**
- * Plans a fault on machines. `kill` and `pause` hit a machine or one program. For the other faults a program, such as
- * `store-leader`, stands for its machine.
- * @param machines of the kinds `control-plane`, `worker` and `balancer`, with their IP addresses and pod ranges
- * @throws like `planInCompose`
- */
-export function planOnMachines(
-  request: FaultRequest,
-  machines: readonly Member[],
-  programs: readonly Member[],
-  fault: string,
-): readonly FaultStep[] {
-  checkRequest(request);
-  const { kind, targets } = request;
-  const [first = '', second = ''] = targets;
-  const members = [...machines, ...programs];
-  const machinesOf = (found: readonly Member[]): readonly Member[] =>
-    machines.filter(({ name, state }) => state !== 'gone' && found.some(({ node }) => node === name));
-  switch (kind) {
-    case 'kill':
-    case 'pause': {
-      const found = running(members, first);
-      // A machine's name also selects its programs, which go with it.
-      const hit = found.filter(({ name, node }) => name === node || !found.some((other) => other.name === node));
-      if (kind === 'kill' && hit.some((member) => member.kind === 'proxy'))
-        throw new Error('Cannot keep kube-proxy down, since its DaemonSet starts it again: pause it instead');
-      return hit.map(({ name }) => ({ act: kind, member: name }));
-    }
-    case 'kill-node':
-      return machinesOf(running(members, first)).map(({ name }) => ({ act: 'kill', member: name }));
-    case 'disconnect-node':
-      return machinesOf(running(members, first)).map(({ name }) => lossStep(request, name, { fault, device: 'eth0' }));
-    case 'partition':
-    case 'packet-loss': {
-      const senders = machinesOf(running(members, first));
-      const receivers = machinesOf(select(members, second)).filter((machine) => !senders.includes(machine));
-      if (receivers.length === 0)
-        throw new Error(
-          `Cannot inject a fault "${kind}" between "${first}" and "${second}": they must be on different machines that run`,
-        );
-      // Among several control planes, the balancer would lead around a cut of them all. So it is on their side.
-      const servers = machines.filter((machine) => machine.kind === 'control-plane');
-      const balancers = machines.filter(
-        (machine) =>
-          machine.kind === 'balancer' && machine.state !== 'gone' && ![...senders, ...receivers].includes(machine),
-      );
-      const whole = (side: readonly Member[]): readonly Member[] =>
-        servers.length > 1 &&
-        side.some((machine) => servers.includes(machine)) &&
-        servers.every((server) => server.state === 'gone' || side.includes(server))
-          ? [...side, ...balancers]
-          : side;
-      return lossBetween(request, whole(senders), whole(receivers), fault);
-    }
-    default:
-      throw unsupportedFault(
-        request,
-        'on machines',
-        'kill, pause, kill-node, disconnect-node, partition and packet-loss',
-      );
-  }
-}
-
 /** The daemons of a worker share its address, so its kubelet stands for them all. */
 function betweenContainers(
   request: FaultRequest,

@@ -1,52 +1,87 @@
 import { expect, test } from 'vitest';
-import { planOnMachines } from './plan-external.ts';
+import { faultOutage } from '../run/outages.ts';
+import { planOnMachines } from './plan-machines.ts';
 
-const member = (name, kind, node = name, leader = false) => ({
+const member = (name, kind, machine, more = {}) => ({
   name,
   kind,
-  node,
-  addresses: [name],
+  machine,
+  addresses: [],
   state: 'running',
-  leader,
+  leader: false,
+  ...more,
 });
-const machines = [
-  member('a', 'control-plane'),
-  member('b', 'control-plane'),
-  member('w', 'worker'),
-  member('lb', 'balancer'),
+const node = (name) => ['kubelet', 'proxy'].map((kind) => member(`${kind}-${name}`, kind, name, { node: name }));
+const controlPlane = (name, number) => [
+  member(`store-${number}`, 'store', name, { leader: number === 1, aliases: [`etcd-${name}`] }),
+  member(`apiserver-${number}`, 'apiserver', name),
+  ...node(name),
 ];
-const programs = [
-  member('etcd-a', 'store', 'a', true),
-  member('etcd-b', 'store', 'b'),
-  member('proxy-a', 'proxy', 'a'),
-];
+const balancer = member('balancer', 'balancer', undefined, { addresses: ['lb:6443'] });
+const single = { members: [...controlPlane('a', 1), ...node('w'), balancer], machines: ['a', 'w'] };
+const double = { members: [...single.members, ...controlPlane('b', 2)], machines: ['a', 'b', 'w'], endpoint: 'lb' };
 
-function plan(line: string, more = {}, all = machines) {
+function stepsOf(line, more, { members, machines, endpoint }) {
   const [kind, ...targets] = line.split(' ');
-  const steps = planOnMachines({ kind, targets, forMs: 1000, ...more }, all, programs, 'f');
-  return steps.map(({ act, member, loss }) =>
-    loss ? `${member} drops ${loss.from ?? loss.device}` : `${act} ${member}`,
-  );
+  const request = { kind, targets, forMs: 1000, ...more };
+  const addresses = new Map(machines.map((name) => [name, [name]]));
+  return { request, steps: planOnMachines(request, members, { addresses, endpoint, spared: [22] }, 'f') };
+}
+
+function plan(line: string, more = {}, cluster = double) {
+  return stepsOf(line, more, cluster).steps.map(({ act, member, node, loss }) => {
+    if (loss === undefined) {
+      return `${act} ${member ?? node}`;
+    }
+    const { from, to, local } = loss;
+    const parts = [from && `from ${from}`, to && `to ${to}`, local && `${local.directions} port ${local.port}`];
+    return `${member} drops ${parts.filter(Boolean).join(' ')}`;
+  });
 }
 
 test.each([
-  ['pause a', ['pause a']],
-  ['kill a,store', ['kill a', 'kill etcd-b']],
-  ['kill-node store-leader', ['kill a']],
-  ['disconnect-node etcd-b', ['b drops eth0']],
-  ['partition store-leader store-followers', ['b drops a', 'a drops b']],
-  ['partition a control-plane', ['b drops a', 'a drops b']],
-  ['partition w control-plane', ['a drops w', 'b drops w', 'lb drops w', 'w drops a,b,lb']],
+  ['pause w', ['pause kubelet-w', 'pause proxy-w']],
+  ['kill etcd-b', ['kill store-2']],
+  ['kill b', ['kill store-2', 'kill apiserver-2', 'kill kubelet-b', 'kill proxy-b']],
+  ['kill-node store-leader', ['killNode a']],
+  ['disconnect-node store-2', ['unplug b']],
+  ['partition store-leader store-followers', ['b drops from a', 'a drops from b']],
+  ['partition store-follower store', ['a drops from b', 'b drops from a']],
+  ['partition store store', ['a drops from b', 'b drops from a']],
+  ['partition w apiserver', ['a drops from w', 'b drops from w', 'w drops from a,b,lb to lb']],
+  ['partition kubelet apiserver', ['a drops from w', 'b drops from w', 'w drops from a,b,lb to lb']],
+  ['partition w balancer', ['w drops from lb to lb']],
+  ['partition apiserver store', ['a drops to,from port 2379', 'b drops to,from port 2379']],
 ])('%s', (line, steps) => {
   expect(plan(line)).toEqual(steps);
 });
 
 test('a cut from the only control plane leaves the published ports alone', () => {
-  expect(plan('partition w b', { oneWay: true }, machines.slice(1))).toEqual(['b drops w']);
+  expect(plan('partition w a', { oneWay: true }, single)).toEqual(['a drops from w']);
+});
+
+test('a one-way cut from the store to its API server drops only the answers', () => {
+  expect(plan('partition store apiserver', { oneWay: true }, single)).toEqual(['a drops from port 2379']);
+});
+
+test('every machine lets ssh pass', () => {
+  const { steps } = stepsOf('packet-loss a b', { percent: 5 }, double);
+  expect(steps.map(({ loss }) => [loss.spared, loss.percent])).toEqual([
+    [[22], 5],
+    [[22], 5],
+  ]);
+});
+
+test('the outage of a cut has the daemons of its machines', () => {
+  const { request, steps } = stepsOf('partition kubelet-w apiserver', {}, single);
+  const { members, sides } = faultOutage(request, steps, single.members, 0);
+  const ofControlPlane = ['store-1', 'apiserver-1', 'kubelet-a', 'proxy-a'];
+  expect(sides.map((side) => side.toSorted())).toEqual([['kubelet-w', 'proxy-w'], ofControlPlane.toSorted()]);
+  expect(members).toEqual([...ofControlPlane, 'kubelet-w', 'proxy-w']);
 });
 
 test.each([
-  ['partition etcd-a proxy-a', {}, 'must be on different machines'],
+  ['partition store-1 proxy-a', {}, 'must be on different machines'],
   ['kill proxy', {}, 'pause it instead'],
   ['delay a b', { delayMs: 1 }, 'Cannot inject a fault "delay" on machines'],
 ])('%s is refused', (line, more, message) => {

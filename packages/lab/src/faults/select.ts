@@ -37,6 +37,23 @@ export function withMachines(members: readonly Member[], target: string): string
   return [...new Set([target, ...machines])].join(',');
 }
 
+/**
+ * The two ends of a link fault, with all daemons of their machines. A machine that has both counts as the first's, unless
+ * that leaves nothing of the second. If all machines have both, the ends are only the daemons that were named.
+ */
+export function sidesOf(members: readonly Member[], from: string, to: string): [readonly Member[], readonly Member[]] {
+  const without = (all: readonly Member[], others: readonly Member[]) => all.filter((each) => !others.includes(each));
+  const first = select(members, withMachines(members, from));
+  const second = select(members, withMachines(members, to));
+  if (without(second, first).length > 0) {
+    return [first, without(second, first)];
+  }
+  if (without(first, second).length > 0) {
+    return [without(first, second), second];
+  }
+  return [select(members, from), without(select(members, to), select(members, from))];
+}
+
 /** 3 for `hollow-node-3`, and undefined for any other target. */
 export function hollowNumberOf(name: string): number | undefined {
   const digits = /^hollow-node-([1-9]\d*)$/.exec(name)?.[1];
@@ -48,7 +65,7 @@ function matchTarget(members: readonly Member[], name: string): readonly Member[
   const found = members.filter((member) => {
     if (role !== null)
       return member.kind === role[1] && member.leader === (role[2] === 'leader') && member.state === 'running';
-    return [member.name, member.kind, member.node, member.machine].includes(name);
+    return [member.name, member.kind, member.node, member.machine, ...(member.aliases ?? [])].includes(name);
   });
   if (found.length > 0) return role?.[2] === 'follower' ? found.slice(0, 1) : found;
   if (role?.[2] === 'leader' && members.some(({ kind }) => kind === role[1])) {

@@ -8,6 +8,10 @@ export type Capability =
   | 'nodes'
   /** It can drop the packets between daemons. */
   | 'links'
+  /** It can cut a scheduler or a controller-manager off from the API, and nothing else with it. */
+  | 'client-links'
+  /** DNS and its other add-ons are daemons, and a proxy that is killed stays down. */
+  | 'add-ons'
   /** Its daemons can break their own disks, clocks, caches and requests. */
   | 'hooks'
   /** It can limit a daemon's CPU and memory. */
@@ -34,4 +38,4 @@ export type Capability =
   | 'simulation';
 
 /** A capability, or a command of `wherry` that a step runs. */
-export type Need = Capability | { readonly command: string };
+export type Need = Capability | { readonly command: string; readonly verb?: string | undefined };

@@ -2,11 +2,13 @@
 export interface Member {
   /** For example `store-2`, `kubelet-node-1`. */
   readonly name: string;
+  /** Further names by which a target selects it, such as that of its static pod. */
+  readonly aliases?: readonly string[];
   /** For example `store`, `scheduler`. */
   readonly kind: string;
   /** The node that it runs on, for kubelets and proxies. */
   readonly node?: string;
-  /** On kubeadm's machines, real or simulated: the machine that it shares with other daemons of the control plane. */
+  /** On kubeadm's machines, real or simulated: the machine that it shares with other daemons. */
   readonly machine?: string;
   /** How many hollow nodes it runs, if it is their daemon. */
   readonly hollowNodes?: number;

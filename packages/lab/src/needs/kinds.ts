@@ -15,6 +15,8 @@ interface KindRow {
   readonly has: Readonly<Record<Capability, true | string>>;
   /** Why it lacks a command, by the command's name. */
   readonly lacksCommands: Readonly<Record<string, string>>;
+  /** What it has of those commands all the same. */
+  readonly hasSubcommands?: readonly string[];
 }
 
 const NO_PORT = 'a simulated cluster cannot listen on a port of this machine';
@@ -55,6 +57,8 @@ const simulation: KindRow = {
     metrics: true,
     nodes: true,
     links: true,
+    'client-links': true,
+    'add-ons': true,
     hooks: true,
     limits: true,
     pods: true,
@@ -105,6 +109,8 @@ const machines: KindRow = {
   has: {
     ...processes.has,
     topology: true,
+    'client-links': "a scheduler and a controller-manager use their own machine's API server, as its other programs do",
+    'add-ons': 'kube-proxy, DNS and the other add-ons are pods there, which a kubelet starts again at once',
     hooks: FROM_OUTSIDE,
     limits: FROM_OUTSIDE,
     pods: FROM_OUTSIDE,
@@ -115,6 +121,7 @@ const machines: KindRow = {
     'hollow-nodes': 'all its nodes are machines',
   },
   lacksCommands: { store: BY_KUBEADM, pki: BY_KUBEADM, up: BY_KUBEADM, down: BY_KUBEADM },
+  hasSubcommands: ['store status'],
 };
 
 const hosts: KindRow = { ...machines, place: 'on VMs and other hosts (--vagrant, --hosts)', short: 'hosts' };
@@ -130,6 +137,8 @@ const api: KindRow = {
     metrics: ONLY_API,
     nodes: ONLY_API,
     links: ONLY_API,
+    'client-links': ONLY_API,
+    'add-ons': ONLY_API,
     hooks: ONLY_API,
     limits: ONLY_API,
     pods: ONLY_API,

@@ -39,3 +39,12 @@ test('a refusal names the step, the reason and the kinds of cluster that can', (
   );
   expect(refusalOn('simulation', builtIn.get('power-loss'))).toBeUndefined();
 });
+
+test.each([
+  ['leader-kill', undefined],
+  ['member-replaced', 'the command "store"'],
+  ['manager-cut-off', "use their own machine's API server"],
+  ['names-and-rules', 'the fault "kill" on dns'],
+])('on machines, %s has the obstacle %s', (name, reason) => {
+  expect(refusalOn('machines', builtIn.get(name))).toEqual(reason && expect.stringContaining(reason));
+});

@@ -2,7 +2,7 @@
 import { ownValue } from '@wherry/formats';
 import { isFlood } from '../clients/loop.ts';
 import { allSteps, type Experiment, hasLimits, type Step } from '../experiments/experiment.ts';
-import { needOfFault } from '../faults/request.ts';
+import { type FaultRequest, needOfFault } from '../faults/request.ts';
 import type { Need } from '../members/capabilities.ts';
 import { needsOfCommand } from '../steps/command-line.ts';
 import { needsOfCondition } from '../steps/conditions.ts';
@@ -30,9 +30,9 @@ export function obstacleOn(kind: ClusterKind, experiment: Needing): Obstacle | u
 
 /** @returns undefined if that kind of cluster has it */
 export function whyLacks(kind: ClusterKind, need: Need): string | undefined {
-  const { has, lacksCommands } = clusterKinds[kind];
+  const { has, lacksCommands, hasSubcommands = [] } = clusterKinds[kind];
   if (typeof need !== 'string') {
-    return ownValue(lacksCommands, need.command);
+    return hasSubcommands.includes(`${need.command} ${need.verb}`) ? undefined : ownValue(lacksCommands, need.command);
   }
   return has[need] === true ? undefined : has[need];
 }
@@ -72,6 +72,9 @@ export function* needsOf({ cluster, steps }: Needing): Generator<readonly [subje
   }
   for (const step of all) {
     yield* needsOfStep(step);
+    if (step.kind === 'fault') {
+      yield* needsOfTargets(step.request, cluster?.topology !== undefined);
+    }
   }
   if (all.some(({ kind }) => kind === 'traffic') && all.some(hasInlineProgram)) {
     yield ['its pods', 'programs'];
@@ -90,6 +93,22 @@ function needsOfStep(step: Step): readonly (readonly [subject: string, need: Nee
   return 'condition' in step
     ? needsOfCondition(step.condition).map(named(`the condition "${step.condition.kind}"`))
     : [];
+}
+
+/** @param sharesMachines whether the file says that a daemon stands for its machine */
+function* needsOfTargets({ kind, targets }: FaultRequest, sharesMachines: boolean): Generator<readonly [string, Need]> {
+  const subject = `the fault "${kind}" on ${targets.join(' and ')}`;
+  const names = (pattern: RegExp) => targets.some((target) => target.split(',').some((name) => pattern.test(name)));
+  if (names(/^(dns|metrics-server|local-path|ingress|vertical-pod-autoscaler)\b/)) {
+    yield [subject, 'add-ons'];
+  }
+  if (kind === 'kill' && names(/^proxy\b/) && !names(/^kubelet\b/)) {
+    yield [subject, 'add-ons'];
+  }
+  const isOfClient = names(/^(scheduler|controller-manager)\b/) && names(/^(apiserver|balancer)\b/);
+  if (targets.length > 1 && isOfClient && !sharesMachines) {
+    yield [subject, 'client-links'];
+  }
 }
 
 function hasInlineProgram(step: Step): boolean {

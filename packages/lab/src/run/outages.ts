@@ -2,7 +2,7 @@ import { isClientFault } from '../faults/client-faults.ts';
 import { isLimitStep } from '../faults/limits.ts';
 import type { FaultStep } from '../faults/plan.ts';
 import { type FaultRequest, faultNames } from '../faults/request.ts';
-import { select, withMachines } from '../faults/select.ts';
+import { select, sidesOf, withMachines } from '../faults/select.ts';
 import type { Member } from '../members/member.ts';
 import { describeFault } from './describe.ts';
 import type { Outage, StepResult } from './result.ts';
@@ -19,7 +19,10 @@ export function faultOutage(
   const names = (found: readonly Member[]) => found.map(({ name }) => name);
   const hit = steps.flatMap((step) => {
     if ('pod' in step || (step.act === 'inject' && step.fault.kind === 'nodes')) return [];
-    return 'member' in step ? [step.member] : names(select(members, step.node));
+    if ('node' in step) return names(select(members, step.node));
+    // On kubeadm's machines, packets are dropped by a machine.
+    const onMachine = members.filter(({ machine }) => machine === step.member);
+    return onMachine.length === 0 ? [step.member] : names(onMachine);
   });
   const { kind, forMs, oneWay, targets, delayMs } = request;
   const nodes = steps.flatMap((step) => {
@@ -42,9 +45,10 @@ export function faultOutage(
   }
   const [from = '', to = ''] = targets;
   if (faultNames[kind].targets === 1 || from === to) return outage;
-  const first = names(select(members, withMachines(members, from)));
-  const second =
-    to === 'docker' ? [to] : names(select(members, withMachines(members, to))).filter((name) => !first.includes(name));
+  const [first = [], second = []] =
+    to === 'docker'
+      ? [names(select(members, withMachines(members, from))), [to]]
+      : sidesOf(members, from, to).map(names);
   return { ...outage, sides: [first, second], ...(oneWay === true && { oneWay }) };
 }
 

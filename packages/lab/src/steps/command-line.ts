@@ -68,5 +68,5 @@ function substitute(
 export function needsOfCommand(line: string): readonly Need[] {
   const [command = '', verb, kind = '', ...targets] = splitArguments(line);
   const addsFault = command === 'fault' && verb === 'add' && isFaultName(kind);
-  return addsFault ? [{ command }, needOfFault({ kind, targets })] : [{ command }];
+  return addsFault ? [{ command }, needOfFault({ kind, targets })] : [{ command, verb }];
 }

@@ -1,9 +1,5 @@
 // Whose program each process of a machine is, and its version. An upgrade changes both, so the processes are asked.
-import { withTimeout } from '@wherry/client';
-import { PROGRAMS } from './installer/paths.ts';
-import { findVersion } from './installer/program-version.ts';
-import type { Machine } from './machine.ts';
-import type { MachineCluster } from './machine-cluster.ts';
+import type { Host } from './installation.ts';
 import type { MachineStatus, ProgramStatus } from './observe.ts';
 
 export interface VersionedProgram extends ProgramStatus {
@@ -20,23 +16,16 @@ const SCRIPT = `
 for pid in "$@"; do
   case $(readlink /proc/$pid/exe) in
     '') ;;
-    */node) echo "$pid wherry \${ours:=$(${PROGRAMS}/wherry-kubelet --version 2>/dev/null | head -n 1)}" ;;
+    */node) echo "$pid wherry \${ours:=$(/usr/local/lib/wherry-programs/wherry-kubelet --version 2>/dev/null | head -n 1)}" ;;
     *) echo "$pid official $(/proc/$pid/exe --version | head -n 1)" ;;
   esac
 done`;
 
-export async function withVersions(
-  { context }: MachineCluster,
-  machine: Machine,
-  status: MachineStatus,
-): Promise<readonly VersionedProgram[]> {
+export async function withVersions({ shells }: Host, status: MachineStatus): Promise<readonly VersionedProgram[]> {
   const pids = status.programs.filter(({ pid }) => pid > 0).map(({ pid }) => String(pid));
   if (pids.length === 0) return status.programs;
   // The machine may have stopped since it was observed. Its programs then have no version.
-  const output = await withTimeout(context.clock, SCRIPT_MS_MAX, (signal) =>
-    machine.shell(SCRIPT, pids, { signal }),
-  ).catch(() => '');
-  context.signal.throwIfAborted();
+  const output = await shells.text(SCRIPT, pids, SCRIPT_MS_MAX).catch(() => '');
   return readVersions(status, output);
 }
 
@@ -48,7 +37,7 @@ export function readVersions({ programs, etcdMetrics }: MachineStatus, output: s
     const isWherry = line.startsWith(`${program.pid} wherry`);
     // The store has no version of Kubernetes, and reports that of Wherry's release.
     const text = isWherry && program.program === 'etcd' ? /^etcd_server_version.*/m.exec(etcdMetrics)?.[0] : line;
-    const version = findVersion(text ?? '');
+    const [version] = /\d+\.\d+\.\d+/.exec(text ?? '') ?? [];
     return { ...program, implementation: isWherry ? 'wherry' : 'official', ...(version !== undefined && { version }) };
   });
 }

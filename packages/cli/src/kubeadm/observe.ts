@@ -1,0 +1,161 @@
+// What runs on a machine, found without the API: from its processes and their health endpoints.
+import { describeError } from '@wherry/kubectl/failure';
+import { standIns, type UpstreamProgram } from '../daemons/stand-ins.ts';
+import type { Host, MachineState } from './installation.ts';
+
+export type MachineProgram = UpstreamProgram | 'containerd';
+
+export interface ProgramStatus {
+  /** For the control plane this is the name of the mirror pod, such as `etcd-control-plane-1`. */
+  readonly name: string;
+  readonly program: MachineProgram;
+  /** As on other clusters: `store` for etcd, `apiserver` for kube-apiserver. */
+  readonly kind: string;
+  readonly node: string;
+  readonly state: 'running' | 'paused' | 'gone';
+  /** On its machine; 0 if it is not running, or the machine is paused. */
+  readonly pid: number;
+  /** In the form of RFC 3339. */
+  readonly startedAt?: string;
+  /** It is a static pod that has no process, and that its kubelet will start. */
+  readonly backingOff?: true;
+  /** Only `examine` finds out these two. */
+  readonly healthy: boolean;
+  readonly leader: boolean;
+  readonly addresses: readonly string[];
+}
+
+export interface MachineStatus {
+  readonly name: string;
+  readonly address: string;
+  readonly state: MachineState;
+  /** kubeadm has not run on it. */
+  readonly bare: boolean;
+  /** Why a running machine could not be examined. */
+  readonly problem?: string;
+  readonly programs: readonly ProgramStatus[];
+  /** The `etcd_server_*` metrics of its member. */
+  readonly etcdMetrics: string;
+}
+
+/** A shell condition. `kubeadm reset` removes all of these files. */
+export const HAS_KUBEADM_FILES =
+  '[ -e /etc/kubernetes/kubelet.conf ] || [ -e /etc/kubernetes/pki/ca.crt ] || [ -e /var/lib/kubelet/config.yaml ]';
+
+/** Where each program serves with kubeadm's settings. Without a host it is the machine's address. */
+export const listeners: Readonly<Record<UpstreamProgram, { readonly address: string; readonly health: string }>> = {
+  etcd: { address: ':2379', health: 'http://127.0.0.1:2381/health' },
+  'kube-apiserver': { address: ':6443', health: 'https://127.0.0.1:6443/readyz' },
+  'kube-scheduler': { address: '127.0.0.1:10259', health: 'https://127.0.0.1:10259/healthz' },
+  'kube-controller-manager': { address: '127.0.0.1:10257', health: 'https://127.0.0.1:10257/healthz' },
+  kubelet: { address: ':10250', health: 'http://127.0.0.1:10248/healthz' },
+  'kube-proxy': { address: ':10256', health: 'http://127.0.0.1:10256/healthz' },
+};
+
+/** The others are pods. */
+export const isUnit = (program: string): boolean => program === 'kubelet' || program === 'containerd';
+
+export const nodePrograms: readonly MachineProgram[] = ['containerd', 'kubelet', 'kube-proxy'];
+const controlPlanePrograms: readonly MachineProgram[] = [
+  'etcd',
+  'kube-apiserver',
+  'kube-scheduler',
+  'kube-controller-manager',
+];
+
+/** Has a file for each outage that is in force on a machine. */
+export const OUTAGES = '/var/lib/wherry-outages';
+
+/** A pod of a user's may run a program of the same name, but not in the machine's network namespace. */
+const PROCESSES = `
+${HAS_KUBEADM_FILES} || echo bare
+[ ! -e /etc/kubernetes/pki/apiserver.crt ] || echo control-plane
+for file in /etc/kubernetes/manifests/* ${OUTAGES}/*; do echo "file \${file##*/}"; done
+pids=$(pgrep --delimiter , --ns 1 --nslist net '^(etcd|kube.*|containerd)$') || exit 0
+LC_ALL=C TZ=UTC ps -p "$pids" --sort start_time -o pid=,state=,comm=,lstart= | sed 's/^ */process /'`;
+
+const PROBE_SECONDS = 3;
+const SCRIPT_MS_MAX = 20_000;
+
+const PROBES = String.raw`
+curl --silent --no-progress-meter --insecure --noproxy '*' --parallel --parallel-immediate --max-time ${PROBE_SECONDS} \
+  --write-out '\nanswer %{url} %{http_code}\n' "$@" http://127.0.0.1:2381/metrics | grep -E '^(answer|etcd_server_)'`;
+
+/** The name of a program's process, which the kernel cuts to 15 characters. */
+export const processName = (program: string): string => program.slice(0, 15);
+
+/** Looks at a machine's processes, and asks each for its health. */
+export function examine(host: Host): Promise<MachineStatus> {
+  const probes = Object.values(listeners).flatMap(({ health }) => ['--output', '/dev/null', health]);
+  return observe(host, `(${PROCESSES})${PROBES}`, probes);
+}
+
+/** Only looks at its processes. */
+export function glance(host: Host): Promise<MachineStatus> {
+  return observe(host, PROCESSES, []);
+}
+
+async function observe(host: Host, script: string, args: readonly string[]): Promise<MachineStatus> {
+  const state = await host.state();
+  try {
+    const output = state === 'running' ? await host.shells.text(script, args, SCRIPT_MS_MAX) : '';
+    return readStatus(host, state, host.isControlPlane, output);
+  } catch (error) {
+    const unseen = readStatus(host, await host.state(), host.isControlPlane, '');
+    return unseen.state === 'running' ? { ...unseen, problem: describeError(error) } : unseen;
+  }
+}
+
+/** @param output that of the script; empty if it did not run */
+export function readStatus(
+  { name, address }: Pick<Host, 'name' | 'address'>,
+  state: MachineState,
+  isControlPlane: boolean,
+  output: string,
+): MachineStatus {
+  const lines = output.split('\n');
+  if (lines.includes('file halt')) {
+    return readStatus({ name, address }, 'stopped', isControlPlane, '');
+  }
+  const processes = lines.filter((line) => line.startsWith('process ')).map((line) => line.split(/ +/));
+  const statusOf = (program: MachineProgram): ProgramStatus => {
+    const [, pid = '0', code, , ...started] =
+      processes.find((fields) => fields[3] === processName(program) && fields[2] !== 'Z') ?? [];
+    const isPaused = state === 'paused' || code === 'T';
+    const isRunning = code !== undefined && !isPaused;
+    const listener = program === 'containerd' ? undefined : listeners[program];
+    const otherState = isPaused ? 'paused' : 'gone';
+    return {
+      name: `${program}-${name}`,
+      program,
+      kind: program === 'containerd' ? program : standIns[program],
+      node: name,
+      state: isRunning ? 'running' : otherState,
+      pid: Number(pid),
+      ...(started.length > 0 && { startedAt: new Date(`${started.join(' ')} UTC`).toISOString() }),
+      ...(code === undefined && lines.includes(`file ${program}.yaml`) && { backingOff: true }),
+      healthy: isRunning && (listener === undefined || lines.includes(`answer ${listener.health} 200`)),
+      leader: program === 'etcd' && lines.includes('etcd_server_is_leader 1'),
+      addresses: listener === undefined ? [] : [listener.address.replace(/^:/, `${address}:`)],
+    };
+  };
+  const bare = lines.includes('bare');
+  const installed = [
+    ...nodePrograms,
+    ...(isControlPlane || lines.includes('control-plane') ? controlPlanePrograms : []),
+  ];
+  const programs = bare ? [statusOf('containerd')] : installed.map(statusOf);
+  const etcdMetrics = lines.filter((line) => line.startsWith('etcd_server_')).join('\n');
+  return { name, address, state, bare, programs, etcdMetrics };
+}
+
+const programProblems = { running: 'is not healthy', paused: 'is paused', gone: 'does not run' } as const;
+
+/** One clause for each thing that is wrong. */
+export function problemsOf({ name, state, problem, programs }: MachineStatus): readonly string[] {
+  if (state !== 'running') return [`${name} is ${state}`];
+  if (problem !== undefined) return [`${name} cannot be examined: ${problem}`];
+  return programs
+    .filter(({ healthy }) => !healthy)
+    .map((status) => `${status.program} on ${name} ${programProblems[status.state]}`);
+}

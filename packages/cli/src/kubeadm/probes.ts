@@ -1,0 +1,68 @@
+// Questions to the programs of a machine. curl asks them there, since most listen on its loopback only.
+import type { Host } from './installation.ts';
+import type { ProgramMember } from './members.ts';
+import { listeners, type MachineProgram } from './observe.ts';
+
+const CURL = `curl --silent --show-error --fail --insecure --noproxy '*'`;
+
+/**
+ * Prints the metrics at `$1`, within `$2` seconds. The API server's certificate for kubelets is in the group of
+ * administrators. Only a control plane has it.
+ */
+const METRICS = `
+identity=/etc/kubernetes/pki/apiserver-kubelet-client
+[ ! -e $identity.key ] || options="--cert $identity.crt --key $identity.key"
+${CURL} $options --max-time "$2" "$1"`;
+
+const HEALTH_SECONDS = 3;
+const METRICS_SECONDS = 10;
+
+const metricsUrls: Readonly<Partial<Record<MachineProgram, string>>> = {
+  etcd: 'http://127.0.0.1:2381/metrics',
+  'kube-apiserver': 'https://127.0.0.1:6443/metrics',
+  'kube-scheduler': 'https://127.0.0.1:10259/metrics',
+  'kube-controller-manager': 'https://127.0.0.1:10257/metrics',
+  'kube-proxy': 'http://127.0.0.1:10249/metrics',
+};
+
+/** The line of its metrics with which a program says that it leads. */
+const leaderLines: Readonly<Partial<Record<MachineProgram, string>>> = {
+  etcd: 'etcd_server_is_leader 1',
+  'kube-scheduler': 'leader_election_master_status{name="kube-scheduler"} 1',
+  'kube-controller-manager': 'leader_election_master_status{name="kube-controller-manager"} 1',
+};
+
+/** @param seconds how long the program may take. One that does not answer does not lead */
+export async function leads(host: Host, { program, state }: ProgramMember, seconds: number): Promise<boolean> {
+  const line = leaderLines[program];
+  if (line === undefined || state !== 'running') {
+    return false;
+  }
+  return succeeds(host, `${METRICS} | grep -Fx "$3"`, [metricsUrls[program] ?? '', String(seconds), line]);
+}
+
+export async function isHealthy(host: Host, { program, state }: ProgramMember): Promise<boolean> {
+  if (state !== 'running' || program === 'containerd') {
+    return state === 'running';
+  }
+  return succeeds(host, `${CURL} --max-time ${HEALTH_SECONDS} "$1"`, [listeners[program].health]);
+}
+
+function succeeds({ shells }: Host, script: string, args: readonly string[]): Promise<boolean> {
+  return shells.run(script, args).then(
+    () => true,
+    () => false,
+  );
+}
+
+/**
+ * @param controlPlane asks a kubelet, which answers nobody without a certificate
+ * @throws Error if the program does not answer
+ */
+export function metricsOf(host: Host, { program }: ProgramMember, controlPlane: Host): Promise<string> {
+  const url = program === 'kubelet' ? `https://${host.address}:10250/metrics` : metricsUrls[program];
+  if (url === undefined) {
+    throw new Error(`${program} serves no metrics`);
+  }
+  return (program === 'kubelet' ? controlPlane : host).shells.text(METRICS, [url, String(METRICS_SECONDS)]);
+}

@@ -1,0 +1,116 @@
+import { Failure } from '@wherry/kubectl/failure';
+import type { Cluster, DaemonState, Member } from '@wherry/lab';
+import type { Context } from '../context/context.ts';
+import { waitLimitMs } from '../context/wait-limit.ts';
+import type { Host, Installation } from './installation.ts';
+import { BALANCER, memberState, membersOf, type ProgramMember } from './members.ts';
+import type { MachineStatus } from './observe.ts';
+import { isHealthy, leads } from './probes.ts';
+import { Sampler } from './sampler.ts';
+
+const LEADER_SECONDS = 2;
+const POLL_MS = 250;
+/** A little more than the longest back-off of a container. */
+const HEALTHY_MS_MAX = 360_000;
+/** Short, because a daemon may be unable to get healthy until the user has started the next one. */
+const HINDERED_MS_MAX = 10_000;
+
+/** The members of an installation, and how they are. */
+export class Roster {
+  readonly #installation: Installation;
+  readonly #samplers: readonly Sampler[];
+
+  constructor(installation: Installation, clock: Context['clock']) {
+    this.#installation = installation;
+    this.#samplers = installation.hosts.map((host) => new Sampler(host, clock));
+  }
+
+  /** @throws Failure if there is no such machine */
+  host(name: string): Host {
+    const found = this.#installation.hosts.find((host) => host.name === name);
+    if (found === undefined) {
+      throw new Failure(`There is no machine "${name}"`);
+    }
+    return found;
+  }
+
+  machines(): Promise<readonly MachineStatus[]> {
+    return Promise.all(this.#samplers.map((sampler) => sampler.status()));
+  }
+
+  async programs(): Promise<readonly ProgramMember[]> {
+    return membersOf(await this.machines());
+  }
+
+  /** @throws Failure if there is no such daemon */
+  async program(name: string): Promise<ProgramMember> {
+    const found = (await this.programs()).find((member) => member.name === name || member.aliases?.[0] === name);
+    if (found === undefined) {
+      throw new Failure(`There is no daemon "${name}" on these machines`);
+    }
+    return found;
+  }
+
+  async daemons(): Promise<readonly DaemonState[]> {
+    return [...(await this.programs()), ...(await this.balancers())];
+  }
+
+  /** @param seconds how long each program may take to say that it leads */
+  async members(seconds = LEADER_SECONDS): Promise<readonly Member[]> {
+    const machines = await this.machines();
+    const withRole = async (member: ProgramMember): Promise<Member> => {
+      const isSilent = machines.some(({ name, problem }) => name === member.machine && problem !== undefined);
+      return { ...member, leader: !isSilent && (await leads(this.host(member.machine), member, seconds)) };
+    };
+    return [...(await Promise.all(membersOf(machines).map(withRole))), ...(await this.balancers())];
+  }
+
+  async balancers(): Promise<readonly Member[]> {
+    const { balancer } = this.#installation;
+    if (balancer === undefined) {
+      return [];
+    }
+    const state = memberState(await balancer.state());
+    return [{ name: BALANCER, kind: BALANCER, addresses: [`${balancer.address}:6443`], state, leader: false }];
+  }
+
+  /** Changes a machine, after which no earlier sample of it holds. */
+  async change<T>(name: string, work: (host: Host) => Promise<T>): Promise<T> {
+    try {
+      return await work(this.host(name));
+    } finally {
+      this.#samplers.find(({ host }) => host.name === name)?.forget();
+    }
+  }
+
+  async isStarting(name: string): Promise<boolean> {
+    const member = (await this.programs()).find((each) => each.name === name);
+    if (member?.state !== 'running') {
+      return member?.backingOff === true;
+    }
+    return !(await isHealthy(this.host(member.machine), member));
+  }
+
+  /** A program that has no process is not given up, since a kubelet or systemd may start it. */
+  async untilHealthy(context: Context, ...[names, isWhole]: Parameters<Cluster['untilHealthy']>): Promise<string[]> {
+    const { clock, signal } = context;
+    const endMs = clock.monotonicMs() + (isWhole ? waitLimitMs(context, HEALTHY_MS_MAX) : HINDERED_MS_MAX);
+    for (;;) {
+      const problems: string[] = [];
+      for (const member of (await this.programs()).filter(({ name }) => names.includes(name))) {
+        if (!(await isHealthy(this.host(member.machine), member))) {
+          problems.push(
+            `${member.name} ${member.state === 'running' ? 'runs, but is not healthy' : 'does not run yet'}`,
+          );
+        }
+      }
+      if (problems.length === 0 || (!isWhole && clock.monotonicMs() > endMs)) {
+        return problems;
+      }
+      if (clock.monotonicMs() > endMs) {
+        throw new Failure(problems.join('; '));
+      }
+      await clock.sleep(POLL_MS, signal);
+    }
+  }
+}

@@ -1,0 +1,46 @@
+import type { ClusterStatus } from '@wherry/lab';
+import type { Installation } from './installation.ts';
+import { membersOf } from './members.ts';
+import { examine, problemsOf } from './observe.ts';
+import type { Roster } from './roster.ts';
+import { type VersionedProgram, withVersions } from './versions.ts';
+
+/** @param isBrief whether to leave out the versions, for which processes are started */
+export async function installationStatus(installation: Installation, roster: Roster, isBrief = false): Promise<ClusterStatus> {
+  const [observed, roles] = await Promise.all([Promise.all(installation.hosts.map(examine)), roster.members()]);
+  const versioned = observed.map(async (status) =>
+    isBrief ? status.programs : withVersions(roster.host(status.name), status),
+  );
+  const programs: readonly VersionedProgram[] = (await Promise.all(versioned)).flat();
+  const daemons = membersOf(observed).flatMap(({ name, machine, program }) => {
+    const found = programs.filter((each) => each.node === machine && each.program === program);
+    const leader = roles.some((member) => member.name === name && member.leader);
+    return found.map((status) => ({ ...status, name, leader }));
+  });
+  const official = daemons.filter(({ implementation }) => implementation === 'official').map(({ program }) => program);
+  const machines = observed.map(({ name, address, state, bare }) => ({ name, address, state, bare }));
+  const { notes = [], isIntact, ...described } = await installation.describe({ machines, official });
+  const silent = observed.filter(({ problem }) => problem !== undefined).flatMap(problemsOf);
+  return {
+    ...described,
+    daemons,
+    isIntact: isIntact && observed.flatMap(problemsOf).length === 0,
+    columns: [
+      { header: 'PROGRAM', cells: daemons.map(({ implementation }) => implementation ?? '-') },
+      { header: 'VERSION', cells: daemons.map(({ version }) => version ?? '-') },
+    ],
+    notes: [...silent, ...notes],
+  };
+}
+
+/** The versions of those of upstream's programs that run, by their names. Undefined if all are Wherry's. */
+export async function officialVersions(roster: Roster): Promise<Readonly<Record<string, string>> | undefined> {
+  const machines = await roster.machines();
+  const versioned = await Promise.all(machines.map((status) => withVersions(roster.host(status.name), status)));
+  const official = versioned
+    .flat()
+    .filter(({ program, implementation }) => implementation === 'official' && program !== 'containerd');
+  return official.length === 0
+    ? undefined
+    : Object.fromEntries(official.map(({ program, version = '' }) => [program, version]));
+}

@@ -1,0 +1,136 @@
+// Faults on the machines that kubeadm has installed. Their targets mean what they do in the simulation's `topology: kubeadm`.
+import type { Member } from '../members/member.ts';
+import type { PacketLoss } from './packet-loss.ts';
+import { type FaultStep, planFault } from './plan.ts';
+import { checkRequest, type FaultRequest } from './request.ts';
+import { killable, select, sidesOf } from './select.ts';
+
+const ETCD_CLIENT_PORT = 2379;
+
+export interface MachineNetwork {
+  /** Of each machine that is on, by its name: its IP address, and the range of its pods. */
+  readonly addresses: ReadonlyMap<string, readonly string[]>;
+  /** The balancer by which workers reach several control planes. */
+  readonly endpoint?: string | undefined;
+  /** The ports of ssh, by which the fault is ended. */
+  readonly spared?: readonly number[];
+}
+
+/**
+ * @param fault the fault's ID
+ * @throws Error when the target does not exist, or the fault needs injection into a daemon
+ */
+export function planOnMachines(
+  request: FaultRequest,
+  members: readonly Member[],
+  network: MachineNetwork,
+  fault: string,
+): readonly FaultStep[] {
+  checkRequest(request);
+  const { kind, targets } = request;
+  switch (kind) {
+    case 'kill':
+      return killSteps(killable(members, targets[0] ?? ''));
+    case 'pause':
+    case 'kill-node':
+    case 'disconnect-node':
+      return planFault(request, members, '');
+    case 'partition':
+    case 'packet-loss':
+      return [...losses(request, members, network)].map(([member, loss]) => ({
+        act: 'lose',
+        member,
+        loss: { fault, ...loss, spared: network.spared, ...(request.percent !== undefined && { percent: request.percent }) },
+      }));
+    default:
+      throw new Error(
+        `Cannot inject a fault "${kind}" on machines: only kill, pause, kill-node, disconnect-node, partition and packet-loss are supported. The others need a cluster of "wherry up --enable-fault-injection"`,
+      );
+  }
+}
+
+/** kube-proxy is a DaemonSet's pod, and stays down only if its kubelet has died before it. */
+function killSteps(found: readonly Member[]): readonly FaultStep[] {
+  const proxies = found.filter(({ kind }) => kind === 'proxy');
+  const others = found.filter(({ kind }) => kind !== 'proxy');
+  if (proxies.some((proxy) => !others.some(({ kind, node }) => kind === 'kubelet' && node === proxy.node))) {
+    throw new Error('Cannot keep kube-proxy down, since its kubelet starts it again: pause it instead');
+  }
+  // Steps are undone from the last to the first, and a kubelet must be back before the static pods can be.
+  const rank = ({ kind }: Member): number => Number(kind === 'kubelet') + 2 * Number(kind === 'proxy');
+  return found.toSorted((a, b) => rank(a) - rank(b)).map(({ name }) => ({ act: 'kill', member: name }));
+}
+
+type Loss = Pick<PacketLoss, 'from' | 'to' | 'local'>;
+
+/** What each machine drops, by its name. */
+function losses(request: FaultRequest, members: readonly Member[], network: MachineNetwork): Map<string, Loss> {
+  const { kind, oneWay = false } = request;
+  const [from = '', to = ''] = request.targets;
+  const machinesOf = (side: readonly Member[]) => [...network.addresses.keys()].filter((name) => isOn(side, name));
+  const addressesOf = (names: readonly string[]) => names.flatMap((name) => network.addresses.get(name) ?? []);
+  const found = new Map<string, Loss>();
+  const drop = (machine: string, way: 'from' | 'to', addresses: readonly string[]): void => {
+    if (addresses.length > 0) {
+      found.set(machine, { ...found.get(machine), [way]: addresses });
+    }
+  };
+
+  const [first, second] = sidesOf(members, from, to);
+  const shared = machinesOf(first).filter((machine) => isOn(second, machine));
+  if (from === to) {
+    const all = machinesOf(select(members, from));
+    for (const machine of all) {
+      drop(machine, 'from', addressesOf(all.filter((other) => other !== machine)));
+    }
+  } else if (shared.length > 0) {
+    const directions = localDirections(first, second, oneWay);
+    for (const machine of directions.length === 0 ? [] : shared) {
+      found.set(machine, { local: { port: ETCD_CLIENT_PORT, directions } });
+    }
+  } else {
+    // Packets are dropped at the receiver, because a sender's kernel would report the drop to the sending process. Only
+    // a balancer cannot drop any, so the other end does that for it.
+    const send = (senders: readonly Member[], receivers: readonly Member[]): void => {
+      for (const machine of machinesOf(receivers)) {
+        drop(machine, 'from', [...addressesOf(machinesOf(senders)), ...balancersOf(senders, members, network)]);
+      }
+      for (const machine of machinesOf(senders)) {
+        drop(machine, 'to', balancersOf(receivers, members, network));
+      }
+    };
+    send(first, second);
+    if (!oneWay) {
+      send(second, first);
+    }
+  }
+  if (found.size === 0) {
+    throw new Error(
+      `Cannot inject a fault "${kind}" between "${from}" and "${to}": they must be on different machines that run, or be an API server and its member of the store`,
+    );
+  }
+  return found;
+}
+
+const isOn = (side: readonly Member[], name: string): boolean => side.some(({ machine }) => machine === name);
+
+/** On its machine, only the API server uses the store's port for clients. All other programs share the API server's. */
+function localDirections(first: readonly Member[], second: readonly Member[], oneWay: boolean): ('to' | 'from')[] {
+  const are = (side: readonly Member[], wanted: string) => side.every(({ kind }) => kind === wanted);
+  if (are(first, 'apiserver') && are(second, 'store')) {
+    return oneWay ? ['to'] : ['to', 'from'];
+  }
+  if (are(first, 'store') && are(second, 'apiserver')) {
+    return oneWay ? ['from'] : ['to', 'from'];
+  }
+  return [];
+}
+
+/** A balancer would lead around a cut of all control planes, so it is on their side. */
+function balancersOf(side: readonly Member[], members: readonly Member[], network: MachineNetwork): readonly string[] {
+  const named = side.filter(({ kind }) => kind === 'balancer').flatMap(({ addresses }) => addresses);
+  const servers = members.filter(({ kind, machine = '' }) => kind === 'apiserver' && network.addresses.has(machine));
+  const hasAll = servers.length > 0 && servers.every((server) => side.includes(server));
+  const implied = hasAll && network.endpoint !== undefined ? [network.endpoint] : [];
+  return [...new Set([...named.map((address) => address.replace(/:\d+$/, '')), ...implied])];
+}
