@@ -2,6 +2,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { clusterContract, realSubject } from '../../harness/cluster-contract.ts';
 import { eventually } from '../../harness/eventually.ts';
 import { pathOf } from '../../harness/run.ts';
 import { testFolder } from '../../harness/test-folder.ts';
@@ -14,8 +15,8 @@ const HOSTS = `--hosts=${FIRST},admin@node-1`;
 let worker: string;
 
 /** As a user who has no folder of that cluster. */
-const wherry = (line: string) =>
-  cluster.wherry(line, { environment: { WHERRY_HOME: home, PATH: `${folder}:${process.env['PATH']}` } });
+const environment = { WHERRY_HOME: home, PATH: `${folder}:${process.env['PATH']}` };
+const wherry = (line: string) => cluster.wherry(line, { environment });
 const stateOf = async (name: string, flag = HOSTS) => {
   const { machines, daemons } = JSON.parse(await wherry(`status -o json ${flag}`));
   return [...machines, ...daemons].find((each) => each.name === name).state;
@@ -23,6 +24,7 @@ const stateOf = async (name: string, flag = HOSTS) => {
 const pings = async () => (await cluster.attempt(`node shell ${FIRST} -- ping -c 1 -W 2 node-1`)).code === 0;
 
 beforeAll(async () => {
+  cluster.isBrokenOnPurpose = true;
   await cluster.create('--nodes 1');
   await cluster.on(
     'node-1',
@@ -59,6 +61,12 @@ afterAll(async () => {
   await cluster.remove();
   rmSync(folder, { recursive: true, force: true });
 });
+
+test.each(clusterContract)('on machines, %s', (_, play) => play(realSubject((words) => cluster.attempt(words))));
+
+test.each(clusterContract)('on hosts, %s', (_, play) =>
+  play(realSubject((words) => cluster.attempt([...words, HOSTS], { environment }))),
+);
 
 test('a run is a guest, and counts the packets of its partition', async () => {
   const file = join(folder, 'cut.yaml');

@@ -8,7 +8,7 @@ import type { Shell } from '../kubeadm/shell-pool.ts';
 const ERROR_CHARACTERS_MAX = 1000;
 
 /** Nobody could answer a question, since faults are also ended by a process without a terminal. */
-const OPTIONS = ['BatchMode=yes', 'ConnectTimeout=5', 'ServerAliveInterval=5', 'RequestTTY=no', 'RemoteCommand=none'];
+const OPTIONS = ['BatchMode=yes', 'ConnectTimeout=10', 'ServerAliveInterval=5', 'RequestTTY=no', 'RemoteCommand=none'];
 
 /** In a form that every login shell takes. sudo would drop the variable that tells the port of sshd. */
 const ROOT_SHELL = `sh -c '[ "$(id -u)" != 0 ] || exec sh; exec sudo -n env SSH_CONNECTION="$SSH_CONNECTION" sh'`;

@@ -10,8 +10,9 @@ import type { Installation } from './installation.ts';
 import { MachineLogs } from './machine-logs.ts';
 import { metricsOf } from './probes.ts';
 import { Roster } from './roster.ts';
-import { installationStatus, officialVersions } from './status.ts';
+import { installationStatus } from './status.ts';
 import { storeHashes, storeStatuses } from './store.ts';
+import { officialVersions } from './versions.ts';
 
 /** A kubelet keeps the log of a container that has ended until the next but one has. That takes at least 10 s. */
 const LOG_AGE_MS_MAX = 5000;

@@ -4,6 +4,7 @@
 // than the script itself.
 // Idea: a shell reads script after script from its standard input, and prints a marker after the output of each.
 // Invariant: a shell runs one script at a time, and is closed unless that has ended in order.
+import { once } from 'node:events';
 import { withTimeout } from '@wherry/client';
 import { randomSuffix } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
@@ -90,21 +91,18 @@ export class ShellPool {
   }
 
   async #exchange(shell: Shell, line: string, marker: string, signal: AbortSignal): Promise<Buffer> {
-    const close = (): void => shell.close();
-    signal.addEventListener('abort', close);
     try {
       signal.throwIfAborted();
       shell.write(line);
-      const output = await readUntil(shell, `${marker}.`);
+      const timedOut = once(signal, 'abort').then(() => Promise.reject(signal.reason));
+      const output = await Promise.race([readUntil(shell, `${marker}.`), timedOut]);
       if (this.#idle.push(shell) > IDLE_SHELLS_MAX) {
         this.#idle.shift()?.close();
       }
       return output;
     } catch (error) {
-      close();
-      throw signal.aborted ? signal.reason : error;
-    } finally {
-      signal.removeEventListener('abort', close);
+      shell.close();
+      throw error;
     }
   }
 }

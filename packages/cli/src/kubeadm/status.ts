@@ -32,15 +32,3 @@ export async function installationStatus(installation: Installation, roster: Ros
     notes: [...silent, ...notes],
   };
 }
-
-/** The versions of those of upstream's programs that run, by their names. Undefined if all are Wherry's. */
-export async function officialVersions(roster: Roster): Promise<Readonly<Record<string, string>> | undefined> {
-  const machines = await roster.machines();
-  const versioned = await Promise.all(machines.map((status) => withVersions(roster.host(status.name), status)));
-  const official = versioned
-    .flat()
-    .filter(({ program, implementation }) => implementation === 'official' && program !== 'containerd');
-  return official.length === 0
-    ? undefined
-    : Object.fromEntries(official.map(({ program, version = '' }) => [program, version]));
-}

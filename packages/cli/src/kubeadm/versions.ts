@@ -1,6 +1,7 @@
 // Whose program each process of a machine is, and its version. An upgrade changes both, so the processes are asked.
 import type { Host } from './installation.ts';
 import type { MachineStatus, ProgramStatus } from './observe.ts';
+import type { Roster } from './roster.ts';
 
 export interface VersionedProgram extends ProgramStatus {
   /** Absent, like the version, unless its process could be asked. */
@@ -37,7 +38,28 @@ export function readVersions({ programs, etcdMetrics }: MachineStatus, output: s
     const isWherry = line.startsWith(`${program.pid} wherry`);
     // The store has no version of Kubernetes, and reports that of Wherry's release.
     const text = isWherry && program.program === 'etcd' ? /^etcd_server_version.*/m.exec(etcdMetrics)?.[0] : line;
-    const [version] = /\d+\.\d+\.\d+/.exec(text ?? '') ?? [];
+    const version = versionIn(text ?? '');
     return { ...program, implementation: isWherry ? 'wherry' : 'official', ...(version !== undefined && { version }) };
   });
+}
+
+const versionIn = (text: string): string | undefined => /\d+\.\d+\.\d+/.exec(text)?.[0];
+
+const OFFICIAL_VERSION = `case $(readlink /proc/$1/exe) in '' | */node) ;; *) /proc/$1/exe --version | head -n 1 ;; esac`;
+
+/**
+ * The versions of those of upstream's programs that run, by their names. One process of each program is asked.
+ * @returns undefined if all are Wherry's
+ */
+export async function officialVersions(roster: Roster): Promise<Readonly<Record<string, string>> | undefined> {
+  const found = new Map<string, string | undefined>([['containerd', undefined]]);
+  for (const { name, programs, problem } of await roster.machines()) {
+    for (const { program, pid } of problem === undefined ? programs : []) {
+      if (pid > 0 && !found.has(program)) {
+        found.set(program, versionIn(await roster.host(name).shells.text(OFFICIAL_VERSION, [String(pid)])));
+      }
+    }
+  }
+  const official = [...found].flatMap(([program, version]) => (version === undefined ? [] : [[program, version]]));
+  return official.length === 0 ? undefined : Object.fromEntries(official);
 }
