@@ -465,6 +465,12 @@ const full: Queue = [
     load: 'waits',
     packages: machines,
   },
+  { name: 'containers/machines/lab-run', what: 'experiments on machines that they make', packages: machines },
+  {
+    name: 'containers/machines/hosts',
+    what: 'the contract on machines, and on the same machines as hosts that ssh reaches',
+    packages: [...machines, 'openssh-client'],
+  },
   {
     name: 'containers/machines/vagrant',
     what: 'Vagrant gets its box, and makes three control planes and a bare machine with containers as its guests',

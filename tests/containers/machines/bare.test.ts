@@ -77,9 +77,9 @@ test('the console shows the programs and Events, and pauses a machine until it e
   page.setDefaultTimeout(SLOW.timeoutMs);
   await page.goto(String(link).trim());
   await page.getByText('Successfully assigned').first().waitFor();
-  await page.locator('.daemon', { hasText: `etcd-${FIRST}` }).click();
+  await page.locator('.daemon', { hasText: 'store-1' }).click();
   await page.getByRole('button', { name: 'Pause machine' }).click();
-  await page.locator('.daemon.paused', { hasText: `kube-apiserver-${FIRST}` }).waitFor();
+  await page.locator('.daemon.paused', { hasText: 'apiserver-1' }).waitFor();
   child.kill('SIGINT');
   await cluster.healthy();
 });

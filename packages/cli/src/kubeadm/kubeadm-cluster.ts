@@ -11,7 +11,7 @@ import { MachineLogs } from './machine-logs.ts';
 import { metricsOf } from './probes.ts';
 import { Roster } from './roster.ts';
 import { installationStatus } from './status.ts';
-import { storeHashes, storeStatuses } from './store.ts';
+import { storedConfigMaps, storeHashes, storeStatuses } from './store.ts';
 import { officialVersions } from './versions.ts';
 
 /** A kubelet keeps the log of a container that has ended until the next but one has. That takes at least 10 s. */
@@ -53,6 +53,7 @@ export function kubeadmCluster(caller: Context, installation: Installation): Clu
         return metricsOf(roster.host(member.machine), member, roster.host((server ?? member).machine));
       },
       storeHashes: () => storeHashes(roster),
+      storedObjects: (path) => storedConfigMaps(roster, path),
 
       planFault: (request, id) => breaking.planFault(request, id),
       kill: (member) => breaking.kill(member),

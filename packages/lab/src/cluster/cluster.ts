@@ -82,7 +82,7 @@ export interface Cluster {
   /** Hashes of the store members that respond, all at one revision. */
   readonly storeHashes?: () => Promise<readonly StoreHash[]>;
   /**
-   * Objects as the store has them, not an API server's cache.
+   * ConfigMaps as the store has them, not an API server's cache: at least their names, revisions and data.
    * @param path such as `configmaps/default`
    */
   readonly storedObjects?: (path: string) => Promise<readonly ApiObject[]>;
