@@ -98,7 +98,9 @@ test('faults end by themselves when the computer that made them has forgotten th
   expect([await stateOf('scheduler-1'), await stateOf('node-1'), await pings()]).toEqual(['gone', 'stopped', false]);
   await cluster.healthy();
   for (const node of [FIRST, 'node-1']) {
-    expect(await cluster.on(node, 'find /var/lib/wherry-outages/* /etc/systemd/system -path "*wherry-[eo]*" || true')).toBe('');
+    expect(
+      await cluster.on(node, 'find /var/lib/wherry-outages/* /etc/systemd/system -path "*wherry-[eo]*" || true'),
+    ).toBe('');
   }
 });
 

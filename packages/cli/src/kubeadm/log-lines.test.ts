@@ -23,7 +23,11 @@ test("klog's text gets the runtime's time, and only an error has no verbosity", 
     pod: 'default/web',
     nodes: 3,
   });
-  expect(convert(`E${header} leaderelection lost`)).toEqual({ ts: atMs, caller: 'file.go:3', msg: 'leaderelection lost' });
+  expect(convert(`E${header} leaderelection lost`)).toEqual({
+    ts: atMs,
+    caller: 'file.go:3',
+    msg: 'leaderelection lost',
+  });
 });
 
 test.each(['panic: oh', '{"level":"info","ts":"x","caller":"raft.go:1"}', '{"caller":"store"'])('%s stays', (line) => {

@@ -6,7 +6,11 @@ import type { Roster } from './roster.ts';
 import { type VersionedProgram, withVersions } from './versions.ts';
 
 /** @param isBrief whether to leave out the versions, for which processes are started */
-export async function installationStatus(installation: Installation, roster: Roster, isBrief = false): Promise<ClusterStatus> {
+export async function installationStatus(
+  installation: Installation,
+  roster: Roster,
+  isBrief = false,
+): Promise<ClusterStatus> {
   const [observed, roles] = await Promise.all([Promise.all(installation.hosts.map(examine)), roster.members()]);
   const versioned = observed.map(async (status) =>
     isBrief ? status.programs : withVersions(roster.host(status.name), status),

@@ -82,7 +82,9 @@ export async function storeHashes(roster: Roster): Promise<readonly StoreHash[]>
 export async function storedConfigMaps(roster: Roster, path: string): Promise<readonly ConfigMap[]> {
   const prefix = `/registry/${path}/`;
   type Answer = { kvs?: readonly { key: string; value: string; mod_revision: number }[] };
-  const asked = (await membersOfStore(roster)).map((member) => ask<Answer>(roster, member, ['get', '--prefix', prefix]));
+  const asked = (await membersOfStore(roster)).map((member) =>
+    ask<Answer>(roster, member, ['get', '--prefix', prefix]),
+  );
   const { kvs = [] } = await Promise.any(asked).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));
   return kvs.map(({ key, value, mod_revision: revision }) => ({
     metadata: { name: atob(key).slice(prefix.length), resourceVersion: String(revision) },

@@ -1,8 +1,8 @@
 import { Progress } from '@wherry/kubectl';
 import type { Context } from '../context/context.ts';
 import { parseOfficial } from '../official/outside-programs.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import type { WantedCluster } from '../specs/wanted-cluster.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 import { tuningFor } from './tuning.ts';
 import { upMachines } from './up.ts';
 

@@ -40,7 +40,12 @@ export function planOnMachines(
       return [...losses(request, members, network)].map(([member, loss]) => ({
         act: 'lose',
         member,
-        loss: { fault, ...loss, spared: network.spared, ...(request.percent !== undefined && { percent: request.percent }) },
+        loss: {
+          fault,
+          ...loss,
+          spared: network.spared,
+          ...(request.percent !== undefined && { percent: request.percent }),
+        },
       }));
     default:
       throw new Error(

@@ -63,7 +63,9 @@ test('a restart by a kubelet shows by the pid alone, and the exit says who made 
   let second = 0;
   const restarter = 'the kubelet of a';
   const daemon = { name: 'scheduler-1', kind: 'scheduler', state: 'running', restarter };
-  const observer = new AbsenceObserver(async () => [{ ...daemon, pid: second < 2 ? 7 : 8 }], { now: () => second * 1000 });
+  const observer = new AbsenceObserver(async () => [{ ...daemon, pid: second < 2 ? 7 : 8 }], {
+    now: () => second * 1000,
+  });
   for (; second < 4; second++) await observer.poll();
   expect(ownExits(observer.absences, { outages: [], steps: [], events: [] })).toEqual([
     { daemon: 'scheduler-1', kind: 'scheduler', atMs: 2000, restartedMs: 2000, restartedBy: restarter },
