@@ -1,6 +1,6 @@
 // The VMs of a Vagrantfile: how ssh reaches them, and their power switch.
 import { existsSync, readdirSync } from 'node:fs';
-import { rm, writeFile } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
@@ -63,7 +63,7 @@ export class Vagrant {
     return {
       off: async () => {
         await this.#run(['halt', '--force', vm]);
-        await writeFile(this.#markOf(vm), '');
+        await writeAtomically(this.#markOf(vm), '');
         shells.close();
       },
       on: async () => {

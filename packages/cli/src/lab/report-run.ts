@@ -21,7 +21,6 @@ import {
 import { type FailureSettings, replacedValues } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { shellWord } from '../host/shell-quote.ts';
-import { chosenComponents } from '../state/official.ts';
 import { findExperiment, isExperimentFile } from './experiments.ts';
 import { withMeasured } from './measured.ts';
 import { forPeople, MITIGATED_ADVICE, setFlags } from './prepare-run.ts';
@@ -30,7 +29,7 @@ import { storyText } from './print-story.ts';
 import { CHECK_FAILED, createRunFolder, saveRun } from './runs.ts';
 import { experimentsAfter } from './topics.ts';
 import type { RunFlags } from './where.ts';
-import { kindOf } from './where.ts';
+import { kindOf, officialComponentsOf } from './where.ts';
 
 export interface RunRequest {
   /** The name or file as given on the command line. */
@@ -164,9 +163,9 @@ export function announce(
 
 /** For a run that makes its cluster, before it does. */
 export function announceOwn(context: Context, experiment: Experiment, run: RunRequest): void {
-  const { profile, simulate, official, bug: bugs = [] } = run.flags;
+  const { profile, simulate, bug: bugs = [] } = run.flags;
   const { failures = 'upstream', mitigations } = experiment.cluster;
-  const components = chosenComponents(official);
+  const components = officialComponentsOf(run.flags);
   const programs = components.length === 0 ? 'Wherry' : `official ${listed(components)}`;
   const mode = describeMode(programs, { profile, failures, mitigations, bugs, ...(simulate && { simulated: true }) });
   announce(context, experiment, run, mode, failures === 'mitigated' ? MITIGATED_ADVICE : undefined);

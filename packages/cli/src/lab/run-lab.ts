@@ -30,7 +30,6 @@ import { requireOwnEngine } from '../engine/crash.ts';
 import { shellWord } from '../host/shell-quote.ts';
 import { requireCgroups } from '../processes/limit-faults.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { chosenComponents } from '../state/official.ts';
 import { readConfig } from '../state/stored-config.ts';
 import { clusterNameFor, experimentOf, findExperimentFile, isExperimentFile } from './experiments.ts';
 import { effectsOn, type Host, namespaceOf, requireConsent } from './guest/consent.ts';
@@ -62,6 +61,7 @@ import {
   makeCluster,
   makesItsCluster,
   namedCluster,
+  officialComponentsOf,
   requireFittingHost,
   requireRunnable,
 } from './where.ts';
@@ -203,7 +203,7 @@ async function runOn(
     const described = mode ? describeMode(`cluster ${cluster.name}`, { profile, bugs, ...mode }) : visit.host.name;
     announce(context, experiment, run, described, failures === 'mitigated' ? mitigatedNote(cluster) : undefined);
   }
-  const components = chosenComponents(flags.official);
+  const components = officialComponentsOf(flags);
   const ownFlags = [
     `--profile ${profile}`,
     ...modeOptions(run.written, mode ?? {}),

@@ -11,6 +11,7 @@ import { type OtherClusterFlags, otherCluster, otherClusterWords, otherKind } fr
 import { apiCluster } from '../connection/api-cluster.ts';
 import type { Context } from '../context/context.ts';
 import { rejectDisplaced } from '../daemons/origin.ts';
+import { parseOfficial } from '../official/outside-programs.ts';
 import { checkOfficialExperiment } from '../processes/official-faults.ts';
 import type { WantedCluster } from '../specs/wanted-cluster.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
@@ -56,6 +57,11 @@ export function kindOf(context: Context, flags: RunFlags): ClusterKind {
 export function makesItsCluster(flags: RunFlags): boolean {
   const isNamed = flags.cluster !== undefined || flags.kubeconfig !== undefined;
   return !isNamed && (otherKind(flags) === undefined || flags.compose === true);
+}
+
+/** What --official names. On machines it can name the proxy too, and `all` includes that and the kubelet. */
+export function officialComponentsOf({ kubeadm, official }: RunFlags): readonly string[] {
+  return kubeadm ? parseOfficial(official).map((program) => program.replace('kube-', '')) : chosenComponents(official);
 }
 
 /** The flags that choose the same cluster, or kind of cluster, again. */

@@ -6,7 +6,7 @@ import type { FailureSettings } from '@wherry/presets';
 import { shellWord } from '../../host/shell-quote.ts';
 import { checkOfficialExperiment } from '../../processes/official-faults.ts';
 import { chosenComponents } from '../../state/official.ts';
-import type { RunFlags } from '../where.ts';
+import { officialComponentsOf, type RunFlags } from '../where.ts';
 
 /** With fewer on each side, a comparison cannot show that two studies agree. */
 const CHECK_SEEDS = 6;
@@ -29,7 +29,7 @@ export function basisFor({ name, flags, plan, experiment, isMitigatedInFile }: B
     return ['--set', `${parameter}=${isSecret ? REDACTED : listOf(parameter, values)}`];
   };
   const asUpstream = isMitigatedInFile ? ['--failures', 'upstream'] : [];
-  const components = chosenComponents(flags.official);
+  const components = officialComponentsOf(flags);
   if (chosenComponents('all').every((each) => components.includes(each))) {
     return { kind: 'official' };
   }
