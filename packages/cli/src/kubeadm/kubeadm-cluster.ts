@@ -18,7 +18,7 @@ import { officialVersions } from './versions.ts';
 const LOG_AGE_MS_MAX = 5000;
 
 export function kubeadmCluster(caller: Context, installation: Installation): Cluster {
-  const roster = new Roster(installation, caller.clock);
+  const roster = new Roster(installation, caller);
   const logs = new MachineLogs(installation, roster, caller.clock);
   return withFaults(caller, (context) => {
     const api = installation.api(context);

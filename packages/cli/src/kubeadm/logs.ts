@@ -2,6 +2,7 @@
 //
 // Problem: a kubelet deletes the log of a pod whose manifest is gone, and a machine that is off cannot be read at all.
 // Idea: each log is copied into this process as it grows, and is read there. Its cursors count lines.
+import { Failure } from '@wherry/kubectl/failure';
 import type { DaemonLog, LogLines } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import type { Host, LogSource } from './installation.ts';
@@ -112,9 +113,25 @@ export function auditLog(host: Host, path: string): LogSource {
   return unlessOff(host, newLines(host, path.replace(/(\.[^./]*)?$/, '*$&')));
 }
 
-/** A machine that is off logs nothing. */
+/** A machine that is off logs nothing, so a copy from before is complete. */
 function unlessOff(host: Host, source: LogSource): LogSource {
-  return async () => ((await host.state()) === 'running' ? source() : { lines: [], isCut: false });
+  let hasRead = false;
+  const isOff = async () => (await host.state()) !== 'running';
+  return async () => {
+    try {
+      if (await isOff()) {
+        throw new Failure(`The log is on ${host.name}, which does not run`);
+      }
+      const added = await source();
+      hasRead = true;
+      return added;
+    } catch (error) {
+      if (hasRead && (await isOff())) {
+        return { lines: [], isCut: false };
+      }
+      throw error;
+    }
+  };
 }
 
 /** The oldest first. A file is known by its inode and its birth, since a rotation renames it. */

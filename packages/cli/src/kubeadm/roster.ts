@@ -19,8 +19,12 @@ const HINDERED_MS_MAX = 10_000;
 export class Roster {
   readonly #installation: Installation;
   readonly #samplers: readonly Sampler[];
+  readonly #terminal: Context['terminal'];
+  /** The machines of which the user has been warned. */
+  readonly #silent = new Set<string>();
 
-  constructor(installation: Installation, clock: Context['clock']) {
+  constructor(installation: Installation, { clock, terminal }: Context) {
+    this.#terminal = terminal;
     this.#installation = installation;
     this.#samplers = installation.hosts.map((host) => new Sampler(host, clock));
   }
@@ -34,8 +38,15 @@ export class Roster {
     return found;
   }
 
-  machines(): Promise<readonly MachineStatus[]> {
-    return Promise.all(this.#samplers.map((sampler) => sampler.status()));
+  async machines(): Promise<readonly MachineStatus[]> {
+    const machines = await Promise.all(this.#samplers.map((sampler) => sampler.status()));
+    for (const { name, problem } of machines) {
+      if (problem !== undefined && !this.#silent.has(name)) {
+        this.#silent.add(name);
+        this.#terminal.err(`Warning: what runs on ${name} is not known: ${problem}`);
+      }
+    }
+    return machines;
   }
 
   async programs(): Promise<readonly ProgramMember[]> {

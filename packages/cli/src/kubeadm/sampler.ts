@@ -14,7 +14,7 @@ interface Sample {
   isDone: boolean;
 }
 
-/** Which programs run on a machine. It asks none of them. */
+/** Which programs run on a machine. It asks none of them. A machine that has never answered has none. */
 export class Sampler {
   readonly host: Host;
   readonly #clock: Context['clock'];
@@ -58,7 +58,8 @@ export class Sampler {
             this.#known = status;
           }
           // Silence is no sign that a program has ended.
-          return status.problem === undefined ? status : { ...(this.#known ?? status), problem: status.problem };
+          const { problem } = status;
+          return problem === undefined ? status : { ...status, programs: this.#known?.programs ?? [], problem };
         })
         .finally(() => {
           sample.isDone = true;

@@ -56,4 +56,5 @@ test.runIf(process.platform === 'linux')('the copy of a log outlives rotation, d
   expect(await copy.end()).toBe(3);
   state = 'stopped';
   expect(await copy.tail(9)).toEqual({ lines: ['é', 'half', 'new'], next: 3, isCut: false });
+  await expect(new LogCopy('apiserver-1', auditLog(host, file), systemClock).end()).rejects.toThrow('does not run');
 });
