@@ -99,7 +99,8 @@ export function upMachines(
         await deleteCluster(context, layout, cluster.docker, cluster.record.prefix).catch((problem: unknown) =>
           context.terminal.err(`  ! cannot clean up after the failed start: ${describeError(problem)}`),
         );
-      } else {
+      } else if (flags.tuning === undefined) {
+        // A run of the lab decides itself whether its machines stay.
         progress.note(`the machines stay: see ${cluster.quote('status')} and ${cluster.quote('node shell NODE')}`);
       }
       throw error;
