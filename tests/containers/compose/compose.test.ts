@@ -1,3 +1,5 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { ConfigMap, Deployment, Endpoints, Lease, Pod } from '@wherry/api';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { clusterContract, realSubject } from '../../harness/cluster-contract.ts';
@@ -112,6 +114,16 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
       expect(await stateOf(leader)).toBe('paused');
       await endAll();
       await eventually('it goes on', async () => expect(await stateOf(leader)).toBe('running'));
+    });
+
+    it("a guest's run starts again the daemon and the node that it has killed", async () => {
+      const file = join(cluster.home, 'guest.yaml');
+      const steps = [{ run: 'daemon kill scheduler-1' }, { run: 'node kill worker-3' }];
+      mkdirSync(cluster.home, { recursive: true });
+      writeFileSync(file, JSON.stringify({ title: 'A guest', steps }));
+      const { code, stderr } = await cluster.attempt(['lab', 'run', file, '--yes']);
+      expect(code, stderr).toBe(0);
+      expect([await stateOf('scheduler-1'), await stateOf('kubelet-worker-3')]).toEqual(['running', 'running']);
     });
 
     it('refuses a fault that needs hooks, and says how to switch them on', () =>

@@ -68,7 +68,7 @@ test.each(clusterContract)('on hosts, %s', (_, play) =>
   play(realSubject((words) => cluster.attempt([...words, HOSTS], { environment }))),
 );
 
-test('a run is a guest, and counts the packets of its partition', async () => {
+test('a run is a guest, counts the packets of its partition, and starts again what it has killed', async () => {
   const file = join(folder, 'cut.yaml');
   const steps = [
     { fault: 'partition', target: ['node-1', 'apiserver'], for: '20m', name: 'cut' },
@@ -76,10 +76,12 @@ test('a run is a guest, and counts the packets of its partition', async () => {
     { run: 'status -o json', matches: 'kubelet-node-1' },
     { stop: 'cut' },
     { until: { node: 'node-1', ready: true }, within: '5m' },
+    { run: 'daemon kill scheduler-1' },
   ];
   writeFileSync(file, JSON.stringify({ title: 'A cut', cluster: { nodes: 1 }, steps }));
   const { faults } = JSON.parse(await wherry(`lab run ${file} ${HOSTS} --yes -o json`));
   expect(faults[0].hits).toBeGreaterThan(0);
+  expect(await stateOf('scheduler-1')).toBe('running');
 });
 
 test('ssh passes a host that is disconnected', async () => {

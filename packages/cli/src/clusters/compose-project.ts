@@ -62,14 +62,14 @@ export async function openProject(context: Context, name = defaultProject(contex
   });
 }
 
-/** @throws Failure if the experiment needs what only the projects of the lab have */
+/** @throws Failure if the experiment needs a project of its own */
 export async function checkGuest(context: Context, name: string, experiment: Experiment): Promise<void> {
-  const { services, isMade } = await findProject(context, name);
+  const { services } = await findProject(context, name);
   if (!services.some(({ state }) => state === 'running')) {
     throw new Failure(`No container of Compose project "${name}" runs: "docker compose ls" lists the projects`);
   }
   const nodes = services.filter(({ role }) => role === 'worker').map((worker) => worker.name);
-  const reason = isMade ? undefined : whyNoGuest(experiment, nodes, services.some(hasHooks));
+  const reason = whyNoGuest(experiment, nodes, services.some(hasHooks));
   if (reason !== undefined) {
     throw new Failure(
       `"${experiment.name}" cannot run on Compose project "${name}": ${reason}.\nWith --compose and no name, it gets a project of its own.`,

@@ -1,16 +1,16 @@
 import { type Experiment, needsOf } from '@wherry/lab';
 
-/** They change flags and files, which in the user's project are those of docker-compose.yml and its volumes. */
+/** They change flags and files, which the end of a run cannot put back. */
 const COMMANDS_OF_LAB_PROJECTS = ['up', 'down', 'store', 'pki'];
 
 /**
- * Why an experiment cannot run on a project of docker-compose.yml, as the end of a sentence.
+ * Why an experiment cannot be a guest on a project, as the end of a sentence.
  * @param nodes the names of its workers
  */
 export function whyNoGuest(experiment: Experiment, nodes: readonly string[], hasHooks: boolean): string | undefined {
   for (const [subject, need] of needsOf(experiment)) {
     if (typeof need !== 'string' && COMMANDS_OF_LAB_PROJECTS.includes(need.command)) {
-      return `${subject} would change what docker-compose.yml and its volumes hold`;
+      return `${subject} would change what its Compose file and its volumes hold`;
     }
     if (!hasHooks && (need === 'hooks' || need === 'engine-link')) {
       return `${subject} needs fault hooks, which "WHERRY_FAULT_INJECTION=true docker compose up -d --wait" switches on`;

@@ -9,6 +9,7 @@ import type { FailureChanges } from '@wherry/presets';
 import { providerEvenIfDamaged, providerOf, targetOf } from '../clusters/open.ts';
 import { type OtherClusterFlags, otherCluster, otherClusterWords, otherKind } from '../clusters/select.ts';
 import { apiCluster } from '../connection/api-cluster.ts';
+import { resourcePrefix } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { rejectDisplaced } from '../daemons/origin.ts';
 import { parseOfficial } from '../official/outside-programs.ts';
@@ -90,13 +91,11 @@ export function requireRunnable(context: Context, experiment: Experiment, flags:
 }
 
 /** @throws Failure if the running cluster that the flags name lacks what others of its kind have */
-export async function requireFittingHost(
-  context: Context,
-  experiment: Experiment,
-  { compose }: RunFlags,
-): Promise<void> {
-  if (typeof compose === 'string') {
-    await (await import('../clusters/compose-project.ts')).checkGuest(context, compose, experiment);
+export async function requireFittingHost(context: Context, experiment: Experiment, flags: RunFlags): Promise<void> {
+  if (kindOf(context, flags) === 'compose') {
+    const { cluster, compose } = flags;
+    const project = cluster === undefined ? String(compose) : resourcePrefix(clusterLayout(context.home, cluster));
+    await (await import('../clusters/compose-project.ts')).checkGuest(context, project, experiment);
   }
 }
 
