@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ConfigMap, Deployment, Endpoints, Lease, Pod } from '@wherry/api';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
@@ -119,7 +119,6 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
     it("a guest's run starts again the daemon and the node that it has killed", async () => {
       const file = join(cluster.home, 'guest.yaml');
       const steps = [{ run: 'daemon kill scheduler-1' }, { run: 'node kill worker-3' }];
-      mkdirSync(cluster.home, { recursive: true });
       writeFileSync(file, JSON.stringify({ title: 'A guest', steps }));
       const { code, stderr } = await cluster.attempt(['lab', 'run', file, '--yes']);
       expect(code, stderr).toBe(0);
