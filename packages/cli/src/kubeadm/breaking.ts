@@ -23,8 +23,8 @@ import { beginScript, endScript, halting, killing, type Outage, pausing } from '
 import type { Roster } from './roster.ts';
 
 const POLL_MS = 200;
-/** How long `start` waits for a process. */
-const START_MS_MAX = 60_000;
+/** How long `start` waits for a process. A kubelet whose API server hangs without its store takes more than a minute. */
+const START_MS_MAX = 120_000;
 /** For a fault's choice of a leader, which is worth more patience than a sample. */
 const LEADER_SECONDS = 5;
 /** On a host, what a command such as `daemon kill` has done ends after this long, since no fault says when. */
