@@ -116,7 +116,9 @@ export const clusterContract: readonly (readonly [string, (subject: ContractSubj
     async (subject) => {
       const name = await first(subject, 'kubelet');
       await succeed(subject, `fault add pause ${name} --for 1s`);
-      await subject.until('it has ended', async () => expect(await succeed(subject, 'fault list')).toContain('No faults'));
+      await subject.until('it has ended', async () =>
+        expect(await succeed(subject, 'fault list')).toContain('No faults'),
+      );
       await untilState(subject, name, 'running');
     },
   ],
@@ -139,7 +141,10 @@ export const clusterContract: readonly (readonly [string, (subject: ContractSubj
 ];
 
 /** @param wherry runs a command on a real cluster */
-export function realSubject(wherry: (words: readonly string[]) => Promise<Finished>, switchesNodes = true): ContractSubject {
+export function realSubject(
+  wherry: (words: readonly string[]) => Promise<Finished>,
+  switchesNodes = true,
+): ContractSubject {
   return {
     async wherry(words) {
       const { code, stdout, stderr } = await wherry(words);

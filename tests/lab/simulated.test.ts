@@ -32,7 +32,9 @@ test.concurrent.each(unmeasured)('%s passes', async (name) => {
 test.each(real)('%s says why it needs real processes', async (name) => {
   const { code, stderr } = await simulate(name);
   expect(code).toBe(1);
-  expect(stderr).toMatch(new RegExp(`wherry: "${name}" needs real processes: \\w.{20,}\\nThat concerns .+\\. It runs .*"wherry up".*\\n$`));
+  expect(stderr).toMatch(
+    new RegExp(`wherry: "${name}" needs real processes: \\w.{20,}\\nThat concerns .+\\. It runs .*"wherry up".*\\n$`),
+  );
 });
 
 test.concurrent.each(bugs)('--bug $name fails $experiment', async ({ name, experiment, invariant }) => {

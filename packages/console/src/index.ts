@@ -1,5 +1,5 @@
 export { clientsViews, type StepClients } from './cluster/clients-view.ts';
-export { type ConsoleHost, type Following, Refused, type RunOutcome } from './cluster/console-host.ts';
+export type { ConsoleHost, Following, RunOutcome } from './cluster/console-host.ts';
 export { type Count, nextCount, ratesOf, requestCounters } from './cluster/rates.ts';
 export {
   type ClientsReading,

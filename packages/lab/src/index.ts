@@ -78,14 +78,12 @@ export { type OwnServiceOptions, playOwnService } from './own-service/play-own-s
 export { playExperiment } from './play/play-experiment.ts';
 export { apiAccess } from './real/api-access.ts';
 export { type LogFile, LogFiles } from './real/log-files.ts';
-export { httpVisit } from './real/node-port.ts';
 export { type DaemonLog, type LogLines, readLogs } from './record/daemon-log.ts';
 export { type Deed, deedOf, leadingEvent, withoutInputs } from './record/deeds.ts';
 export { isNotable, type TimelineEvent } from './record/event.ts';
 export { followLogs } from './record/follow-logs.ts';
 export { gapInLog, gapLines } from './record/gaps.ts';
 export { type Cpus, type HostLoad, measureLoad } from './record/host-load.ts';
-export { eventsOfLogs } from './record/log-event.ts';
 export { waitOf } from './record/waits.ts';
 export { compareRuns, controlPlaneOf, describePrograms } from './report/compare.ts';
 export type { PageAssets } from './report/html-page.ts';

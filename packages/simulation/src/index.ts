@@ -1,7 +1,6 @@
 export { type ClusterOptions, SimulatedCluster } from './cluster/cluster.ts';
 export { whyNotSimulatedFault } from './cluster/faults.ts';
 export { InFlight } from './cluster/in-flight.ts';
-export { reach } from './cluster/reach.ts';
 export { untilNoProblem } from './cluster/readiness.ts';
 export { ChunkQueue } from './network/chunk-queue.ts';
 export type { NetworkHost } from './network/network.ts';

@@ -2,7 +2,6 @@
 import { Failure } from '@wherry/kubectl/failure';
 import { type Hold, heldMessage, holdOn, holdOnApi } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
-import type { ProcessState } from '../host/process-identity.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { faultsInForce, type StoredFault } from '../state/fault-records.ts';
 import type { ClusterLayout } from '../state/layout.ts';
@@ -10,12 +9,6 @@ import { observeDaemons } from './records.ts';
 
 export const holdOf = ({ clock }: Context, layout: ClusterLayout, spec: DaemonSpec): Hold | undefined =>
   holdOn(faultsInForce(layout, clock.now()), spec);
-
-/** @throws Failure if a fault keeps the daemon in this state */
-export function rejectHeld(context: Context, layout: ClusterLayout, spec: DaemonSpec, state: ProcessState): void {
-  const hold = holdOf(context, layout, spec);
-  if (hold?.state === state) throw new Failure(heldMessage(hold, layout));
-}
 
 /** @throws Failure if a fault keeps the API or the Docker engine down, without which `up` cannot do its work */
 export function rejectFaultsOnApi(layout: ClusterLayout, faults: readonly StoredFault[]): void {
