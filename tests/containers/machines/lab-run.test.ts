@@ -1,5 +1,5 @@
 // An experiment on machines that its run makes and removes.
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import { testFolder } from '../../harness/test-folder.ts';
 import { docker, TestMachines } from './test-machines.ts';
@@ -46,8 +46,8 @@ test.each(['none', 'all'])('with --official %s, a run has its flags, hits, logs 
   const result = JSON.parse(await cluster.wherry(['lab', 'run', file, '--kubeadm', ...flags, '--yes', '-o', 'json']));
   expect(result.faults.map(({ hits }) => hits > 0)).toEqual([true, true]);
   expect(result.gaps).toBeUndefined();
-  const report = readFileSync((await cluster.wherry('lab report')).trim(), 'utf8');
-  expect(report).toContain('scheduler-1 was restarted by the kubelet of control-plane-1');
+  const restart = { daemon: 'scheduler-1', restartedBy: 'the kubelet of control-plane-1' };
+  expect(result.exits).toContainEqual(expect.objectContaining(restart));
   expect(await leftOver()).toBe('');
 });
 

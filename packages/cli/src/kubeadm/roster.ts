@@ -40,8 +40,8 @@ export class Roster {
 
   async machines(): Promise<readonly MachineStatus[]> {
     const machines = await Promise.all(this.#samplers.map((sampler) => sampler.status()));
-    for (const { name, problem } of machines) {
-      if (problem !== undefined && !this.#silent.has(name)) {
+    for (const { name, problem, programs } of machines) {
+      if (programs.length === 0 && !this.#silent.has(name)) {
         this.#silent.add(name);
         this.#terminal.err(`Warning: what runs on ${name} is not known: ${problem}`);
       }

@@ -78,14 +78,17 @@ function effectsOf(run: RunResult, { episodes }: Story): readonly string[] {
     .filter((each) => each.phase === 'impact' && !each.isOverall);
   const main = mainPeriod(run);
   const exited = [...new Set(exits.filter(({ atMs }) => isWithin(main, atMs)).map(({ daemon }) => daemon))];
+  const restarted = exits.filter(({ atMs, restartedBy }) => isWithin(main, atMs) && restartedBy !== undefined);
+  const restarts = [...Map.groupBy(restarted, ({ restartedBy }) => restartedBy)].map(
+    ([restarter, own]) => `; ${restarter} restarted ${enumerated([...new Set(own.map(({ daemon }) => daemon))])}`,
+  );
   const sentences = [
     ...harms.map(({ text }) => text),
     ...felt
       .filter(({ lane, text }) => lane !== 'lab' || (harms.length === 0 && text.endsWith('.')))
       .map(({ text }) => text),
     ...(endsBroken ? ['The API took no write at the end.'] : []),
-    ...(exited.length === 0 ? [] : [`${enumerated(exited)} exited.`]),
-    ...exits.flatMap(({ daemon, restartedBy }) => (restartedBy ? `${daemon} was restarted by ${restartedBy}.` : [])),
+    ...(exited.length === 0 ? [] : [`${enumerated(exited)} exited${restarts.join('')}.`]),
     ...spared.map(({ text }) => text),
   ];
   return [...new Set(sentences)];
