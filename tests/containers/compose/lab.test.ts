@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -41,6 +41,27 @@ describe.skipIf(program === undefined)('lab run --compose', () => {
   it('breaks a daemon from inside, and counts the hits', async () => {
     const { faults } = await play('slow-disk');
     expect(faults[0].hits).toBeGreaterThan(0);
+  });
+
+  it('limits a daemon, and lifts its limits again', () => {
+    const limit = (fault: string, amount: object) => ({
+      fault,
+      target: 'apiserver-2',
+      ...amount,
+      for: '5m',
+      name: fault,
+    });
+    const steps = [
+      limit('limit-cpu', { percent: 20 }),
+      { stop: 'limit-cpu' },
+      limit('limit-memory', { memory: '30Mi' }),
+      { until: { fact: 'apiserver ran out of memory' } },
+      { stop: 'limit-memory' },
+      { run: 'up' },
+    ];
+    const file = join(home, 'limits.yaml');
+    writeFileSync(file, JSON.stringify({ title: 'Limits', cluster: { apiservers: 2 }, steps }));
+    return play(file);
   });
 
   it('runs the commands of the store', () => play('quorum-recovered'));

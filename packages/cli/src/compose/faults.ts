@@ -109,9 +109,9 @@ export function composeFaults(project: Project, site: Site): Faults {
     },
     async endLimit({ member, resource }) {
       const service = await project.serviceOf(member);
-      // The engine cannot remove a memory limit, only raise it.
-      const none =
-        resource === 'cpu' ? { CpuQuota: UNLIMITED } : { Memory: await engineBytes(), MemorySwap: UNLIMITED };
+      // The engine cannot remove a memory limit, only raise it. It does not pass on -1 for swap, which must rise too.
+      const allBytes = await engineBytes();
+      const none = resource === 'cpu' ? { CpuQuota: UNLIMITED } : { Memory: allBytes, MemorySwap: 2 * allBytes };
       await (service && project.containerOf(service).update(none));
     },
     breakPod: (step, forMs) => askWorkers({ kind: 'break', step, forMs }),
