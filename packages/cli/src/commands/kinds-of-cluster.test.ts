@@ -114,6 +114,7 @@ function recorder(path: string, name: string) {
 /** Leaves out the context, the layout and the records. */
 function describeArgument(value): string[] {
   if (value?.terminal) return value.environment.WHERRY_TIMEOUT ? [`timeout ${value.environment.WHERRY_TIMEOUT}`] : [];
+  if (typeof value === 'function') return [];
   if (value === undefined || value.folder || value.layout || value.engine || value.host === engine.host) return [];
   const isObject = typeof value === 'object' && !Array.isArray(value);
   const sorted = isObject ? Object.fromEntries(Object.entries(value).sort()) : value;

@@ -5,6 +5,7 @@ import { systemClock } from '@wherry/daemon';
 import type { TimelineEvent } from '@wherry/lab';
 import { expect, test } from 'vitest';
 import type { Context } from '../context/context.ts';
+import { processCluster } from '../processes/process-cluster.ts';
 import { clusterLayout } from '../state/layout.ts';
 import { serveLivePage } from './live-page.ts';
 
@@ -22,7 +23,7 @@ test('the page needs its secret URL, and streams new log events', async () => {
       clock: systemClock,
       signal: stop.signal,
     } as Context;
-    const address = await serveLivePage(context, layout, 0, ({ text }) => text !== 'boring');
+    const address = await serveLivePage(context, processCluster(context, layout), 0, ({ text }) => text !== 'boring');
     expect(await (await fetch(address)).text()).toContain('<title>Cluster “live”</title>');
     expect((await fetch(new URL('/', address))).status).toBe(404);
     expect((await fetch(address, { headers: { origin: 'https://example.com' } })).status).toBe(403);
