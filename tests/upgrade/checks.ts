@@ -52,8 +52,13 @@ function expectLeaseRightsAdded(role, before) {
   expect(added.sort()).toEqual(leaseRights);
 }
 
+/** As upstream's, an API server deletes its own when it stops, and that of another one an hour after its last renewal. */
+const isIdentityLease = ([key, { metadata }]) =>
+  key.startsWith('leases.') && metadata.labels?.['apiserver.kubernetes.io/identity'] !== undefined;
+
 /** Checks that each object that the release stored exists, and that `view` of it is unchanged. */
-export async function expectReleasedObjects(view = (object, _key) => object, expected = Object.entries(released)) {
+export async function expectReleasedObjects(view = (object, _key) => object, stored = Object.entries(released)) {
+  const expected = stored.filter((entry) => !isIdentityLease(entry));
   const found = await cluster.withClient(storedObjects);
   expect(expected.length).toBeGreaterThan(400);
   expect(expected.map(([key]) => key).filter((key) => !(key in found))).toEqual([]);

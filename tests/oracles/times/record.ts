@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { omit } from '@wherry/formats';
 import type { GivenValues, RunResult } from '@wherry/lab';
 import type { TimesCase, Variant } from './cases.ts';
 
@@ -34,7 +35,10 @@ export function timesOf({ expectations }: Pick<RunResult, 'expectations'>): Time
 }
 
 export function contentOf({ experiment }: Variant): string {
-  const played = JSON.stringify([experiment.cluster, experiment.steps, experiment.expect]);
+  // A condition's kind follows from its fields.
+  const played = JSON.stringify([experiment.cluster, experiment.steps, experiment.expect], (key, value) =>
+    key === 'condition' ? omit(value, 'kind') : value,
+  );
   return createHash('sha256').update(played).digest('hex').slice(0, 12);
 }
 
