@@ -41,7 +41,7 @@ const chance = [
   [/ \(x\d+ over \w+\)/, ''],
   [/\b(\d+m\d+s|\d+s|\d+m(?! \(\d+%))\b/g, '<age>'],
   [/(resourceVersion\W+)\d+/g, '$1<revision>'],
-  [/^\w{5}(?=: .*ends in| ended$)/, '<fault>'],
+  [/^\w{5}(?=: .*ends in| ended$)|(?<=fault clear )\w{5}(?="$)/g, '<fault>'],
   [/ +/g, ' '],
 ];
 
