@@ -10,7 +10,7 @@ export function takesClusterName(command: Command): boolean {
 }
 
 /** With one of these, a command works on something other than a cluster of this computer. */
-const otherTargets = ['out', 'endpoints', 'dataDir', 'compose', 'host'];
+const otherTargets = ['out', 'endpoints', 'dataDir', 'compose', 'host', 'hosts', 'vagrant'];
 
 /** The commands that make or remove a cluster or a node. */
 const lifeCommands = ['up', 'down', 'join', 'reset'];
