@@ -48,6 +48,8 @@ test.each([
   ['status', ['--name', 'c'], 'c'],
   ['down', ['--name', 'default'], 'default'],
   ['fault list', ['--compose'], 'default'],
+  ['status', ['--hosts', 'a'], 'default'],
+  ['status', ['--vagrant'], 'default'],
 ])('with the KUBECONFIG of "b", %s %j means %s', async (path, flags, name) => {
   const shell = { ...context, environment: { KUBECONFIG: '/my home/b/kubeconfig' } };
   const { command } = leavesOf(createProgram(shell), []).find(({ words }) => words === path);
