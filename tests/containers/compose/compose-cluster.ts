@@ -25,6 +25,7 @@ export const nameOf = (pod: Pod | undefined): string => pod?.metadata?.name ?? '
 
 /** The cluster of docker-compose.yml, started as a user would, without disturbing other containers on this machine. */
 export class ComposeCluster extends KubectlUser {
+  readonly expectedErrors = [ENGINE_IS_DOWN];
   readonly home = join(tmpdir(), PROJECT);
   readonly kubeconfig = join(this.home, 'kubeconfig');
   /** The node port of examples/echo.yaml on this host. */
@@ -70,7 +71,8 @@ export class ComposeCluster extends KubectlUser {
   }
 
   async reportLogs(): Promise<void> {
-    reportDaemonLogs(PROJECT, logsOfPrefixedLines(await this.compose(['logs', '--no-color'])), [ENGINE_IS_DOWN]);
+    const logs = logsOfPrefixedLines(await this.compose(['logs', '--no-color']));
+    reportDaemonLogs(PROJECT, logs, this.expectedErrors);
   }
 
   /** Keeps the next `up` from getting the network, and so the addresses, that the cluster has now. */

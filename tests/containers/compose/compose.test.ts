@@ -10,6 +10,8 @@ import { ComposeCluster, composeProgram, nameOf, workers } from './compose-clust
 
 const program = await composeProgram();
 const cluster = new ComposeCluster(program ?? '');
+// keep.sh logs it for the engine that a test kills, and for the daemons that lose their store or their Lease.
+cluster.expectedErrors.push('exited by itself');
 
 describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () => {
   beforeAll(async () => {
@@ -146,6 +148,11 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
     );
     const killed = ['store-1', 'apiserver-1', ...leaders];
     await cluster.compose(['kill', ...killed]);
+    // If store-1 has led, a write before the election is lost with it, as in etcd.
+    await eventually('the store has a leader', async () => {
+      const { daemons } = JSON.parse((await cluster.attempt(['status', '-o', 'json'])).stdout);
+      expect(daemons.some(({ kind, leader }) => kind === 'store' && leader)).toBe(true);
+    });
     await cluster.kubectlOk(['create', 'configmap', 'written-without', '--from-literal=them=yes']);
     await cluster.kubectlOk(['scale', 'deployment/echo', '--replicas=4']);
     await cluster.serves(4);

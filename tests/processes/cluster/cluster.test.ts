@@ -59,7 +59,7 @@ test('status lists every daemon, as text and as JSON', async () => {
     'hollow-nodes',
   ]);
   for (const daemon of daemons) {
-    expect(Object.keys(daemon).sort()).toEqual(['addresses', 'healthy', 'kind', 'leader', 'name', 'pid']);
+    expect(Object.keys(daemon).sort()).toEqual(['addresses', 'healthy', 'kind', 'leader', 'name', 'pid', 'state']);
     expect(stateOf(identify(daemon.pid)), daemon.name).toBe('running');
   }
   expect(daemons.find(({ kind }) => kind === 'apiserver').addresses).toContain(`127.0.0.1:${port}`);
