@@ -1,7 +1,7 @@
 // Ten experiments in the simulation, and on machines on which kubeadm has installed the official programs.
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { formatDuration } from '@wherry/formats';
+import { formatDuration, omit } from '@wherry/formats';
 import { describePrograms, type Experiment, isTime } from '@wherry/lab';
 import { type MeasuredRun, medianFigure } from '../../packages/cli/src/lab/measured.ts';
 import { repository } from '../../tests/harness/repository.ts';
@@ -20,8 +20,13 @@ export const machineExperiments = [
   ...['manager-kill', 'machine-cut-off', 'kubelet-frozen', 'node-dies', 'node-cut-off'],
 ].map(experimentNamed);
 
-/** How the layout of kubeadm's cluster changes the times of an experiment, by its name. */
-const layoutDifferences: Readonly<Record<string, string>> = {};
+/** How an experiment differs on kubeadm's cluster, by its name. */
+const differences: Readonly<Record<string, string>> = {
+  'leader-kill':
+    'On machines a scheduler and a controller-manager exit too, as in `leader-cut-off` and `apiserver-kill`. Each uses only the API server of its machine, and that only the member of its machine.',
+  'quorum-lost':
+    'On machines the run fails, because what it awaits after the loss of the quorum does not come within its minute. The reason is not known.',
+};
 
 /**
  * Replaces the records of an experiment.
@@ -50,7 +55,7 @@ export async function measureOnMachines(experiment: Experiment, folder: string):
 export function machinesSection(): readonly string[] {
   const runs = currentRuns(runsFile);
   const onMachines = runs.filter(({ simulated }) => !simulated);
-  const programs = describePrograms(onMachines[0]?.official ?? {});
+  const programs = describePrograms(omit(onMachines[0]?.official ?? {}, 'kubelet', 'kube-proxy'));
   const missing = machineExperiments.filter(({ name }) => !onMachines.some(({ experiment }) => experiment === name));
   return [
     "## On kubeadm's machines",
@@ -60,7 +65,7 @@ ${SEEDS.length} seeds in the simulation, of which the table has the median. \`np
       ['Experiment', 'What is timed', 'Simulation', 'Machines'],
       machineExperiments.flatMap((experiment) => timeRows(experiment, runs)),
     ),
-    ...Object.entries(layoutDifferences).map(([name, text]) => `**${code(name)}.** ${text}`),
+    ...Object.entries(differences).map(([name, text]) => `**${code(name)}.** ${text}`),
     ...(missing.length === 0 ? [] : [`There is no run of ${missing.map(({ name }) => code(name)).join(', ')}.`]),
   ];
 }
