@@ -29,7 +29,7 @@ export class GatedApi {
     if (custom !== undefined) {
       return [];
     }
-    // A policy takes effect with its binding. Whoever has set the gate knows what it does.
+    // A policy takes effect with its binding. There is no warning if the gate is set explicitly.
     if (kind === 'MutatingAdmissionPolicyBinding' && !this.#gated.gates?.has('MutatingAdmissionPolicy')) {
       return [POLICY_GATE_WARNING];
     }

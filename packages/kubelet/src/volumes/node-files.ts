@@ -106,7 +106,7 @@ export class NodeFiles {
     return shown.map(({ path, onMachine, isSystem = false }) => ({
       subPath: relative(folder, path),
       path: onMachine,
-      // Its devices can still be written, but whoever cleans up a volume of / does not delete them.
+      // Its devices can still be written, but a pod that deletes the files of a volume of / cannot delete them.
       readOnly: isSystem || onMachine === '/dev',
       isSystem,
     }));

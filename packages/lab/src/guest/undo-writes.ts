@@ -177,7 +177,7 @@ class Undoer {
     if (jsonEqual(wanted, current)) {
       return;
     }
-    // It has the version that was read, so it fails if somebody has written since.
+    // It has the resourceVersion that was read, so a later write makes it fail with a conflict.
     await this.#client.send('PUT', path, wanted).catch((error: unknown) => {
       ignoreErrors(isInvalid)(error);
       this.kept.set(current.metadata?.uid ?? '', `${path} keeps the run's changes: ${messageOf(error)}`);

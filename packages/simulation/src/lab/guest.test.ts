@@ -137,7 +137,7 @@ steps:
   - { run: get secret a -o yaml, matches: nothing }
 `;
 
-test('a result has no Secret and no token, whoever has printed it, and no name changes', async () => {
+test('a result has no Secret and no token, whichever step or daemon has printed it, and no name changes', async () => {
   const cluster = await startedCluster({ nodes: 1 });
   const users = { metadata: { name: 'users', namespace }, stringData: { key: 'users-password' } };
   await cluster.run(cluster.client.create(resources.secrets, users));

@@ -22,7 +22,7 @@ export async function withEveryEnding(context: Context, work: (context: Context)
     ['-c', WATCHER_SCRIPT, 'sh', context.node, commandLineFile(context.root), 'lab', 'tidy', `--of=${context.pid}`],
     {
       detached: true,
-      // It says what it leaves where the run would have, and whoever reads that output waits for it.
+      // It prints to the run's own output, so a reader of that pipe waits until it has ended.
       stdio: ['pipe', 'ignore', 'inherit'],
       env: { ...context.environment, WHERRY_HOME: context.home },
     },

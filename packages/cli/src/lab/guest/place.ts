@@ -4,7 +4,7 @@ import type { Context } from '../../context/context.ts';
 import { type Place, RUN_LOCK } from '../../operations/lab-runs.ts';
 import { Locked, withLock, withLockInTurn } from '../../state/lock.ts';
 
-/** Whoever comes second waits, and so finds the place tidy. */
+/** A second process waits until the first has undone the run's changes. */
 export function inTurnToTidy<T>(context: Context, place: Place, work: () => Promise<T>): Promise<T> {
   return withLockInTurn(context, { ...place, lock: join(place.folder, 'lab-tidy.lock') }, work);
 }
