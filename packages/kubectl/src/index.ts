@@ -10,7 +10,6 @@ export { proxyCommand } from './commands/proxy/command.ts';
 export { nodeMachine } from './machine/node-machine.ts';
 export * from './portable/index.ts';
 export { withKubeconfigLocks } from './session/kubeconfig-lock.ts';
-export { storeStatusText } from './store/actions.ts';
 export { Progress } from './terminal/progress.ts';
 export { fitTable } from './terminal/table.ts';
 export { processTerminal } from './terminal/terminal.ts';

@@ -16,7 +16,7 @@ steps:
   - until: { pods: app=lab-engine, ready: 2 }
     within: 90s
   - run: get pods -l app=lab-engine -o jsonpath={.items[*].status.containerStatuses[*].containerID}
-    matches: ^docker://\w+ docker://\w+$
+    matches: ^\w+://\w+ \w+://\w+$
     saveAs: containers
   - fault: kill
     target: docker

@@ -1,11 +1,10 @@
 // `--compose[=PROJECT]`: finds a project by the labels and the variables of its containers.
 import { basename, dirname, join, resolve } from 'node:path';
 import { describeError, Failure } from '@wherry/kubectl/failure';
-import type { Cluster, ClusterSetup, Experiment } from '@wherry/lab';
+import type { Cluster, ClusterSetup } from '@wherry/lab';
 import { composeCluster } from '../compose/compose-cluster.ts';
-import { whyNoGuest } from '../compose/guest.ts';
 import { madeCluster } from '../compose/made/made-cluster.ts';
-import { COMPOSE_LABEL, hasHooks, Project, type Service, variableOf } from '../compose/project.ts';
+import { COMPOSE_LABEL, Project, type Service, variableOf } from '../compose/project.ts';
 import { apiCluster, runWherry } from '../connection/api-cluster.ts';
 import type { Context } from '../context/context.ts';
 import { connectEngine } from '../engine/docker.ts';
@@ -60,21 +59,6 @@ export async function openProject(context: Context, name = defaultProject(contex
       };
     },
   });
-}
-
-/** @throws Failure if the experiment needs a project of its own */
-export async function checkGuest(context: Context, name: string, experiment: Experiment): Promise<void> {
-  const { services } = await findProject(context, name);
-  if (!services.some(({ state }) => state === 'running')) {
-    throw new Failure(`No container of Compose project "${name}" runs: "docker compose ls" lists the projects`);
-  }
-  const nodes = services.filter(({ role }) => role === 'worker').map((worker) => worker.name);
-  const reason = whyNoGuest(experiment, nodes, services.some(hasHooks));
-  if (reason !== undefined) {
-    throw new Failure(
-      `"${experiment.name}" cannot run on Compose project "${name}": ${reason}.\nWith --compose and no name, it gets a project of its own.`,
-    );
-  }
 }
 
 /** Compose's default: the name of the folder that holds its file. */

@@ -1,6 +1,5 @@
-import { parseDuration } from '@wherry/formats';
 import { collect } from '@wherry/kubectl';
-import { type Command, InvalidArgumentError, Option } from 'commander';
+import { type Command, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';
 import { providerOf, type ReachOptions, reachDaemons, targetOf } from '../clusters/open.ts';
 import { clusterOption } from '../clusters/select.ts';
@@ -12,6 +11,7 @@ import type { NodeOptions } from '../pki/node.ts';
 import type { RenewOptions } from '../pki/renew.ts';
 import type { RotateOptions } from '../pki/rotate.ts';
 import type { MemberOptions } from '../pki/store.ts';
+import { validityOption } from '../pki/validity-option.ts';
 import { clusterCommand } from './options.ts';
 
 const USE_CERTS_PHASE = 'use "kubeadm init phase certs" and the files in /etc/kubernetes/pki';
@@ -68,11 +68,7 @@ export const pkiCommands: CommandDefinition = (parent, context) => {
     });
   withPkiFolder(group.command('renew [certificates...]'))
     .description('renew the named certificates (see "pki expiration"), or all of them')
-    .addOption(
-      new Option('--validity <duration>', 'validity period of the new certificates')
-        .argParser(parseValidity)
-        .default(365 * 86_400_000, '8760h'),
-    )
+    .addOption(validityOption())
     .action(async (names: readonly string[], flags: RenewOptions, command) => {
       await reach(command, 'run "kubeadm certs renew all"', { changes: 'kubeconfig', worksWhenDown: true });
       await (await import('../pki/renew.ts')).renewCertificates(context, names, flags);
@@ -87,12 +83,6 @@ export const pkiCommands: CommandDefinition = (parent, context) => {
       await (await import('../pki/rotate.ts')).rotateAuthorities(context, flags, site);
     });
 };
-
-function parseValidity(text: string): number {
-  const ms = parseDuration(text);
-  if (ms === undefined || ms < 1000) throw new InvalidArgumentError('It must be a duration such as 8760h.');
-  return ms;
-}
 
 function withPkiFolder(command: Command): Command {
   return command

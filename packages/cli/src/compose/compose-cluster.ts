@@ -10,7 +10,8 @@ import { composeFaults, fetchHits } from './faults.ts';
 import { composeHealth } from './health.ts';
 import { composeLogs } from './logs.ts';
 import { composeOperations } from './operations.ts';
-import type { Project } from './project.ts';
+import { whyNotForGuest } from './guest.ts';
+import { hasHooks, type Project } from './project.ts';
 import { Ports, reachService } from './reach.ts';
 import { API_PORT, SCHEDULER_PORT, STORE_PORT } from './roles.ts';
 
@@ -56,6 +57,7 @@ function partsOf(context: Context, site: ComposeSite, ports: Ports): Cluster {
   return {
     ...base,
     ...health,
+    whyNotForGuest: async (need) => whyNotForGuest(need, (await project.services()).some(hasHooks)),
     daemons: async () => (await project.daemons()).map(withCount),
     members,
     async status() {

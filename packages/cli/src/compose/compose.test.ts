@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { readDocuments } from '@wherry/client';
 import { expect, test } from 'vitest';
 import { endedWithItsNode } from './container-runs.ts';
-import { whyNoGuest } from './guest.ts';
+import { whyNotForGuest } from './guest.ts';
 import { parseLog } from './logs.ts';
 import { controlPlanePrivileges, flagsOf, plannedDaemons, serverUrl, workerPrivileges } from './made/plan.ts';
 import { daemonsOf, readReport } from './roles.ts';
@@ -68,10 +68,9 @@ test.each([
 });
 
 test.each([
-  [{ kind: 'run', command: 'store compact' }, 'the command "store" would change'],
-  [{ kind: 'run', command: 'daemon kill store-1 --lose-data' }, '--lose-data'],
-  [{ kind: 'fault', request: { kind: 'slow-disk', targets: ['store'] } }, 'needs fault hooks'],
-  [{ kind: 'fault', request: { kind: 'kill-node', targets: ['node-2'] } }, 'it names node-2'],
-])('a guest with the step %j is refused', (step, reason) => {
-  expect(whyNoGuest({ steps: [step] }, ['worker-1'], false)).toContain(reason);
+  [{ command: 'store', verb: 'compact' }, 'would change'],
+  [{ command: 'daemon', verb: 'kill', flags: ['--lose-data'] }, '--lose-data'],
+  ['hooks', 'needs fault hooks'],
+])('a guest that needs %j is refused', (need, reason) => {
+  expect(whyNotForGuest(need, false)).toContain(reason);
 });

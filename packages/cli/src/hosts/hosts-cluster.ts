@@ -94,7 +94,7 @@ async function hostsCluster(
       return {
         isIntact: true,
         hosts: { header: ['MACHINE', 'STATE', 'ADDRESS', 'SSH'], rows },
-        fields: { machines, official: [...new Set(official)].filter((program) => program !== 'containerd') },
+        fields: { machines, official: [...new Set(official)] },
       };
     },
   });

@@ -26,7 +26,7 @@ done
 cd /etc/kubernetes
 server=$(sed -n 's|.*server: https://\([^:]*\).*|\1|p' kubelet.conf)
 address=$({
-  cat /etc/default/kubelet /var/lib/kubelet/kubeadm-flags.env manifests/kube-apiserver.yaml killed-kube-apiserver.yaml |
+  cat /etc/default/kubelet /var/lib/kubelet/kubeadm-flags.env manifests/kube-apiserver.yaml |
     sed -En 's/^[^#]*--(node-ip|advertise-address)[= ]([0-9.]+).*/\2/p'
   ip -4 route get "$(getent ahostsv4 "$server" | awk '{ print $1; exit }')" | sed -n 's/.* src \([0-9.]*\).*/\1/p'
 } | head -n 1)

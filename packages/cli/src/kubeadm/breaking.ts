@@ -3,6 +3,8 @@ import { Failure } from '@wherry/kubectl/failure';
 import {
   beginLoss,
   type Cluster,
+  cutsClients,
+  electedKinds,
   endLoss,
   type FaultStep,
   listLoss,
@@ -19,11 +21,12 @@ import { faultsInForce } from '../state/fault-records.ts';
 import type { Host, Installation } from './installation.ts';
 import type { MachineLogs } from './machine-logs.ts';
 import { BALANCER, type ProgramMember } from './members.ts';
+import { isUnit } from './observe.ts';
 import { beginScript, endScript, halting, killing, type Outage, pausing } from './outages.ts';
 import type { Roster } from './roster.ts';
 
 const POLL_MS = 200;
-/** How long `start` waits for a process. A kubelet whose API server hangs without its store takes more than a minute. */
+/** How long `start` waits for a process. A kubelet backs off if the program has ended before. */
 const START_MS_MAX = 120_000;
 /** For a fault's choice of a leader, which is worth more patience than a sample. */
 const LEADER_SECONDS = 5;
@@ -31,6 +34,10 @@ const LEADER_SECONDS = 5;
 const COMMAND_MS_MAX = 3_600_000;
 
 const POD_RANGES = `cat /etc/cni/net.d/10-containerd-net.conflist | sed -n 's/.*"subnet": *"\\([0-9./]*\\)".*/\\1/p'`;
+/** Below /sys/fs/cgroup. A machine with cgroup v1 has the hierarchy of v2 in a folder there, if at all. */
+const POD_CGROUP = String.raw`
+[ -e /sys/fs/cgroup/cgroup.controllers ] || root=unified/
+sed -n "s|^0::/\(.*pod.*\)/[^/]*\$|$root\1|p" /proc/$1/cgroup`;
 const DEVICE = `ip -o address show to "$1" | awk '{ print $2; exit }'`;
 
 export interface Parts {
@@ -60,7 +67,10 @@ export class Breaking {
       return [name, [address, ...(ranges.match(/\S+/g) ?? [])]] as const;
     };
     const addresses = new Map(await Promise.all(running.map(withRanges)));
-    const network = { addresses, endpoint: installation.endpoint, spared: this.#sshPorts() };
+    const [from = '', to = ''] = request.targets;
+    const isOfClients = request.targets.length > 1 && asUserError(() => cutsClients(members, from, to));
+    const cgroups = isOfClients ? await this.#clientCgroups() : new Map<string, string>();
+    const network = { addresses, cgroups, endpoint: installation.endpoint, spared: this.#sshPorts() };
     return { steps: asUserError(() => planOnMachines(request, members, network, id)), members };
   }
 
@@ -69,10 +79,7 @@ export class Breaking {
       return this.#parts.installation.balancer?.kill();
     }
     const member = await this.#parts.roster.program(name);
-    if (member.program === 'kube-proxy' && (await this.#kubeletOf(member))?.state === 'running') {
-      throw new Failure(`Cannot keep ${name} down, since its kubelet starts it again: pause it instead`);
-    }
-    await this.#begin(member.machine, killing(member.program), this.#msLeft('kill', name));
+    await this.#begin(member.machine, killing(member), this.#msLeft('kill', name));
     await this.#parts.logs.keepUp([member], 0);
   }
 
@@ -83,11 +90,11 @@ export class Breaking {
       await (isGone ? installation.balancer?.start() : undefined);
       return isGone;
     }
-    const member = await roster.program(name);
-    if (member.state === 'paused' || this.#msLeft('kill', member.name) !== undefined) {
+    const member = await roster.programIfAny(name);
+    if (member === undefined || member.state === 'paused' || this.#msLeft('kill', member.name) !== undefined) {
       return false;
     }
-    const isOn = await this.#end(member.machine, killing(member.program));
+    const isOn = await this.#end(member.machine, killing(member));
     if (!isOn && command !== undefined) {
       throw new Failure(`Cannot start ${name}: its machine ${member.machine} is off`);
     }
@@ -101,16 +108,18 @@ export class Breaking {
     if (name === BALANCER) {
       return this.#parts.installation.balancer?.pause();
     }
-    const { machine, program } = await this.#parts.roster.program(name);
-    await this.#begin(machine, pausing(program), this.#msLeft('pause', name));
+    const member = await this.#parts.roster.program(name);
+    await this.#begin(member.machine, pausing(member), this.#msLeft('pause', name));
   }
 
   async resume(name: string): Promise<void> {
     if (name === BALANCER) {
       return this.#parts.installation.balancer?.resume();
     }
-    const { machine, program } = await this.#parts.roster.program(name);
-    await this.#end(machine, pausing(program));
+    const member = await this.#parts.roster.programIfAny(name);
+    if (member !== undefined) {
+      await this.#end(member.machine, pausing(member));
+    }
   }
 
   async killNode(node: string): Promise<undefined> {
@@ -211,17 +220,28 @@ export class Breaking {
     return ends.length === 0 ? undefined : Math.max(...ends) - nowMs;
   }
 
-  async #kubeletOf({ machine }: ProgramMember): Promise<ProgramMember | undefined> {
-    return (await this.#parts.roster.programs()).find((each) => each.machine === machine && each.program === 'kubelet');
+  async #canStartPods(machine: string): Promise<boolean> {
+    const own = (await this.#parts.roster.programs()).filter((each) => each.machine === machine);
+    return own.every(({ kind, state }) => state === 'running' || (kind !== 'kubelet' && kind !== 'containerd'));
+  }
+
+  /** The cgroups of the pods of the schedulers and controller-managers that run, by their members' names. */
+  async #clientCgroups(): Promise<ReadonlyMap<string, string>> {
+    const { roster } = this.#parts;
+    const clients = (await roster.programs()).filter(
+      ({ kind, pid }) => pid !== undefined && electedKinds.includes(kind),
+    );
+    const withCgroup = async ({ name, machine, pid }: ProgramMember) =>
+      [name, (await roster.host(machine).shells.text(POD_CGROUP, [String(pid)])).trim()] as const;
+    return new Map((await Promise.all(clients.map(withCgroup))).filter(([, cgroup]) => cgroup !== ''));
   }
 
   /** So that a fault ends when its daemon has a process again, as on any other cluster. Only a kubelet starts a pod. */
   async #untilRunning(member: ProgramMember): Promise<void> {
     const { clock, signal } = this.#context;
-    const needsKubelet = member.program !== 'kubelet' && member.program !== 'containerd';
     for (const endMs = clock.monotonicMs() + START_MS_MAX; clock.monotonicMs() < endMs;) {
-      const isHopeless = needsKubelet && (await this.#kubeletOf(member))?.state !== 'running';
-      if (isHopeless || (await this.#parts.roster.program(member.name)).state !== 'gone') {
+      const isHopeless = !isUnit(member.program) && !(await this.#canStartPods(member.machine));
+      if (isHopeless || (await this.#parts.roster.programIfAny(member.name))?.state !== 'gone') {
         return;
       }
       await clock.sleep(POLL_MS, signal);

@@ -49,6 +49,8 @@ export interface Installation {
   readonly balancer?: Balancer;
   /** The address at which workers reach several control planes, if it is none of theirs. */
   readonly endpoint?: string | undefined;
+  /** How many the daemon `hollow-nodes` runs. */
+  readonly hollowNodes?: number | undefined;
   /** Its name, its API and its commands. */
   api(context: Context): Cluster;
   /** Which programs are upstream's is found out on the machines. */

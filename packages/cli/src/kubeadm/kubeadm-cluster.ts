@@ -1,17 +1,18 @@
 // A cluster that kubeadm has installed, on the machines of `wherry up --kubeadm` or on hosts that are reached by ssh.
 // All of it is done by scripts on the machines, so it works without the API, and with Wherry's programs as with upstream's.
 import { withoutUndefined } from '@wherry/formats';
-import { storeStatusText } from '@wherry/kubectl';
-import type { Cluster } from '@wherry/lab';
+import { type Cluster, whyLacks } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { withFaults } from '../faults/fault-lifecycle.ts';
 import { Breaking } from './breaking.ts';
 import type { Installation } from './installation.ts';
 import { MachineLogs } from './machine-logs.ts';
+import { FlagChanges } from './manifests.ts';
 import { metricsOf } from './probes.ts';
 import { Roster } from './roster.ts';
 import { installationStatus } from './status.ts';
-import { storedConfigMaps, storeHashes, storeStatuses } from './store.ts';
+import { runStepCommand, stepCommands } from './step-commands.ts';
+import { storedConfigMaps, storeHashes } from './store.ts';
 import { officialVersions } from './versions.ts';
 
 /** A kubelet keeps the log of a container that has ended until the next but one has. That takes at least 10 s. */
@@ -20,6 +21,7 @@ const LOG_AGE_MS_MAX = 5000;
 export function kubeadmCluster(caller: Context, installation: Installation): Cluster {
   const roster = new Roster(installation, caller);
   const logs = new MachineLogs(installation, roster, caller.clock);
+  const flags = new FlagChanges(roster);
   return withFaults(caller, (context) => {
     const api = installation.api(context);
     const breaking = new Breaking(context, { installation, roster, logs, folder: api.folder });
@@ -28,6 +30,7 @@ export function kubeadmCluster(caller: Context, installation: Installation): Clu
       async setup() {
         return { ...installation.setup, ...withoutUndefined({ official: await officialVersions(roster) }) };
       },
+      whyNotForGuest: async (need) => (typeof need === 'string' ? undefined : whyLacks('hosts', need)),
       async daemons() {
         const daemons = await roster.daemons();
         // A run looks at the daemons all the time, and at the logs perhaps only at its end.
@@ -38,13 +41,8 @@ export function kubeadmCluster(caller: Context, installation: Installation): Clu
       status: (isBrief) => installationStatus(installation, roster, isBrief),
       isStarting: (member) => roster.isStarting(member),
       untilHealthy: (members, isWhole) => roster.untilHealthy(context, members, isWhole),
-      async command(words) {
-        if (words.join(' ') !== 'store status') {
-          return api.command(words);
-        }
-        const members = await storeStatuses(roster);
-        return { code: members.every((member) => 'error' in member) ? 1 : 0, output: `${storeStatusText(members)}\n` };
-      },
+      command: (words) =>
+        stepCommands.includes(words[0] ?? '') ? runStepCommand(context, roster, flags, words) : api.command(words),
 
       logs: () => logs.list(),
       async metrics(name) {

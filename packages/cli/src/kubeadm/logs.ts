@@ -1,13 +1,14 @@
 // The logs of a machine's programs: the files of their pods, the journal, and an API server's audit log.
 //
-// Problem: a kubelet deletes the log of a pod whose manifest is gone, and a machine that is off cannot be read at all.
+// Problem: a kubelet deletes the logs of a pod that is gone, and a machine that is off cannot be read at all.
 // Idea: each log is copied into this process as it grows, and is read there. Its cursors count lines.
 import { Failure } from '@wherry/kubectl/failure';
 import type { DaemonLog, LogLines } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import type { Host, LogSource } from './installation.ts';
 import { asJsonLine } from './log-lines.ts';
-import { isUnit, type MachineProgram } from './observe.ts';
+import type { ProgramMember } from './members.ts';
+import { isUnit } from './observe.ts';
 
 /** A copy is brought up to date at most this often. */
 const FRESH_MS = 1000;
@@ -96,11 +97,12 @@ export class LogCopy implements DaemonLog {
   }
 }
 
-export function programLog(host: Host, program: MachineProgram): LogSource {
+export function programLog(host: Host, { program, localName }: ProgramMember): LogSource {
   if (isUnit(program)) {
     return unlessOff(host, journal(host, program));
   }
-  const files = newLines(host, `/var/log/pods/kube-system_${program}-*/${program}/*.log*`);
+  const pod = program === 'coredns' ? `${localName}_` : `${program}-`;
+  const files = newLines(host, `/var/log/pods/kube-system_${pod}*/${program}/*.log*`);
   const join = recordJoiner();
   return unlessOff(host, async () => {
     const { lines, isCut } = await files();

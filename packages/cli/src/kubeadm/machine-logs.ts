@@ -7,8 +7,7 @@ import type { Roster } from './roster.ts';
 
 /** Prints the path of the audit log, if the machine has that file where the API server's pod has it. */
 const AUDIT_PATH = String.raw`
-cd /etc/kubernetes
-path=$(cat manifests/kube-apiserver.yaml killed-kube-apiserver.yaml | sed -n 's/.*--audit-log-path=\(\/[^"'\'' ]*\).*/\1/p')
+path=$(cat /etc/kubernetes/manifests/kube-apiserver.yaml | sed -n 's/.*--audit-log-path=\(\/[^"'\'' ]*\).*/\1/p')
 [ ! -f "$path" ] || printf %s "$path"`;
 
 /** The copies of all logs of an installation. */
@@ -41,9 +40,10 @@ export class MachineLogs {
     }
   }
 
-  async #open({ name, program, machine }: ProgramMember): Promise<readonly LogCopy[]> {
+  async #open(member: ProgramMember): Promise<readonly LogCopy[]> {
+    const { name, program, machine } = member;
     const host = this.#roster.host(machine);
-    const own = new LogCopy(name, programLog(host, program), this.#clock);
+    const own = new LogCopy(name, programLog(host, member), this.#clock);
     const { state, problem } = (await this.#roster.machines()).find((each) => each.name === machine) ?? {};
     const canAudit = program === 'kube-apiserver' && state === 'running' && problem === undefined;
     const path = canAudit ? await host.shells.text(AUDIT_PATH) : '';

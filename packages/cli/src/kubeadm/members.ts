@@ -7,6 +7,8 @@ import { isUnit, type MachineProgram, type MachineStatus, nodePrograms, type Pro
 export interface ProgramMember extends DaemonState {
   readonly program: MachineProgram;
   readonly machine: string;
+  /** Its name on that machine, such as `etcd-control-plane-1`. For DNS and the control plane, that is the name of its pod. */
+  readonly localName: string;
 }
 
 export const BALANCER = 'balancer';
@@ -16,8 +18,11 @@ export const memberState = (state: MachineState): DaemonState['state'] =>
 
 /** @param machines the control planes first, so that `store-2` is on `control-plane-2` */
 export function membersOf(machines: readonly MachineStatus[]): readonly ProgramMember[] {
+  const dns = machines.flatMap(({ programs }) => programs.filter(({ kind }) => kind === 'dns'));
   const members = machines.flatMap((machine, index) =>
-    machine.programs.map((program) => memberOf(machine, program, index + 1)),
+    machine.programs.map((status) =>
+      memberOf(machine, status, 1 + (status.kind === 'dns' ? dns.indexOf(status) : index)),
+    ),
   );
   return members.toSorted((a, b) => order.indexOf(a.program) - order.indexOf(b.program));
 }
@@ -30,15 +35,18 @@ const order: readonly MachineProgram[] = [
   'containerd',
   'kubelet',
   'kube-proxy',
+  'coredns',
+  'hollow-nodes',
 ];
 
 function memberOf(machine: MachineStatus, status: ProgramStatus, number: number): ProgramMember {
   const { program, kind, state, addresses, pid, startedAt, backingOff } = status;
   const isOfNode = nodePrograms.includes(program);
-  const isControlPlane = machine.programs.some((each) => each.program === 'kube-apiserver');
+  const role = machine.programs.some((each) => each.program === 'kube-apiserver') ? 'control-plane' : 'worker';
   return {
-    name: `${kind}-${isOfNode ? machine.name : number}`,
-    aliases: [status.name, isControlPlane ? 'control-plane' : 'worker'],
+    name: nameOf(status, number),
+    localName: status.name,
+    aliases: [status.name, role, ...(kind === 'dns' ? [`dns-${number}`] : [])],
     program,
     kind,
     machine: machine.name,
@@ -47,4 +55,15 @@ function memberOf(machine: MachineStatus, status: ProgramStatus, number: number)
     restarter: isUnit(program) ? `systemd on ${machine.name}` : `the kubelet of ${machine.name}`,
     ...withoutUndefined({ node: isOfNode ? machine.name : undefined, pid: pid || undefined, startedAt, backingOff }),
   };
+}
+
+function nameOf({ name, program, kind, node }: ProgramStatus, number: number): string {
+  if (program === 'hollow-nodes') {
+    return kind;
+  }
+  // The number of a DNS server changes when another one goes, so it is named by the random end of its pod's name.
+  if (program === 'coredns') {
+    return `${kind}-${name.split('-').at(-1)}`;
+  }
+  return `${kind}-${nodePrograms.includes(program) ? node : number}`;
 }

@@ -2,11 +2,18 @@
 import { describeError } from '@wherry/kubectl/failure';
 import { standIns, type UpstreamProgram } from '../daemons/stand-ins.ts';
 import type { Host, MachineState } from './installation.ts';
+import { forEachPod } from './pod-shims.ts';
 
-export type MachineProgram = UpstreamProgram | 'containerd';
+export type MachineProgram = UpstreamProgram | keyof typeof otherKinds;
+
+/** The programs in whose place `--official` puts nothing, and their kinds. */
+const otherKinds = { containerd: 'containerd', coredns: 'dns', 'hollow-nodes': 'hollow-nodes' } as const;
+const kinds: Readonly<Record<MachineProgram, string>> = { ...standIns, ...otherKinds };
+
+export const isUpstreamProgram = (program: string): program is UpstreamProgram => Object.hasOwn(standIns, program);
 
 export interface ProgramStatus {
-  /** For the control plane this is the name of the mirror pod, such as `etcd-control-plane-1`. */
+  /** For the control plane and DNS this is the name of the pod, such as `etcd-control-plane-1`. */
   readonly name: string;
   readonly program: MachineProgram;
   /** As on other clusters: `store` for etcd, `apiserver` for kube-apiserver. */
@@ -17,7 +24,7 @@ export interface ProgramStatus {
   readonly pid: number;
   /** In the form of RFC 3339. */
   readonly startedAt?: string;
-  /** It is a static pod that has no process, and that its kubelet will start. */
+  /** It is a pod that has no process, and that its kubelet will start. */
   readonly backingOff?: true;
   /** Only `examine` finds out these two. */
   readonly healthy: boolean;
@@ -53,10 +60,10 @@ export const listeners: Readonly<Record<UpstreamProgram, { readonly address: str
 };
 
 /** The others are pods. */
-export const isUnit = (program: string): boolean => program === 'kubelet' || program === 'containerd';
+export const isUnit = (program: string): boolean => ['kubelet', 'containerd', 'hollow-nodes'].includes(program);
 
 export const nodePrograms: readonly MachineProgram[] = ['containerd', 'kubelet', 'kube-proxy'];
-const controlPlanePrograms: readonly MachineProgram[] = [
+export const controlPlanePrograms: readonly MachineProgram[] = [
   'etcd',
   'kube-apiserver',
   'kube-scheduler',
@@ -66,13 +73,23 @@ const controlPlanePrograms: readonly MachineProgram[] = [
 /** Has a file for each outage that is in force on a machine. */
 export const OUTAGES = '/var/lib/wherry-outages';
 
+export const HOLLOW_UNIT = '/etc/systemd/system/hollow-nodes.service';
+export const HOLLOW_HEALTH_PORT = 10_261;
+
+const PS = 'LC_ALL=C TZ=UTC ps --sort start_time -o pid=,state=,comm=,lstart=';
+const DNS_PODS = forEachPod(
+  'coredns-[a-z0-9-]+',
+  `echo "pod $pod"; ${PS} --ppid "$shim" | sed -e "/^ *$sandbox /d" -e "s/^ */$pod /"`,
+);
+
 /** A pod of a user's may run a program of the same name, but not in the machine's network namespace. */
 const PROCESSES = `
 ${HAS_KUBEADM_FILES} || echo bare
 [ ! -e /etc/kubernetes/pki/apiserver.crt ] || echo control-plane
-for file in /etc/kubernetes/manifests/* ${OUTAGES}/*; do echo "file \${file##*/}"; done
-pids=$(pgrep --delimiter , --ns 1 --nslist net '^(etcd|kube.*|containerd)$') || exit 0
-LC_ALL=C TZ=UTC ps -p "$pids" --sort start_time -o pid=,state=,comm=,lstart= | sed 's/^ */process /'`;
+for file in /etc/kubernetes/manifests/* ${OUTAGES}/* ${HOLLOW_UNIT}; do [ ! -e "$file" ] || echo "file \${file##*/}"; done
+${DNS_PODS}
+pids=$(pgrep --delimiter , --ns 1 --nslist net '^(etcd|kube.*|containerd|hollow-nodes)$') || exit 0
+${PS} -p "$pids" | sed 's/^ */process /'`;
 
 const PROBE_SECONDS = 3;
 const SCRIPT_MS_MAX = 20_000;
@@ -117,34 +134,41 @@ export function readStatus(
   if (lines.includes('file halt')) {
     return readStatus({ name, address }, 'stopped', isControlPlane, '');
   }
-  const processes = lines.filter((line) => line.startsWith('process ')).map((line) => line.split(/ +/));
-  const statusOf = (program: MachineProgram): ProgramStatus => {
-    const [, pid = '0', code, , ...started] =
-      processes.find((fields) => fields[3] === processName(program) && fields[2] !== 'Z') ?? [];
+  const rows = lines.map((line) => line.split(/ +/));
+  const statusOf = (program: MachineProgram, pod?: string): ProgramStatus => {
+    const isIt = ([tag, , , command]: readonly string[]): boolean =>
+      pod === undefined ? tag === 'process' && command === processName(program) : tag === pod;
+    const [, pid = '0', code, , ...started] = rows.find((fields) => isIt(fields) && fields[2] !== 'Z') ?? [];
+    const isWanted = pod !== undefined || lines.includes(`file ${program}.yaml`);
+    const isHeld = lines.includes(`file kill-${pod ?? program}`);
     const isPaused = state === 'paused' || code === 'T';
     const isRunning = code !== undefined && !isPaused;
-    const listener = program === 'containerd' ? undefined : listeners[program];
+    const listener = isUpstreamProgram(program) ? listeners[program] : undefined;
     const otherState = isPaused ? 'paused' : 'gone';
     return {
-      name: `${program}-${name}`,
+      name: pod ?? `${program}-${name}`,
       program,
-      kind: program === 'containerd' ? program : standIns[program],
+      kind: kinds[program],
       node: name,
       state: isRunning ? 'running' : otherState,
       pid: Number(pid),
       ...(started.length > 0 && { startedAt: new Date(`${started.join(' ')} UTC`).toISOString() }),
-      ...(code === undefined && lines.includes(`file ${program}.yaml`) && { backingOff: true }),
+      ...(code === undefined && isWanted && !isHeld && { backingOff: true }),
       healthy: isRunning && (listener === undefined || lines.includes(`answer ${listener.health} 200`)),
       leader: program === 'etcd' && lines.includes('etcd_server_is_leader 1'),
       addresses: listener === undefined ? [] : [listener.address.replace(/^:/, `${address}:`)],
     };
   };
   const bare = lines.includes('bare');
-  const installed = [
+  const installed: readonly MachineProgram[] = [
     ...nodePrograms,
     ...(isControlPlane || lines.includes('control-plane') ? controlPlanePrograms : []),
+    ...(lines.includes('file hollow-nodes.service') ? (['hollow-nodes'] as const) : []),
   ];
-  const programs = bare ? [statusOf('containerd')] : installed.map(statusOf);
+  // A pod whose sandbox was replaced may have two for a moment.
+  const pods = new Set(rows.flatMap(([tag, pod = '']) => (tag === 'pod' ? pod : [])));
+  const dns = [...pods].toSorted().map((pod) => statusOf('coredns', pod));
+  const programs = bare ? [statusOf('containerd')] : [...installed.map((program) => statusOf(program)), ...dns];
   const etcdMetrics = lines.filter((line) => line.startsWith('etcd_server_')).join('\n');
   return { name, address, state, bare, programs, etcdMetrics };
 }

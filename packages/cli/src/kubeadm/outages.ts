@@ -5,7 +5,9 @@
 // Invariant: the reversal runs at the timer, at the next boot or when the fault is ended, and removes itself. It does no
 // harm if it runs twice, or if the outage never began.
 import { quoted } from '../host/shell-quote.ts';
-import { isUnit, type MachineProgram, OUTAGES, processName } from './observe.ts';
+import type { ProgramMember } from './members.ts';
+import { isUnit, OUTAGES, processName } from './observe.ts';
+import { forEachPod } from './pod-shims.ts';
 
 export interface Outage {
   /** Unique on its machine, and fit for the name of a unit. */
@@ -17,32 +19,41 @@ export interface Outage {
 /** The timer is only for when nobody else ends the fault, and records when. */
 const TIMER_GRACE_SECONDS = 3;
 
-/** A pod of a user's may run a program of the same name, but not in the machine's network namespace. */
-const signal = (name: string, program: MachineProgram): string =>
-  `pkill -${name} --ns 1 --nslist net --exact ${processName(program)} || [ $? = 1 ]`;
+type Victim = Pick<ProgramMember, 'program' | 'localName'>;
 
-export function pausing(program: MachineProgram): Outage {
-  return { name: `pause-${program}`, begin: signal('STOP', program), end: signal('CONT', program) };
+/** A pattern for the name of its pod. */
+const podOf = ({ program, localName }: Victim): string =>
+  program === 'kube-proxy' ? 'kube-proxy-[a-z0-9]{5}' : localName;
+/** A machine may have several DNS servers. */
+const labelOf = ({ program, localName }: Victim): string => (program === 'coredns' ? localName : program);
+
+function signal(name: string, victim: Victim): string {
+  if (victim.program === 'coredns') {
+    const ofContainer = `for pid in $(pgrep --parent "$shim"); do [ "$pid" = "$sandbox" ] || kill -${name} "$pid"; done`;
+    return forEachPod(podOf(victim), ofContainer);
+  }
+  // A pod of a user's may run a program of the same name, but not in the machine's network namespace.
+  return `pkill -${name} --ns 1 --nslist net --exact ${processName(victim.program)} || [ $? = 1 ]`;
 }
 
-export function killing(program: MachineProgram): Outage {
-  const name = `kill-${program}`;
-  const kill = signal('KILL', program);
+export function pausing(victim: Victim): Outage {
+  return { name: `pause-${labelOf(victim)}`, begin: signal('STOP', victim), end: signal('CONT', victim) };
+}
+
+export function killing(victim: Victim): Outage {
+  const { program } = victim;
+  const name = `kill-${labelOf(victim)}`;
+  const kill = signal('KILL', victim);
   if (isUnit(program)) {
     return { name, begin: `${kill}\nsystemctl stop ${program}`, end: `systemctl start --no-block ${program}` };
   }
-  if (program === 'kube-proxy') {
-    // It stays down for as long as its kubelet does.
-    return { name, begin: kill, end: '' };
-  }
-  // The kubelet would restart a static pod, so its manifest is set aside. The kubelet answers that with SIGTERM, which a
-  // stopped process cannot act on.
-  const manifest = `/etc/kubernetes/manifests/${program}.yaml`;
-  const aside = `/etc/kubernetes/killed-${program}.yaml`;
-  const move = (from: string, to: string): string => `if [ -e ${from} ]; then mv ${from} ${to}; fi`;
-  const begin = [signal('STOP', program), move(manifest, aside), kill].join('\n');
-  return { name, begin, end: `${signal('CONT', program)}\n${move(aside, manifest)}` };
+  // A kubelet learns of an exit from the pod's shim, so it restarts nothing while that is stopped. Afterwards it does what
+  // it does after any crash. To take a static pod's manifest away instead would make it wait for the API, which may hang.
+  const toShim = (sent: string): string => forEachPod(podOf(victim), `kill -${sent} "$shim"`);
+  return { name, begin: `${toShim('STOP')}\n${kill}`, end: toShim('CONT') };
 }
+
+const killingKubelet = killing({ program: 'kubelet', localName: 'kubelet' });
 
 /** The first process of each container is a child of its shim, and takes the others with it. */
 const KILL_CONTAINERS = `
@@ -52,8 +63,8 @@ shims=$(pgrep --delimiter , --full '^[^ ]*containerd-shim[^ ]* -namespace k8s.io
 /** What a power failure does to Kubernetes, for a host without a switch. The host must be disconnected first. */
 export const halting: Outage = {
   name: 'halt',
-  begin: `${killing('kubelet').begin}\n${KILL_CONTAINERS}`,
-  end: `[ -e ${OUTAGES}/kill-kubelet ] || ${killing('kubelet').end}`,
+  begin: `${killingKubelet.begin}\n${KILL_CONTAINERS}`,
+  end: `[ -e ${OUTAGES}/kill-kubelet ] || ${killingKubelet.end}`,
 };
 
 const fileOf = ({ name }: Outage): string => `${OUTAGES}/${name}`;

@@ -1,7 +1,7 @@
 // Questions to the programs of a machine. curl asks them there, since most listen on its loopback only.
 import type { Host } from './installation.ts';
 import type { ProgramMember } from './members.ts';
-import { listeners, type MachineProgram } from './observe.ts';
+import { HOLLOW_HEALTH_PORT, isUpstreamProgram, listeners, type MachineProgram } from './observe.ts';
 
 const CURL = `curl --silent --show-error --fail --insecure --noproxy '*'`;
 
@@ -23,6 +23,7 @@ const metricsUrls: Readonly<Partial<Record<MachineProgram, string>>> = {
   'kube-scheduler': 'https://127.0.0.1:10259/metrics',
   'kube-controller-manager': 'https://127.0.0.1:10257/metrics',
   'kube-proxy': 'http://127.0.0.1:10249/metrics',
+  'hollow-nodes': `http://127.0.0.1:${HOLLOW_HEALTH_PORT}/metrics`,
 };
 
 /** The line of its metrics with which a program says that it leads. */
@@ -42,7 +43,7 @@ export async function leads(host: Host, { program, state }: ProgramMember, secon
 }
 
 export async function isHealthy(host: Host, { program, state }: ProgramMember): Promise<boolean> {
-  if (state !== 'running' || program === 'containerd') {
+  if (state !== 'running' || !isUpstreamProgram(program)) {
     return state === 'running';
   }
   return succeeds(host, `${CURL} --max-time ${HEALTH_SECONDS} "$1"`, [listeners[program].health]);

@@ -50,16 +50,24 @@ export class Roster {
   }
 
   async programs(): Promise<readonly ProgramMember[]> {
-    return membersOf(await this.machines());
+    const { hollowNodes } = this.#installation;
+    return membersOf(await this.machines()).map((member) =>
+      member.kind === 'hollow-nodes' && hollowNodes !== undefined ? { ...member, hollowNodes } : member,
+    );
   }
 
   /** @throws Failure if there is no such daemon */
   async program(name: string): Promise<ProgramMember> {
-    const found = (await this.programs()).find((member) => member.name === name || member.aliases?.[0] === name);
+    const found = await this.programIfAny(name);
     if (found === undefined) {
       throw new Failure(`There is no daemon "${name}" on these machines`);
     }
     return found;
+  }
+
+  /** A DNS server is known only while its pod exists, and its machine is on. */
+  async programIfAny(name: string): Promise<ProgramMember | undefined> {
+    return (await this.programs()).find((member) => member.name === name || member.localName === name);
   }
 
   async daemons(): Promise<readonly DaemonState[]> {
@@ -73,7 +81,7 @@ export class Roster {
       const isSilent = machines.some(({ name, problem }) => name === member.machine && problem !== undefined);
       return { ...member, leader: !isSilent && (await leads(this.host(member.machine), member, seconds)) };
     };
-    return [...(await Promise.all(membersOf(machines).map(withRole))), ...(await this.balancers())];
+    return [...(await Promise.all((await this.programs()).map(withRole))), ...(await this.balancers())];
   }
 
   async balancers(): Promise<readonly Member[]> {

@@ -1,7 +1,7 @@
 import type { ClusterStatus } from '@wherry/lab';
 import type { Installation } from './installation.ts';
 import { membersOf } from './members.ts';
-import { examine, problemsOf } from './observe.ts';
+import { examine, isUpstreamProgram, problemsOf } from './observe.ts';
 import type { Roster } from './roster.ts';
 import { type VersionedProgram, withVersions } from './versions.ts';
 
@@ -16,12 +16,14 @@ export async function installationStatus(
     isBrief ? status.programs : withVersions(roster.host(status.name), status),
   );
   const programs: readonly VersionedProgram[] = (await Promise.all(versioned)).flat();
-  const daemons = membersOf(observed).flatMap(({ name, machine, program }) => {
-    const found = programs.filter((each) => each.node === machine && each.program === program);
+  const daemons = membersOf(observed).flatMap(({ name, localName }) => {
+    const found = programs.filter((each) => each.name === localName);
     const leader = roles.some((member) => member.name === name && member.leader);
     return found.map((status) => ({ ...status, name, leader }));
   });
-  const official = daemons.filter(({ implementation }) => implementation === 'official').map(({ program }) => program);
+  const official = daemons.flatMap(({ implementation, program }) =>
+    implementation === 'official' && isUpstreamProgram(program) ? program : [],
+  );
   const machines = observed.map(({ name, address, state, bare }) => ({ name, address, state, bare }));
   const { notes = [], isIntact, ...described } = await installation.describe({ machines, official });
   const silent = observed.filter(({ problem }) => problem !== undefined).flatMap(problemsOf);

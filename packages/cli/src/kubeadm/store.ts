@@ -30,16 +30,25 @@ interface Status {
   readonly errors?: readonly string[];
 }
 
-async function ask<T>(roster: Roster, { name, machine, pid, state }: ProgramMember, words: string[]): Promise<T> {
+export async function etcdctl(
+  roster: Roster,
+  { name, machine, pid, state }: ProgramMember,
+  words: string[],
+): Promise<string> {
   if (state !== 'running') {
     throw new Error(`${name} is ${state}`);
   }
-  const text = await roster.host(machine).shells.text(ETCDCTL, [String(pid), ...words]);
-  // The IDs of members have 64 bits.
-  return JSON.parse(text.replace(/("(?:member_id|leader)":)(\d+)/g, '$1"$2"')) as T;
+  return roster.host(machine).shells.text(ETCDCTL, [String(pid), ...words]);
 }
 
-const membersOfStore = async (roster: Roster) => (await roster.programs()).filter(({ program }) => program === 'etcd');
+export async function ask<T>(roster: Roster, member: ProgramMember, words: string[]): Promise<T> {
+  const text = await etcdctl(roster, member, words);
+  // The IDs of members have 64 bits.
+  return JSON.parse(text.replace(/("(?:member_id|leader|ID)":)(\d+)/g, '$1"$2"')) as T;
+}
+
+export const membersOfStore = async (roster: Roster) =>
+  (await roster.programs()).filter(({ program }) => program === 'etcd');
 
 /** With the fields of `wherry store status -o json`. */
 export async function storeStatuses(roster: Roster) {

@@ -1,6 +1,6 @@
 // Whose program each process of a machine is, and its version. An upgrade changes both, so the processes are asked.
 import type { Host } from './installation.ts';
-import type { MachineStatus, ProgramStatus } from './observe.ts';
+import { isUpstreamProgram, type MachineStatus, type ProgramStatus } from './observe.ts';
 import type { Roster } from './roster.ts';
 
 export interface VersionedProgram extends ProgramStatus {
@@ -52,10 +52,10 @@ const OFFICIAL_VERSION = `case $(readlink /proc/$1/exe) in '' | */node) ;; *) /p
  * @returns undefined if all are Wherry's
  */
 export async function officialVersions(roster: Roster): Promise<Readonly<Record<string, string>> | undefined> {
-  const found = new Map<string, string | undefined>([['containerd', undefined]]);
+  const found = new Map<string, string | undefined>();
   for (const { name, programs, problem } of await roster.machines()) {
     for (const { program, pid } of problem === undefined ? programs : []) {
-      if (pid > 0 && !found.has(program)) {
+      if (pid > 0 && isUpstreamProgram(program) && !found.has(program)) {
         found.set(program, versionIn(await roster.host(name).shells.text(OFFICIAL_VERSION, [String(pid)])));
       }
     }

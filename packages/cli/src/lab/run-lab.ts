@@ -1,6 +1,5 @@
 import { seededRandom } from '@wherry/daemon';
 import { formatDuration, omit, withoutUndefined } from '@wherry/formats';
-import { Failure } from '@wherry/kubectl/failure';
 import {
   allSteps,
   type Cluster,
@@ -12,14 +11,12 @@ import {
   journaledCluster,
   killsEngine,
   ManifestRecord,
-  missingFlags,
   parseSettings,
   playExperiment,
   type RunOptions,
   reachOf,
   rejectRanges,
   type StepResult,
-  sizeOf,
 } from '@wherry/lab';
 import { mitigatedNote } from '@wherry/presets';
 import { loadSimulation } from '../bundles/simulation.ts';
@@ -30,10 +27,16 @@ import { requireOwnEngine } from '../engine/crash.ts';
 import { shellWord } from '../host/shell-quote.ts';
 import { requireCgroups } from '../processes/limit-faults.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { readConfig } from '../state/stored-config.ts';
-import { clusterNameFor, experimentOf, findExperimentFile, isExperimentFile } from './experiments.ts';
+import {
+  clusterNameFor,
+  type ExperimentFile,
+  experimentOf,
+  findExperimentFile,
+  isExperimentFile,
+} from './experiments.ts';
 import { effectsOn, type Host, namespaceOf, requireConsent } from './guest/consent.ts';
 import { withEveryEnding } from './guest/endings.ts';
+import { fitToHost } from './guest/fit-to-host.ts';
 import { withOwnCluster } from './guest/own-cluster.ts';
 import { type Stay, withVisit } from './guest/visit.ts';
 import { hostCpus } from './host-cpus.ts';
@@ -62,7 +65,6 @@ import {
   makesItsCluster,
   namedCluster,
   officialComponentsOf,
-  requireFittingHost,
   requireRunnable,
 } from './where.ts';
 
@@ -72,6 +74,30 @@ const PROGRESS_EVERY_MS = 5_000;
 export async function runLab(context: Context, given: string, flags: RunFlags): Promise<void> {
   const name = flags.simulate ? given : onRealProcesses(context, given);
   const file = findExperimentFile(context, name);
+  const { experiment, run } = await prepare(context, name, file, flags);
+  requireRunnable(context, experiment, flags);
+  if (flags.simulate) {
+    return runSimulated(context, experiment, run);
+  }
+  const host = await hostOf(context, flags);
+  if (host === undefined) {
+    return withEveryEnding(context, (inner) =>
+      makesItsCluster(flags) ? runOnOwn(inner, experiment, run) : runOnNamed(inner, host, experiment, run),
+    );
+  }
+  const text = await fitToHost(context, host, { ...file, experiment }, flags);
+  const guest = text === file.text ? { experiment, run } : await prepare(context, name, { ...file, text }, flags);
+  const reach = reachOf(guest.experiment, { manifests: guest.run.inputs.manifests, namespace: namespaceOf(host) });
+  await requireConsent(context, host, await effectsOn(context, host, reach), flags.yes === true);
+  await withEveryEnding(context, (inner) => runOnNamed(inner, host, guest.experiment, guest.run));
+}
+
+async function prepare(
+  context: Context,
+  name: string,
+  file: ExperimentFile,
+  flags: RunFlags,
+): Promise<{ readonly experiment: Experiment; readonly run: RunRequest }> {
   const settings = orFailure(() => parseSettings(flags.set ?? []));
   orFailure(() => rejectRanges(settings, () => experimentOf(file)));
   const values = Object.fromEntries(settings.map(({ name, values: [value = ''] }) => [name, value]));
@@ -100,41 +126,7 @@ export async function runLab(context: Context, given: string, flags: RunFlags): 
     written,
     secretParameters,
   };
-  requireRunnable(context, experiment, flags);
-  if (flags.simulate) {
-    return runSimulated(context, experiment, run);
-  }
-  const host = await hostOf(context, flags);
-  if (host !== undefined) {
-    await askHost(context, host, experiment, run);
-  }
-  await withEveryEnding(context, (inner) =>
-    makesItsCluster(flags) ? runOnOwn(inner, experiment, run) : runOnNamed(inner, host, experiment, run),
-  );
-}
-
-/** @throws Failure unless the experiment fits a cluster that it did not make, and may do there what it does */
-async function askHost(context: Context, host: Host, experiment: Experiment, run: RunRequest): Promise<void> {
-  const { flags, inputs } = run;
-  await requireFittingHost(context, experiment, flags);
-  const size = await sizeOfHost(context, flags);
-  const missing = size === undefined ? [] : missingFlags(size, experiment.cluster);
-  if (missing.length > 0) {
-    throw new Failure(
-      `${host.name.replace(/^c/, 'C')} is too small for this experiment: it needs ${missing.join(' ')}`,
-    );
-  }
-  const reach = reachOf(experiment, { manifests: inputs.manifests, namespace: namespaceOf(host) });
-  await requireConsent(context, host, await effectsOn(context, host, reach), flags.yes === true);
-}
-
-/** @returns undefined if it is not known here, as for a cluster inside a container, which is checked there */
-async function sizeOfHost(context: Context, flags: RunFlags): Promise<Parameters<typeof missingFlags>[0] | undefined> {
-  if (flags.cluster !== undefined && kindOf(context, flags) === 'processes') {
-    return readConfig(clusterLayout(context.home, flags.cluster));
-  }
-  const daemons = await (await namedCluster(context, flags, '')).daemons();
-  return daemons.length === 0 ? undefined : sizeOf(daemons);
+  return { experiment, run };
 }
 
 async function runOnOwn(context: Context, experiment: Experiment, run: RunRequest): Promise<void> {

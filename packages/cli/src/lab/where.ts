@@ -9,7 +9,6 @@ import type { FailureChanges } from '@wherry/presets';
 import { providerEvenIfDamaged, providerOf, targetOf } from '../clusters/open.ts';
 import { type OtherClusterFlags, otherCluster, otherClusterWords, otherKind } from '../clusters/select.ts';
 import { apiCluster } from '../connection/api-cluster.ts';
-import { resourcePrefix } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { rejectDisplaced } from '../daemons/origin.ts';
 import { parseOfficial } from '../official/outside-programs.ts';
@@ -87,15 +86,6 @@ export function requireRunnable(context: Context, experiment: Experiment, flags:
   if (kind === 'processes') {
     const { official } = (flags.cluster !== undefined && readConfig(clusterLayout(context.home, flags.cluster))) || {};
     checkOfficialExperiment(context, experiment, chosenComponents(flags.official, official));
-  }
-}
-
-/** @throws Failure if the running cluster that the flags name lacks what others of its kind have */
-export async function requireFittingHost(context: Context, experiment: Experiment, flags: RunFlags): Promise<void> {
-  if (kindOf(context, flags) === 'compose') {
-    const { cluster, compose } = flags;
-    const project = cluster === undefined ? String(compose) : resourcePrefix(clusterLayout(context.home, cluster));
-    await (await import('../clusters/compose-project.ts')).checkGuest(context, project, experiment);
   }
 }
 

@@ -137,14 +137,15 @@ export async function ensureBalancer(cluster: MachineCluster): Promise<void> {
   ];
   const ports = [{ inner: API_PORT, port: record.port }, ...published];
   const clients = await clientsSetting(cluster.docker, record.prefix);
-  const wanted = JSON.stringify([args, ports, ...clients]);
+  const settings = [...clients, ...(record.tuning?.unreadyFallback ? ['WHERRY_UNREADY_FALLBACK=true'] : [])];
+  const wanted = JSON.stringify([args, ports, ...settings]);
   const found = await unlessMissing(balancer.container.inspect());
   if (found?.Config.Labels[PORTS_LABEL] !== wanted) {
     if (found !== undefined) await balancer.container.remove({ force: true });
     await create(cluster, balancer, {
       // The image may be that of an earlier release, and so may its script.
       Entrypoint: ['sh', '-c', readFileSync(join(cluster.context.root, BALANCER_SCRIPT), 'utf8'), 'balancer.sh'],
-      Env: [...clients],
+      Env: settings,
       Cmd: args,
       User: 'haproxy',
       StopSignal: 'SIGKILL',

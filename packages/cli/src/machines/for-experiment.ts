@@ -3,6 +3,7 @@ import type { Context } from '../context/context.ts';
 import { parseOfficial } from '../official/outside-programs.ts';
 import type { WantedCluster } from '../specs/wanted-cluster.ts';
 import type { ClusterLayout } from '../state/layout.ts';
+import { startHollowNodes } from './hollow-nodes.ts';
 import { tuningFor } from './tuning.ts';
 import { upMachines } from './up.ts';
 
@@ -12,5 +13,13 @@ export async function upForExperiment(context: Context, layout: ClusterLayout, w
   const tuning = tuningFor(wanted, parseOfficial(flags.official));
   const controlPlanes = Math.max(shape.stores, shape.apiservers, shape.schedulers, shape.controllerManagers);
   const progress = new Progress(context.terminal, context.clock);
-  await upMachines(context, layout, { ...flags, kubeadm: true, controlPlanes, nodes: shape.nodes, tuning }, progress);
+  const settings = { ...flags, kubeadm: true, controlPlanes, nodes: shape.nodes, tuning } as const;
+  const { cluster } = await upMachines(context, layout, settings, progress);
+  if (shape.hollowNodes > 0) {
+    await progress.step(
+      'starting the hollow nodes',
+      () => startHollowNodes(cluster.machine('control-plane-1'), tuning),
+      () => 'the hollow nodes are Ready',
+    );
+  }
 }

@@ -35,6 +35,7 @@ export function machinesCluster(given: MachineCluster): Cluster {
       resume: () => balancer.resume(),
     },
     endpoint: controlPlanes.length > 1 ? balancer.address : undefined,
+    hollowNodes: record.tuning?.hollowNodes,
     api: (inner) => folderCluster(inner, layout),
     setup: { profile, failures, mitigations },
     describe: (seen) => describeMachines(cluster, seen),

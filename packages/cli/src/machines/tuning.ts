@@ -12,6 +12,10 @@ export interface Tuning extends FailureSettings {
   readonly profile: 'upstream' | 'fast';
   /** The values by the flags' names, which have no dashes. A list is separated by commas. */
   readonly flags: Readonly<Record<UpstreamProgram, Readonly<Record<string, string>>>>;
+  readonly hollowNodes?: number;
+  readonly hollowFlags?: readonly string[];
+  /** The file has one API server, which its clients reach however unready it is. So the balancer must let them. */
+  readonly unreadyFallback?: boolean;
 }
 
 export const AUDIT_POLICY = '/etc/kubernetes/audit-policy.yaml';
@@ -49,6 +53,12 @@ export function tuningFor(wanted: WantedCluster, official: readonly UpstreamProg
     profile,
     failures: shape.failures,
     mitigations: shape.mitigations,
+    hollowNodes: shape.hollowNodes,
+    hollowFlags: [
+      ...failureFlagsFor('hollow-nodes', shape),
+      ...Object.entries(ofFile['hollow-nodes'] ?? {}).map(([name, value]) => `--${name}=${value}`),
+    ],
+    unreadyFallback: shape.apiservers === 1,
     flags: {
       etcd: flagsOf('etcd', official.includes('etcd') ? [] : [JSON_LOG]),
       'kube-apiserver': flagsOf('kube-apiserver', [

@@ -18,15 +18,18 @@ const DAY_MS = 86_400_000;
 
 /** Prints when each certificate expires, soonest first. */
 export async function showExpiration(context: Context, options: PkiFolderOptions): Promise<void> {
-  const all = [...(await listTree(requireAuthorities(context, options)))];
-  const nowMs = context.clock.now();
+  const all = await listTree(requireAuthorities(context, options));
+  context.terminal.out(expirationTable(all, context.clock.now()));
+}
+
+export function expirationTable(all: readonly CertificateInfo[], nowMs: number): string {
   const row = ({ name, endsAtMs, signedBy }: CertificateInfo) => {
     const leftMs = endsAtMs - nowMs;
     const left = leftMs > DAY_MS ? `${Math.floor(leftMs / DAY_MS)}d` : leftMs > 0 ? formatDuration(leftMs) : 'expired';
     return [name, new Date(endsAtMs).toISOString(), left, signedBy ?? ''];
   };
-  const rows = all.sort((a, b) => a.endsAtMs - b.endsAtMs).map(row);
-  context.terminal.out(table(['CERTIFICATE', 'EXPIRES', 'RESIDUAL TIME', 'CERTIFICATE AUTHORITY'], rows));
+  const rows = all.toSorted((a, b) => a.endsAtMs - b.endsAtMs).map(row);
+  return table(['CERTIFICATE', 'EXPIRES', 'RESIDUAL TIME', 'CERTIFICATE AUTHORITY'], rows);
 }
 
 /** @param names the certificates to renew; if empty, all except the CAs */

@@ -42,7 +42,7 @@ export async function showStatus(site: StoreSite, output?: 'json'): Promise<void
 
 type StatusOrError = MemberStatus | { readonly endpoint: string; readonly error: string };
 
-export function storeStatusText(members: readonly StatusOrError[]): string {
+function storeStatusText(members: readonly StatusOrError[]): string {
   const header = ['MEMBER', 'ENDPOINT', 'ROLE', 'REVISION', 'TERM', 'INDEX', 'APPLIED', 'SIZE', 'VERSION', 'ERRORS'];
   return table(header, members.map(statusRow));
 }

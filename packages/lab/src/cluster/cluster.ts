@@ -17,6 +17,7 @@ import type { PodStep } from '../faults/plan.ts';
 import type { FaultPlan, Faults } from '../faults/record.ts';
 import type { FaultRequest } from '../faults/request.ts';
 import type { Visit } from '../load/traffic.ts';
+import type { Need } from '../members/capabilities.ts';
 import type { DaemonState, Member } from '../members/member.ts';
 import type { DaemonLog } from '../record/daemon-log.ts';
 import type { ClusterInternals } from './internals.ts';
@@ -29,6 +30,8 @@ export interface Cluster {
   /** It holds the record of faults, and is `{{folder}}` in the commands of experiments. */
   readonly folder: string;
   setup(): Promise<ClusterSetup>;
+  /** Why a run that has not made this cluster cannot do this on it, although its kind can, as the end of a sentence. */
+  whyNotForGuest?(need: Need): Promise<string | undefined>;
 
   // Its members.
 

@@ -3,7 +3,7 @@ import type { Fault } from '@wherry/daemon';
 import type { Member } from '../members/member.ts';
 import type { PacketLoss } from './packet-loss.ts';
 import type { FaultRequest } from './request.ts';
-import { select, withMachines } from './select.ts';
+import { cutsClients, select, withMachines } from './select.ts';
 
 export type LinkStep =
   | { readonly act: 'lose'; readonly member: string; readonly loss: PacketLoss }
@@ -24,9 +24,11 @@ const isApiClient = (member: Member): boolean => !['store', 'apiserver'].include
  */
 export function linkSteps(request: FaultRequest, members: readonly Member[], id: string): readonly LinkStep[] {
   const [from = '', to = ''] = request.targets;
-  const first = select(members, withMachines(members, from));
-  if (from === to) return meshSteps(request, select(members, withMachines(members, from)), id);
-  const second = select(members, withMachines(members, to)).filter((member) => !first.includes(member));
+  const isOfClients = cutsClients(members, from, to);
+  const endOf = (target: string) => select(members, isOfClients ? target : withMachines(members, target));
+  const first = endOf(from);
+  if (from === to) return meshSteps(request, first, id);
+  const second = endOf(to).filter((member) => !first.includes(member));
   if (second.length === 0) throw new Error(`"${to}" has no daemon other than "${from}"`);
   const senders = second.some(isApiClient) ? withBalancer(members, first, second) : first;
   const receivers = first.some(isApiClient) ? withBalancer(members, second, first) : second;

@@ -12,7 +12,10 @@ export interface PacketLoss {
   readonly local?: { readonly port: number; readonly directions: readonly ('to' | 'from')[] };
   /** Drop packets of the connections that processes of one group open to these peers (`address:port`) on this host. */
   readonly connections?: {
+    /** It is also the mark of those connections. */
     readonly group: number;
+    /** If given, the processes are those of these cgroups of v2, whatever their group. The paths are below /sys/fs/cgroup. */
+    readonly cgroups?: readonly string[];
     readonly peers: readonly string[];
     readonly directions: readonly ('in' | 'out')[];
   };
@@ -32,7 +35,7 @@ const RANDOM_END = 2 ** 32;
  */
 export function beginLoss(loss: PacketLoss, forMs: number): string {
   const { fault, from = [], to = [], device, percent = 100 } = loss;
-  const { group, peers = [], directions = [] } = loss.connections ?? {};
+  const { group, cgroups, peers = [], directions = [] } = loss.connections ?? {};
   const timeout = `timeout ${Math.ceil(forMs / 1000)}s`;
   const limit = Math.round((percent * RANDOM_END) / 100);
   const drop = limit === RANDOM_END ? 'counter drop' : `meta random < ${limit} counter drop`;
@@ -47,7 +50,8 @@ export function beginLoss(loss: PacketLoss, forMs: number): string {
       ...(device === undefined ? [] : [`${way} "${device}"`]),
     ].map((match) => `${match} ${verdict}`);
   // An arriving packet has no owner, so the connection is marked as a packet leaves.
-  const marks = peers.map((peer) => `meta skgid ${group} ${endpoint('d', peer)} ct mark set ${group}`);
+  const owners = cgroups?.map(inCgroup) ?? [`meta skgid ${group}`];
+  const marks = owners.flatMap((owner) => peers.map((peer) => `${owner} ${endpoint('d', peer)} ct mark set ${group}`));
   const marked = directions.flatMap((direction) =>
     peers.map((peer) => `ct mark ${group} ${endpoint(direction === 'in' ? 's' : 'd', peer)} ${verdict}`),
   );
@@ -70,6 +74,10 @@ export function beginLoss(loss: PacketLoss, forMs: number): string {
     '}',
   ].join('\n');
 }
+
+/** The kernel counts the level from the root of the hierarchy, which under cgroup v1 is the folder `unified`. */
+const inCgroup = (path: string): string =>
+  `socket cgroupv2 level ${path.replace(/^unified\//, '').split('/').length} "${path}"`;
 
 /** Matches a packet's source or destination. */
 function endpoint(end: 's' | 'd', peer: string): string {

@@ -1,15 +1,21 @@
 // Faults on the machines that kubeadm has installed. Their targets mean what they do in the simulation's `topology: kubeadm`.
 import type { Member } from '../members/member.ts';
+import { DOCKER } from './links.ts';
 import type { PacketLoss } from './packet-loss.ts';
-import { type FaultStep, planFault } from './plan.ts';
+import { type FaultStep, killsEngine, planFault } from './plan.ts';
 import { checkRequest, type FaultRequest } from './request.ts';
-import { killable, select, sidesOf } from './select.ts';
+import { cutsClients, electedKinds, killable, running, select, sidesOf } from './select.ts';
 
 const ETCD_CLIENT_PORT = 2379;
+const API_PORT = 6443;
+/** For the connections of a client that is cut off. No program of Kubernetes uses this range of connection marks. */
+const CLIENT_MARK = 0x77_68_00;
 
 export interface MachineNetwork {
   /** Of each machine that is on, by its name: its IP address, and the range of its pods. */
   readonly addresses: ReadonlyMap<string, readonly string[]>;
+  /** Of the pod of each scheduler and controller-manager, by its name. Only a fault that `cutsClients` needs them. */
+  readonly cgroups: ReadonlyMap<string, string>;
   /** The balancer by which workers reach several control planes. */
   readonly endpoint?: string | undefined;
   /** The ports of ssh, by which the fault is ended. */
@@ -28,6 +34,12 @@ export function planOnMachines(
 ): readonly FaultStep[] {
   checkRequest(request);
   const { kind, targets } = request;
+  if (killsEngine(request)) {
+    return killSteps(killable(members, 'containerd').filter(({ aliases }) => aliases?.includes('worker')));
+  }
+  if (kind === 'partition' && targets[1] === DOCKER) {
+    return hangSteps(request, members);
+  }
   switch (kind) {
     case 'kill':
       return killSteps(killable(members, targets[0] ?? ''));
@@ -54,19 +66,53 @@ export function planOnMachines(
   }
 }
 
-/** kube-proxy is a DaemonSet's pod, and stays down only if its kubelet has died before it. */
 function killSteps(found: readonly Member[]): readonly FaultStep[] {
-  const proxies = found.filter(({ kind }) => kind === 'proxy');
-  const others = found.filter(({ kind }) => kind !== 'proxy');
-  if (proxies.some((proxy) => !others.some(({ kind, node }) => kind === 'kubelet' && node === proxy.node))) {
-    throw new Error('Cannot keep kube-proxy down, since its kubelet starts it again: pause it instead');
+  if (found.length === 0) {
+    throw new Error('No worker has a containerd that runs');
   }
-  // Steps are undone from the last to the first, and a kubelet must be back before the static pods can be.
-  const rank = ({ kind }: Member): number => Number(kind === 'kubelet') + 2 * Number(kind === 'proxy');
+  // Steps are undone from the last to the first. A kubelet must be back before its pods can be, and a containerd that starts
+  // gives up the pods that are still held.
+  const rank = ({ kind }: Member): number => Number(kind === 'kubelet') - Number(kind === 'containerd');
   return found.toSorted((a, b) => rank(a) - rank(b)).map(({ name }) => ({ act: 'kill', member: name }));
 }
 
-type Loss = Pick<PacketLoss, 'from' | 'to' | 'local'>;
+/** A machine's engine is its containerd, which only its kubelet uses. Containers run on while it is paused. */
+function hangSteps({ targets: [from = ''], oneWay }: FaultRequest, members: readonly Member[]): readonly FaultStep[] {
+  const nodes = select(members, from).flatMap(({ kind, node }) => (kind === 'kubelet' ? (node ?? []) : []));
+  if (nodes.length === 0 || oneWay) {
+    throw new Error(`Only a kubelet can be cut off from "${DOCKER}", and on machines only in both directions`);
+  }
+  const engines = running(members, nodes.map((node) => `containerd-${node}`).join());
+  return engines.map(({ name }) => ({ act: 'pause', member: name }));
+}
+
+type Loss = Pick<PacketLoss, 'from' | 'to' | 'local' | 'connections'>;
+
+/** A scheduler and a controller-manager share their machine's address with all its programs, and are told by their cgroups. */
+function clientLosses(
+  sides: readonly (readonly Member[])[],
+  oneWay: boolean,
+  network: MachineNetwork,
+): Map<string, Loss> {
+  const clients = sides.flat().filter(({ kind }) => electedKinds.includes(kind));
+  const sends = sides[0]?.some((member) => clients.includes(member));
+  const directions = oneWay ? ([sends ? 'out' : 'in'] as const) : (['out', 'in'] as const);
+  const found = new Map<string, Loss>();
+  for (const [machine, own] of Map.groupBy(clients, ({ machine = '' }) => machine)) {
+    const cgroups = own.map(({ name }) => {
+      const cgroup = network.cgroups.get(name);
+      if (cgroup === undefined) {
+        throw new Error(`Cannot cut off ${name}: it does not run, or its machine has no cgroups of v2`);
+      }
+      return cgroup;
+    });
+    const servers = [network.addresses.get(machine)?.[0], network.endpoint].filter((each) => each !== undefined);
+    const group = own.reduce((mark, { kind }) => mark + 2 ** electedKinds.indexOf(kind), CLIENT_MARK);
+    const peers = servers.map((address) => `${address}:${API_PORT}`);
+    found.set(machine, { connections: { group, cgroups, peers, directions } });
+  }
+  return found;
+}
 
 /** What each machine drops, by its name. */
 function losses(request: FaultRequest, members: readonly Member[], network: MachineNetwork): Map<string, Loss> {
@@ -82,6 +128,9 @@ function losses(request: FaultRequest, members: readonly Member[], network: Mach
   };
 
   const [first, second] = sidesOf(members, from, to);
+  if (cutsClients(members, from, to)) {
+    return clientLosses([first, second], oneWay, network);
+  }
   const shared = machinesOf(first).filter((machine) => isOn(second, machine));
   if (from === to) {
     const all = machinesOf(select(members, from));

@@ -248,7 +248,7 @@ export function needOfFault({ kind, targets }: Pick<FaultRequest, 'kind' | 'targ
     return 'engine';
   }
   if (second === 'docker') {
-    return 'engine-link';
+    return kind === 'partition' ? 'engine-link' : 'hooks';
   }
   return kind !== 'slow-cpu' && first.startsWith('pods/') ? 'pods' : faultNames[kind].needs;
 }

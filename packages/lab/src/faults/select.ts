@@ -37,12 +37,28 @@ export function withMachines(members: readonly Member[], target: string): string
   return [...new Set([target, ...machines])].join(',');
 }
 
+/** The clients of the API that run beside it on a control plane. */
+export const electedKinds: readonly string[] = ['scheduler', 'controller-manager'];
+
+/** Whether a link fault is between some of those and all API servers. It then hits no other program of their machines. */
+export function cutsClients(members: readonly Member[], from: string, to: string): boolean {
+  const areClients = (target: string) => select(members, target).every(({ kind }) => electedKinds.includes(kind));
+  const isApi = (target: string) => {
+    const named = select(members, target).filter(({ kind }) => kind !== 'balancer');
+    return members.every((member) => named.includes(member) === (member.kind === 'apiserver'));
+  };
+  return to !== 'docker' && ((areClients(from) && isApi(to)) || (areClients(to) && isApi(from)));
+}
+
 /**
  * The two ends of a link fault, with all daemons of their machines. A machine that has both counts as the first's, unless
  * that leaves nothing of the second. If all machines have both, the ends are only the daemons that were named.
  */
 export function sidesOf(members: readonly Member[], from: string, to: string): [readonly Member[], readonly Member[]] {
   const without = (all: readonly Member[], others: readonly Member[]) => all.filter((each) => !others.includes(each));
+  if (cutsClients(members, from, to)) {
+    return [select(members, from), select(members, to)];
+  }
   const first = select(members, withMachines(members, from));
   const second = select(members, withMachines(members, to));
   if (without(second, first).length > 0) {

@@ -8,20 +8,20 @@ export type Capability =
   | 'nodes'
   /** It can drop the packets between daemons. */
   | 'links'
-  /** It can cut a scheduler or a controller-manager off from the API, and nothing else with it. */
-  | 'client-links'
-  /** DNS and its other add-ons are daemons, and a proxy that is killed stays down. */
+  /** It has the daemons of metrics-server, the ingress controller and the other add-ons beside DNS. */
   | 'add-ons'
   /** Its daemons can break their own disks, clocks, caches and requests. */
   | 'hooks'
   /** It can limit a daemon's CPU and memory. */
   | 'limits'
+  /** Also those of a node's daemons. */
+  | 'node-limits'
   /** It can pause and disconnect single pods. */
   | 'pods'
   | 'pod-cpu'
-  /** It can kill the Docker engine. */
+  /** It can kill the container engine. */
   | 'engine'
-  /** It can break the connection between a kubelet and its engine. */
+  /** It can cut the connection between a kubelet and its engine. */
   | 'engine-link'
   /** It can give a member of the store another address. */
   | 'addresses'
@@ -38,4 +38,5 @@ export type Capability =
   | 'simulation';
 
 /** A capability, or a command of `wherry` that a step runs. */
-export type Need = Capability | { readonly command: string; readonly verb?: string | undefined };
+export type Need =
+  Capability | { readonly command: string; readonly verb?: string | undefined; readonly flags?: readonly string[] };

@@ -57,10 +57,10 @@ const simulation: KindRow = {
     metrics: true,
     nodes: true,
     links: true,
-    'client-links': true,
     'add-ons': true,
     hooks: true,
     limits: true,
+    'node-limits': true,
     pods: true,
     'pod-cpu': 'the programs of simulated pods take no time',
     engine: 'a simulated node has no Docker engine',
@@ -98,10 +98,20 @@ const processes: KindRow = {
   lacksCommands: {},
 };
 
-const compose: KindRow = { ...processes, place: 'on docker-compose (--compose)', short: 'compose' };
+const compose: KindRow = {
+  ...processes,
+  place: 'on docker-compose (--compose)',
+  short: 'compose',
+  has: {
+    ...processes.has,
+    'node-limits': "Docker limits whole containers, and a node's daemons share one with its pods",
+  },
+};
 
 const FROM_OUTSIDE = 'the programs that kubeadm installs are only killed, paused and cut off from outside';
 const BY_KUBEADM = 'kubeadm manages its programs and their files';
+
+const READING_COMMANDS = ['store status', 'store hashkv', 'pki expiration'];
 
 const machines: KindRow = {
   place: "on kubeadm's machines (--kubeadm)",
@@ -109,22 +119,31 @@ const machines: KindRow = {
   has: {
     ...processes.has,
     topology: true,
-    'client-links': "a scheduler and a controller-manager use their own machine's API server, as its other programs do",
-    'add-ons': 'kube-proxy, DNS and the other add-ons are pods there, which a kubelet starts again at once',
+    'add-ons': 'of the add-ons, only kube-proxy and DNS count as daemons there',
     hooks: FROM_OUTSIDE,
     limits: FROM_OUTSIDE,
+    'node-limits': FROM_OUTSIDE,
     pods: FROM_OUTSIDE,
     'pod-cpu': FROM_OUTSIDE,
-    engine: FROM_OUTSIDE,
-    'engine-link': FROM_OUTSIDE,
     addresses: FROM_OUTSIDE,
-    'hollow-nodes': 'all its nodes are machines',
   },
   lacksCommands: { store: BY_KUBEADM, pki: BY_KUBEADM, up: BY_KUBEADM, down: BY_KUBEADM },
-  hasSubcommands: ['store status'],
+  hasSubcommands: [
+    ...READING_COMMANDS,
+    ...['store move-leader', 'store member', 'pki renew'],
+    ...['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'].map((name) => `up --${name}-arg`),
+  ],
 };
 
-const hosts: KindRow = { ...machines, place: 'on VMs and other hosts (--vagrant, --hosts)', short: 'hosts' };
+const LASTS = 'what it changes would not end by itself, and a guest must be able to leave at any moment';
+
+const hosts: KindRow = {
+  place: 'on VMs and other hosts (--vagrant, --hosts)',
+  short: 'hosts',
+  has: { ...machines.has, 'hollow-nodes': 'a guest installs no program there' },
+  lacksCommands: { store: LASTS, pki: LASTS, up: LASTS, down: LASTS },
+  hasSubcommands: READING_COMMANDS,
+};
 
 const ONLY_API = 'Wherry reaches only the API of that cluster';
 
@@ -137,10 +156,10 @@ const api: KindRow = {
     metrics: ONLY_API,
     nodes: ONLY_API,
     links: ONLY_API,
-    'client-links': ONLY_API,
     'add-ons': ONLY_API,
     hooks: ONLY_API,
     limits: ONLY_API,
+    'node-limits': ONLY_API,
     pods: ONLY_API,
     'pod-cpu': ONLY_API,
     engine: ONLY_API,

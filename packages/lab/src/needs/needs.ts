@@ -2,7 +2,8 @@
 import { ownValue } from '@wherry/formats';
 import { isFlood } from '../clients/loop.ts';
 import { allSteps, type Experiment, hasLimits, type Step } from '../experiments/experiment.ts';
-import { type FaultRequest, needOfFault } from '../faults/request.ts';
+import { type FaultRequest, faultNames, needOfFault } from '../faults/request.ts';
+import { hollowNumberOf } from '../faults/select.ts';
 import type { Need } from '../members/capabilities.ts';
 import { needsOfCommand } from '../steps/command-line.ts';
 import { needsOfCondition } from '../steps/conditions.ts';
@@ -73,7 +74,7 @@ export function* needsOf({ cluster, steps }: Needing): Generator<readonly [subje
   for (const step of all) {
     yield* needsOfStep(step);
     if (step.kind === 'fault') {
-      yield* needsOfTargets(step.request, cluster?.topology !== undefined);
+      yield* needsOfTargets(step.request);
     }
   }
   if (all.some(({ kind }) => kind === 'traffic') && all.some(hasInlineProgram)) {
@@ -95,19 +96,21 @@ function needsOfStep(step: Step): readonly (readonly [subject: string, need: Nee
     : [];
 }
 
-/** @param sharesMachines whether the file says that a daemon stands for its machine */
-function* needsOfTargets({ kind, targets }: FaultRequest, sharesMachines: boolean): Generator<readonly [string, Need]> {
+function* needsOfTargets({ kind, targets }: FaultRequest): Generator<readonly [string, Need]> {
   const subject = `the fault "${kind}" on ${targets.join(' and ')}`;
-  const names = (pattern: RegExp) => targets.some((target) => target.split(',').some((name) => pattern.test(name)));
-  if (names(/^(dns|metrics-server|local-path|ingress|vertical-pod-autoscaler)\b/)) {
+  const names = targets.flatMap((target) => target.split(','));
+  if (names.some((name) => /^(metrics-server|local-path|ingress|vertical-pod-autoscaler)\b/.test(name))) {
     yield [subject, 'add-ons'];
   }
-  if (kind === 'kill' && names(/^proxy\b/) && !names(/^kubelet\b/)) {
-    yield [subject, 'add-ons'];
+  if (
+    faultNames[kind].needs === 'limits' &&
+    names.some((name) => /^(kubelet|proxy|local-path|node-|worker)/.test(name))
+  ) {
+    yield [subject, 'node-limits'];
   }
-  const isOfClient = names(/^(scheduler|controller-manager)\b/) && names(/^(apiserver|balancer)\b/);
-  if (targets.length > 1 && isOfClient && !sharesMachines) {
-    yield [subject, 'client-links'];
+  // Hollow nodes share one process, so only that can silence a single one.
+  if (names.some((name) => hollowNumberOf(name) !== undefined)) {
+    yield [subject, 'hooks'];
   }
 }
 

@@ -66,7 +66,9 @@ function substitute(
 
 /** The command itself, and for `fault add` what its fault needs. */
 export function needsOfCommand(line: string): readonly Need[] {
-  const [command = '', verb, kind = '', ...targets] = splitArguments(line);
+  const words = splitArguments(line);
+  const [command = '', verb, kind = '', ...targets] = words;
+  const flags = words.filter((word) => word.startsWith('--'));
   const addsFault = command === 'fault' && verb === 'add' && isFaultName(kind);
-  return addsFault ? [{ command }, needOfFault({ kind, targets })] : [{ command, verb }];
+  return addsFault ? [{ command }, needOfFault({ kind, targets })] : [{ command, verb: verb?.split('=')[0], flags }];
 }

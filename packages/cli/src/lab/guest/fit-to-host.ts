@@ -1,0 +1,52 @@
+import { Failure } from '@wherry/kubectl/failure';
+import { type Experiment, missingFlags, nodeStandIns, obstacleForGuest, sizeOf, withNodeNames } from '@wherry/lab';
+import type { Context } from '../../context/context.ts';
+import { clusterLayout } from '../../state/layout.ts';
+import { readConfig } from '../../state/stored-config.ts';
+import { kindOf, namedCluster, type RunFlags } from '../where.ts';
+import type { Host } from './consent.ts';
+
+/**
+ * @returns the file's text, with the names of that cluster's nodes
+ * @throws Failure unless the experiment fits the cluster, which it did not make
+ */
+export async function fitToHost(
+  context: Context,
+  host: Host,
+  { text, experiment }: { readonly text: string; readonly experiment: Experiment },
+  flags: RunFlags,
+): Promise<string> {
+  const subject = host.name.replace(/^c/, 'C');
+  function requireSize(size: Parameters<typeof missingFlags>[0] | undefined): void {
+    const missing = size === undefined ? [] : missingFlags(size, experiment.cluster);
+    if (missing.length > 0) {
+      throw new Failure(`${subject} is too small for this experiment: it needs ${missing.join(' ')}`);
+    }
+  }
+  if (flags.cluster !== undefined && kindOf(context, flags) === 'processes') {
+    // A cluster inside a container has no such file here, and is checked there.
+    requireSize(readConfig(clusterLayout(context.home, flags.cluster)));
+    return text;
+  }
+  const cluster = await namedCluster(context, flags, '');
+  if (flags.kubeconfig !== undefined) {
+    return text;
+  }
+  const daemons = await cluster.daemons();
+  if (daemons.every(({ state }) => state === 'gone')) {
+    throw new Failure(`${subject} does not run`);
+  }
+  const obstacle = await obstacleForGuest(cluster, experiment);
+  if (obstacle !== undefined) {
+    throw new Failure(
+      `"${experiment.name}" cannot be a guest on ${host.name}: ${obstacle.reason}.\nThat concerns ${obstacle.subject}. "wherry lab list" shows where it gets a cluster of its own.`,
+    );
+  }
+  requireSize(sizeOf(daemons));
+  const standIns = nodeStandIns(daemons);
+  const fitted = withNodeNames(text, standIns);
+  if (fitted !== text) {
+    context.terminal.err(`In this run, ${[...standIns].map(([name, node]) => `${name} is ${node}`).join(', ')}`);
+  }
+  return fitted;
+}
