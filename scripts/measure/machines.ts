@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatDuration, omit } from '@wherry/formats';
 import { describePrograms, type Experiment, isTime } from '@wherry/lab';
-import { type MeasuredRun, medianFigure } from '../../packages/cli/src/lab/measured.ts';
+import { type MeasuredRun, medianFigure } from '../../packages/clusters/src/lab/measured.ts';
 import { repository } from '../../tests/harness/repository.ts';
 import { run } from '../../tests/harness/run.ts';
 import { testFolder } from '../../tests/harness/test-folder.ts';

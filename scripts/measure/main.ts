@@ -2,7 +2,7 @@
 import { parseArgs } from 'node:util';
 import { messageOf } from '@wherry/formats';
 import type { Experiment } from '@wherry/lab';
-import { measuredFile } from '../../packages/cli/src/lab/measured.ts';
+import { measuredFile } from '../../packages/clusters/src/lab/measured.ts';
 import { ensurePackages } from '../../tests/harness/debian.ts';
 import { repository } from '../../tests/harness/repository.ts';
 import { machineExperiments, measureOnMachines } from './machines.ts';

@@ -1,7 +1,7 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Experiment } from '@wherry/lab';
-import { clusterNameFor } from '../../packages/cli/src/lab/experiments.ts';
+import { clusterNameFor } from '../../packages/clusters/src/lab/experiments.ts';
 import { repository } from '../../tests/harness/repository.ts';
 import { inCheckout, OwnMachine } from '../../tests/lab/own-machine.ts';
 import type { Summary } from './records.ts';

@@ -11,16 +11,16 @@ import {
   obstacleOn,
   type RunResult,
 } from '@wherry/lab';
-import { allExperiments } from '../../packages/cli/src/lab/experiments.ts';
+import { checkOfficialExperiment } from '../../packages/cli/src/processes/official-faults.ts';
+import { chosenComponents } from '../../packages/cli/src/state/official.ts';
+import { allExperiments } from '../../packages/clusters/src/lab/experiments.ts';
 import {
   contentHash,
   currentFacts,
   type MeasuredRun,
   officialRuns,
   readRuns,
-} from '../../packages/cli/src/lab/measured.ts';
-import { checkOfficialExperiment } from '../../packages/cli/src/processes/official-faults.ts';
-import { chosenComponents } from '../../packages/cli/src/state/official.ts';
+} from '../../packages/clusters/src/lab/measured.ts';
 import { repository } from '../../tests/harness/repository.ts';
 
 /** What `wherry lab run -o json` prints, as far as a record needs it. */

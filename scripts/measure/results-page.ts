@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { omit } from '@wherry/formats';
 import { type Agreement, describePrograms, type Experiment, factRows, isVerdict } from '@wherry/lab';
-import { type MeasuredRun, measuredFile } from '../../packages/cli/src/lab/measured.ts';
+import { type MeasuredRun, measuredFile } from '../../packages/clusters/src/lab/measured.ts';
 import { repository } from '../../tests/harness/repository.ts';
 import { acceptedDifferences } from '../../tests/lab/differences.ts';
 import { machinesSection } from './machines.ts';

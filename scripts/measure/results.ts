@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import type { Experiment } from '@wherry/lab';
-import { measuredFile } from '../../packages/cli/src/lab/measured.ts';
+import { measuredFile } from '../../packages/clusters/src/lab/measured.ts';
 import { repository } from '../../tests/harness/repository.ts';
 import { playAlone } from './play.ts';
 import {

@@ -4,9 +4,9 @@ import { promisify } from 'node:util';
 import { getOrInsert } from '@wherry/formats';
 import { type Command, Help, type Option } from 'commander';
 import { programFile } from '../../packages/cli/src/bundles/programs.ts';
-import type { Context } from '../../packages/cli/src/context/context.ts';
 import { createProgram } from '../../packages/cli/src/program.ts';
 import { daemonKinds } from '../../packages/cli/src/state/daemon-spec.ts';
+import type { Context } from '../../packages/clusters/src/context/context.ts';
 
 export const referencePath = 'docs/reference/commands.md';
 

@@ -6,7 +6,7 @@ import { parseArgs } from 'node:util';
 import { bundledLibraries, licenseNotices } from '../../packages/cli/src/bundles/license-notices.ts';
 import { releaseVersion, versionWithCommit } from '../../packages/cli/src/bundles/release-version.ts';
 import { replaceFiles } from '../../packages/cli/src/bundles/replace-files.ts';
-import { WRITTEN_FILES } from '../../packages/cli/src/host/written-files.ts';
+import { WRITTEN_FILES } from '../../packages/clusters/src/host/written-files.ts';
 import { SITE_MARKER } from '../../packages/playground/src/course/site.ts';
 import { root } from './browser-bundle.ts';
 import { brokenLinks, type Files } from './manual/links.ts';

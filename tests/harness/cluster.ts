@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { daemonStatuses } from '../../packages/cli/src/daemons/health.ts';
 import { observeDaemons } from '../../packages/cli/src/daemons/records.ts';
-import { clusterLayout } from '../../packages/cli/src/state/layout.ts';
+import { clusterLayout } from '../../packages/clusters/src/state/layout.ts';
 import { logsIn, reportDaemonLogs } from './daemon-logs.ts';
 import { ensureBusybox } from './debian.ts';
 import { eventually } from './eventually.ts';

@@ -8,7 +8,7 @@ import { powerOff } from '../../packages/cli/src/lifecycle/containerd.ts';
 import { removeFolder } from '../../packages/cli/src/lifecycle/remove-folder.ts';
 import { ensureNodeImages } from '../../packages/cli/src/nodes/containerd.ts';
 import { containerdConfigFiles } from '../../packages/cli/src/specs/containerd.ts';
-import { clusterLayout, containerdFiles } from '../../packages/cli/src/state/layout.ts';
+import { clusterLayout, containerdFiles } from '../../packages/clusters/src/state/layout.ts';
 import { systemClock } from '../../packages/daemon/src/index.ts';
 import { architectureOf, sandboxImage } from '../../packages/images/src/index.ts';
 import { eventually } from './eventually.ts';

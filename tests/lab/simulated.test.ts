@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { bugs, mitigations } from '@wherry/presets';
 import { afterAll, expect, test } from 'vitest';
-import { officialRuns } from '../../packages/cli/src/lab/measured.ts';
+import { officialRuns } from '../../packages/clusters/src/lab/measured.ts';
 import { repository } from '../harness/repository.ts';
 import { run } from '../harness/run.ts';
 import { testFolder } from '../harness/test-folder.ts';

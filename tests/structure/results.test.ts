@@ -1,7 +1,7 @@
 // The records of the lab's experiments, and the page that is made from them. tests/lab plays the experiments.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { measuredFile, readRuns } from '../../packages/cli/src/lab/measured.ts';
+import { measuredFile, readRuns } from '../../packages/clusters/src/lab/measured.ts';
 import { differingFacts, isCurrent, ownRunsFile } from '../../scripts/measure/records.ts';
 import { countSymptoms, recordedResults, resultsFile, resultsPage } from '../../scripts/measure/results-page.ts';
 import { acceptedDifferences, acceptedFacts } from '../lab/differences.ts';

@@ -10,7 +10,7 @@ const exceptions = {
   'apiserver/src/audit/audit-log.ts': 'a log',
   'cli/src/host/spawn-detached.ts': 'a log',
   'cli/src/lifecycle/restart-exited.ts': 'a log',
-  'cli/src/lab/guest/journal-file.ts': 'a log, whose reader passes over a torn line',
+  'clusters/src/lab/guest/journal-file.ts': 'a log, whose reader passes over a torn line',
   'cli/src/clusters/on-host.ts': 'copies of logs',
   'kubelet/src/logs/log-copy.ts': "containers' logs",
   'kubelet/src/runtime/cri/log-rotation.ts': "containers' logs",

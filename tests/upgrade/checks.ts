@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { FORMAT_VERSION_MAX } from '../../packages/cli/src/state/format-version.ts';
+import { FORMAT_VERSION_MAX } from '../../packages/clusters/src/state/format-version.ts';
 import { eventually } from '../harness/eventually.ts';
 import { backup, cluster, startAsReleased, unpack, up } from './release.ts';
 import { storedObjects } from './stored-objects.ts';

@@ -2,8 +2,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { resources } from '@wherry/api';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { stateOf } from '../../packages/cli/src/host/process-identity.ts';
-import { FORMAT_VERSION_MAX } from '../../packages/cli/src/state/format-version.ts';
+import { stateOf } from '../../packages/clusters/src/host/process-identity.ts';
+import { FORMAT_VERSION_MAX } from '../../packages/clusters/src/state/format-version.ts';
 import { LATEST_RELEASE } from '../../scripts/release/readiness.ts';
 import { eventually } from '../harness/eventually.ts';
 import {

@@ -1,20 +1,18 @@
 import { realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { checkFormat, layoutAt, VISIT_VARIABLE } from '@wherry/clusters/home';
 import { systemClock, systemRandom } from '@wherry/daemon';
 import { CommandError, nodeMachine, normalizeArguments, processTerminal } from '@wherry/kubectl';
 import { Exit, Failure } from '@wherry/kubectl/failure';
 import { DEFAULT_CLUSTER } from '@wherry/presets';
 import { takesClusterName } from './clusters/choosing-a-cluster.ts';
 import { fitError } from './context/columns.ts';
-import type { Context } from './context/context.ts';
 import { failureText } from './context/failure-text.ts';
 import { adviceForHabit } from './context/habits.ts';
 import { rejectCopy } from './daemons/origin.ts';
-import { VISIT_VARIABLE } from './lab/guest/visit-variable.ts';
 import { createProgram } from './program.ts';
-import { checkFormat } from './state/format-version.ts';
-import { layoutAt } from './state/layout.ts';
 
 /** The conventional exit code after SIGINT. */
 const INTERRUPTED = 130;
@@ -82,7 +80,11 @@ try {
     const run = () => program.parseAsync(normalizeArguments(words, program), { from: 'user' });
     await (visit === undefined
       ? run()
-      : (await import('./lab/guest/restore-daemons.ts')).noteDaemons(context, visit, run));
+      : (await import('@wherry/clusters/lab')).noteDaemons(
+          (await import('./clusters/for-lab.ts')).labContext(context),
+          visit,
+          run,
+        ));
   }
 } catch (error) {
   process.exitCode = report(error);
@@ -90,7 +92,7 @@ try {
 
 function connectInVisit(folder: string): Context['machine']['connect'] {
   return async (...given) => {
-    const { connectWithJournal } = await import('./lab/guest/journaled-connection.ts');
+    const { connectWithJournal } = await import('@wherry/clusters/lab');
     return connectWithJournal(context, folder, ...given);
   };
 }

@@ -1,8 +1,8 @@
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import { nodeMachine } from '@wherry/kubectl';
 import { expect, it } from 'vitest';
-import type { Context } from './context/context.ts';
 import { createProgram } from './program.ts';
 
 it.each(['engine', 'a-service-with-a-name-of-more-than-thirty-characters'])(

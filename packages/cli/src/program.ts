@@ -1,3 +1,5 @@
+import type { Context } from '@wherry/clusters/home';
+import { checkFormat, clusterLayout } from '@wherry/clusters/home';
 import { Command, Help } from 'commander';
 import { explainName, fillInName, takesClusterName } from './clusters/choosing-a-cluster.ts';
 import { warnAboutHollowNodes } from './clusters/open.ts';
@@ -5,10 +7,7 @@ import type { ClusterFlag } from './commands/options.ts';
 import { commands, commandsByUse } from './commands/registry.ts';
 import { envtestCommand, withClusterCommand } from './commands/with-cluster.ts';
 import { fitError } from './context/columns.ts';
-import type { Context } from './context/context.ts';
 import { adviceForHabit } from './context/habits.ts';
-import { checkFormat } from './state/format-version.ts';
-import { clusterLayout } from './state/layout.ts';
 
 /** Builds the command tree. No command's implementation is loaded until it runs. */
 export function createProgram(context: Context): Command {

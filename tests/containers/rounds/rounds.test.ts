@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { requestProbe } from '../../../packages/cli/src/daemons/health.ts';
 import { type DaemonRecord, observeDaemons } from '../../../packages/cli/src/daemons/records.ts';
 import { flagValue } from '../../../packages/cli/src/state/daemon-spec.ts';
-import { clusterLayout } from '../../../packages/cli/src/state/layout.ts';
+import { clusterLayout } from '../../../packages/clusters/src/state/layout.ts';
 import { Cluster } from '../../harness/cluster.ts';
 import { DEADLINE_MS } from '../../harness/deadline.ts';
 import { eventually } from '../../harness/eventually.ts';

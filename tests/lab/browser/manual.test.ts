@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { ensureSite } from '../../../packages/cli/src/bundles/site.ts';
-import { siteServer } from '../../../packages/cli/src/console/site-server.ts';
+import { siteServer } from '../../../packages/cli/src/course/site-server.ts';
 import { launchChromium } from '../../harness/chromium.ts';
 import { repository } from '../../harness/repository.ts';
 

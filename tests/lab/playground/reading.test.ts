@@ -2,7 +2,7 @@
 import { compareRuns, readExperiment, renderComparison, renderReport, stepMs } from '@wherry/lab';
 import { simulate } from '@wherry/simulation/lab';
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { pageAssets } from '../../../packages/cli/src/lab/runs.ts';
+import { pageAssets } from '../../../packages/clusters/src/lab/runs.ts';
 import { repository } from '../../harness/repository.ts';
 import { cutTexts, startSite } from './site.ts';
 

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { requestProbe } from '../../../packages/cli/src/daemons/health.ts';
 import { observeDaemons } from '../../../packages/cli/src/daemons/records.ts';
-import { clusterLayout } from '../../../packages/cli/src/state/layout.ts';
+import { clusterLayout } from '../../../packages/clusters/src/state/layout.ts';
 import { DEADLINE_MS } from '../../harness/deadline.ts';
 import { credentialsIn } from '../../harness/kubeconfig-credentials.ts';
 import { ApiClient } from '../apiserver/api-client.ts';

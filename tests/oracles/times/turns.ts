@@ -5,7 +5,7 @@ import { setTimeout } from 'node:timers/promises';
 import { systemClock } from '@wherry/daemon';
 import { hasCode } from '@wherry/formats';
 import { measureLoad } from '@wherry/lab';
-import { hostCpus } from '../../../packages/cli/src/lab/host-cpus.ts';
+import { hostCpus } from '../../../packages/clusters/src/lab/host-cpus.ts';
 
 /** A cluster that waits needs about a quarter of a core. */
 export const CLUSTERS_MAX = 2 * availableParallelism();

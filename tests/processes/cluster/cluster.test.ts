@@ -3,7 +3,7 @@ import { hash } from 'node:crypto';
 import { rmSync, writeFileSync } from 'node:fs';
 import { resources } from '@wherry/api';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { identify, stateOf } from '../../../packages/cli/src/host/process-identity.ts';
+import { identify, stateOf } from '../../../packages/clusters/src/host/process-identity.ts';
 import { Cluster, onEtcd } from '../../harness/cluster.ts';
 import { eventually, holds } from '../../harness/eventually.ts';
 import { longTimers } from '../../harness/long-timers.ts';

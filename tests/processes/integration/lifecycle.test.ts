@@ -4,7 +4,7 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
-import { stateOf } from '../../../packages/cli/src/host/process-identity.ts';
+import { stateOf } from '../../../packages/clusters/src/host/process-identity.ts';
 import { Cluster, onEtcd } from '../../harness/cluster.ts';
 import { eventually } from '../../harness/eventually.ts';
 import { repository } from '../../harness/repository.ts';

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { identify, signalProcess } from '../../../packages/cli/src/host/process-identity.ts';
-import { type ListedProcess, listProcesses } from '../../../packages/cli/src/host/process-list.ts';
+import { identify, signalProcess } from '../../../packages/clusters/src/host/process-identity.ts';
+import { type ListedProcess, listProcesses } from '../../../packages/clusters/src/host/process-list.ts';
 import { packCheckout } from '../../harness/npm-pack.ts';
 import { succeed } from '../../harness/run.ts';
 import { testFolder } from '../../harness/test-folder.ts';

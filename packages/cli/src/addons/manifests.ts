@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ApiObject, Service } from '@wherry/api';
 import { type ApiClient, readDocuments } from '@wherry/client';
+import type { Context } from '@wherry/clusters/home';
 import { type EnsureOptions, ensureObjects } from '@wherry/presets/addons';
-import type { Context } from '../context/context.ts';
 
 export interface AddonContext extends Pick<Context, 'root'>, EnsureOptions {
   /** The address of the Service kube-dns, if not that of its manifest. */

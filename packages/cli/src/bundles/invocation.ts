@@ -1,8 +1,8 @@
 import { realpathSync } from 'node:fs';
 import { delimiter, join, relative, sep } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { shellWord } from '@wherry/clusters/home';
 import { findProgram } from '@wherry/daemon';
-import type { Context } from '../context/context.ts';
-import { shellWord } from '../host/shell-quote.ts';
 
 type Installation = Pick<Context, 'root' | 'environment'>;
 

@@ -10,8 +10,8 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { lineFor } from '@wherry/clusters/home';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { lineFor } from '../host/written-files.ts';
 import { replaceFiles } from './replace-files.ts';
 
 let root: string;

@@ -1,10 +1,9 @@
 import { existsSync, rmdirSync, statSync } from 'node:fs';
 import { cp, mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { isAsWritten, lineFor, pathsIn, readWritten, saveWritten, unlessCode } from '@wherry/clusters/home';
 import { keepCopy } from '@wherry/daemon';
 import type { Say } from '../host/generated-file.ts';
-import { unlessCode } from '../host/unless-code.ts';
-import { isAsWritten, lineFor, pathsIn, readWritten, saveWritten } from '../host/written-files.ts';
 import { type ReleaseFile, writeFiles } from './release.ts';
 
 /**

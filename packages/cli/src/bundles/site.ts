@@ -3,7 +3,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
-import type { Context } from '../context/context.ts';
+import type { Context } from '@wherry/clusters/home';
 import { runProgram } from '../host/run-program.ts';
 import { ensureCached } from './build.ts';
 import { bundleCache } from './cache-folders.ts';

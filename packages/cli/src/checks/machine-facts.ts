@@ -1,10 +1,10 @@
 import { accessSync, constants, existsSync, readdirSync, readFileSync, statfsSync, watch } from 'node:fs';
 import { dirname } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { unlessCode } from '@wherry/clusters/home';
 import { findSystemProgram } from '@wherry/daemon';
 import { describeError, Failure, hasCode } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
-import { unlessCode } from '../host/unless-code.ts';
 import type { Cgroups, Disk, Firewall, PacketFilters, Resolver } from './machine-checks.ts';
 
 const CGROUP = '/sys/fs/cgroup';

@@ -1,7 +1,8 @@
 // Whether packets with pod addresses pass between a node and the others. It needs no API: the kubelet's routes name them.
+
+import type { Context } from '@wherry/clusters/home';
 import { commandRunner, type RunCommand } from '@wherry/daemon';
 import { familyOf, formatIpNumber, OVERLAY_DEVICES, OVERLAY_PORT, parseIpBlock, ROUTE_PROTOCOL } from '@wherry/formats';
-import type { Context } from '../context/context.ts';
 import { KUBELET_PORT } from '../specs/node-specs.ts';
 import { type Check, fail, ok, warn } from './check.ts';
 import { connectArguments } from './connect-script.ts';

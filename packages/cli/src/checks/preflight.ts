@@ -1,8 +1,9 @@
 // The part of `wherry doctor` that `up` runs.
+
+import type { Context } from '@wherry/clusters/home';
 import { commandRunner } from '@wherry/daemon';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { readOuterRanges } from '../nodes/taken-ranges.ts';
 import { type ClusterConfig, clusterCidrFlag, nodeNetwork } from '../state/config.ts';
 import { type Check, describeCheck, fail, ok } from './check.ts';

@@ -1,8 +1,8 @@
 // Most commands choose a cluster by --name, kubectl's by a kubeconfig, and "lab run" by --cluster.
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { shellWord } from '@wherry/clusters/home';
 import type { Command } from 'commander';
-import type { Context } from '../context/context.ts';
-import { shellWord } from '../host/shell-quote.ts';
 
 export function takesClusterName(command: Command): boolean {
   // The --name of `expose` means something else.

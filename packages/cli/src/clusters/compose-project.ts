@@ -1,17 +1,16 @@
 // `--compose[=PROJECT]`: finds a project by the labels and the variables of its containers.
 import { basename, dirname, join, resolve } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { hasRecord, layoutAt } from '@wherry/clusters/home';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type { Cluster, ClusterSetup } from '@wherry/lab';
 import { composeCluster } from '../compose/compose-cluster.ts';
 import { madeCluster } from '../compose/made/made-cluster.ts';
 import { COMPOSE_LABEL, Project, type Service, variableOf } from '../compose/project.ts';
 import { apiCluster, runWherry } from '../connection/api-cluster.ts';
-import type { Context } from '../context/context.ts';
 import { connectEngine } from '../engine/docker.ts';
 import { describeEndpoint, findEndpoint } from '../engine/endpoint.ts';
 import { outsideFolder } from '../faults/outside.ts';
-import { hasRecord } from '../state/folder-contents.ts';
-import { layoutAt } from '../state/layout.ts';
 
 /** The commands that take `--compose` in the place of a kubeconfig. */
 const COMMANDS_OF_DAEMONS = ['status', 'daemon', 'node', 'fault'];

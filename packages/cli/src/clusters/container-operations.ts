@@ -2,6 +2,7 @@
 import { createReadStream } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import { ensureImages } from '@wherry/images';
 import { Exit, Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
@@ -12,7 +13,6 @@ import type { ClusterContainer } from '../container/cluster-container.ts';
 import { dialIn } from '../container/exec.ts';
 import { hostPorts } from '../container/record.ts';
 import { printWrapped } from '../context/columns.ts';
-import type { Context } from '../context/context.ts';
 import { dockerThrough, type EngineInfo } from '../engine/docker.ts';
 import { acceptsAnyClient } from '../engine/loopback-ports.ts';
 import * as checks from '../operations/doctor.ts';

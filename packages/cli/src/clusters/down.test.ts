@@ -13,15 +13,12 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { clusterLayout, identify, stateOf, withLock, writeLocation } from '@wherry/clusters/home';
 import { systemClock } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { findOrigin, rejectCopy } from '../daemons/origin.ts';
 import { writeRecord } from '../daemons/records.ts';
-import { identify, stateOf } from '../host/process-identity.ts';
 import { defaultPorts } from '../state/config.ts';
-import { clusterLayout } from '../state/layout.ts';
-import { writeLocation } from '../state/location.ts';
-import { withLock } from '../state/lock.ts';
 import { writeConfig } from '../state/stored-config.ts';
 import { runDown } from './down.ts';
 

@@ -1,12 +1,21 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import {
+  type ClusterLayout,
+  clusterLayout,
+  endRunsOn,
+  hasClusterData,
+  hasRecord,
+  unlessDamaged,
+  withLockInTurn,
+} from '@wherry/clusters/home';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import { ClusterContainer } from '../container/cluster-container.ts';
 import { downContainer, findLostContainer } from '../container/lifecycle.ts';
 import { readContainerRecord } from '../container/record.ts';
-import type { Context } from '../context/context.ts';
 import { findOrigin } from '../daemons/origin.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { engineVersion } from '../engine/docker.ts';
@@ -15,13 +24,8 @@ import { down } from '../lifecycle/down.ts';
 import { recordLocation } from '../lifecycle/record-location.ts';
 import { removeClusterFolder } from '../lifecycle/remove-folder.ts';
 import { removeSharedKubeconfig } from '../lifecycle/sudo-user.ts';
-import { endRunsOn } from '../operations/lab-runs.ts';
-import { hasClusterData, hasRecord } from '../state/folder-contents.ts';
 import { isForeignFolder, rejectSecondLink } from '../state/foreign-folder.ts';
-import { unlessDamaged } from '../state/format-version.ts';
 import { similarCluster } from '../state/kubeconfig-cluster.ts';
-import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { withLockInTurn } from '../state/lock.ts';
 
 /** `wherry down`, for a cluster on this host or inside a container. */
 export async function runDown(context: Context, name: string, remove: boolean): Promise<void> {

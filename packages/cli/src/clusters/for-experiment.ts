@@ -1,8 +1,7 @@
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { omit, withoutUndefined } from '@wherry/formats';
-import type { Context } from '../context/context.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import type { WantedCluster } from '../specs/wanted-cluster.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { chosenComponents } from '../state/official.ts';
 import { runUp } from './up.ts';
 

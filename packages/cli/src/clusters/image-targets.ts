@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
+import type { Context } from '@wherry/clusters/home';
+import { hasAnyRecord } from '@wherry/clusters/home';
 import { ClusterContainer } from '../container/cluster-container.ts';
 import { readContainerRecord } from '../container/record.ts';
-import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { containerdNodes } from '../lifecycle/containerd.ts';
 import { hasRunningMachines } from '../machines/images.ts';
-import { hasAnyRecord } from '../state/folder-contents.ts';
 import { layoutsIn } from '../state/kubeconfig-cluster.ts';
 
 /**

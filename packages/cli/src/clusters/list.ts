@@ -1,17 +1,16 @@
 // `wherry clusters`: what the folders of $WHERRY_HOME hold. It asks no daemon, so it also works when they hang.
+
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { checkFormat, hasAnyRecord, hasClusterData, hasRecord } from '@wherry/clusters/home';
 import { table } from '@wherry/kubectl';
 import { describeError } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import { readContainerRecord } from '../container/record.ts';
-import type { Context } from '../context/context.ts';
 import { findOrigin } from '../daemons/origin.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import { readJoined } from '../specs/joined-node.ts';
-import { hasAnyRecord, hasClusterData, hasRecord } from '../state/folder-contents.ts';
-import { checkFormat } from '../state/format-version.ts';
 import { layoutsIn } from '../state/kubeconfig-cluster.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
 
 interface Facts {

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
+import { hasAnyRecord, namesIn } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
-import { hasAnyRecord, namesIn } from '../state/folder-contents.ts';
 import type { Provider, Target } from './provider.ts';
 
 const images = () => import('../operations/image.ts');

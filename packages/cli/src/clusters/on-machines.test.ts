@@ -1,13 +1,12 @@
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { clusterLayout, writeLocation } from '@wherry/clusters/home';
 import { systemClock } from '@wherry/daemon';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { writeMachinesRecord } from '../machines/record.ts';
 import { applyFlags } from '../machines/settings.ts';
 import { createProgram } from '../program.ts';
-import { clusterLayout } from '../state/layout.ts';
-import { writeLocation } from '../state/location.ts';
 
 let home: string;
 

@@ -1,14 +1,13 @@
 // Chooses a cluster's provider. No folder above this one asks which kind of cluster it has.
+
+import type { Context } from '@wherry/clusters/home';
+import { type ClusterLayout, clusterLayout, hasRecord, unknownFormat, unlessDamaged } from '@wherry/clusters/home';
 import type { ConnectionFlags } from '@wherry/kubectl';
 import type { Command } from 'commander';
 import { readContainerRecord } from '../container/record.ts';
-import type { Context } from '../context/context.ts';
 import { rejectDisplaced } from '../daemons/origin.ts';
 import { hollowWarning } from '../state/config.ts';
-import { hasRecord } from '../state/folder-contents.ts';
-import { unknownFormat, unlessDamaged } from '../state/format-version.ts';
 import { layoutOfKubeconfig } from '../state/kubeconfig-cluster.ts';
-import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { isOwnCluster, readConfig } from '../state/stored-config.ts';
 import { inContainer } from './in-container.ts';
 import { onCompose } from './on-compose.ts';

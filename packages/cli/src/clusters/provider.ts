@@ -1,13 +1,13 @@
 // The life cycle of a cluster that has a folder in $WHERRY_HOME, and its images. All that a running cluster can do is in `Cluster`.
+
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import type { StoreFlags, StoreSite } from '@wherry/kubectl';
 import type { Cluster, ClusterKind } from '@wherry/lab';
 import type { Command } from 'commander';
 import type { Forwarded } from '../container/forward.ts';
-import type { Context } from '../context/context.ts';
 import type { MachineFlags } from '../machines/settings.ts';
 import type { ImportOptions } from '../operations/image.ts';
 import type { RotationSite } from '../pki/rotate.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 
 /** A cluster as the user's host sees it. */
 export interface Provider {

@@ -1,8 +1,17 @@
+import type { Context } from '@wherry/clusters/home';
+import {
+  type ClusterLayout,
+  clusterLayout,
+  hasClusterData,
+  hasRecord,
+  interruptedRunLines,
+  unlessDamaged,
+  withLockInTurn,
+} from '@wherry/clusters/home';
 import { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import { readContainerRecord } from '../container/record.ts';
-import type { Context } from '../context/context.ts';
 import { dataPlaneNotes } from '../daemons/data-plane.ts';
 import { needsStop } from '../daemons/records.ts';
 import { type Endpoint, findEndpoint } from '../engine/endpoint.ts';
@@ -18,14 +27,9 @@ import { type UpResult, up } from '../lifecycle/up.ts';
 import { showSummary, summarizeUp, type UpSummary } from '../lifecycle/up-summary.ts';
 import { UnreadableSecret, withAdminClient } from '../lifecycle/wait.ts';
 import { faultLines, warnOfFaults } from '../operations/active-faults.ts';
-import { interruptedRunLines } from '../operations/lab-runs.ts';
 import { checkFlags, hollowWarning, NODES_DEFAULT, nodeNetwork, type UpFlags } from '../state/config.ts';
 import { addEncryptionKeys, keptKeys } from '../state/encryption-config.ts';
 import { readFaults } from '../state/fault-records.ts';
-import { hasClusterData, hasRecord } from '../state/folder-contents.ts';
-import { unlessDamaged } from '../state/format-version.ts';
-import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { withLockInTurn } from '../state/lock.ts';
 import { officialVersions } from '../state/official.ts';
 import { readConfig } from '../state/stored-config.ts';
 import { describeActions } from './describe-actions.ts';

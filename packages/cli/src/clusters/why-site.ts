@@ -1,14 +1,14 @@
 import { undiciTransport } from '@wherry/client';
 import { whySite } from '@wherry/clusters';
+import type { Context } from '@wherry/clusters/home';
+import { hasRecord, type OtherClusterFlags } from '@wherry/clusters/home';
 import type { ConnectionFlags, WhySite } from '@wherry/kubectl';
 import { kubeconfigFile } from '@wherry/kubectl/lazy';
 import type { Cluster } from '@wherry/lab';
 import { apiCluster } from '../connection/api-cluster.ts';
-import type { Context } from '../context/context.ts';
-import { hasRecord } from '../state/folder-contents.ts';
 import { isOwnCluster } from '../state/stored-config.ts';
 import { providerOf, targetOfKubeconfig } from './open.ts';
-import { type OtherClusterFlags, otherCluster } from './select.ts';
+import { otherCluster } from './select.ts';
 
 export async function openWhySite(context: Context, flags: ConnectionFlags & OtherClusterFlags): Promise<WhySite> {
   const cluster = (await otherCluster(context, flags)) ?? (await clusterOfKubeconfig(context, flags));

@@ -1,7 +1,7 @@
+import type { CommandDefinition, Context } from '@wherry/clusters/home';
 import { type ConnectionFlags, durationMs, withConnectionFlags } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { providerEvenIfDamaged, targetOfKubeconfig } from '../clusters/open.ts';
-import type { CommandDefinition, Context } from '../context/context.ts';
 
 interface AddonsFlags extends ConnectionFlags {
   readonly advertiseServer?: string;

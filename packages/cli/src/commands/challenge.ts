@@ -1,5 +1,5 @@
+import type { CommandDefinition } from '@wherry/clusters/home';
 import { Option } from 'commander';
-import type { CommandDefinition } from '../context/context.ts';
 import type { StartFlags } from '../drills/lifecycle.ts';
 import { withPrograms } from './node.ts';
 
@@ -9,10 +9,10 @@ export const challengeCommands: CommandDefinition = (parent, context) => {
   const dispatch = () => import('../drills/dispatch.ts');
   const meansDrill = async (name: string | undefined) => (await dispatch()).meansDrill(context, name);
   const actionsFor = (isDrill: boolean) =>
-    isDrill ? import('../drills/actions.ts') : import('../lab/challenges/actions.ts');
+    isDrill ? import('../drills/actions.ts') : import('../challenges/actions.ts');
   const actions = async (name: string | undefined) => actionsFor(await meansDrill(name));
   const lifecycle = async (name: string | undefined) =>
-    (await meansDrill(name)) ? import('../drills/lifecycle.ts') : import('../lab/challenges/lifecycle.ts');
+    (await meansDrill(name)) ? import('../drills/lifecycle.ts') : import('../challenges/lifecycle.ts');
   group.addHelpText('after', '\nWithout a name, a command means the challenge that was started last.');
   group
     .command('list')

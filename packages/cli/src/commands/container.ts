@@ -1,6 +1,6 @@
+import type { CommandDefinition } from '@wherry/clusters/home';
 import { USE_USUAL_TOOLS } from '../clusters/on-machines.ts';
 import { openCluster } from '../clusters/open.ts';
-import type { CommandDefinition } from '../context/context.ts';
 import { clusterCommand } from './options.ts';
 
 /** `wherry container`: internal commands that `up` runs for a cluster inside a container. */

@@ -1,8 +1,8 @@
 import { daemonCommands as defineDaemon } from '@wherry/clusters/commands';
+import type { CommandDefinition } from '@wherry/clusters/home';
 import { USE_USUAL_TOOLS } from '../clusters/on-machines.ts';
 import { reachDaemons } from '../clusters/open.ts';
 import { commandHost } from '../clusters/select.ts';
-import type { CommandDefinition } from '../context/context.ts';
 import { clusterCommand } from './options.ts';
 
 /** `wherry daemon`, with the subcommands that only processes of this computer have. */

@@ -1,6 +1,6 @@
+import type { CommandDefinition } from '@wherry/clusters/home';
 import { Option } from 'commander';
 import { openCluster } from '../clusters/open.ts';
-import type { CommandDefinition } from '../context/context.ts';
 import { clusterCommand } from './options.ts';
 
 export const doctorCommand: CommandDefinition = (parent, context) => {

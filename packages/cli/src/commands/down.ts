@@ -1,5 +1,5 @@
+import type { CommandDefinition } from '@wherry/clusters/home';
 import { providerEvenIfDamaged, targetOf } from '../clusters/open.ts';
-import type { CommandDefinition } from '../context/context.ts';
 import { type ClusterFlag, clusterCommand } from './options.ts';
 
 interface DownFlags extends ClusterFlag {

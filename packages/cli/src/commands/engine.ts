@@ -1,4 +1,4 @@
-import type { CommandDefinition } from '../context/context.ts';
+import type { CommandDefinition } from '@wherry/clusters/home';
 
 /** `wherry engine`: this computer's Docker engine, which all clusters share. */
 export const engineCommands: CommandDefinition = (parent, context) => {

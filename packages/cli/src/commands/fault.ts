@@ -1,6 +1,6 @@
 import { faultCommands as defineFault } from '@wherry/clusters/commands';
-import { commandHost, selectCluster, withClusterFlags } from '../clusters/select.ts';
-import { type CommandDefinition, uninterrupted } from '../context/context.ts';
+import { type CommandDefinition, uninterrupted, withClusterFlags } from '@wherry/clusters/home';
+import { commandHost, selectCluster } from '../clusters/select.ts';
 
 /** `wherry fault`, with the keeper that a real cluster needs. */
 export const faultCommands: CommandDefinition = (parent, context) => {

@@ -1,8 +1,8 @@
+import type { CommandDefinition } from '@wherry/clusters/home';
 import { collectArray } from '@wherry/kubectl';
 import type { Command } from 'commander';
 import { openCluster, providerOf, targetOf } from '../clusters/open.ts';
 import type { Provider } from '../clusters/provider.ts';
-import type { CommandDefinition } from '../context/context.ts';
 import { clusterCommand } from './options.ts';
 
 interface ImportFlags {

@@ -1,8 +1,8 @@
+import type { CommandDefinition } from '@wherry/clusters/home';
+import { clusterOption } from '@wherry/clusters/home';
 import { collect, collectArray } from '@wherry/kubectl';
 import { Option } from 'commander';
 import { openCluster } from '../clusters/open.ts';
-import { clusterOption } from '../clusters/select.ts';
-import type { CommandDefinition } from '../context/context.ts';
 import type { JoinFlags } from '../joining/join.ts';
 
 /** `wherry join`: like `kubeadm join`, for worker nodes. */

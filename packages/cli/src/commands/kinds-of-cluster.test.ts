@@ -3,11 +3,11 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, wri
 import { type ModuleHooks, registerHooks } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { writeLocation } from '@wherry/clusters/home';
 import { nodeMachine } from '@wherry/kubectl';
 import { Exit } from '@wherry/kubectl/failure';
 import type { Command } from 'commander';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { writeLocation } from '../state/location.ts';
 
 const implementations = `
   clusters/container-operations clusters/down clusters/up console/run-console container/forward

@@ -1,11 +1,12 @@
 import { nodeCommands as defineNode } from '@wherry/clusters/commands';
+import type { CommandDefinition } from '@wherry/clusters/home';
+import { officialOptions } from '@wherry/clusters/home';
 import { type Command, Option } from 'commander';
 import { openCluster } from '../clusters/open.ts';
 import { commandHost } from '../clusters/select.ts';
-import type { CommandDefinition } from '../context/context.ts';
 import type { InstallFlags } from '../machines/installer/install.ts';
 import type { ImageFlags } from '../machines/nodes.ts';
-import { clusterCommand, officialOptions } from './options.ts';
+import { clusterCommand } from './options.ts';
 
 /** `wherry node`, with the subcommands that only real machines have. */
 export const nodeCommands: CommandDefinition = (parent, context) => {

@@ -1,9 +1,9 @@
+import type { CommandDefinition } from '@wherry/clusters/home';
+import { clusterOption } from '@wherry/clusters/home';
 import { collect } from '@wherry/kubectl';
 import { type Command, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';
 import { providerOf, type ReachOptions, reachDaemons, targetOf } from '../clusters/open.ts';
-import { clusterOption } from '../clusters/select.ts';
-import type { CommandDefinition } from '../context/context.ts';
 import type { PkiFolderOptions } from '../pki/folder.ts';
 import type { InitOptions } from '../pki/init.ts';
 import type { KubeconfigOptions } from '../pki/kubeconfig.ts';

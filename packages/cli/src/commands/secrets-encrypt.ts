@@ -1,6 +1,6 @@
+import type { CommandDefinition } from '@wherry/clusters/home';
 import { MANIFESTS } from '../clusters/on-machines.ts';
 import { reachDaemons } from '../clusters/open.ts';
-import type { CommandDefinition } from '../context/context.ts';
 import { clusterCommand } from './options.ts';
 
 const ON_MACHINES = `give --encryption-provider-config to ${MANIFESTS}/kube-apiserver.yaml`;

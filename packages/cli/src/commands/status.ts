@@ -1,7 +1,7 @@
 import { statusCommand as defineStatus } from '@wherry/clusters/commands';
+import type { CommandDefinition } from '@wherry/clusters/home';
 import { Option } from 'commander';
 import { commandHost } from '../clusters/select.ts';
-import type { CommandDefinition } from '../context/context.ts';
 
 export const statusCommand: CommandDefinition = (parent, context) => defineStatus(parent, commandHost(context));
 

@@ -1,11 +1,10 @@
+import type { CommandDefinition } from '@wherry/clusters/home';
+import { clusterLayout, clusterOption, keysFileOf } from '@wherry/clusters/home';
 import * as kubectl from '@wherry/kubectl';
 import { hintFor } from '@wherry/presets';
 import { MANIFESTS } from '../clusters/on-machines.ts';
 import { providerEvenIfDamaged, reachDaemons, targetOf } from '../clusters/open.ts';
 import type { Entry } from '../clusters/provider.ts';
-import { clusterOption } from '../clusters/select.ts';
-import type { CommandDefinition } from '../context/context.ts';
-import { clusterLayout, keysFileOf } from '../state/layout.ts';
 
 const ETCDCTL =
   'etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key';

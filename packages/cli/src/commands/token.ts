@@ -1,6 +1,6 @@
+import type { CommandDefinition } from '@wherry/clusters/home';
 import { type ConnectionFlags, collect, withConnectionFlags } from '@wherry/kubectl';
 import { providerEvenIfDamaged, targetOfKubeconfig } from '../clusters/open.ts';
-import type { CommandDefinition } from '../context/context.ts';
 import type { CreateTokenFlags } from '../joining/tokens.ts';
 
 /** `wherry token`: like `kubeadm token`. */

@@ -1,22 +1,21 @@
 import { isIPv4 } from 'node:net';
+import type { CommandDefinition } from '@wherry/clusters/home';
+import {
+  failureModeOptions,
+  joinRepeats,
+  officialOptions,
+  parseCount,
+  parsePort,
+  withWaitLimit,
+} from '@wherry/clusters/home';
 import { collect, collectArray } from '@wherry/kubectl';
 import { extraFlagOptions } from '@wherry/presets';
 import { InvalidArgumentError, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';
 import { onMachines } from '../clusters/on-machines.ts';
 import { providerEvenIfDamaged, targetOf } from '../clusters/open.ts';
-import type { CommandDefinition } from '../context/context.ts';
-import { withWaitLimit } from '../context/wait-limit.ts';
 import type { MachineFlags } from '../machines/settings.ts';
-import {
-  type ClusterFlag,
-  clusterCommand,
-  failureModeOptions,
-  joinRepeats,
-  officialOptions,
-  parseCount,
-  parsePort,
-} from './options.ts';
+import { type ClusterFlag, clusterCommand } from './options.ts';
 
 function parseAddress(text: string): string {
   if (!isIPv4(text)) throw new InvalidArgumentError('It must be an IPv4 address, such as 127.0.0.1.');

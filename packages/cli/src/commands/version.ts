@@ -1,5 +1,5 @@
+import type { CommandDefinition } from '@wherry/clusters/home';
 import { withConnectionFlags } from '@wherry/kubectl';
-import type { CommandDefinition } from '../context/context.ts';
 import type { VersionFlags } from '../operations/version.ts';
 
 export const versionCommand: CommandDefinition = (parent, context) => {

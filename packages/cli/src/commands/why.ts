@@ -1,7 +1,8 @@
+import type { CommandDefinition } from '@wherry/clusters/home';
+import { type OtherClusterFlags, withOtherClusterFlags } from '@wherry/clusters/home';
 import * as kubectl from '@wherry/kubectl';
 import { providerOf, targetOfKubeconfig } from '../clusters/open.ts';
-import { type OtherClusterFlags, otherCluster, withOtherClusterFlags } from '../clusters/select.ts';
-import type { CommandDefinition } from '../context/context.ts';
+import { otherCluster } from '../clusters/select.ts';
 
 /** As kubectl's commands, `why` finds its cluster by a kubeconfig. */
 export const whyCommand: CommandDefinition = (parent, context) => {

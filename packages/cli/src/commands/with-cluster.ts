@@ -1,9 +1,9 @@
+import type { CommandDefinition } from '@wherry/clusters/home';
 import { collect, type FileFlags, withFiles } from '@wherry/kubectl';
 import { Exit } from '@wherry/kubectl/failure';
 import { type Command, Option } from 'commander';
 import { USE_USUAL_TOOLS } from '../clusters/on-machines.ts';
 import { openCluster } from '../clusters/open.ts';
-import type { CommandDefinition } from '../context/context.ts';
 import type { UpFlags } from '../state/config.ts';
 import { clusterCommand } from './options.ts';
 

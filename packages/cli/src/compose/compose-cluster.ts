@@ -1,16 +1,17 @@
 // A Compose project as a `Cluster`: the user's, of docker-compose.yml, or one that the lab has made (see made/).
+
+import type { Context } from '@wherry/clusters/home';
+import { quoted } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Cluster, DaemonState } from '@wherry/lab';
-import type { Context } from '../context/context.ts';
 import { withFaults } from '../faults/fault-lifecycle.ts';
-import { quoted } from '../host/shell-quote.ts';
 import { type OperateOnStore, storeReading } from '../store/stored-objects.ts';
 import { observeContainers } from './container-runs.ts';
 import { composeFaults, fetchHits } from './faults.ts';
+import { whyNotForGuest } from './guest.ts';
 import { composeHealth } from './health.ts';
 import { composeLogs } from './logs.ts';
 import { composeOperations } from './operations.ts';
-import { whyNotForGuest } from './guest.ts';
 import { hasHooks, type Project } from './project.ts';
 import { Ports, reachService } from './reach.ts';
 import { API_PORT, SCHEDULER_PORT, STORE_PORT } from './roles.ts';

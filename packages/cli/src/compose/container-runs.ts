@@ -1,8 +1,9 @@
 // When the containers of pods ran, as the engines inside the workers saw it.
+
+import type { Context } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Cluster, ContainerObserver, type ContainerRun } from '@wherry/lab';
 import { dialIn } from '../container/exec.ts';
-import type { Context } from '../context/context.ts';
 import { dockerThrough } from '../engine/docker.ts';
 import { CLUSTER_LABEL } from '../nodes/network.ts';
 import type { Project, Service } from './project.ts';

@@ -1,4 +1,6 @@
 // Plans the faults of a Compose project, and makes those that need more than a signal: limits, and faults on pods.
+
+import { quoted } from '@wherry/clusters/home';
 import { faultStepId, writeTally } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import {
@@ -16,7 +18,6 @@ import {
 import { asUserError } from '../context/user-error.ts';
 import { type PodCgroups, type PodRequest, planOnPod } from '../faults/pod-faults.ts';
 import { withLeadersFor } from '../faults/roles.ts';
-import { quoted } from '../host/shell-quote.ts';
 import { faultsFolder, readFaults } from '../state/fault-records.ts';
 import { hasHooks, ipAddressesOf, type Project, type Service } from './project.ts';
 

@@ -1,9 +1,9 @@
 // What the daemons of a Compose project say of themselves: their health, their metrics, and which of them lead.
 import { readConnection } from '@wherry/client';
+import type { Context } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Cluster, DaemonState, Member } from '@wherry/lab';
 import { holdOn } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
 import { reportsLeader, requestProbe } from '../daemons/health.ts';
 import { isStoreAlarm } from '../lifecycle/wait.ts';
 import { faultsInForce } from '../state/fault-records.ts';

@@ -1,10 +1,10 @@
 // The faults that drop a container's packets with nftables.
 import { Writable } from 'node:stream';
+import type { Context } from '@wherry/clusters/home';
+import { quoted } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import { beginLoss, type Cluster, endLoss } from '@wherry/lab';
-import type { Context } from '../context/context.ts';
 import { lossScripts } from '../faults/outside.ts';
-import { quoted } from '../host/shell-quote.ts';
 import { faultsInForce } from '../state/fault-records.ts';
 import type { Project, Service } from './project.ts';
 

@@ -1,12 +1,13 @@
 // Killing, pausing and starting on docker-compose. A daemon is a process below `keep`, and a node is a whole container.
 // The container of a killed daemon runs on. So it keeps its address and its name, and Docker has nothing to start again.
+
+import type { Context } from '@wherry/clusters/home';
+import { quoted } from '@wherry/clusters/home';
 import { counted } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Cluster, type FaultRecord, listLoss, lostPackets, stepsOf } from '@wherry/lab';
 import { hintFor, holdOn } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
 import { hasStatus } from '../engine/docker.ts';
-import { quoted } from '../host/shell-quote.ts';
 import { faultsInForce } from '../state/fault-records.ts';
 import { plug, restoreLosses, runNft } from './network.ts';
 import { hasHooks, type Project, type Service } from './project.ts';

@@ -3,10 +3,10 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { pipeline } from 'node:stream/promises';
+import { quoted } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Cluster, nodePortUrl } from '@wherry/lab';
 import { dialIn } from '../container/exec.ts';
-import { quoted } from '../host/shell-quote.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import { ipAddressesOf, type Project, type Service } from './project.ts';
 

@@ -1,11 +1,11 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readConnection, type ServerConnection } from '@wherry/client';
+import type { Context } from '@wherry/clusters/home';
 import { nodeMachine } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { apiAccess, type Cluster, withoutFaults } from '@wherry/lab';
 import { commandLineFile } from '../bundles/programs.ts';
-import type { Context } from '../context/context.ts';
 
 /** Only the end of a command's output is kept. */
 const OUTPUT_CHARACTERS_MAX = 10_000;

@@ -1,8 +1,7 @@
 import { dirname } from 'node:path';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { EXPERIMENT_STEP } from '@wherry/clusters/home';
 import type { Cluster } from '@wherry/lab';
-import type { Context } from '../context/context.ts';
-import { EXPERIMENT_STEP } from '../context/experiment-step.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { apiCluster, runWherry } from './api-cluster.ts';
 
 /** The API of a cluster that has a folder in $WHERRY_HOME. Every command finds it there, not only those of kubectl. */

@@ -1,11 +1,12 @@
 // The base of an image that Wherry builds. It must have the engine's architecture, whatever DOCKER_DEFAULT_PLATFORM
 // says, because Wherry adds programs for that architecture, and an emulated engine or containerd does not work.
+
+import type { Context } from '@wherry/clusters/home';
 import { findProgram } from '@wherry/daemon';
 import { type Architecture, architectureOf, readProgress } from '@wherry/images';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
-import type { Context } from '../context/context.ts';
 import { connectEngine, unlessMissing } from '../engine/docker.ts';
 import type { Endpoint } from '../engine/endpoint.ts';
 import { runProgram } from '../host/run-program.ts';

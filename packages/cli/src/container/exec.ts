@@ -1,7 +1,7 @@
 import { addAbortSignal, type Duplex } from 'node:stream';
+import type { Context } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
-import type { Context } from '../context/context.ts';
 import { joinStreams } from '../engine/docker.ts';
 
 export const ENTRYPOINT = '/opt/wherry/entrypoint.sh';

@@ -2,9 +2,9 @@
 
 import { createHash } from 'node:crypto';
 import { existsSync, realpathSync, statSync } from 'node:fs';
+import type { Context } from '@wherry/clusters/home';
 import { findSystemProgram } from '@wherry/daemon';
 import type { ImageSource, LayerEntry } from '@wherry/images';
-import type { Context } from '../context/context.ts';
 import { filesOfPrograms, readEntries } from '../images/program-files.ts';
 
 const words = (text: string): readonly string[] => text.trim().split(/\s+/);

@@ -3,14 +3,14 @@
 
 import { createReadStream } from 'node:fs';
 import { basename, join } from 'node:path';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { hasRecord, stateOf, unlessDamaged } from '@wherry/clusters/home';
 import { omit, withoutUndefined } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Exit, Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { killProcess } from '../daemons/stop.ts';
 import { connectEngine, isLocalSocket, unlessMissing } from '../engine/docker.ts';
 import type { Endpoint } from '../engine/endpoint.ts';
-import { stateOf } from '../host/process-identity.ts';
 import type { UpSummary } from '../lifecycle/up-summary.ts';
 import { HOME_LABEL } from '../nodes/network.ts';
 import { readOuterRanges } from '../nodes/taken-ranges.ts';
@@ -21,10 +21,7 @@ import { changeMounts, isRemoval, sharesAllFiles } from '../specs/mounts.ts';
 import { chooseApiserverPort, isFree, portInUse } from '../specs/ports.ts';
 import { changePublished } from '../specs/published-ports.ts';
 import { checkFlags, type Mount, NODES_DEFAULT, type UpFlags } from '../state/config.ts';
-import { hasRecord } from '../state/folder-contents.ts';
-import { unlessDamaged } from '../state/format-version.ts';
 import { updateKubeconfig } from '../state/kubeconfig-file.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { chosenComponents } from '../state/official.ts';
 import { readConfig } from '../state/stored-config.ts';
 import { ClusterContainer, PORT_LABEL } from './cluster-container.ts';

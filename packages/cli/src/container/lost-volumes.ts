@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
-import type { Context } from '../context/context.ts';
-import type { ClusterLayout } from '../state/layout.ts';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 
 /** For a cluster that keeps its data in Docker volumes, and has none. Its kubeconfig tells whether it has run before. */
 export function warnOfLostVolumes({ terminal }: Context, { name, kubeconfig }: ClusterLayout): void {

@@ -3,11 +3,11 @@
 import { createReadStream } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import type { Context } from '../context/context.ts';
+import type { Context } from '@wherry/clusters/home';
+import { removeVersioned } from '@wherry/clusters/home';
 import { runProgram } from '../host/run-program.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import type { ClusterConfig } from '../state/config.ts';
-import { removeVersioned } from '../state/format-version.ts';
 import type { ClusterContainer } from './cluster-container.ts';
 
 /** @returns why the cluster cannot run inside a container; undefined if it can */

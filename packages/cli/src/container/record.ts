@@ -1,12 +1,11 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
+import type { ClusterLayout, ProcessIdentity } from '@wherry/clusters/home';
+import { readVersionedIfExists, removeVersioned, writeVersioned } from '@wherry/clusters/home';
 import type { Shape } from '@wherry/formats';
 import { hintFor } from '@wherry/presets';
 import type { Endpoint } from '../engine/endpoint.ts';
-import type { ProcessIdentity } from '../host/process-identity.ts';
 import type { Mount, PublishedPort } from '../state/config.ts';
-import { readVersionedIfExists, removeVersioned, writeVersioned } from '../state/format-version.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 
 /** container.json: the host's record of a cluster inside a container. All other state is in the container's volumes. */
 export interface ContainerRecord {

@@ -2,9 +2,9 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
-import type { Context } from '../context/context.ts';
+import type { Context } from '@wherry/clusters/home';
+import { unlessCode } from '@wherry/clusters/home';
 import { dockerFolder, isOnLoopback } from '../engine/endpoint.ts';
-import { unlessCode } from '../host/unless-code.ts';
 import type { ClusterContainer } from './cluster-container.ts';
 
 const CERTIFICATES = '/etc/docker/certs.d';

@@ -3,13 +3,13 @@
 
 import { mkdirSync, readdirSync, readFileSync, realpathSync, rmdirSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { unlessCode } from '@wherry/clusters/home';
 import { randomSuffix } from '@wherry/daemon';
 import { createRequest } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
-import type { Context } from '../context/context.ts';
 import { hasStatus } from '../engine/docker.ts';
-import { unlessCode } from '../host/unless-code.ts';
 import type { Mount } from '../state/config.ts';
 
 /** At its own path, a folder such as /tmp or /opt would collide with one that the container needs. */

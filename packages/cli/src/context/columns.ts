@@ -1,5 +1,5 @@
+import type { Context } from '@wherry/clusters/home';
 import { columnsOf, wrapAfter } from '@wherry/kubectl';
-import type { Context } from './context.ts';
 
 const NO_BREAK = '\u00a0';
 

@@ -1,15 +1,15 @@
 // `wherry course`.
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { WRITTEN_FILES } from '@wherry/clusters/home';
 import { counted, messageOf } from '@wherry/formats';
 import { Exit, Failure } from '@wherry/kubectl/failure';
 import { escapeControls } from '@wherry/kubectl/lazy';
 import { readTree } from '../bundles/release.ts';
 import { releaseVersion, versionWithCommit } from '../bundles/release-version.ts';
 import { replaceFiles } from '../bundles/replace-files.ts';
-import type { Context } from '../context/context.ts';
 import { realPathOf } from '../host/real-path.ts';
-import { WRITTEN_FILES } from '../host/written-files.ts';
 import { loadPlayground, readCourse, withFolder } from './read-course.ts';
 import { coursePage, siteFolder } from './site-folder.ts';
 

@@ -1,11 +1,11 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import { messageOf } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { escapeControls } from '@wherry/kubectl/lazy';
 import { isCheckout, SITE_FOLDER } from '../bundles/programs.ts';
 import { loadSimulation, type Simulation } from '../bundles/simulation.ts';
-import type { Context } from '../context/context.ts';
 
 export type Playground = Awaited<ReturnType<Simulation['loadPlayground']>>;
 export type Course = ReturnType<Playground['readCourse']>;

@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import { sha256 } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { isCheckout, SITE_FOLDER } from '../bundles/programs.ts';
 import { ensureSite } from '../bundles/site.ts';
-import type { Context } from '../context/context.ts';
 import { type Course, loadPlayground } from './read-course.ts';
 
 /** The playground and the manual. A checkout builds them first. */

@@ -1,8 +1,8 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
+import type { Context } from '@wherry/clusters/home';
+import { shellWord } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
-import { shellWord } from '../host/shell-quote.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { daemonEnvironment, daemonProgram } from './start.ts';
 

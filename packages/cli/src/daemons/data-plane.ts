@@ -1,4 +1,4 @@
-import type { ClusterLayout } from '../state/layout.ts';
+import type { ClusterLayout } from '@wherry/clusters/home';
 import { requestProbe } from './health.ts';
 import { observeDaemons } from './records.ts';
 

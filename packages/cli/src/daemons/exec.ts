@@ -1,6 +1,6 @@
+import type { Context } from '@wherry/clusters/home';
 import { didYouMean } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { daemonKinds } from '../state/daemon-spec.ts';
 import { daemonSettings, nodeFlags } from './node-flags.ts';
 import { daemonProgram } from './start.ts';

@@ -1,6 +1,6 @@
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
-import type { ClusterLayout } from '../state/layout.ts';
+import type { ClusterLayout } from '@wherry/clusters/home';
 import { logPath } from './logs.ts';
 
 /** A daemon reads its files at its start, so their warnings are among its first lines. */

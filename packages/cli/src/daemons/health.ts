@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { request as httpRequest } from 'node:http';
 import { request as httpsRequest } from 'node:https';
+import { SAMPLE_TIMEOUT_MS } from '@wherry/clusters/home';
 import { shortSocketPath, tlsDefaults } from '@wherry/daemon';
 import type { Restarts } from '@wherry/presets';
 import type { DaemonSpec, Probe } from '../state/daemon-spec.ts';
@@ -26,8 +27,7 @@ export interface DaemonStatus extends Restarts {
 
 /** On a busy machine a healthy daemon, or the process that asks it, may wait seconds for a core. */
 const PROBE_TIMEOUT_MS = 5000;
-/** For callers that sample all daemons again and again, since each sample waits for the slowest. */
-export const SAMPLE_TIMEOUT_MS = 1000;
+
 const BODY_BYTES_MAX = 8 << 20;
 
 /** Probes all daemons concurrently. One that does not respond in time is unhealthy. */

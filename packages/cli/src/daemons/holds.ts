@@ -1,10 +1,10 @@
 // A daemon that a fault has killed or paused stays so until the fault ends.
+
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Hold, heldMessage, holdOn, holdOnApi } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { faultsInForce, type StoredFault } from '../state/fault-records.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { observeDaemons } from './records.ts';
 
 export const holdOf = ({ clock }: Context, layout: ClusterLayout, spec: DaemonSpec): Hold | undefined =>

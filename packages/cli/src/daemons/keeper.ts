@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
+import type { Context } from '@wherry/clusters/home';
 import { commandLineFile } from '../bundles/programs.ts';
-import type { Context } from '../context/context.ts';
 
 /**
  * Starts `wherry fault keep`, which ends faults that are due. It is detached, so it survives this process.

@@ -1,9 +1,9 @@
 // The limits that faults have put on a daemon. They are in the faults' records, so that they outlast its process.
 import { existsSync } from 'node:fs';
+import type { ClusterLayout } from '@wherry/clusters/home';
 import type { LimitStep } from '@wherry/lab';
 import { enterCgroup, hasKilledForMemory, type LimitCgroup, removeCgroup, setLimit } from '../host/limit-cgroup.ts';
 import { readFaults } from '../state/fault-records.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 
 export type DaemonLimit = LimitStep & { readonly cgroup: LimitCgroup };
 

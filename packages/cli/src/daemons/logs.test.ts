@@ -1,8 +1,8 @@
 import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { clusterLayout } from '@wherry/clusters/home';
 import { expect, onTestFinished, test } from 'vitest';
-import { clusterLayout } from '../state/layout.ts';
 import { exitReason, LogFollower, lastLogMessage, lastWarning, logPath, withoutLogPaths } from './logs.ts';
 
 function withLog(text) {

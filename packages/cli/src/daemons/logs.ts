@@ -1,11 +1,11 @@
 import { closeSync, existsSync, fstatSync, openSync, readSync } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { ClusterLayout } from '@wherry/clusters/home';
+import { unlessCode } from '@wherry/clusters/home';
 import { LOG_BYTES_MAX, renameDurably } from '@wherry/daemon';
 import { hasCode } from '@wherry/kubectl/failure';
 import { RESTARTING_MESSAGE } from '@wherry/presets';
-import { unlessCode } from '../host/unless-code.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import type { DaemonSample } from './progress.ts';
 
 const TAIL_BYTES = 8192;

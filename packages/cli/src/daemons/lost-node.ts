@@ -1,5 +1,5 @@
 import { readlinkSync } from 'node:fs';
-import { unlessCode } from '../host/unless-code.ts';
+import { unlessCode } from '@wherry/clusters/home';
 import type { ObservedDaemon } from './records.ts';
 
 export const LOST_NODE = "its node's container was stopped or restarted";

@@ -2,16 +2,21 @@
 
 import { accessSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import {
+  type ClusterLayout,
+  folderId,
+  hasAnyRecord,
+  hasRecord,
+  isSameFolder,
+  layoutAt,
+  readJsonFile,
+  readLocation,
+  unlessCode,
+  unlessDamaged,
+} from '@wherry/clusters/home';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
-import { folderId, isSameFolder } from '../host/same-folder.ts';
-import { unlessCode } from '../host/unless-code.ts';
 import { nodeNetwork } from '../state/config.ts';
-import { hasAnyRecord, hasRecord } from '../state/folder-contents.ts';
-import { unlessDamaged } from '../state/format-version.ts';
-import { readJsonFile } from '../state/json-file.ts';
-import { type ClusterLayout, layoutAt } from '../state/layout.ts';
-import { readLocation } from '../state/location.ts';
 import { configShape, readConfig } from '../state/stored-config.ts';
 import { foreignDaemons, recordedFolder } from './records.ts';
 

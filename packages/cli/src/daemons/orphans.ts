@@ -1,15 +1,20 @@
 import { readlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { ClusterLayout } from '@wherry/clusters/home';
+import {
+  identify,
+  isSameFolder,
+  type ListedProcess,
+  listProcesses,
+  type ProcessIdentity,
+  shellWord,
+  UNREACHABLE,
+  unlessCode,
+} from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import { commandFor } from '@wherry/presets';
 import { daemonKindAt } from '../bundles/programs.ts';
-import { identify, type ProcessIdentity } from '../host/process-identity.ts';
-import { type ListedProcess, listProcesses } from '../host/process-list.ts';
-import { isSameFolder, UNREACHABLE } from '../host/same-folder.ts';
-import { shellWord } from '../host/shell-quote.ts';
-import { unlessCode } from '../host/unless-code.ts';
 import { layoutOfKubeconfig } from '../state/kubeconfig-cluster.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { observeDaemons } from './records.ts';
 import { isRestarter } from './restarter.ts';
 

@@ -1,5 +1,5 @@
+import type { ProcessState } from '@wherry/clusters/home';
 import { expect, test } from 'vitest';
-import type { ProcessState } from '../host/process-identity.ts';
 import type { DaemonKind, DaemonSpec } from '../state/daemon-spec.ts';
 import { type DesiredDaemon, meansOutage, planDaemons } from './plan.ts';
 import type { ObservedDaemon } from './records.ts';

@@ -1,5 +1,5 @@
 // Tells a slow start from one that is stuck. It reads no clock and no file.
-import type { ProcessActivity } from '../host/process-identity.ts';
+import type { ProcessActivity } from '@wherry/clusters/home';
 
 /** A longer time between two samples means that this process itself did not run, so it says nothing about the others. */
 const GAP_MS_MAX = 2_000;

@@ -1,14 +1,19 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { ClusterLayout } from '@wherry/clusters/home';
+import {
+  folderId,
+  jsonNamesIn,
+  type ProcessIdentity,
+  type ProcessState,
+  processShape,
+  readJsonFile,
+  stateOf,
+} from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import type { Shape } from '@wherry/formats';
 import type { DaemonExit } from '@wherry/presets';
-import { type ProcessIdentity, type ProcessState, stateOf } from '../host/process-identity.ts';
-import { folderId } from '../host/same-folder.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
-import { jsonNamesIn } from '../state/folder-contents.ts';
-import { processShape, readJsonFile } from '../state/json-file.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { migrateRecord, type RecordOrigin } from '../state/migrate.ts';
 
 /** The record of a started daemon in `run/`: enough to find its process and to start it again. */

@@ -2,9 +2,8 @@
 // takes next to no memory. When the daemon exits by itself, the shell replaces itself with `wherry daemon exited`.
 import { once } from 'node:events';
 import type { Duplex } from 'node:stream';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { commandLineFile } from '../bundles/programs.ts';
-import type { Context } from '../context/context.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 
 const NAME = 'wherry-restarter';
 

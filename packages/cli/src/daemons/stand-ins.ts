@@ -1,18 +1,5 @@
-import { shellWord } from '../host/shell-quote.ts';
-import type { ProgramKind } from '../state/daemon-spec.ts';
+import { shellWord, standIns, type UpstreamProgram } from '@wherry/clusters/home';
 import { daemonSettings, nodeFlags } from './node-flags.ts';
-
-/** Upstream's programs, and the daemon that can run in the place of each. */
-export const standIns = {
-  etcd: 'store',
-  'kube-apiserver': 'apiserver',
-  'kube-scheduler': 'scheduler',
-  'kube-controller-manager': 'controller-manager',
-  'kube-proxy': 'proxy',
-  kubelet: 'kubelet',
-} as const satisfies Readonly<Record<string, ProgramKind>>;
-
-export type UpstreamProgram = keyof typeof standIns;
 
 /**
  * The executable file that is installed under the program's name. It passes every argument on unchanged.

@@ -1,15 +1,14 @@
 import { createHash } from 'node:crypto';
 import { mkdir, readFile } from 'node:fs/promises';
 import type { Duplex } from 'node:stream';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { identify, type ProcessIdentity, signalProcess } from '@wherry/clusters/home';
 import { rfc3339 } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { isCheckout, programFile } from '../bundles/programs.ts';
 import { readRelease } from '../bundles/release-version.ts';
-import type { Context } from '../context/context.ts';
-import { identify, type ProcessIdentity, signalProcess } from '../host/process-identity.ts';
 import { spawnDetached } from '../host/spawn-detached.ts';
 import { type DaemonKind, type DaemonSpec, programOf } from '../state/daemon-spec.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { configContents } from './config-files.ts';
 import { holdOf } from './holds.ts';
 import { limitNewProcess, limitsOf } from './limits.ts';

@@ -1,8 +1,7 @@
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { type ProcessIdentity, signalProcess, stateOf } from '@wherry/clusters/home';
 import { describeError } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
-import { type ProcessIdentity, signalProcess, stateOf } from '../host/process-identity.ts';
 import type { DaemonKind } from '../state/daemon-spec.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { findOrphans, rejectMovedDaemon } from './orphans.ts';
 import {
   type DaemonRecord,

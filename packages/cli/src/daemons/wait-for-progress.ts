@@ -1,11 +1,10 @@
 // The one wait of every step that starts something.
+
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { activityOf, type ProcessIdentity, STEP_MS_MAX, waitLimitMs } from '@wherry/clusters/home';
 import { pause } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
-import { STEP_MS_MAX, waitLimitMs } from '../context/wait-limit.ts';
-import { activityOf, type ProcessIdentity } from '../host/process-identity.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { LogFollower, logPath } from './logs.ts';
 import { type DaemonSample, ProgressMeter } from './progress.ts';
 import { observeDaemons } from './records.ts';

@@ -1,12 +1,12 @@
 // The commands of lab/challenges/actions.ts, for drills.
 
+import type { Context } from '@wherry/clusters/home';
+import { shellWord } from '@wherry/clusters/home';
 import { parseDuration } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
 import { Exit, Failure } from '@wherry/kubectl/failure';
 import { shippedPath, typedCommand } from '../bundles/invocation.ts';
-import type { Context } from '../context/context.ts';
-import { shellWord } from '../host/shell-quote.ts';
-import { exportLine, SYMPTOM_REMAINS, showNextHint } from '../lab/challenges/actions.ts';
+import { exportLine, SYMPTOM_REMAINS, showNextHint } from '../challenges/actions.ts';
 import { allDrills, RANDOM } from './catalog.ts';
 import { checkRepair } from './check.ts';
 import { explain, indent } from './explanation.ts';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { allChallenges } from '../lab/challenges/catalog.ts';
+import { allChallenges } from '../challenges/catalog.ts';
 import { allDrills, isDrillName } from './catalog.ts';
 
 const context = { root: join(import.meta.dirname, '../../../..') };

@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { readLabFile } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import { BadExperiment, type Drill, drillOfSeed, readDrill } from '@wherry/lab';
-import type { Context } from '../context/context.ts';
-import { readLabFile } from '../host/lab-file.ts';
 import type { MachineCluster } from '../machines/machine-cluster.ts';
 
 export const RANDOM = 'random';

@@ -1,8 +1,9 @@
 // Decides whether a command of `wherry lab challenge` means a drill, or a challenge on hollow nodes.
+
+import type { Context } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
-import { findChallenge } from '../lab/challenges/catalog.ts';
-import { start as startChallenge } from '../lab/challenges/lifecycle.ts';
+import { findChallenge } from '../challenges/catalog.ts';
+import { start as startChallenge } from '../challenges/lifecycle.ts';
 import { drillNames, isDrillName, RANDOM } from './catalog.ts';
 import { removeCluster, type StartFlags, start as startDrill } from './lifecycle.ts';
 import { drillCluster } from './progress.ts';

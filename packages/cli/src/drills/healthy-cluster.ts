@@ -1,7 +1,8 @@
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { withLockInTurn } from '@wherry/clusters/home';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { DrillSize, DrillStep } from '@wherry/lab';
-import type { Context } from '../context/context.ts';
 import { machineEngine } from '../machines/engine.ts';
 import { giveKubeconfig } from '../machines/kubeadm.ts';
 import { MachineCluster } from '../machines/machine-cluster.ts';
@@ -10,8 +11,6 @@ import { readMachinesRecord, writeMachinesRecord } from '../machines/record.ts';
 import type { MachineFlags } from '../machines/settings.ts';
 import { upMachines } from '../machines/up.ts';
 import { removeFaultRecords } from '../state/fault-records.ts';
-import type { ClusterLayout } from '../state/layout.ts';
-import { withLockInTurn } from '../state/lock.ts';
 import { checkHealth } from './check.ts';
 import { discardMachines, restoreVolumes, saveVolumes } from './saved-volumes.ts';
 import { runScript, runStep, stepLimitMs } from './scripts.ts';

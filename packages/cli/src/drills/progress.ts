@@ -1,14 +1,12 @@
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { hasRecord, unlessDamaged } from '@wherry/clusters/home';
 import { hasShape, type Shape } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Drill } from '@wherry/lab';
 import { typedCommand } from '../bundles/invocation.ts';
-import type { Context } from '../context/context.ts';
-import { challengeCluster, type Progress, readProgress, writeProgress } from '../lab/challenges/progress.ts';
+import { challengeCluster, type Progress, readProgress, writeProgress } from '../challenges/progress.ts';
 import { rejectCopiedFolder } from '../machines/down.ts';
 import { MachineCluster } from '../machines/machine-cluster.ts';
-import { hasRecord } from '../state/folder-contents.ts';
-import { unlessDamaged } from '../state/format-version.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { loadDrill } from './catalog.ts';
 import type { Observation } from './scripts.ts';
 import type { Fingerprints } from './shop.ts';

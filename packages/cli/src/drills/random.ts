@@ -1,11 +1,11 @@
 // Which drill `start random` plays. The seed alone decides that, so the line of `show` repeats a drill on any host.
 // A difficulty and the student's experience only choose the seed.
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { readJsonFile } from '@wherry/clusters/home';
 import { type Random, seededRandom, writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Drill, drillOfSeed } from '@wherry/lab';
-import type { Context } from '../context/context.ts';
-import { readJsonFile } from '../state/json-file.ts';
 
 const SEEDS = 1_000_000;
 /** Until the student has started this many drills, `random` chooses the cluster that starts fastest. */

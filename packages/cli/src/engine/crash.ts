@@ -1,8 +1,7 @@
 import { rm } from 'node:fs/promises';
+import type { Context, ProcessIdentity } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { killProcess } from '../daemons/stop.ts';
-import type { ProcessIdentity } from '../host/process-identity.ts';
 import { engineVersion } from './docker.ts';
 import { DEFAULT_DOCKER_HOST } from './endpoint.ts';
 import { readHostFacts } from './host-facts.ts';

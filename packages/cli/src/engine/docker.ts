@@ -5,12 +5,11 @@ import { createConnection } from 'node:net';
 import { join } from 'node:path';
 import { Duplex } from 'node:stream';
 import { withTimeout } from '@wherry/client';
+import type { Context } from '@wherry/clusters/home';
+import { quoted, waitLimitMs } from '@wherry/clusters/home';
 import { TlsClient } from '@wherry/daemon';
 import { describeError, Failure, hasCode, isUnreachable } from '@wherry/kubectl/failure';
 import Docker from 'dockerode';
-import type { Context } from '../context/context.ts';
-import { waitLimitMs } from '../context/wait-limit.ts';
-import { quoted } from '../host/shell-quote.ts';
 import type { Endpoint } from './endpoint.ts';
 
 const SOCKET = 'unix://';

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import { findSystemProgram } from '@wherry/daemon';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 
 export const DEFAULT_DOCKER_HOST = 'unix:///var/run/docker.sock';
 

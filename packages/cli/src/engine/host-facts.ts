@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { hostname, release } from 'node:os';
+import type { Context } from '@wherry/clusters/home';
 import { findSystemProgram } from '@wherry/daemon';
-import type { Context } from '../context/context.ts';
 import { type Capability, capabilityNames, missingCapabilities } from './capabilities.ts';
 
 /** The facts about this machine that decide how it can run a Docker engine. */

@@ -1,6 +1,6 @@
+import type { Context } from '@wherry/clusters/home';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { decideEngine, missingRequiredPrograms } from './decide.ts';
 import { probeEngine, waitForEngineVersion } from './docker.ts';
 import { describeEndpoint, type Endpoint, findEndpoint } from './endpoint.ts';

@@ -1,18 +1,24 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import {
+  ENGINE_FOLDER_NAME,
+  identify,
+  listProcesses,
+  type ProcessIdentity,
+  processShape,
+  readJsonFile,
+  signalProcess,
+  stateOf,
+} from '@wherry/clusters/home';
 import { findSystemProgram, writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { readIfExists } from '@wherry/pki';
-import type { Context } from '../context/context.ts';
 import { waitForExit } from '../daemons/stop.ts';
 import { waitWhileProgressing } from '../daemons/wait-for-progress.ts';
-import { identify, type ProcessIdentity, signalProcess, stateOf } from '../host/process-identity.ts';
-import { listProcesses } from '../host/process-list.ts';
 import { runProgram } from '../host/run-program.ts';
 import { spawnDetached } from '../host/spawn-detached.ts';
-import { processShape, readJsonFile } from '../state/json-file.ts';
-import { ENGINE_FOLDER_NAME } from '../state/layout.ts';
 import { engineVersion } from './docker.ts';
 import { DEFAULT_DOCKER_HOST } from './endpoint.ts';
 import type { HostFacts } from './host-facts.ts';

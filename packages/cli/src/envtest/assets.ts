@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { join, resolve } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { shellWord } from '@wherry/clusters/home';
 import { readTextIfExists, writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { userCache } from '../bundles/cache-folders.ts';
-import type { Context } from '../context/context.ts';
 import { daemonProgram } from '../daemons/start.ts';
-import { shellWord } from '../host/shell-quote.ts';
 
 const MARK = '# Written by "wherry envtest".';
 

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { type Context, identify, Locked, uninterrupted, withLock } from '@wherry/clusters/home';
 import { faultStepId, randomSuffix, readTally, writeTally } from '@wherry/daemon';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import {
@@ -14,9 +15,7 @@ import {
   undo,
 } from '@wherry/lab';
 import { hintFor } from '@wherry/presets';
-import { type Context, uninterrupted } from '../context/context.ts';
 import { startKeeper } from '../daemons/keeper.ts';
-import { identify } from '../host/process-identity.ts';
 import {
   damagedFaults,
   faultListing,
@@ -31,7 +30,6 @@ import {
   type StoredFault,
   writeFault,
 } from '../state/fault-records.ts';
-import { Locked, withLock } from '../state/lock.ts';
 
 const POLL_MS = 200;
 /** How long the keeper waits before it retries a fault that it could not end. */

@@ -1,9 +1,8 @@
 import { request } from 'node:http';
 import { text } from 'node:stream/consumers';
+import type { Context, ProcessState } from '@wherry/clusters/home';
 import { shortSocketPath } from '@wherry/daemon';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
-import type { ProcessState } from '../host/process-identity.ts';
 
 const REQUEST_TIMEOUT_MS = 5000;
 /** Long enough to send the request. */

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import { beginLoss, endLoss } from '@wherry/lab';
-import type { Context } from '../context/context.ts';
 import { faultsInForce } from '../state/fault-records.ts';
 
 /** The folder for the record of a cluster without a folder. It cannot collide with another's, because cluster names have no dot. */

@@ -2,15 +2,14 @@
 import { existsSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Pod, resources } from '@wherry/api';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { signalProcess } from '@wherry/clusters/home';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { beginLoss, endLoss, type FaultRequest, type PodStep } from '@wherry/lab';
-import type { Context } from '../context/context.ts';
-import { signalProcess } from '../host/process-identity.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
 import { runNft } from '../nodes/nft.ts';
 import { containerCgroups, podProcesses, unlessRemoved } from '../nodes/pod-cgroups.ts';
 import { readFaults } from '../state/fault-records.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 
 const REQUEST_MS_MAX = 10_000;
 /** One percent of the kubelet's CFS period, and the smallest quota that the kernel takes. */

@@ -1,7 +1,7 @@
 // A cgroup that limits one process, in version 1 or 2.
 import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { unlessCode } from './unless-code.ts';
+import { unlessCode } from '@wherry/clusters/home';
 
 export type Controller = 'cpu' | 'memory';
 

@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { listProcesses } from '@wherry/clusters/home';
 import { expect, onTestFinished, test } from 'vitest';
 import { isDaemonOf } from '../daemons/orphans.ts';
-import { listProcesses } from './process-list.ts';
 
 test.each([process.platform, 'darwin'])('a daemon is found by its command line as on %s', async (platform) => {
   const words = ['/my tools/wherry/lib/programs/store/main.mjs', '--data-dir=/my home/one/data'];

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { unlessCode } from './unless-code.ts';
+import { unlessCode } from '@wherry/clusters/home';
 
 /**
  * The memory that counts against a process's limit: its resident pages that belong to no file.

@@ -1,9 +1,9 @@
 // Who the hosts are. It is kept in a file, so that a host that is off or out of reach still has its name.
 import { join } from 'node:path';
+import { readVersionedIfExists, writeVersioned } from '@wherry/clusters/home';
 import type { Shape } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type { ShellPool } from '../kubeadm/shell-pool.ts';
-import { readVersionedIfExists, writeVersioned } from '../state/format-version.ts';
 
 export interface HostFacts {
   readonly destination: string;

@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
+import type { Context } from '@wherry/clusters/home';
 import { requireProgram } from '@wherry/daemon';
-import type { Context } from '../context/context.ts';
 import type { Shell } from '../kubeadm/shell-pool.ts';
 
 const ERROR_CHARACTERS_MAX = 1000;

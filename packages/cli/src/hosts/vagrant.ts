@@ -2,10 +2,10 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { isExperimentStep } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
-import { isExperimentStep } from '../context/experiment-step.ts';
 import { runProgram } from '../host/run-program.ts';
 import type { MachineState, PowerSwitch } from '../kubeadm/installation.ts';
 import type { ShellPool } from '../kubeadm/shell-pool.ts';

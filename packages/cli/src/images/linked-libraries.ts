@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { dirname, join, normalize } from 'node:path';
-import type { Context } from '../context/context.ts';
+import type { Context } from '@wherry/clusters/home';
 import { runProgram } from '../host/run-program.ts';
 
 /** NSS modules that the C library loads at run time, which `ldd` does not list. */

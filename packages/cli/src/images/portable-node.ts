@@ -1,8 +1,8 @@
 // The Node.js that is copied into images. A distribution's build needs shared libraries and other files of that
 // distribution, so the pinned one takes its place.
 import { basename, join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import { describeError, Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
 import { linkedLibraries } from './linked-libraries.ts';
 

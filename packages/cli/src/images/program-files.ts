@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import type { LayerEntry } from '@wherry/images';
-import type { Context } from '../context/context.ts';
 import { libraryPathInImage, linkedLibraries } from './linked-libraries.ts';
 
 const dataFiles = ['/etc/ld.so.cache', '/etc/protocols', '/etc/services'];

@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import { findSystemProgram } from '@wherry/daemon';
 import { architectureOf, type ImageSource, type Layer, type LayerEntry } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import { applets, samples } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
 import { libraryPathInImage, linkedLibraries } from './linked-libraries.ts';
 import { portableNodeIfAny } from './portable-node.ts';
 

@@ -1,7 +1,7 @@
+import type { Context } from '@wherry/clusters/home';
 import { ensureImages, type ImageSource } from '@wherry/images';
 import type { Progress } from '@wherry/kubectl';
 import { describeError } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { dockerAt } from '../engine/docker.ts';
 import { dockerHost } from '../engine/provider.ts';
 import { sampleSources } from './sample-sources.ts';

@@ -1,7 +1,7 @@
+import type { Context } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import { endsAtMs, readIfExists } from '@wherry/pki';
 import type { ClusterInfo } from '../addons/cluster-info.ts';
-import type { Context } from '../context/context.ts';
 import { replaceKubeconfig } from '../state/kubeconfig-file.ts';
 import { type TokenText, tokenText } from './bootstrap-token.ts';
 

@@ -3,11 +3,11 @@ import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import { systemClock, systemRandom } from '@wherry/daemon';
 import { controlPlaneCertificates, detachedSignature, ensureTree } from '@wherry/pki';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { authorityHashes, parseClusterInfo, renderClusterInfo } from '../addons/cluster-info.ts';
-import type { Context } from '../context/context.ts';
 import { discover } from './discovery.ts';
 
 const token = { id: 'abcdef', secret: '0123456789abcdef' };

@@ -3,6 +3,7 @@
 import type { ConfigMap } from '@wherry/api';
 import { resources } from '@wherry/api';
 import { objectPath, readBody, type ServerConnection, undiciTransport } from '@wherry/client';
+import type { Context } from '@wherry/clusters/home';
 import { UNTRUSTED_SERVER } from '@wherry/daemon';
 import { describeError, Failure, hasCode } from '@wherry/kubectl/failure';
 import { isDetachedSignature } from '@wherry/pki';
@@ -14,7 +15,6 @@ import {
   parseClusterInfo,
   signatureKey,
 } from '../addons/cluster-info.ts';
-import type { Context } from '../context/context.ts';
 import type { TokenText } from './bootstrap-token.ts';
 
 export interface DiscoveryOptions {

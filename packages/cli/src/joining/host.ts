@@ -1,10 +1,10 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { isIP } from 'node:net';
+import type { Context } from '@wherry/clusters/home';
 import { commandRunner, removeIptablesChains, removeNftTables } from '@wherry/daemon';
 import { NODE_CHAIN_PREFIX, NODE_TABLE, OVERLAY_DEVICES, ROUTE_PROTOCOL } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
 
 /** The API server address given to `wherry join`. */

@@ -5,23 +5,26 @@ import { hostname } from 'node:os';
 import { join as joinPath, resolve } from 'node:path';
 import { isConditionTrue, isNotFound, isUnauthorized, type Node, resources } from '@wherry/api';
 import { type ApiClient, createClient } from '@wherry/client';
+import type { Context } from '@wherry/clusters/home';
+import {
+  type ClusterLayout,
+  clusterLayout,
+  holdsCluster,
+  unlessDamaged,
+  withLockInTurn,
+  writeLocation,
+} from '@wherry/clusters/home';
 import { formatHostPort } from '@wherry/formats';
 import { durationMs, Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor, replacedValuesOf } from '@wherry/presets';
 import type { ClusterInfo } from '../addons/cluster-info.ts';
 import { shippedPath } from '../bundles/invocation.ts';
-import type { Context } from '../context/context.ts';
 import { killOrphans } from '../daemons/stop.ts';
 import { probeEngine, waitForEngineVersion } from '../engine/docker.ts';
 import { productProblem } from '../engine/products.ts';
 import { dockerHost } from '../engine/provider.ts';
 import { type JoinedNode, joinedFiles, readJoined, writeJoined } from '../specs/joined-node.ts';
-import { holdsCluster } from '../state/folder-contents.ts';
-import { unlessDamaged } from '../state/format-version.ts';
-import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { writeLocation } from '../state/location.ts';
-import { withLockInTurn } from '../state/lock.ts';
 import { hasCertificate, writeBootstrapFiles } from './bootstrap-files.ts';
 import { parseToken, type TokenText, tokenText } from './bootstrap-token.ts';
 import { discover } from './discovery.ts';

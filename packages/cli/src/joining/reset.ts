@@ -1,9 +1,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { type ClusterLayout, clusterLayout, holdsCluster, unlessDamaged, withLockInTurn } from '@wherry/clusters/home';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
 import { findOrigin } from '../daemons/origin.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { daemonProgram } from '../daemons/start.ts';
@@ -12,11 +13,7 @@ import { dockerAt } from '../engine/docker.ts';
 import { removeClusterFolder } from '../lifecycle/remove-folder.ts';
 import { removeContainers } from '../nodes/containers.ts';
 import { type JoinedNode, readJoined } from '../specs/joined-node.ts';
-import { holdsCluster } from '../state/folder-contents.ts';
 import { isForeignFolder, rejectSecondLink } from '../state/foreign-folder.ts';
-import { unlessDamaged } from '../state/format-version.ts';
-import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { withLockInTurn } from '../state/lock.ts';
 import { removeNetworkTraces } from './host.ts';
 
 /** `wherry reset`: removes the node's daemons, pods and files from this host. It does not delete the Node object. */

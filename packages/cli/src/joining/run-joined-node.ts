@@ -1,8 +1,8 @@
 import { isConditionTrue, resources } from '@wherry/api';
 import { createClient, readConnection } from '@wherry/client';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { isolationWarnings } from '../daemons/isolation.ts';
 import { lastLogMessage } from '../daemons/logs.ts';
 import { TimedOut } from '../daemons/wait-for-progress.ts';
@@ -11,7 +11,6 @@ import { Undo } from '../lifecycle/undo.ts';
 import { waitUntil } from '../lifecycle/wait.ts';
 import { type JoinedNode, joinedFiles, joinedSpecs, usersFlags } from '../specs/joined-node.ts';
 import { flagName } from '../state/daemon-spec.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { hasCertificate } from './bootstrap-files.ts';
 
 /** As in kubeadm; the request may need manual approval. */

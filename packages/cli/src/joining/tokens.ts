@@ -1,15 +1,14 @@
 // Upstream: cmd/kubeadm/app/cmd/token.go.
 import { type ConfigMap, isAlreadyExists, isNotFound, resources } from '@wherry/api';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import type { ConnectionFlags } from '@wherry/kubectl';
 import { CommandError, durationMs } from '@wherry/kubectl';
 import { describeError } from '@wherry/kubectl/failure';
 import { type Session, withSession } from '@wherry/kubectl/lazy';
 import { DEFAULT_CLUSTER, hintFor, type NamedCluster } from '@wherry/presets';
 import { authorityHashes, CLUSTER_INFO, CONTENT_KEY, parseClusterInfo } from '../addons/cluster-info.ts';
-import type { Context } from '../context/context.ts';
 import { ALL_ADDRESSES, LOOPBACK } from '../specs/addresses.ts';
 import { type ClusterConfig, clusterCidrFlag, dnsIp } from '../state/config.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { isOwnCluster, readConfig } from '../state/stored-config.ts';
 import {
   type BootstrapToken,

@@ -1,4 +1,7 @@
 // The methods of a `Cluster` that break and repair machines and their programs.
+
+import type { Context } from '@wherry/clusters/home';
+import { quoted } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import {
   beginLoss,
@@ -13,10 +16,8 @@ import {
   planOnMachines,
   stepsOf,
 } from '@wherry/lab';
-import type { Context } from '../context/context.ts';
 import { asUserError } from '../context/user-error.ts';
 import { lossScripts } from '../faults/outside.ts';
-import { quoted } from '../host/shell-quote.ts';
 import { faultsInForce } from '../state/fault-records.ts';
 import type { Host, Installation } from './installation.ts';
 import type { MachineLogs } from './machine-logs.ts';

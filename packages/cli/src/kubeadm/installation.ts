@@ -1,6 +1,7 @@
 // All in which the machines of `wherry up --kubeadm` differ from hosts that are reached by ssh.
+
+import type { Context } from '@wherry/clusters/home';
 import type { Cluster, ClusterSetup, ClusterStatus, LogLines } from '@wherry/lab';
-import type { Context } from '../context/context.ts';
 import type { ShellPool } from './shell-pool.ts';
 
 export type MachineState = 'running' | 'paused' | 'stopped' | 'missing';

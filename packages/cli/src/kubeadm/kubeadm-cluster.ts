@@ -1,8 +1,9 @@
 // A cluster that kubeadm has installed, on the machines of `wherry up --kubeadm` or on hosts that are reached by ssh.
 // All of it is done by scripts on the machines, so it works without the API, and with Wherry's programs as with upstream's.
+
+import type { Context } from '@wherry/clusters/home';
 import { withoutUndefined } from '@wherry/formats';
 import { type Cluster, whyLacks } from '@wherry/lab';
-import type { Context } from '../context/context.ts';
 import { withFaults } from '../faults/fault-lifecycle.ts';
 import { Breaking } from './breaking.ts';
 import type { Installation } from './installation.ts';

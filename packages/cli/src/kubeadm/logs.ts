@@ -2,9 +2,10 @@
 //
 // Problem: a kubelet deletes the logs of a pod that is gone, and a machine that is off cannot be read at all.
 // Idea: each log is copied into this process as it grows, and is read there. Its cursors count lines.
+
+import type { Context } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import type { DaemonLog, LogLines } from '@wherry/lab';
-import type { Context } from '../context/context.ts';
 import type { Host, LogSource } from './installation.ts';
 import { asJsonLine } from './log-lines.ts';
 import type { ProgramMember } from './members.ts';

@@ -1,5 +1,5 @@
+import type { Context } from '@wherry/clusters/home';
 import type { DaemonLog } from '@wherry/lab';
-import type { Context } from '../context/context.ts';
 import type { Installation } from './installation.ts';
 import { auditLog, LogCopy, programLog } from './logs.ts';
 import { BALANCER, type ProgramMember } from './members.ts';

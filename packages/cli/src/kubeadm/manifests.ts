@@ -1,10 +1,10 @@
 // Changes the flags of the control plane's programs as an operator does: in the manifests of their static pods.
 import type { Pod } from '@wherry/api';
 import { readYaml, toYaml } from '@wherry/client';
+import type { Context } from '@wherry/clusters/home';
 import { jsonEqual } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { changeExtraFlags, type ExtraFlagChanges, extraFlagOptions, replaceFlags } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
 import { asUserError } from '../context/user-error.ts';
 import type { ProgramMember } from './members.ts';
 import { controlPlanePrograms } from './observe.ts';

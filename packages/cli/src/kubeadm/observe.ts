@@ -1,8 +1,9 @@
 // What runs on a machine, found without the API: from its processes and their health endpoints.
+
+import { standIns, type UpstreamProgram } from '@wherry/clusters/home';
 import { describeError } from '@wherry/kubectl/failure';
-import { standIns, type UpstreamProgram } from '../daemons/stand-ins.ts';
 import type { Host, MachineState } from './installation.ts';
-import { forEachPod } from './pod-shims.ts';
+import { forEachContainer } from './pod-shims.ts';
 
 export type MachineProgram = UpstreamProgram | keyof typeof otherKinds;
 
@@ -77,9 +78,9 @@ export const HOLLOW_UNIT = '/etc/systemd/system/hollow-nodes.service';
 export const HOLLOW_HEALTH_PORT = 10_261;
 
 const PS = 'LC_ALL=C TZ=UTC ps --sort start_time -o pid=,state=,comm=,lstart=';
-const DNS_PODS = forEachPod(
+const DNS_PODS = forEachContainer(
   'coredns-[a-z0-9-]+',
-  `echo "pod $pod"; ${PS} --ppid "$shim" | sed -e "/^ *$sandbox /d" -e "s/^ */$pod /"`,
+  `echo "pod $pod"; [ $type = sandbox ] || ${PS} -p $pid | sed "s/^ */$pod /"`,
 );
 
 /** A pod of a user's may run a program of the same name, but not in the machine's network namespace. */
@@ -165,7 +166,6 @@ export function readStatus(
     ...(isControlPlane || lines.includes('control-plane') ? controlPlanePrograms : []),
     ...(lines.includes('file hollow-nodes.service') ? (['hollow-nodes'] as const) : []),
   ];
-  // A pod whose sandbox was replaced may have two for a moment.
   const pods = new Set(rows.flatMap(([tag, pod = '']) => (tag === 'pod' ? pod : [])));
   const dns = [...pods].toSorted().map((pod) => statusOf('coredns', pod));
   const programs = bare ? [statusOf('containerd')] : [...installed.map((program) => statusOf(program)), ...dns];

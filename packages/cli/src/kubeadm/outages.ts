@@ -4,10 +4,10 @@
 // Idea: before a script changes anything, it leaves its own reversal on the machine, with a timer of systemd for it.
 // Invariant: the reversal runs at the timer, at the next boot or when the fault is ended, and removes itself. It does no
 // harm if it runs twice, or if the outage never began.
-import { quoted } from '../host/shell-quote.ts';
+import { quoted } from '@wherry/clusters/home';
 import type { ProgramMember } from './members.ts';
 import { isUnit, OUTAGES, processName } from './observe.ts';
-import { forEachPod } from './pod-shims.ts';
+import { forEachContainer } from './pod-shims.ts';
 
 export interface Outage {
   /** Unique on its machine, and fit for the name of a unit. */
@@ -29,8 +29,7 @@ const labelOf = ({ program, localName }: Victim): string => (program === 'coredn
 
 function signal(name: string, victim: Victim): string {
   if (victim.program === 'coredns') {
-    const ofContainer = `for pid in $(pgrep --parent "$shim"); do [ "$pid" = "$sandbox" ] || kill -${name} "$pid"; done`;
-    return forEachPod(podOf(victim), ofContainer);
+    return forEachContainer(podOf(victim), `[ $type = sandbox ] || kill -${name} $pid`);
   }
   // A pod of a user's may run a program of the same name, but not in the machine's network namespace.
   return `pkill -${name} --ns 1 --nslist net --exact ${processName(victim.program)} || [ $? = 1 ]`;
@@ -49,7 +48,7 @@ export function killing(victim: Victim): Outage {
   }
   // A kubelet learns of an exit from the pod's shim, so it restarts nothing while that is stopped. Afterwards it does what
   // it does after any crash. To take a static pod's manifest away instead would make it wait for the API, which may hang.
-  const toShim = (sent: string): string => forEachPod(podOf(victim), `kill -${sent} "$shim"`);
+  const toShim = (sent: string): string => forEachContainer(podOf(victim), `kill -${sent} "$shim"`);
   return { name, begin: `${toShim('STOP')}\n${kill}`, end: toShim('CONT') };
 }
 

@@ -1,7 +1,7 @@
+import type { Context } from '@wherry/clusters/home';
+import { waitLimitMs } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Cluster, DaemonState, Member } from '@wherry/lab';
-import type { Context } from '../context/context.ts';
-import { waitLimitMs } from '../context/wait-limit.ts';
 import type { Host, Installation } from './installation.ts';
 import { BALANCER, memberState, membersOf, type ProgramMember } from './members.ts';
 import type { MachineStatus } from './observe.ts';

@@ -1,5 +1,5 @@
+import type { Context } from '@wherry/clusters/home';
 import { pause } from '@wherry/daemon';
-import type { Context } from '../context/context.ts';
 import type { Host } from './installation.ts';
 import { glance, type MachineStatus } from './observe.ts';
 

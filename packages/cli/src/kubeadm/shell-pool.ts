@@ -6,10 +6,10 @@
 // Invariant: a shell runs one script at a time, and is closed unless that has ended in order.
 import { once } from 'node:events';
 import { withTimeout } from '@wherry/client';
+import type { Context } from '@wherry/clusters/home';
+import { quoted } from '@wherry/clusters/home';
 import { randomSuffix } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
-import { quoted } from '../host/shell-quote.ts';
 
 /** A `sh` of root on a machine. It does not keep this process alive, and ends with it. */
 export interface Shell {

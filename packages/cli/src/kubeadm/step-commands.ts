@@ -1,11 +1,12 @@
 // The commands `store`, `pki` and `up` in the steps of an experiment. A person who types one is told what to type on a
 // machine instead. A step has nobody to do that, so it does the same with etcdctl, kubeadm and the static pods' manifests.
+
+import type { Context } from '@wherry/clusters/home';
 import { collect, storeCommands } from '@wherry/kubectl';
 import { describeError } from '@wherry/kubectl/failure';
 import type { Cluster } from '@wherry/lab';
 import { type ExtraFlagChanges, extraFlagOptions } from '@wherry/presets';
 import { Command, CommanderError, Option } from 'commander';
-import type { Context } from '../context/context.ts';
 import { expirationTable } from '../pki/renew.ts';
 import { validityOption } from '../pki/validity-option.ts';
 import { certificatesOf, renewOn } from './certificates.ts';

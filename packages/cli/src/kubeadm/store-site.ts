@@ -1,8 +1,9 @@
 // `wherry store` in a step of an experiment. Its requests become commands of etcdctl on the machines.
+
+import type { Context } from '@wherry/clusters/home';
 import type { StoreSite } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { replaceFlags } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
 import { changeCommand } from './manifests.ts';
 import type { ProgramMember } from './members.ts';
 import type { Roster } from './roster.ts';

@@ -3,11 +3,12 @@
 import { existsSync, globSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { type ClusterLayout, containerdFiles } from '@wherry/clusters/home';
 import { findSystemProgram, nodeFolderOf, prepareNodeFolder } from '@wherry/daemon';
 import { architectureOf, type ImageSource, sandboxImage } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import { holdOn, timings } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
 import { missingCapabilities } from '../engine/capabilities.ts';
 import { runtimeWrapper } from '../engine/runtime-wrapper.ts';
 import { type Say, writeGenerated } from '../host/generated-file.ts';
@@ -18,7 +19,6 @@ import { containerdScript, containerdScriptPath, hasNodeRoots } from '../specs/n
 import { officialKubeletFiles, officialKubeletPaths } from '../specs/official-kubelet.ts';
 import { type ClusterConfig, nodeAddresses, nodeNames, nodeNetwork } from '../state/config.ts';
 import { faultsInForce } from '../state/fault-records.ts';
-import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
 import { cniFolderWith } from './node-programs.ts';
 import { readUsersKubeletFiles, usersKubeletPaths } from './official-kubelet-files.ts';
 import { removeFolder } from './remove-folder.ts';

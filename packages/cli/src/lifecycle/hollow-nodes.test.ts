@@ -4,11 +4,10 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { clusterLayout, identify, stateOf } from '@wherry/clusters/home';
 import { sleepOn, VirtualClock } from '@wherry/daemon';
 import { expect, onTestFinished, test } from 'vitest';
 import { writeRecord } from '../daemons/records.ts';
-import { identify, stateOf } from '../host/process-identity.ts';
-import { clusterLayout } from '../state/layout.ts';
 import { waitForHollowNodes } from './hollow-nodes.ts';
 
 test('waitForHollowNodes keeps its time limit and the last progress when a probe gets no answer', async () => {

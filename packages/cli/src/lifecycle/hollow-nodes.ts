@@ -1,14 +1,13 @@
 import { resources } from '@wherry/api';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { STEP_MS_MAX } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import { deleteIfExists } from '@wherry/presets/addons';
-import type { Context } from '../context/context.ts';
-import { STEP_MS_MAX } from '../context/wait-limit.ts';
 import { requestProbe } from '../daemons/health.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { surplusNodes } from '../specs/hollow-nodes.ts';
 import type { ClusterConfig } from '../state/config.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { waitUntil, withAdminClient } from './wait.ts';
 
 const POLL_MS = 200;

@@ -1,7 +1,6 @@
 import { resources } from '@wherry/api';
-import type { Context } from '../context/context.ts';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import type { ClusterConfig } from '../state/config.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { migrateBindAddress } from '../state/migrate.ts';
 import { withAdminClient } from './wait.ts';
 

@@ -3,16 +3,15 @@
 import { hostname } from 'node:os';
 import { isConflict, type Lease, resources, StatusError } from '@wherry/api';
 import { type ApiClient, unlessNotFound } from '@wherry/client';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { isExperimentStep } from '@wherry/clusters/home';
 import { allSettledOrThrow } from '@wherry/daemon';
 import { omit } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
-import type { Context } from '../context/context.ts';
-import { isExperimentStep } from '../context/experiment-step.ts';
 import { isLeader, isStandby } from '../daemons/health.ts';
 import type { DaemonAction } from '../daemons/plan.ts';
 import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { type DaemonKind, type DaemonSpec, findFlag } from '../state/daemon-spec.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { startDaemons } from './start-daemons.ts';
 import type { Undo } from './undo.ts';
 import { withAdminClient } from './wait.ts';

@@ -1,7 +1,8 @@
 // The commands that `up` suggests. Typed in the same shell, they must reach the cluster that it has started.
+
+import type { Context } from '@wherry/clusters/home';
+import { shellWord } from '@wherry/clusters/home';
 import { commandFor, DEFAULT_CLUSTER, type NamedCluster } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
-import { shellWord } from '../host/shell-quote.ts';
 
 /**
  * The line for a command that finds its cluster in a kubeconfig.

@@ -3,13 +3,12 @@
 import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { findSystemProgram } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { type InstallOptions, installPackages } from '../engine/install.ts';
 import { removeGenerated, type Say, writeGenerated } from '../host/generated-file.ts';
 import { type ClusterConfig, nodeNetwork, type UpFlags } from '../state/config.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 
 /** @throws Failure if the cluster cannot have what the flags ask for, or a package cannot be installed */
 export async function ensureNodePrograms(

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { type ClusterLayout, containerdFiles, readRemains } from '@wherry/clusters/home';
 import { isObject, type JsonObject } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
@@ -10,8 +11,6 @@ import { fieldsOf } from '../daemons/isolation.ts';
 import { sharesAllFiles } from '../specs/mounts.ts';
 import { isolatingFields, type OfficialKubeletInputs, usersPaths } from '../specs/official-kubelet.ts';
 import { type ClusterConfig, nodeNames } from '../state/config.ts';
-import { readRemains } from '../state/folder-contents.ts';
-import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
 
 export async function readUsersKubeletFiles(config: ClusterConfig): Promise<OfficialKubeletInputs['user']> {
   const { file, folder, hasAny } = usersPaths(config);

@@ -1,8 +1,7 @@
+import type { ClusterLayout } from '@wherry/clusters/home';
+import { hasAnyRecord, writeLocation } from '@wherry/clusters/home';
 import type { Progress } from '@wherry/kubectl';
 import { describeError } from '@wherry/kubectl/failure';
-import { hasAnyRecord } from '../state/folder-contents.ts';
-import type { ClusterLayout } from '../state/layout.ts';
-import { writeLocation } from '../state/location.ts';
 
 /** Writes location.json if the folder holds a cluster. A failure is only reported: `down` must work on a full disk. */
 export async function recordLocation(layout: ClusterLayout, progress: Progress): Promise<void> {

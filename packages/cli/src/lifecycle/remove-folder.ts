@@ -1,13 +1,10 @@
 import { existsSync, lstatSync, readFileSync, realpathSync, rmdirSync, statSync } from 'node:fs';
 import { realpath, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { LOCATION_FILE_NAME, namesIn, unlessCode } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
-import { unlessCode } from '../host/unless-code.ts';
-import { namesIn } from '../state/folder-contents.ts';
-import type { ClusterLayout } from '../state/layout.ts';
-import { LOCATION_FILE_NAME } from '../state/location.ts';
 
 /** These show that a folder is a cluster's, and whose. They go last, so that an interrupted removal can be repeated. */
 const REMOVED_LAST = [

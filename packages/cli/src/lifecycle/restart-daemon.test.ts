@@ -3,10 +3,10 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { clusterLayout } from '@wherry/clusters/home';
 import { VirtualClock } from '@wherry/daemon';
 import { expect, test } from 'vitest';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
-import { clusterLayout } from '../state/layout.ts';
 import { restartDaemon } from './restart-daemon.ts';
 
 test('restartDaemon does not wait for an engine that hangs', async () => {

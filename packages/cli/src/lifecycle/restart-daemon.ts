@@ -1,14 +1,13 @@
 import { existsSync } from 'node:fs';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
 import { holdOf } from '../daemons/holds.ts';
 import { hasLostNode } from '../daemons/lost-node.ts';
 import { findDaemon } from '../daemons/records.ts';
 import { desiredDaemon, type RestartHistory, specProgram, startDaemon } from '../daemons/start.ts';
 import { stopDaemon } from '../daemons/stop.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 
 /**
  * Starts a stopped daemon, or one that has lost its node.

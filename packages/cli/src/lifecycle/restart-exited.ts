@@ -1,4 +1,6 @@
 import { appendFile } from 'node:fs/promises';
+import type { Context } from '@wherry/clusters/home';
+import { type ClusterLayout, clusterLayout, Locked, withLock } from '@wherry/clusters/home';
 import { messageOf } from '@wherry/formats';
 import {
   type DaemonExit,
@@ -8,14 +10,11 @@ import {
   RESTARTING_MESSAGE,
   restartDelayMs,
 } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
 import { ranOutOfMemory } from '../daemons/limits.ts';
 import { exitReason, logPath } from '../daemons/logs.ts';
 import { type DaemonRecord, findDaemon, writeRecord } from '../daemons/records.ts';
 import { readHostInfo } from '../specs/host-info.ts';
 import { knownSpecs } from '../specs/joined-node.ts';
-import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { Locked, withLock } from '../state/lock.ts';
 import { restartDaemon } from './restart-daemon.ts';
 
 const LOCK_POLL_MS = 200;

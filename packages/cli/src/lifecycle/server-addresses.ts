@@ -1,6 +1,6 @@
 import { networkInterfaces } from 'node:os';
+import type { Context } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
 import { serverAddresses } from '../specs/addresses.ts';
 import { type ClusterConfig, REPLICAS_MAX } from '../state/config.ts';

@@ -1,16 +1,14 @@
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { isExperimentStep, signalProcess } from '@wherry/clusters/home';
 import { allSettledOrThrow, END_BACKOFFS_SIGNAL } from '@wherry/daemon';
-import type { Context } from '../context/context.ts';
-import { isExperimentStep } from '../context/experiment-step.ts';
 import { holdOf } from '../daemons/holds.ts';
 import { hasLostNode } from '../daemons/lost-node.ts';
 import { type DaemonAction, planDaemons } from '../daemons/plan.ts';
 import { findDaemon, isBackingOff, type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { desiredDaemon, specProgram, startDaemon } from '../daemons/start.ts';
 import { inStoppingOrder, killDaemon, stopDaemon, stopDaemons, stopPromptly } from '../daemons/stop.ts';
-import { signalProcess } from '../host/process-identity.ts';
 import { isOwnProgram } from '../specs/specs.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import type { AnchorPids } from './start-nodes.ts';
 import type { Undo } from './undo.ts';
 

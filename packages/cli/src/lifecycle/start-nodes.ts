@@ -1,9 +1,9 @@
 import { join } from 'node:path';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { allSettledOrThrow } from '@wherry/daemon';
 import { architectureOf, ensureImages, sandboxImage } from '@wherry/images';
 import { holdOnNode, isUnplugged } from '@wherry/presets';
 import type Docker from 'dockerode';
-import type { Context } from '../context/context.ts';
 import { ensureAnchor } from '../nodes/anchors.ts';
 import { removeControlGroups } from '../nodes/cgroups.ts';
 import { removeContainersAndNetwork } from '../nodes/containers.ts';
@@ -13,7 +13,6 @@ import { plugNode } from '../nodes/node-link.ts';
 import { isPrivate } from '../specs/addresses.ts';
 import { type ClusterConfig, clusterCidrFlag, nodeAddresses, nodeNames, nodeNetworks } from '../state/config.ts';
 import { faultsInForce } from '../state/fault-records.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { containerdNodes, powerOff } from './containerd.ts';
 import { unmountBelow } from './remove-folder.ts';
 import type { Undo } from './undo.ts';

@@ -3,10 +3,9 @@ import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { chmod, chown } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { mergeKubeconfig } from '../host/merge-kubeconfig.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 
 interface CallingUser {
   readonly uid: number;

@@ -1,9 +1,9 @@
 import type { Node } from '@wherry/api';
+import type { Context } from '@wherry/clusters/home';
 import { counted } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
 import { commandFor } from '@wherry/presets';
 import { shippedPath, typedCommand } from '../bundles/invocation.ts';
-import type { Context } from '../context/context.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import type { ClusterConfig } from '../state/config.ts';
 import { kubectlCommand, objectCommand } from './next-commands.ts';

@@ -1,13 +1,12 @@
 // A scheduler or controller-manager is healthy before it leads, and a manager leads before its controllers run.
 import { resources } from '@wherry/api';
-import type { Context } from '../context/context.ts';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { reportsLeader, requestAsClient } from '../daemons/health.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { TimedOut } from '../daemons/wait-for-progress.ts';
 import type { ClusterConfig } from '../state/config.ts';
 import { runsController } from '../state/controllers.ts';
 import { type DaemonKind, type DaemonSpec, findFlag } from '../state/daemon-spec.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { type DaemonProblem, waitUntil, withAdminClient } from './wait.ts';
 
 /** It outlasts a Lease that could not be released, and the timers of upstream's programs. */

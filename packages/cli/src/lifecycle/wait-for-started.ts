@@ -1,8 +1,7 @@
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { holdOf } from '../daemons/holds.ts';
 import { findDaemon, observeDaemons } from '../daemons/records.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { isStoreAlarm, waitForHealth } from './wait.ts';
 
 /** Short, because a daemon may be unable to get healthy until the user has started the next one. */

@@ -2,11 +2,11 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { clusterLayout } from '@wherry/clusters/home';
 import { VirtualClock } from '@wherry/daemon';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { logPath } from '../daemons/logs.ts';
 import { writeRecord } from '../daemons/records.ts';
-import { clusterLayout } from '../state/layout.ts';
 import { waitForApi } from './wait.ts';
 
 const client = {

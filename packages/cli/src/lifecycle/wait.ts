@@ -1,9 +1,9 @@
 import { isConditionTrue, type Node, resources } from '@wherry/api';
 import { type ApiClient, createClient, readConnection } from '@wherry/client';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { counted } from '@wherry/formats';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { hintFor, isHindered } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
 import { requestHealth } from '../daemons/health.ts';
 import { lastLogMessage } from '../daemons/logs.ts';
 import { hasLostNode, LOST_NODE } from '../daemons/lost-node.ts';
@@ -18,7 +18,6 @@ import {
 import { isServer } from '../specs/specs.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { faultsInForce } from '../state/fault-records.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { findUnreadableSecret, missingKeyCure } from './unreadable-secrets.ts';
 
 /** A TLS handshake costs as much as ten requests, and `up` sends some thirty requests at once. */

@@ -1,12 +1,12 @@
 // The add-ons of a cluster of machines, from the host: `up --addons`, and what `up` and `doctor` say about them.
 import { resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
+import { waitLimitMs } from '@wherry/clusters/home';
 import { formatDuration } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { METRICS_API_NAME } from '@wherry/presets/addons';
 import { type Check, ok, skip, warn } from '../checks/check.ts';
-import { waitLimitMs } from '../context/wait-limit.ts';
 import { ADDONS_FOLDER, optionalAddons, POLICY_MANIFEST } from './installer/addon-manifests.ts';
 import { ADMIN_KUBECONFIG } from './installer/paths.ts';
 import type { Machine } from './machine.ts';

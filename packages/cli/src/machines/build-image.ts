@@ -1,11 +1,11 @@
 import { stripVTControlCharacters } from 'node:util';
+import type { Context } from '@wherry/clusters/home';
 import { createRequest, type LayerEntry, readProgress } from '@wherry/images';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
 import { enginePlatform } from '../container/base-image.ts';
 import { tarStream } from '../container/image.ts';
-import type { Context } from '../context/context.ts';
 import { hasStatus, unlessMissing } from '../engine/docker.ts';
 import { SCRIPTS } from './installer/paths.ts';
 

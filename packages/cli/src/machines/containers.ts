@@ -1,6 +1,8 @@
 // The network, containers and volumes of a cluster of machines.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { ClusterLayout } from '@wherry/clusters/home';
+import { unlessCode } from '@wherry/clusters/home';
 import { createRequest } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
@@ -9,10 +11,8 @@ import { resourcePrefix } from '../container/record.ts';
 import { hasStatus, unlessMissing } from '../engine/docker.ts';
 import { containerProxies } from '../engine/endpoint.ts';
 import { clientsSetting } from '../engine/loopback-ports.ts';
-import { unlessCode } from '../host/unless-code.ts';
 import { mtuOption } from '../nodes/network.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import type { Machine } from './machine.ts';
 import { API_PORT, type MachineCluster } from './machine-cluster.ts';
 

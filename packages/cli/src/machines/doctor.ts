@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import type { ApiClient } from '@wherry/client';
+import { waitLimitMs } from '@wherry/clusters/home';
 import { describeError } from '@wherry/kubectl/failure';
 import { type Check, fail, ok, skip, warn } from '../checks/check.ts';
 import { checkKernel, checkLoopback, checkMachinesInotify } from '../checks/machine-checks.ts';
 import { checkRanges } from '../checks/range-clashes.ts';
 import { hostPorts } from '../container/record.ts';
-import { waitLimitMs } from '../context/wait-limit.ts';
 import { probeEngine } from '../engine/docker.ts';
 import { describeEndpoint } from '../engine/endpoint.ts';
 import { acceptsAnyClient } from '../engine/loopback-ports.ts';

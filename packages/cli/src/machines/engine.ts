@@ -1,6 +1,6 @@
+import type { Context } from '@wherry/clusters/home';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { connectEngine, isLocalSocket, probeEngine, waitForEngineVersion } from '../engine/docker.ts';
 import { describeEndpoint, type Endpoint, findEndpoint } from '../engine/endpoint.ts';
 import { isRootless } from '../engine/products.ts';

@@ -1,8 +1,7 @@
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { Progress } from '@wherry/kubectl';
-import type { Context } from '../context/context.ts';
 import { parseOfficial } from '../official/outside-programs.ts';
 import type { WantedCluster } from '../specs/wanted-cluster.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { startHollowNodes } from './hollow-nodes.ts';
 import { tuningFor } from './tuning.ts';
 import { upMachines } from './up.ts';

@@ -1,15 +1,14 @@
 // `wherry image` for machines. Each machine's containerd has its own images.
 import { createReadStream } from 'node:fs';
 import { Readable } from 'node:stream';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { hasRecord } from '@wherry/clusters/home';
 import { imageArchive } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import { engineArchitecture } from '../container/base-image.ts';
-import type { Context } from '../context/context.ts';
 import { engineVersion } from '../engine/docker.ts';
 import { IMPORT_HELP, importArguments, importedNames } from '../nodes/ctr-import.ts';
 import { engineImage, folderImage, type ImportOptions, isArchiveFile } from '../operations/image.ts';
-import { hasRecord } from '../state/folder-contents.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { SCRIPTS } from './installer/paths.ts';
 import type { Machine } from './machine.ts';
 import { MachineCluster } from './machine-cluster.ts';

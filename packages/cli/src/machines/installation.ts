@@ -1,8 +1,9 @@
 // The machines of `wherry up --kubeadm` as a `Cluster`. The engine runs their commands, and is their power switch.
+
+import { uninterrupted } from '@wherry/clusters/home';
 import type { Cluster } from '@wherry/lab';
 import { folderCluster } from '../connection/folder-cluster.ts';
 import { hostPorts } from '../container/record.ts';
-import { uninterrupted } from '../context/context.ts';
 import type { Description, Host, LogSource, Seen } from '../kubeadm/installation.ts';
 import { kubeadmCluster } from '../kubeadm/kubeadm-cluster.ts';
 import { LOOPBACK } from '../specs/addresses.ts';

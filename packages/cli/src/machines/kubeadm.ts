@@ -2,11 +2,11 @@
 
 import { Readable } from 'node:stream';
 import { loadKubeconfig } from '@wherry/client';
+import { waitLimitMs } from '@wherry/clusters/home';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { renderMergeableKubeconfig } from '@wherry/pki';
 import { auditPolicy } from '@wherry/presets';
-import { waitLimitMs } from '../context/wait-limit.ts';
 import { HAS_KUBEADM_FILES } from '../kubeadm/observe.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import { updateKubeconfig } from '../state/kubeconfig-file.ts';

@@ -1,10 +1,9 @@
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { didYouMean } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type Docker from 'dockerode';
-import type { Context } from '../context/context.ts';
 import { connectEngine } from '../engine/docker.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { Machine } from './machine.ts';
 import { type MachinesRecord, requireMachinesRecord } from './record.ts';
 

@@ -1,10 +1,10 @@
 import type { Socket } from 'node:net';
 import { Readable } from 'node:stream';
 import { stripVTControlCharacters } from 'node:util';
+import type { Context } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
 import { demultiplex, execIn } from '../container/exec.ts';
-import type { Context } from '../context/context.ts';
 import { hasStatus, unlessMissing } from '../engine/docker.ts';
 import type { MachineState } from '../kubeadm/installation.ts';
 import { type Shell, ShellPool } from '../kubeadm/shell-pool.ts';

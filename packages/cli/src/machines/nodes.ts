@@ -1,10 +1,11 @@
 // The commands of `wherry node` for machines, but `shell` and `install`.
+
+import type { Context } from '@wherry/clusters/home';
+import { withLockInTurn } from '@wherry/clusters/home';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { connectEngine } from '../engine/docker.ts';
 import { parseOfficial } from '../official/outside-programs.ts';
-import { withLockInTurn } from '../state/lock.ts';
 import type { OfficialFlags } from '../state/official.ts';
 import { ensureBalancer, ensureMachineNetwork } from './containers.ts';
 import { machineEngine } from './engine.ts';

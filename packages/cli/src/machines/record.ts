@@ -1,12 +1,11 @@
 import { join } from 'node:path';
+import type { ClusterLayout, UpstreamProgram } from '@wherry/clusters/home';
+import { readVersionedIfExists, writeVersioned } from '@wherry/clusters/home';
 import type { Shape } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
-import type { UpstreamProgram } from '../daemons/stand-ins.ts';
 import type { Endpoint } from '../engine/endpoint.ts';
 import type { PublishedPort } from '../state/config.ts';
-import { readVersionedIfExists, writeVersioned } from '../state/format-version.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import type { Subnet } from '../state/ranges/subnet.ts';
 import type { Tuning } from './tuning.ts';
 

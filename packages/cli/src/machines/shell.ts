@@ -1,8 +1,7 @@
 import { once } from 'node:events';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
 import { demultiplex, exitCodeOf } from '../container/exec.ts';
-import type { Context } from '../context/context.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { requireEngine } from './engine.ts';
 import { MachineCluster } from './machine-cluster.ts';
 

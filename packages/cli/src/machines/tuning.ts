@@ -1,11 +1,11 @@
 // What a run of the lab changes in kubeadm's configuration: the flags of its file, profile and mitigations, and fuller logs.
 // Upstream: cmd/kubeadm/app/apis/kubeadm/v1beta4/types.go.
 import { readYaml, toYaml } from '@wherry/client';
+import { standIns, type UpstreamProgram } from '@wherry/clusters/home';
 import { isObject } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { changeExtraFlags, type FailureSettings, failureFlagsFor, mitigations, timings } from '@wherry/presets';
 import { asUserError } from '../context/user-error.ts';
-import { standIns, type UpstreamProgram } from '../daemons/stand-ins.ts';
 import type { WantedCluster } from '../specs/wanted-cluster.ts';
 
 export interface Tuning extends FailureSettings {

@@ -1,9 +1,9 @@
 import { type Node, resources } from '@wherry/api';
 import { type ApiClient, withTimeout } from '@wherry/client';
+import { waitLimitMs } from '@wherry/clusters/home';
 import { formatDuration } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
-import { waitLimitMs } from '../context/wait-limit.ts';
 import { problemsOf } from '../kubeadm/observe.ts';
 import { releaseLease } from '../lifecycle/leaders.ts';
 import { notReadyReason, withAdminClient } from '../lifecycle/wait.ts';

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { bootIdFile, type ClusterLayout, unlessCode } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import { sha256 } from '@wherry/formats';
 import { createRequest, SANDBOX_IMAGE_REFERENCE } from '@wherry/images';
@@ -6,8 +7,6 @@ import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type Docker from 'dockerode';
 import { unlessMissing } from '../engine/docker.ts';
-import { unlessCode } from '../host/unless-code.ts';
-import { bootIdFile, type ClusterLayout } from '../state/layout.ts';
 import { anchorName } from './anchor-name.ts';
 import { CLUSTER_LABEL, HOME_LABEL, NODE_LABEL, networkName, ROLE_LABEL } from './network.ts';
 

@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, rmdirSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Context } from '../context/context.ts';
+import type { Context } from '@wherry/clusters/home';
+import { unlessCode } from '@wherry/clusters/home';
 import { runProgram } from '../host/run-program.ts';
-import { unlessCode } from '../host/unless-code.ts';
 
 /**
  * Removes the cgroups that the kubelets of virtual nodes created for pods. End the containers first.

@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
+import { clusterLayout } from '@wherry/clusters/home';
 import { expect, onTestFinished, test } from 'vitest';
-import { clusterLayout } from '../state/layout.ts';
 import { importArchive } from './containerd.ts';
 
 test('imports that overlap, as those of nodes that start together, each keep their own archive', async () => {

@@ -4,19 +4,23 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import type { Context } from '@wherry/clusters/home';
+import {
+  type ClusterLayout,
+  containerdFiles,
+  identify,
+  listProcesses,
+  signalProcess,
+  unlessCode,
+} from '@wherry/clusters/home';
 import { architectureOf, CONTENT_LABEL, type ImageSource, imageArchive } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { requestProbe } from '../daemons/health.ts';
 import { lastLogMessage } from '../daemons/logs.ts';
 import { findDaemon } from '../daemons/records.ts';
 import { killProcess, waitForExit } from '../daemons/stop.ts';
 import { waitWhileProgressing, watchedDaemons } from '../daemons/wait-for-progress.ts';
-import { identify, signalProcess } from '../host/process-identity.ts';
-import { listProcesses } from '../host/process-list.ts';
 import { runProgram } from '../host/run-program.ts';
-import { unlessCode } from '../host/unless-code.ts';
-import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
 import { IMPORT_HELP, importArguments, importedNames } from './ctr-import.ts';
 
 const START_IDLE_MS_MAX = 60_000;

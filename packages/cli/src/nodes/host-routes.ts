@@ -1,8 +1,8 @@
 import { networkInterfaces } from 'node:os';
+import type { Context } from '@wherry/clusters/home';
 import { findSystemProgram } from '@wherry/daemon';
 import { bitsOf, familyOf, parseCidr } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
 import { overlaps } from '../state/ranges/ranges.ts';
 

@@ -1,10 +1,10 @@
 // Linux answers for its bridges' addresses on every link, and Docker may forward to them. So a neighbour that
 // sets a route through this host would reach a cluster's gateway, nodes and pods, although nothing listens on its link.
 
+import type { Context } from '@wherry/clusters/home';
 import { findSystemProgram } from '@wherry/daemon';
 import { familyOf } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
 
 /** Names the cluster's table of nftables, and marks its rules of iptables. */

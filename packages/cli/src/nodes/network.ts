@@ -1,14 +1,13 @@
 import { writeFile } from 'node:fs/promises';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { isSameFolder } from '@wherry/clusters/home';
 import { findSystemProgram } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type Docker from 'dockerode';
-import type { Context } from '../context/context.ts';
 import { unlessMissing } from '../engine/docker.ts';
 import { runProgram } from '../host/run-program.ts';
-import { isSameFolder } from '../host/same-folder.ts';
 import { type ClusterConfig, clusterCidrFlag, nodeNetworks, serviceCidrFlag } from '../state/config.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 
 export const CLUSTER_LABEL = 'io.wherry.cluster';
 export const NODE_LABEL = 'io.wherry.node';

@@ -1,7 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { identify, type ProcessIdentity } from '../host/process-identity.ts';
-import { unlessCode } from '../host/unless-code.ts';
+import { identify, type ProcessIdentity, unlessCode } from '@wherry/clusters/home';
 
 /** A cgroup can be removed at any moment. */
 const gone = ['ENOENT', 'ENODEV'];

@@ -1,14 +1,12 @@
 // The ranges of addresses that others than a cluster use on its host.
 import { join } from 'node:path';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { isSameFolder, readVersionedIfExists } from '@wherry/clusters/home';
 import { familyOf } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
-import type { Context } from '../context/context.ts';
-import { isSameFolder } from '../host/same-folder.ts';
 import { type ClusterConfig, clusterCidrFlag, nodeNetwork, REPLICAS_MAX } from '../state/config.ts';
-import { readVersionedIfExists } from '../state/format-version.ts';
 import { layoutsIn } from '../state/kubeconfig-cluster.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { migrateRangeLabels } from '../state/migrate.ts';
 import type { TakenRange } from '../state/ranges/ranges.ts';
 import { ipv6PodNetwork, type Subnet, serverAddress } from '../state/ranges/subnet.ts';

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import type { Architecture } from '@wherry/images';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { userCache } from '../bundles/cache-folders.ts';
-import type { Context } from '../context/context.ts';
 import { installFromConda } from './conda.ts';
 import { downloadProgram } from './download.ts';
 import { isOfEtcd, type OutsideProgram, releaseOf } from './outside-programs.ts';

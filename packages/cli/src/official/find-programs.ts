@@ -1,11 +1,11 @@
 import { statSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { STEP_MS_MAX } from '@wherry/clusters/home';
 import { findSystemProgram, isExecutable } from '@wherry/daemon';
 import { architectureOf } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import { userCache } from '../bundles/cache-folders.ts';
-import type { Context } from '../context/context.ts';
-import { STEP_MS_MAX } from '../context/wait-limit.ts';
 import { confirmInstall, type InstallOptions } from '../engine/install.ts';
 import { runProgram } from '../host/run-program.ts';
 import {

@@ -1,8 +1,9 @@
 // The programs of other makers that a machine has, and where each comes from.
+
+import { standIns, type UpstreamProgram } from '@wherry/clusters/home';
 import { didYouMean } from '@wherry/formats';
 import type { Architecture } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
-import { standIns, type UpstreamProgram } from '../daemons/stand-ins.ts';
 
 export type OutsideProgram =
   UpstreamProgram | 'kubeadm' | 'kubectl' | 'coredns' | 'etcdctl' | 'etcdutl' | 'crictl' | 'helm' | NextProgram;

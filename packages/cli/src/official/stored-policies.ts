@@ -1,8 +1,8 @@
 // Wherry's API server does not start with a stored MutatingAdmissionPolicy that it would ignore without being asked to.
 // Upstream's would, so `up` reads the store for it.
 import { posix } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { operate } from '../daemons/operate.ts';
 import { type DaemonSpec, findFlag, flagValue } from '../state/daemon-spec.ts';
 

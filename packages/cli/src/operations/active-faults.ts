@@ -1,8 +1,7 @@
 // The faults of a cluster, for `up` and `doctor`, whose findings they may explain.
 import * as clusters from '@wherry/clusters';
-import type { Context } from '../context/context.ts';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { faultListing } from '../state/fault-records.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 
 export function faultLines({ clock }: Context, layout: ClusterLayout): readonly string[] {
   return clusters.faultLines(faultListing(layout, clock), clock.now());

@@ -1,15 +1,11 @@
-import type { Context } from '../context/context.ts';
+import type { ClusterLayout, Context, ListedProcess } from '@wherry/clusters/home';
+import { hasRecord, identify, type ProcessIdentity, stateOf, unlessDamaged } from '@wherry/clusters/home';
 import { listOrphans } from '../daemons/orphans.ts';
 import { damagedRecords, type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { DEFAULT_DOCKER_HOST } from '../engine/endpoint.ts';
-import { identify, type ProcessIdentity, stateOf } from '../host/process-identity.ts';
-import type { ListedProcess } from '../host/process-list.ts';
 import { readHostInfo } from '../specs/host-info.ts';
 import { knownSpecs } from '../specs/joined-node.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
-import { hasRecord } from '../state/folder-contents.ts';
-import { unlessDamaged } from '../state/format-version.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 
 export interface KnownDaemon extends ObservedDaemon {
   /** Set if its record in `run/` is unusable. `record` then has only the spec and the process. */

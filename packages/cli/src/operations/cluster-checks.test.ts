@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
+import { clusterLayout } from '@wherry/clusters/home';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { daemonStatuses } from '../daemons/health.ts';
-import { clusterLayout } from '../state/layout.ts';
 import { checkDaemons } from './cluster-checks.ts';
 
 /** A probe times out if its limit is below this, and never by the real time. */

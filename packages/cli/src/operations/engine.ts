@@ -1,6 +1,6 @@
+import type { Context } from '@wherry/clusters/home';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { readHostFacts } from '../engine/host-facts.ts';
 import { ensureEngine } from '../engine/provider.ts';
 import { runtimeFlags, stopEngine } from '../engine/start-engine.ts';

@@ -1,13 +1,13 @@
 // Health checks verify no certificate, so `status` and `doctor` read the files.
 import { readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
+import type { ClusterLayout } from '@wherry/clusters/home';
 import { authorities, certificateNames, endsAtMs } from '@wherry/pki';
 import { hintFor } from '@wherry/presets';
 import type { ObservedDaemon } from '../daemons/records.ts';
 import { clusterCertificates } from '../specs/certificates.ts';
 import { joinedFiles } from '../specs/joined-node.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
 
 /** The field names are those of `wherry status -o json`. */

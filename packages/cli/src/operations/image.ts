@@ -2,18 +2,18 @@ import { randomUUID } from 'node:crypto';
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { lstat, readdir, readFile, readlink } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { clusterLayout } from '@wherry/clusters/home';
 import { ensureImages, type ImageSource, type LayerEntry, readProgress } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type Docker from 'dockerode';
-import type { Context } from '../context/context.ts';
 import { findDaemon } from '../daemons/records.ts';
 import { connectEngine, engineVersion, isLocalSocket, unlessMissing } from '../engine/docker.ts';
 import { type Endpoint, findEndpoint } from '../engine/endpoint.ts';
 import { sampleSources } from '../images/sample-sources.ts';
 import { ensureNodeImages, importArchive } from '../nodes/containerd.ts';
 import { nodeNames } from '../state/config.ts';
-import { clusterLayout } from '../state/layout.ts';
 import { isOwnCluster, readConfig } from '../state/stored-config.ts';
 
 /** `wherry image samples`. */

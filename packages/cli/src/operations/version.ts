@@ -1,10 +1,10 @@
 import { readBody } from '@wherry/client';
+import type { Context } from '@wherry/clusters/home';
 import { goJson } from '@wherry/formats';
 import type { ConnectionFlags } from '@wherry/kubectl';
 import { CommandError } from '@wherry/kubectl';
 import { toYaml, withSession } from '@wherry/kubectl/lazy';
 import { describeCommit, releaseVersion } from '../bundles/release-version.ts';
-import type { Context } from '../context/context.ts';
 
 export interface VersionFlags extends ConnectionFlags {
   readonly client?: boolean;

@@ -1,11 +1,12 @@
 import { join } from 'node:path';
 import { isConflict, isNotFound, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
+import type { Context } from '@wherry/clusters/home';
+import { type ClusterLayout, clusterLayout, withLockInTurn } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
 import { up } from '../lifecycle/up.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
 import {
@@ -18,8 +19,6 @@ import {
   usesEncryption,
   writeEncryptionKeys,
 } from '../state/encryption-config.ts';
-import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { withLockInTurn } from '../state/lock.ts';
 import { requireConfig } from '../state/stored-config.ts';
 
 const PAGE_SECRETS = 500;

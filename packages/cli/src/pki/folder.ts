@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { clusterLayout } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
-import { clusterLayout } from '../state/layout.ts';
 
 export interface PkiFolderOptions {
   /** The cluster's name, also used in its kubeconfigs. */

@@ -1,7 +1,7 @@
 import { hostname } from 'node:os';
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import { controlPlaneCertificates, ensureTree, type IssuedCertificate } from '@wherry/pki';
-import type { Context } from '../context/context.ts';
 import { CLUSTER_DOMAIN, defaultPorts, serviceIp } from '../state/config.ts';
 import { serverNames } from './addresses.ts';
 import { type PkiFolderOptions, pkiHome } from './folder.ts';

@@ -2,11 +2,11 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readYaml } from '@wherry/client';
+import { clusterLayout } from '@wherry/clusters/home';
 import { systemClock } from '@wherry/daemon';
 import { expect, onTestFinished, test } from 'vitest';
 import { ensureIdentities } from '../specs/certificates.ts';
 import { defaultPorts } from '../state/config.ts';
-import { clusterLayout } from '../state/layout.ts';
 import { initPki } from './init.ts';
 import { writeKubeconfig } from './kubeconfig.ts';
 import { renewCertificates } from './renew.ts';

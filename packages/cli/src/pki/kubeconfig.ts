@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import { didYouMean } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { clientIdentities, nodeClientName, readPair, renderMergeableKubeconfig } from '@wherry/pki';
 import { hintFor } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
 import { exportKubeconfig } from '../state/kubeconfig-file.ts';
 import { type PkiFolderOptions, requireAuthorities } from './folder.ts';
 

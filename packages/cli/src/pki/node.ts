@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { clientIdentities, ensureTree, nodeCertificates, nodeServingName } from '@wherry/pki';
-import type { Context } from '../context/context.ts';
 import { serverNames } from './addresses.ts';
 import { type PkiFolderOptions, pkiHome, requireAuthorities } from './folder.ts';
 import { report } from './init.ts';

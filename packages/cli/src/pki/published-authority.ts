@@ -2,9 +2,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Pod, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import type { Context } from '../context/context.ts';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { waitUntil, withAdminClient } from '../lifecycle/wait.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 
 const NAME = 'kube-root-ca.crt';
 /** Kubelets refresh the ConfigMap volumes of running pods every minute. */

@@ -1,13 +1,13 @@
 import { realpathSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { visibleNamesIn } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import { table, withKubeconfigLocks } from '@wherry/kubectl';
 import { type CertificateInfo, listTree, type Pair, readPair, renew } from '@wherry/pki';
 import { hintFor } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
-import { visibleNamesIn } from '../state/folder-contents.ts';
 import { type PkiFolderOptions, requireAuthorities } from './folder.ts';
 
 export interface RenewOptions extends PkiFolderOptions {

@@ -1,17 +1,16 @@
 import { type Pod, resources } from '@wherry/api';
+import type { Context } from '@wherry/clusters/home';
+import { type ClusterLayout, clusterLayout, withLockInTurn } from '@wherry/clusters/home';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { advanceRotation, authorities, beginRotation, type RotationPhase, rotationPhases } from '@wherry/pki';
 import { hollowNodeNames } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { stopDaemons } from '../daemons/stop.ts';
 import { shareKubeconfig } from '../lifecycle/sudo-user.ts';
 import { up } from '../lifecycle/up.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
 import { type ClusterConfig, nodeNames } from '../state/config.ts';
-import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { withLockInTurn } from '../state/lock.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { waitForPublishedAuthority } from './published-authority.ts';
 

@@ -1,5 +1,5 @@
+import type { Context } from '@wherry/clusters/home';
 import { ensureTree, storeCertificates } from '@wherry/pki';
-import type { Context } from '../context/context.ts';
 import { serverNames } from './addresses.ts';
 import { type PkiFolderOptions, requireAuthorities } from './folder.ts';
 import { report } from './init.ts';

@@ -2,11 +2,12 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { endAllFaults } from '@wherry/clusters';
+import type { Context } from '@wherry/clusters/home';
+import { type ClusterLayout, clusterLayout, Locked } from '@wherry/clusters/home';
 import { faultStepId, seededRandom, systemClock, writeTally } from '@wherry/daemon';
 import { Progress } from '@wherry/kubectl';
 import type { Cluster } from '@wherry/lab';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Context } from '../context/context.ts';
 import { keepFaults, withFaults } from '../faults/fault-lifecycle.ts';
 import { down } from '../lifecycle/down.ts';
 import {
@@ -18,8 +19,6 @@ import {
   removeFaultRecords,
   writeFault,
 } from '../state/fault-records.ts';
-import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { Locked } from '../state/lock.ts';
 import { processCluster } from './process-cluster.ts';
 
 const owner = { name: 'a test', bound: false };

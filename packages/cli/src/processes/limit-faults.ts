@@ -1,15 +1,14 @@
 // `limit-cpu` and `limit-memory` on real processes, Wherry's and upstream's alike.
 import { accessSync, constants, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { sha256 } from '@wherry/formats';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type { LimitStep } from '@wherry/lab';
-import type { Context } from '../context/context.ts';
 import { limitsOf } from '../daemons/limits.ts';
 import { findDaemon } from '../daemons/records.ts';
 import { chooseCgroup, clearLimit, enterCgroup, memoryLimitFor, removeCgroup, setLimit } from '../host/limit-cgroup.ts';
 import { memoryBytesOf } from '../host/process-memory.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 
 /** @throws Failure unless this user could make a cgroup */
 export function requireCgroups({ platform, userId }: Pick<Context, 'platform' | 'userId'>): void {

@@ -1,5 +1,6 @@
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { withLockInTurn } from '@wherry/clusters/home';
 import { counted } from '@wherry/formats';
-import type { Context } from '../context/context.ts';
 import { isBackingOff, observeDaemons } from '../daemons/records.ts';
 import { killOnRequest } from '../daemons/stop.ts';
 import { dockerAt } from '../engine/docker.ts';
@@ -11,8 +12,6 @@ import { killContainers } from '../nodes/containers.ts';
 import { readHostInfo } from '../specs/host-info.ts';
 import { daemonSpecs } from '../specs/specs.ts';
 import { nodeAddresses, nodeNames } from '../state/config.ts';
-import type { ClusterLayout } from '../state/layout.ts';
-import { withLockInTurn } from '../state/lock.ts';
 import { requireConfig } from '../state/stored-config.ts';
 
 /** Simulates a power failure. The daemons are killed first, so that they cannot react to their containers' deaths. */

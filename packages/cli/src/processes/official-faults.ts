@@ -1,6 +1,6 @@
+import type { Context } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import { allSteps, type Experiment, type FaultRequest, isClientFault } from '@wherry/lab';
-import type { Context } from '../context/context.ts';
 import { componentOfKind, type OfficialComponent, officialComponents } from '../state/official.ts';
 
 type Host = Pick<Context, 'userId' | 'platform'>;

@@ -1,3 +1,5 @@
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { withLock } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import {
   type Cluster,
@@ -13,7 +15,6 @@ import {
   targetedPod,
 } from '@wherry/lab';
 import { hintFor } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
 import { asUserError } from '../context/user-error.ts';
 import { isLeader } from '../daemons/health.ts';
 import { limitsOf } from '../daemons/limits.ts';
@@ -25,8 +26,6 @@ import { breakPod, planOnPod, restorePod } from '../faults/pod-faults.ts';
 import { withLeadersFor } from '../faults/roles.ts';
 import { runNft } from '../nodes/nft.ts';
 import { faultSocket } from '../specs/specs.ts';
-import type { ClusterLayout } from '../state/layout.ts';
-import { withLock } from '../state/lock.ts';
 import { chosenComponents } from '../state/official.ts';
 import { readConfig } from '../state/stored-config.ts';
 import { members as readMembers, readsFaults } from './daemons.ts';

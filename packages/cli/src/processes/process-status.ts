@@ -1,13 +1,12 @@
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { interruptedRunLines } from '@wherry/clusters/home';
 import type { ClusterStatus } from '@wherry/lab';
 import { hintFor } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
 import { dataPlaneNotes } from '../daemons/data-plane.ts';
 import { askBriefly, daemonStatuses } from '../daemons/health.ts';
 import { hasLostNode } from '../daemons/lost-node.ts';
 import { allDaemons } from '../operations/all-daemons.ts';
 import { describeExpiry, expiredCertificates } from '../operations/expired-certificates.ts';
-import { interruptedRunLines } from '../operations/lab-runs.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
 
 /** A folder without daemons is a cluster that is down. */

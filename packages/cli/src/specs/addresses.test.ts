@@ -1,7 +1,7 @@
+import { clusterLayout } from '@wherry/clusters/home';
 import { expect, test } from 'vitest';
 import { listeningOn } from '../daemons/listening.ts';
 import { defaultPorts } from '../state/config.ts';
-import { clusterLayout } from '../state/layout.ts';
 import { changePublished } from './published-ports.ts';
 import { daemonSpecs } from './specs.ts';
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
+import type { ClusterLayout } from '@wherry/clusters/home';
 import { type ClusterConfig, nodeNetwork } from '../state/config.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { serverAddress } from '../state/ranges/subnet.ts';
 import type { HostInfo } from './host-info.ts';
 

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
+import type { ClusterLayout } from '@wherry/clusters/home';
 import { allSettledOrThrow, writeAtomically } from '@wherry/daemon';
 import { encodePem, parseCertificates } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
@@ -28,7 +29,6 @@ import {
   serviceIp,
 } from '../state/config.ts';
 import { replaceKubeconfig, updateKubeconfig } from '../state/kubeconfig-file.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { kubeconfigFile, LOOPBACK, localServer, nodeServer, serverAddresses } from './addresses.ts';
 import { hollowCertificates, hollowKubeconfigs } from './hollow-nodes.ts';
 import { hostAddresses } from './host-info.ts';

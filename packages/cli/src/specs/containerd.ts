@@ -1,8 +1,8 @@
 // The containerd of a virtual node. It runs in the node's network namespace, which pods with hostNetwork then share.
 import { join } from 'node:path';
+import { type ClusterLayout, containerdFiles } from '@wherry/clusters/home';
 import { PLACEHOLDER_ADDRESS, SANDBOX_IMAGE_REFERENCE } from '@wherry/images';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
-import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
 
 const METRICS_PORT = 1338;
 

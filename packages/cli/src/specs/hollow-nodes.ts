@@ -1,10 +1,10 @@
 import { join } from 'node:path';
+import type { ClusterLayout } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import type { CertificateSpec } from '@wherry/pki';
 import { HOLLOW_USER, timings } from '@wherry/presets';
 import type { ClusterConfig } from '../state/config.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { ALL_ADDRESSES, kubeconfigFile, LOOPBACK, localServer } from './addresses.ts';
 import type { HostInfo } from './host-info.ts';
 

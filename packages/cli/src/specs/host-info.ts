@@ -1,5 +1,5 @@
 import { networkInterfaces } from 'node:os';
-import type { Context } from '../context/context.ts';
+import type { Context } from '@wherry/clusters/home';
 import { dockerHost } from '../engine/provider.ts';
 
 /** Facts about this machine that go into daemons' command lines. */

@@ -1,6 +1,6 @@
+import { clusterLayout } from '@wherry/clusters/home';
 import { expect, it } from 'vitest';
 import { parseEndpoint } from '../joining/host.ts';
-import { clusterLayout } from '../state/layout.ts';
 import { type JoinedNode, joinedSpecs } from './joined-node.ts';
 
 const layout = clusterLayout('/home', 'joined');

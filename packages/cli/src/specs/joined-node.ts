@@ -1,11 +1,11 @@
 import { join } from 'node:path';
+import type { ClusterLayout } from '@wherry/clusters/home';
+import { readVersionedIfExists, writeVersioned } from '@wherry/clusters/home';
 import type { Shape } from '@wherry/formats';
 import { hintFor, replaceFlags } from '@wherry/presets';
 import { CLUSTER_CIDR, CLUSTER_DOMAIN, clusterCidrFlag, DNS_IP } from '../state/config.ts';
 import { type DaemonSpec, flagName } from '../state/daemon-spec.ts';
 import { configOverrides } from '../state/extra-flags.ts';
-import { readVersionedIfExists, writeVersioned } from '../state/format-version.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { ipv6PodNetwork } from '../state/ranges/subnet.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { LOOPBACK } from './addresses.ts';

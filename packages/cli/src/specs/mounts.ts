@@ -1,9 +1,8 @@
 // The folders of the user that `up --mount` gives to the nodes.
 import { statSync } from 'node:fs';
 import { posix, resolve } from 'node:path';
+import { shellWord, unlessCode } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
-import { shellWord } from '../host/shell-quote.ts';
-import { unlessCode } from '../host/unless-code.ts';
 import type { Mount } from '../state/config.ts';
 
 /** Each is mounted into every container that has a volume of a folder above it. */

@@ -13,9 +13,9 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { clusterLayout } from '@wherry/clusters/home';
 import { nodeFolderOf, prepareNodeFolder } from '@wherry/daemon';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { clusterLayout } from '../state/layout.ts';
 import { containerdScript, containerdScriptPath } from './node-root.ts';
 
 let top: string;

@@ -3,10 +3,9 @@
 // cluster's folder, where an `rm -rf` would reach it.
 
 import { dirname, join, relative } from 'node:path';
+import { type ClusterLayout, containerdFiles, quoted } from '@wherry/clusters/home';
 import { nodeFolderOf, nodeSystemPaths } from '@wherry/daemon';
-import { quoted } from '../host/shell-quote.ts';
 import type { ClusterConfig } from '../state/config.ts';
-import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
 import { sharesAllFiles } from './mounts.ts';
 
 /** What the runtime reads besides the system, and whose copies would go out of date. */

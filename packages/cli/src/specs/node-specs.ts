@@ -1,4 +1,5 @@
 import { join, relative } from 'node:path';
+import { bootIdFile, type ClusterLayout, containerdFiles } from '@wherry/clusters/home';
 import { nodeServingName } from '@wherry/pki';
 import { timings } from '@wherry/presets';
 import { anchorName } from '../nodes/anchor-name.ts';
@@ -12,7 +13,6 @@ import {
 } from '../state/config.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { configOverrides } from '../state/extra-flags.ts';
-import { bootIdFile, type ClusterLayout, containerdFiles } from '../state/layout.ts';
 import { kubeconfigFile, LOOPBACK } from './addresses.ts';
 import { containerdSpec } from './containerd.ts';
 import type { HostInfo } from './host-info.ts';

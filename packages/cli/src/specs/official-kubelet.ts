@@ -2,11 +2,10 @@
 // that keeps it from what belongs to the whole machine.
 
 import { join } from 'node:path';
+import { type ClusterLayout, containerdFiles, quoted } from '@wherry/clusters/home';
 import type { JsonObject } from '@wherry/formats';
-import { quoted } from '../host/shell-quote.ts';
 import { CLUSTER_DOMAIN, type ClusterConfig, dnsIp } from '../state/config.ts';
 import { type DaemonSpec, flagValue } from '../state/daemon-spec.ts';
-import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
 import { sharesAllFiles } from './mounts.ts';
 import { enterNodeRoot, shareAndUnshare } from './node-root.ts';
 import { evictionThresholds } from './node-specs.ts';

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
+import type { ClusterLayout } from '@wherry/clusters/home';
 import { hasMitigation } from '@wherry/presets';
 import { type ClusterConfig, nodeNetwork } from '../state/config.ts';
 import { type DaemonSpec, flagValue } from '../state/daemon-spec.ts';
 import { withFlags } from '../state/extra-flags.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { chosenComponents, componentOfKind, type OfficialComponent } from '../state/official.ts';
 import { isPrivate, LOOPBACK } from './addresses.ts';
 import { containerdScriptPath, hasNodeRoots } from './node-root.ts';

@@ -1,7 +1,7 @@
+import type { ClusterLayout } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import { type ClusterConfig, nodeAddresses, nodeNames, nodeNetwork, type PublishedPort } from '../state/config.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { kubeconfigFile, LOOPBACK, localAddresses } from './addresses.ts';
 import { PROXY_HEALTH_PORT } from './node-specs.ts';
 

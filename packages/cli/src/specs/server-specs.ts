@@ -1,9 +1,9 @@
 import { join, relative } from 'node:path';
+import type { ClusterLayout } from '@wherry/clusters/home';
 import { timings } from '@wherry/presets';
 import { CLUSTER_DOMAIN, type ClusterConfig, nodeNetwork, type StorePorts, serviceCidrFlag } from '../state/config.ts';
 import type { DaemonSpec, Probe } from '../state/daemon-spec.ts';
 import type { ExternalEtcd } from '../state/external-etcd.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { storeToken } from '../state/store-token.ts';
 import { apiAddresses, LOOPBACK, publicAddress, serverAddresses } from './addresses.ts';
 import type { HostInfo } from './host-info.ts';

@@ -1,7 +1,7 @@
+import { clusterLayout } from '@wherry/clusters/home';
 import { changeExtraFlags } from '@wherry/presets';
 import { describe, expect, test } from 'vitest';
 import { type ClusterConfig, defaultPorts } from '../state/config.ts';
-import { clusterLayout } from '../state/layout.ts';
 import { clusterCertificates } from './certificates.ts';
 import { surplusNodes } from './hollow-nodes.ts';
 import { officialKubeletFiles } from './official-kubelet.ts';

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import type { ClusterLayout } from '@wherry/clusters/home';
 import { formatHostPort } from '@wherry/formats';
 import { bugs, failureFlagsFor, scrapeFlags, timings } from '@wherry/presets';
 import {
@@ -13,7 +14,6 @@ import {
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { withExtraFlags } from '../state/extra-flags.ts';
 import { faultsFolder } from '../state/fault-records.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { loadBalancerCidrs } from '../state/ranges/subnet.ts';
 import { kubeconfigFile, LOOPBACK, publicAddress } from './addresses.ts';
 import { hollowSpecs } from './hollow-nodes.ts';

@@ -1,9 +1,7 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { identify, type ProcessIdentity, unlessCode, withCopy } from '@wherry/clusters/home';
 import { daemonKindAt } from '../bundles/programs.ts';
-import { identify, type ProcessIdentity } from '../host/process-identity.ts';
-import { unlessCode } from '../host/unless-code.ts';
-import { withCopy } from '../state/format-version.ts';
 
 /** A daemon started by `wherry daemon exec`, with everything needed to restart it. */
 export interface HostDaemon {

@@ -1,23 +1,22 @@
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { jsonNamesIn, signalProcess, stateOf } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { kubeconfigFile } from '@wherry/kubectl/lazy';
 import { type Cluster, type DaemonState, type Member, planOnHost } from '@wherry/lab';
 import { apiCluster } from '../connection/api-cluster.ts';
-import type { Context } from '../context/context.ts';
 import { asUserError } from '../context/user-error.ts';
 import { isLeader } from '../daemons/health.ts';
 import { killProcess } from '../daemons/stop.ts';
 import { withFaults } from '../faults/fault-lifecycle.ts';
 import { leaderProbes } from '../faults/leader-probes.ts';
 import { outsideFolder } from '../faults/outside.ts';
-import { signalProcess, stateOf } from '../host/process-identity.ts';
 import { runProgram } from '../host/run-program.ts';
 import { spawnDetached } from '../host/spawn-detached.ts';
 import { runNft } from '../nodes/nft.ts';
-import { jsonNamesIn } from '../state/folder-contents.ts';
 import { type HostDaemon, hostDaemons } from './host-daemons.ts';
 
 /** This machine as a standalone host (docs/operate/three-hosts.md). Its daemons are named by their kind. */

@@ -1,10 +1,10 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { type ClusterLayout, clusterLayout } from '@wherry/clusters/home';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { defaultPorts } from './config.ts';
 import { readCheckedConfig } from './config-schema.ts';
-import { type ClusterLayout, clusterLayout } from './layout.ts';
 
 describe('readCheckedConfig', () => {
   let home: string;

@@ -1,3 +1,5 @@
+import type { ClusterLayout } from '@wherry/clusters/home';
+import { unlessDamaged } from '@wherry/clusters/home';
 import { parseCidr } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
@@ -5,8 +7,6 @@ import { Ajv, type JSONSchemaType } from 'ajv';
 import { type ClusterConfig, type DnsPorts, HOLLOW_NODES_MAX, NODES_MAX, type Ports, REPLICAS_MAX } from './config.ts';
 import { optionalAddons } from './disabled-addons.ts';
 import type { ExternalEtcd } from './external-etcd.ts';
-import { unlessDamaged } from './format-version.ts';
-import type { ClusterLayout } from './layout.ts';
 import type { Subnet } from './ranges/subnet.ts';
 import { readConfig } from './stored-config.ts';
 

@@ -1,8 +1,8 @@
+import { clusterLayout } from '@wherry/clusters/home';
 import { seededRandom } from '@wherry/daemon';
 import { expect, test } from 'vitest';
 import { configure } from '../lifecycle/configure.ts';
 import { type ClusterConfig, checkFlags, defaultPorts, nodeNames, type UpFlags } from './config.ts';
-import { clusterLayout } from './layout.ts';
 
 const one = { stores: 1, apiservers: 1, schedulers: 1, controllerManagers: 1 };
 const recorded: ClusterConfig = {

@@ -4,12 +4,12 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { ClusterLayout } from '@wherry/clusters/home';
+import { readJsonFile } from '@wherry/clusters/home';
 import { renameDurably, writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type { ClusterConfig } from './config.ts';
-import { readJsonFile } from './json-file.ts';
-import type { ClusterLayout } from './layout.ts';
 import { configShape, writeConfig } from './stored-config.ts';
 
 export interface DataSwitch {

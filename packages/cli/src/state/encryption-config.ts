@@ -4,14 +4,11 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { ClusterLayout } from '@wherry/clusters/home';
+import { namesIn, readJsonFile, unlessCode, unlessDamaged } from '@wherry/clusters/home';
 import { type Random, renameDurably, writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
-import { unlessCode } from '../host/unless-code.ts';
-import { namesIn } from './folder-contents.ts';
-import { unlessDamaged } from './format-version.ts';
-import { readJsonFile } from './json-file.ts';
-import type { ClusterLayout } from './layout.ts';
 import { readConfig } from './stored-config.ts';
 
 export interface EncryptionKey {

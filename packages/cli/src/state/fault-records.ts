@@ -3,13 +3,11 @@
 // `fault-copies` has each record a second time, so that a fault whose record is damaged or deleted can still be undone.
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { jsonNamesIn, type ProcessIdentity, readJsonFile, stateOf, visibleNamesIn } from '@wherry/clusters/home';
 import { type Clock, faultStepId, renameDurably, talliesFolder, writeAtomically } from '@wherry/daemon';
 import type { Shape } from '@wherry/formats';
 import { type FaultRecord, type Faults, migrateFault } from '@wherry/lab';
 import { ENDED_FAULTS_MAX } from '@wherry/presets';
-import { type ProcessIdentity, stateOf } from '../host/process-identity.ts';
-import { jsonNamesIn, visibleNamesIn } from './folder-contents.ts';
-import { readJsonFile } from './json-file.ts';
 
 /** It is written before the fault starts, so that any later process can end it. */
 export interface StoredFault extends FaultRecord {

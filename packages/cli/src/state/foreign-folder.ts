@@ -2,17 +2,22 @@
 
 import { existsSync, lstatSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import type { ClusterLayout } from '@wherry/clusters/home';
+import {
+  hasAnyRecord,
+  holdsCluster,
+  isSameFolder,
+  membersWithData,
+  namesIn,
+  readJsonFile,
+  readLocation,
+  shellWord,
+  unlessCode,
+  withCopy,
+} from '@wherry/clusters/home';
 import type { Shape } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { commandFor } from '@wherry/presets';
-import { isSameFolder } from '../host/same-folder.ts';
-import { shellWord } from '../host/shell-quote.ts';
-import { unlessCode } from '../host/unless-code.ts';
-import { hasAnyRecord, holdsCluster, membersWithData, namesIn } from './folder-contents.ts';
-import { withCopy } from './format-version.ts';
-import { readJsonFile } from './json-file.ts';
-import type { ClusterLayout } from './layout.ts';
-import { readLocation } from './location.ts';
 import { configShape } from './stored-config.ts';
 
 /** What a command may leave that is killed before it has written anything of the cluster, and what macOS leaves. */

@@ -1,6 +1,14 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import {
+  checkFormat,
+  clusterLayout,
+  FORMAT_VERSION,
+  FORMAT_VERSION_MAX,
+  UnknownFormat,
+  withLock,
+} from '@wherry/clusters/home';
 import { systemRandom } from '@wherry/daemon';
 import { nodeMachine } from '@wherry/kubectl';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -8,9 +16,6 @@ import { readContainerRecord, writeContainerRecord } from '../container/record.t
 import { createProgram } from '../program.ts';
 import { readJoined, writeJoined } from '../specs/joined-node.ts';
 import { defaultPorts } from './config.ts';
-import { checkFormat, FORMAT_VERSION, FORMAT_VERSION_MAX, UnknownFormat } from './format-version.ts';
-import { clusterLayout } from './layout.ts';
-import { withLock } from './lock.ts';
 import { readConfig, writeConfig } from './stored-config.ts';
 
 let home = '';

@@ -2,11 +2,11 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { PersistentVolume } from '@wherry/api';
+import type { ClusterLayout } from '@wherry/clusters/home';
+import { readJsonFile } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import type { ClusterConfig } from './config.ts';
-import { readJsonFile } from './json-file.ts';
-import type { ClusterLayout } from './layout.ts';
 
 /** former-place.json. It exists from the first `up` in a new place until all volumes name that place. */
 export interface FormerPlace {

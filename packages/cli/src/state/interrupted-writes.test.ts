@@ -3,6 +3,7 @@ import { promises as fs, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFile
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { clusterLayout } from '@wherry/clusters/home';
 import { seededRandom } from '@wherry/daemon';
 import { ensureTree } from '@wherry/pki';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -18,7 +19,6 @@ import {
   usesEncryption,
   writeEncryptionKeys,
 } from './encryption-config.ts';
-import { clusterLayout } from './layout.ts';
 import { readConfig, writeConfig } from './stored-config.ts';
 
 let [home, layout] = [];

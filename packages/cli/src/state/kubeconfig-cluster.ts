@@ -1,8 +1,7 @@
 import { basename, dirname, join, resolve } from 'node:path';
+import { type ClusterLayout, clusterLayout, hasAnyRecord, namesIn } from '@wherry/clusters/home';
 import { byBytes, didYouMean } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
-import { hasAnyRecord, namesIn } from './folder-contents.ts';
-import { type ClusterLayout, clusterLayout } from './layout.ts';
 
 /**
  * The cluster whose folder contains this kubeconfig.

@@ -1,8 +1,8 @@
 // Turns what an earlier release stored for a cluster into today's form. It runs whenever that is read and writes
 // nothing, so it cannot be interrupted. `up` stores the result.
 import type { Node } from '@wherry/api';
+import { folderId } from '@wherry/clusters/home';
 import type { ExtraFlags } from '@wherry/presets';
-import { folderId } from '../host/same-folder.ts';
 import { CLUSTER_CIDR, type ClusterConfig, defaultPorts, nodeNames, type Ports } from './config.ts';
 import { SERVICE_CIDR } from './ranges/ranges.ts';
 import { podNetwork, type Subnet } from './ranges/subnet.ts';

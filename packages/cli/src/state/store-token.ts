@@ -1,10 +1,9 @@
 // The store's data is bound to the --initial-cluster-token that it was made with, which has the cluster's first name.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { ClusterLayout } from '@wherry/clusters/home';
+import { membersWithData, unlessCode } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
-import { unlessCode } from '../host/unless-code.ts';
-import { membersWithData } from './folder-contents.ts';
-import type { ClusterLayout } from './layout.ts';
 
 /** Beside the data, so that it outlives a lost cluster.json. Only a renamed cluster has it. */
 const tokenFile = ({ data }: ClusterLayout): string => join(data, 'initial-cluster-token');

@@ -1,12 +1,18 @@
 import { accessSync, constants } from 'node:fs';
+import type { ClusterLayout } from '@wherry/clusters/home';
+import {
+  Damaged,
+  FORMAT_VERSION_MAX,
+  hasClusterData,
+  readVersionedIfExists,
+  withCopy,
+  writeVersioned,
+} from '@wherry/clusters/home';
 import type { Shape } from '@wherry/formats';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import type { ClusterConfig } from './config.ts';
-import { hasClusterData } from './folder-contents.ts';
-import { Damaged, FORMAT_VERSION_MAX, readVersionedIfExists, withCopy, writeVersioned } from './format-version.ts';
 import { similarCluster } from './kubeconfig-cluster.ts';
-import type { ClusterLayout } from './layout.ts';
 import { migrateConfig } from './migrate.ts';
 
 /** `up` checks the whole schema, which takes too long for every command. */

@@ -1,13 +1,12 @@
 // etcdctl changes the store's members without telling cluster.json, and leaves a removed member's data in place.
+
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { hasRecord, withLockInTurn } from '@wherry/clusters/home';
 import { adoptAddedMember } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { hintFor, holdOn } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
 import { findDaemon } from '../daemons/records.ts';
 import { faultsInForce } from '../state/fault-records.ts';
-import { hasRecord } from '../state/folder-contents.ts';
-import type { ClusterLayout } from '../state/layout.ts';
-import { withLockInTurn } from '../state/lock.ts';
 import { readSlots } from './membership.ts';
 import { storeSite } from './site.ts';
 

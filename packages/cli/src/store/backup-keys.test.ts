@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { type ClusterLayout, clusterLayout } from '@wherry/clusters/home';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { ENCRYPTED_VALUE, findBackupKeys } from './backup-keys.ts';
 
 const key = { name: 'key-1', secret: Buffer.alloc(32).toString('base64') };

@@ -1,10 +1,10 @@
 // The encryption keys that a backup needs.
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { type ClusterLayout, keysFileOf, unlessCode } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
-import { unlessCode } from '../host/unless-code.ts';
 import {
   addEncryptionKeys,
   backupKeysFolder,
@@ -18,7 +18,6 @@ import {
   keysInFile,
   keysInFolder,
 } from '../state/encryption-config.ts';
-import { type ClusterLayout, keysFileOf } from '../state/layout.ts';
 
 /** Matches the start of a stored value that is encrypted, and captures the name of its key. */
 export const ENCRYPTED_VALUE = '^k8s:enc:(?:secretbox|aescbc|aesgcm|kms):v[12]:([\\w.-]+):';

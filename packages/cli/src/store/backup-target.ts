@@ -1,7 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { operate } from '../daemons/operate.ts';
 import { realPathOf } from '../host/real-path.ts';
 import { encryptionConfigText, keysInFile } from '../state/encryption-config.ts';

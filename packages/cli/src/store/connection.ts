@@ -1,12 +1,11 @@
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { type ClusterLayout, clusterLayout, Damaged } from '@wherry/clusters/home';
 import type { StoreFlags } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import type { ClusterConfig } from '../state/config.ts';
 import { flagValue } from '../state/daemon-spec.ts';
-import { Damaged } from '../state/format-version.ts';
-import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
 
 /** The store's endpoints, and the paths of the PEM files for connecting to it. */

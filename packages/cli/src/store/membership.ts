@@ -1,14 +1,14 @@
 import { existsSync } from 'node:fs';
+import type { Context } from '@wherry/clusters/home';
+import { type ClusterLayout, clusterLayout } from '@wherry/clusters/home';
 import { renameDurably } from '@wherry/daemon';
 import type { Slot } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { operate } from '../daemons/operate.ts';
 import { findDaemon, observeDaemons } from '../daemons/records.ts';
 import { killDaemon } from '../daemons/stop.ts';
 import { storeSpecs } from '../specs/server-specs.ts';
 import { type DaemonSpec, flagValue } from '../state/daemon-spec.ts';
-import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { requireConfig, writeConfig } from '../state/stored-config.ts';
 
 /** The specs of all store members that a local cluster has ports for, including removed ones. */

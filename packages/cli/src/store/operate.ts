@@ -1,5 +1,5 @@
+import type { Context } from '@wherry/clusters/home';
 import type { StoreFlags } from '@wherry/kubectl';
-import type { Context } from '../context/context.ts';
 import { operate } from '../daemons/operate.ts';
 import { storeConnection } from './connection.ts';
 

@@ -1,5 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { clusterLayout, withLockInTurn } from '@wherry/clusters/home';
 import { renameDurably } from '@wherry/daemon';
 import { counted } from '@wherry/formats';
 import {
@@ -13,7 +15,6 @@ import {
 } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { SAFE_BUMP_REVISIONS } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
 import { operate } from '../daemons/operate.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { killOrphans, stopDaemon } from '../daemons/stop.ts';
@@ -24,8 +25,6 @@ import { readHostInfo } from '../specs/host-info.ts';
 import { knownSpecs } from '../specs/joined-node.ts';
 import { flagValue } from '../state/daemon-spec.ts';
 import { finishDataSwitch, switchData } from '../state/data-switch.ts';
-import { clusterLayout } from '../state/layout.ts';
-import { withLockInTurn } from '../state/lock.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { type StoreConnection, storeConnection } from './connection.ts';
 import { readSlots, storeSlots } from './membership.ts';

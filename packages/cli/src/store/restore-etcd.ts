@@ -1,9 +1,9 @@
 // `wherry store snapshot restore` for a cluster with `--official etcd`, whose data directories only etcd's tools can write.
 import { createReadStream, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import { findSystemProgram, isExecutable } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
 import { ENCRYPTED_VALUE } from './backup-keys.ts';
 

@@ -1,12 +1,10 @@
 import { resolve } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { clusterLayout, quoted, withLockInTurn } from '@wherry/clusters/home';
 import type { StoreFlags, StoreSite } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { commandFor } from '@wherry/presets';
-import type { Context } from '../context/context.ts';
 import { operate } from '../daemons/operate.ts';
-import { quoted } from '../host/shell-quote.ts';
-import { clusterLayout } from '../state/layout.ts';
-import { withLockInTurn } from '../state/lock.ts';
 import { saveBackupKeys } from './backup-keys.ts';
 import { storeConnection } from './connection.ts';
 import { clearSlot, readSlots, recordMembers } from './membership.ts';

@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
 import type { ApiObject } from '@wherry/api';
+import type { Context } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Cluster, StoreHash } from '@wherry/lab';
-import type { Context } from '../context/context.ts';
 
 const READ_MS_MAX = 60_000;
 

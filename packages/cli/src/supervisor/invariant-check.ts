@@ -1,14 +1,14 @@
 // `startCluster({ invariants: true })`: the lab's load and checks run beside a test.
+
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { saveRun } from '@wherry/clusters/lab';
 import { seededRandom } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { OpenRun, playExperiment, type RunResult } from '@wherry/lab';
 import type { SimulatedCluster } from '@wherry/simulation';
 import type { Simulation } from '../bundles/simulation.ts';
-import type { Context } from '../context/context.ts';
-import { saveRun } from '../lab/runs.ts';
 import type { CheckResult } from '../library/types.ts';
 import { processCluster } from '../processes/process-cluster.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
 
 const common = { command: 'startCluster({ invariants: true })', node: process.version, onStep() {} };

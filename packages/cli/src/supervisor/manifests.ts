@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type ApiObject, isConditionTrue, resources } from '@wherry/api';
 import { unlessNotFound } from '@wherry/client';
+import type { Context } from '@wherry/clusters/home';
 import { CommandError, errorText, isServerError } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import {
@@ -14,7 +15,6 @@ import {
   scopeOf,
   withSession,
 } from '@wherry/kubectl/lazy';
-import type { Context } from '../context/context.ts';
 import type { ManifestSource } from '../library/protocol.ts';
 
 /**

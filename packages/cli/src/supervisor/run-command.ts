@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import type { Context } from '@wherry/clusters/home';
 import { pause } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { commandLineFile } from '../bundles/programs.ts';
-import type { Context } from '../context/context.ts';
 
 const OUTPUT_BYTES_MAX = 64 << 20;
 const ERROR_CHARACTERS_MAX = 8000;

@@ -2,10 +2,10 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer } from 'node:https';
 import { pipeline } from 'node:stream/promises';
 import { type ApiRequest, readBody } from '@wherry/client';
+import type { Context } from '@wherry/clusters/home';
 import { clientCertificate, closerOf, listenOn, readAtMost, serverOptions } from '@wherry/daemon';
 import { loopbackCertificates, renderMergeableKubeconfig } from '@wherry/pki';
 import type { SimulatedCluster } from '@wherry/simulation';
-import type { Context } from '../context/context.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 
 /** Well above the API server's own limit, so that its error is the one that clients see. */

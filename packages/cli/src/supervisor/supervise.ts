@@ -1,8 +1,8 @@
 import { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
+import type { Context } from '@wherry/clusters/home';
 import { describeError } from '@wherry/kubectl/failure';
 import { loadSimulation } from '../bundles/simulation.ts';
-import type { Context } from '../context/context.ts';
 import {
   CHANNEL_FD,
   type NumberedRequest,

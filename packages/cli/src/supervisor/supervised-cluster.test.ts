@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { identify } from '@wherry/clusters/home';
 import { systemClock } from '@wherry/daemon';
 import { expect, onTestFinished, test } from 'vitest';
-import { identify } from '../host/process-identity.ts';
 import { SupervisedCluster } from './supervised-cluster.ts';
 
 const start = { kind: 'start', cwd: '/', upArgs: [], hasRealNodes: true, manifests: [] };

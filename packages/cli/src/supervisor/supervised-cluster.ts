@@ -2,23 +2,28 @@ import { setMaxListeners } from 'node:events';
 import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import {
+  type ClusterLayout,
+  clusterLayout,
+  identify,
+  killWithDescendants,
+  listProcesses,
+  type ProcessIdentity,
+} from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type { Manifest } from '@wherry/kubectl/lazy';
 import type { OpenRun } from '@wherry/lab';
 import { hintFor } from '@wherry/presets';
 import { providerOf } from '../clusters/open.ts';
-import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { killDaemon, killProcess } from '../daemons/stop.ts';
 import { waitWhileProgressing, watchedDaemons } from '../daemons/wait-for-progress.ts';
 import { reservePorts } from '../host/port-reservations.ts';
-import { identify, killWithDescendants, type ProcessIdentity } from '../host/process-identity.ts';
-import { listProcesses } from '../host/process-list.ts';
 import { NOTHING_TO_CHECK, type Request, type StartRequest } from '../library/protocol.ts';
 import { faultSocket } from '../specs/specs.ts';
 import { runsController } from '../state/controllers.ts';
-import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
 import { applyManifests, loadManifests, type Wait } from './manifests.ts';
 import { runCommand } from './run-command.ts';

@@ -1,5 +1,6 @@
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import { parseDuration } from '@wherry/formats';
 import { simulatedMachine } from '@wherry/kubectl';
@@ -7,7 +8,6 @@ import { Failure } from '@wherry/kubectl/failure';
 import type { OpenRun } from '@wherry/lab';
 import type { SimulatedCluster } from '@wherry/simulation';
 import type { Simulation } from '../bundles/simulation.ts';
-import type { Context } from '../context/context.ts';
 import {
   type ManifestSource,
   NOTHING_TO_CHECK,

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import { type FileFlags, Progress } from '@wherry/kubectl';
 import { readManifests } from '@wherry/kubectl/lazy';
 import { userCache } from '../bundles/cache-folders.ts';
-import type { Context } from '../context/context.ts';
 import { failureText } from '../context/failure-text.ts';
 import { exitCodeOf, ForegroundCommand, passedSignals } from '../host/foreground-command.ts';
 import { isolatingArgs } from '../library/arguments.ts';

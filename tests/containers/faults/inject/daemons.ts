@@ -6,7 +6,7 @@ import {
   SAMPLE_TIMEOUT_MS,
 } from '../../../../packages/cli/src/daemons/health.ts';
 import { observeDaemons } from '../../../../packages/cli/src/daemons/records.ts';
-import { type ClusterLayout, clusterLayout } from '../../../../packages/cli/src/state/layout.ts';
+import { type ClusterLayout, clusterLayout } from '../../../../packages/clusters/src/state/layout.ts';
 
 /** The current state of a daemon. */
 export interface Daemon {

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { existsSync, globSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, inject, onTestFinished, test } from 'vitest';
-import { identify } from '../../../../packages/cli/src/host/process-identity.ts';
+import { identify } from '../../../../packages/clusters/src/host/process-identity.ts';
 import { eventually } from '../../../harness/eventually.ts';
 import { run } from '../../../harness/run.ts';
 import { processesOf } from '../installed-package.ts';

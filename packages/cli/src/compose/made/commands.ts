@@ -1,17 +1,15 @@
 // The commands of `wherry` that change a project that the lab has made.
+
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
+import { endRunsOn, quoted, withLockInTurn } from '@wherry/clusters/home';
 import { omit } from '@wherry/formats';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { changeExtraFlags, extraFlagOptions } from '@wherry/presets';
-import type { Context } from '../../context/context.ts';
 import { asUserError } from '../../context/user-error.ts';
-import { quoted } from '../../host/shell-quote.ts';
-import { endRunsOn } from '../../operations/lab-runs.ts';
 import { authorityFile } from '../../pki/published-authority.ts';
 import type { RotationSite } from '../../pki/rotate.ts';
 import type { UpFlags } from '../../state/config.ts';
-import type { ClusterLayout } from '../../state/layout.ts';
-import { withLockInTurn } from '../../state/lock.ts';
 import { projectOf } from './made-cluster.ts';
 import { namesOf } from './plan.ts';
 import { readRecord, writeRecord } from './record.ts';

@@ -1,9 +1,8 @@
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { resourcePrefix } from '../../container/record.ts';
-import type { Context } from '../../context/context.ts';
 import type { Endpoint } from '../../engine/endpoint.ts';
 import { runProgram } from '../../host/run-program.ts';
-import type { ClusterLayout } from '../../state/layout.ts';
 import { composeFileOf } from './files.ts';
 
 const candidates = [['docker', 'compose'], ['docker-compose']] as const;

@@ -1,6 +1,7 @@
 // The files in the folder of a project that the lab has made, which its containers mount.
 import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import { sha256 } from '@wherry/formats';
 import {
@@ -11,12 +12,10 @@ import {
   storeCertificates,
 } from '@wherry/pki';
 import { auditPolicy } from '@wherry/presets';
-import type { Context } from '../../context/context.ts';
 import { kubeconfigFile, LOOPBACK } from '../../specs/addresses.ts';
 import { writeKubeconfigs } from '../../specs/certificates.ts';
 import { hollowCertificates } from '../../specs/hollow-nodes.ts';
 import { CLUSTER_DOMAIN, serviceIp } from '../../state/config.ts';
-import type { ClusterLayout } from '../../state/layout.ts';
 import type { Daemon } from '../roles.ts';
 import {
   certificatesOf,

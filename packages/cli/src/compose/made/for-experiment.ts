@@ -1,14 +1,13 @@
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { changeBugs, changeExtraFlags, changeFailures } from '@wherry/presets';
-import type { Context } from '../../context/context.ts';
 import { asUserError } from '../../context/user-error.ts';
 import { isLocalSocket, probeEngine } from '../../engine/docker.ts';
 import { describeEndpoint, type Endpoint, findEndpoint } from '../../engine/endpoint.ts';
 import { isRootless } from '../../engine/products.ts';
 import { isFree } from '../../specs/ports.ts';
 import type { WantedCluster } from '../../specs/wanted-cluster.ts';
-import type { ClusterLayout } from '../../state/layout.ts';
 import { findCompose } from './compose-program.ts';
 import { ensureImage } from './image.ts';
 import { writeRecord } from './record.ts';

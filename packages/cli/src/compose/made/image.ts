@@ -1,10 +1,10 @@
+import type { Context } from '@wherry/clusters/home';
 import { sha256 } from '@wherry/formats';
 import { type LayerEntry, readProgress } from '@wherry/images';
 import type { Progress } from '@wherry/kubectl';
 import { releaseDigest } from '../../bundles/release.ts';
 import { enginePlatform, hasNativeImage } from '../../container/base-image.ts';
 import { ensureClusterImage, releaseEntries, tarStream } from '../../container/image.ts';
-import type { Context } from '../../context/context.ts';
 import { connectEngine } from '../../engine/docker.ts';
 import type { Endpoint } from '../../engine/endpoint.ts';
 

@@ -1,14 +1,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { renameDurably } from '@wherry/daemon';
 import { withoutUndefined } from '@wherry/formats';
 import type { Cluster } from '@wherry/lab';
 import { hintFor } from '@wherry/presets';
 import { folderCluster } from '../../connection/folder-cluster.ts';
 import { resourcePrefix } from '../../container/record.ts';
-import type { Context } from '../../context/context.ts';
 import { connectEngine } from '../../engine/docker.ts';
-import type { ClusterLayout } from '../../state/layout.ts';
 import { composeCluster } from '../compose-cluster.ts';
 import { Project } from '../project.ts';
 import { namesOf } from './plan.ts';

@@ -1,11 +1,11 @@
 // The services of a project that the lab makes, and the flags with which their daemons differ from deploy/entrypoint.sh.
 import { join } from 'node:path';
+import type { ClusterLayout } from '@wherry/clusters/home';
 import { bugs, failureFlagsFor, replaceFlags, scrapeFlags, timings } from '@wherry/presets';
 import { resourcePrefix } from '../../container/record.ts';
 import { LOOPBACK } from '../../specs/addresses.ts';
 import { hollowCertificates } from '../../specs/hollow-nodes.ts';
 import { evictionThresholds } from '../../specs/node-specs.ts';
-import type { ClusterLayout } from '../../state/layout.ts';
 import { IMAGE_LABEL } from '../project.ts';
 import { API_PORT, type Daemon, daemonsOf, PEER_PORT, STORE_PORT } from '../roles.ts';
 import type { ComposeRecord } from './record.ts';

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
+import type { ClusterLayout } from '@wherry/clusters/home';
+import { readVersionedIfExists, writeVersioned } from '@wherry/clusters/home';
 import type { Shape } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type { ClusterSetup } from '@wherry/lab';
 import { type ExtraFlags, hintFor } from '@wherry/presets';
 import type { Endpoint } from '../../engine/endpoint.ts';
-import { readVersionedIfExists, writeVersioned } from '../../state/format-version.ts';
-import type { ClusterLayout } from '../../state/layout.ts';
 
 /** compose.json: a Compose project that the lab has made. Its keys, its store's data and its flags are in its folder. */
 export interface ComposeRecord extends Omit<ClusterSetup, 'official'> {

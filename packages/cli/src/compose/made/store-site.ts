@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { renameDurably } from '@wherry/daemon';
 import {
   confirmRecovery,
@@ -16,9 +17,7 @@ import {
 } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor, SAFE_BUMP_REVISIONS } from '@wherry/presets';
-import type { Context } from '../../context/context.ts';
 import { LOOPBACK } from '../../specs/addresses.ts';
-import type { ClusterLayout } from '../../state/layout.ts';
 import { storeConnection } from '../../store/connection.ts';
 import { ownerOf } from '../../store/membership.ts';
 import { fetchStatuses, forceNewCluster } from '../../store/recover.ts';

@@ -5,10 +5,10 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { resources, StatusError } from '@wherry/api';
 import { type ApiClient, unlessNotFound } from '@wherry/client';
+import type { ClusterLayout } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import { authorities } from '@wherry/pki';
 import { hintFor } from '@wherry/presets';
-import type { ClusterLayout } from '../../state/layout.ts';
 
 /** Exists from the first `up` of a copy until its store has no token of the original. */
 const markerOf = ({ pki }: ClusterLayout): string => join(pki, 'has-copied-tokens');

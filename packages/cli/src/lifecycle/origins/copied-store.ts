@@ -1,7 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { ClusterLayout } from '@wherry/clusters/home';
 import { copiedRecords } from '../../daemons/records.ts';
-import type { ClusterLayout } from '../../state/layout.ts';
 
 /**
  * A member refuses a log that ends before the place that its file `log-end` records. If the folder was copied while the

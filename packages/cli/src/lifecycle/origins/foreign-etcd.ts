@@ -1,12 +1,11 @@
 // Two clusters under one prefix of an etcd would show each other's Secrets, and overwrite each other's CA.
 
 import { join, posix } from 'node:path';
+import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { readIfExists } from '@wherry/pki';
-import type { Context } from '../../context/context.ts';
 import { operate } from '../../daemons/operate.ts';
 import type { ExternalEtcd } from '../../state/external-etcd.ts';
-import type { ClusterLayout } from '../../state/layout.ts';
 
 /** The ConfigMaps in which a cluster publishes its CA. */
 const authorityKeys = [

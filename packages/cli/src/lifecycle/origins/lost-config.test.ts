@@ -1,10 +1,9 @@
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { clusterLayout, readRemains } from '@wherry/clusters/home';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { reset } from '../../joining/reset.ts';
-import { readRemains } from '../../state/folder-contents.ts';
-import { clusterLayout } from '../../state/layout.ts';
 import { requireConfig } from '../../state/stored-config.ts';
 import { flagsFromRemains } from './lost-config.ts';
 

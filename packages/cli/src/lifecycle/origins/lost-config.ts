@@ -1,13 +1,12 @@
 // What `up` does about a cluster.json that is missing or damaged.
 
+import type { ClusterLayout, Remains } from '@wherry/clusters/home';
+import { readVersioned } from '@wherry/clusters/home';
 import { renameDurably } from '@wherry/daemon';
 import { counted } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { UpFlags } from '../../state/config.ts';
-import type { Remains } from '../../state/folder-contents.ts';
-import { readVersioned } from '../../state/format-version.ts';
-import type { ClusterLayout } from '../../state/layout.ts';
 import { chosenComponents } from '../../state/official.ts';
 import { configShape } from '../../state/stored-config.ts';
 

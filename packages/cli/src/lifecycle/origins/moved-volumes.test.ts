@@ -1,7 +1,7 @@
 import { PROVISIONED_BY } from '@wherry/api';
+import { layoutAt } from '@wherry/clusters/home';
 import { expect, test } from 'vitest';
 import { withMovedPaths } from '../../state/former-place.ts';
-import { layoutAt } from '../../state/layout.ts';
 import { correctedPath } from './moved-volumes.ts';
 
 const places = { layout: layoutAt('/new/c'), formerFolders: ['/old/c'], nodes: ['node-1'] };

@@ -5,14 +5,14 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type PersistentVolume, PROVISIONED_BY, resources, StatusError } from '@wherry/api';
 import { type ApiClient, unlessNotFound } from '@wherry/client';
+import type { ClusterLayout } from '@wherry/clusters/home';
+import { shellWord } from '@wherry/clusters/home';
 import { counted, omit } from '@wherry/formats';
 import { hintFor, hollowNodeNames } from '@wherry/presets';
 import { getOrCreate } from '@wherry/presets/addons';
-import { shellWord } from '../../host/shell-quote.ts';
 import { sharesAllFiles } from '../../specs/mounts.ts';
 import { type ClusterConfig, nodeNames, nodeNetwork } from '../../state/config.ts';
 import { movedPath, readFormerPlace, writeFormerPlace } from '../../state/former-place.ts';
-import type { ClusterLayout } from '../../state/layout.ts';
 
 const PROVISIONER = 'wherry.io/local-path';
 const PROVISIONED_PATH = /\/data\/local-path\/(pvc-[^/]+)$/;

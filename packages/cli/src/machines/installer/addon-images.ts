@@ -1,11 +1,11 @@
 // The images of the pods of deploy/kubeadm/addons.
 import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import { requireProgram } from '@wherry/daemon';
 import type { ImageSource, Layer, LayerEntry } from '@wherry/images';
 import { PROGRAMS_FOLDER } from '../../bundles/programs.ts';
 import { readTree } from '../../bundles/release.ts';
-import type { Context } from '../../context/context.ts';
 import { daemonSettings, nodeFlags } from '../../daemons/node-flags.ts';
 import { filesOfPrograms, readEntries } from '../../images/program-files.ts';
 import type { ProgramKind } from '../../state/daemon-spec.ts';

@@ -1,12 +1,12 @@
 import { closeSync, existsSync, openSync, readSync, realpathSync, statSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { basename, delimiter, dirname, join, resolve } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import { findSystemProgram, isExecutable, writeAtomically } from '@wherry/daemon';
 import { type Architecture, architectureOf } from '@wherry/images';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { userCache } from '../../bundles/cache-folders.ts';
-import type { Context } from '../../context/context.ts';
 import { confirmInstall } from '../../engine/install.ts';
 import { cacheOf, fetchProgram, releaseFolder } from '../../official/fetch-program.ts';
 import { namedFolders } from '../../official/find-programs.ts';

@@ -1,7 +1,7 @@
 // Reads what the choice of the node's address depends on, and writes the result.
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { unlessCode } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
-import { unlessCode } from '../../host/unless-code.ts';
 import { type InterfaceAddress, interfaceAddresses } from '../../specs/host-info.ts';
 import { configuredNodeIp, withAdvertiseAddress, withDevice, withNodeIp } from './address-settings.ts';
 import type { HostNetwork } from './node-address.ts';

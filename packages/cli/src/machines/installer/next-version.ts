@@ -1,8 +1,8 @@
 // What a machine of `up --upgradable` has in addition: Wherry as the next version of Kubernetes.
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
 import { KUBERNETES_VERSION, writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../../context/context.ts';
 import { runProgram } from '../../host/run-program.ts';
 import { commandOf, nextPrograms, type OutsideProgram } from '../../official/outside-programs.ts';
 import { imageName } from './archived-images.ts';

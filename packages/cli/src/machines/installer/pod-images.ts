@@ -2,13 +2,14 @@
 import { realpathSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Context } from '@wherry/clusters/home';
+import { standIns, type UpstreamProgram } from '@wherry/clusters/home';
 import { requireProgram } from '@wherry/daemon';
 import { architectureOf, type ImageSource, type Layer, type LayerEntry, sandboxImage } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import { PROGRAMS_FOLDER } from '../../bundles/programs.ts';
 import { readTree } from '../../bundles/release.ts';
-import type { Context } from '../../context/context.ts';
-import { standInScript, standIns, type UpstreamProgram } from '../../daemons/stand-ins.ts';
+import { standInScript } from '../../daemons/stand-ins.ts';
 import { filesOfPrograms, readEntries } from '../../images/program-files.ts';
 import { sampleSources } from '../../images/sample-sources.ts';
 import { isOldCoreDns, upstreamPrograms } from '../../official/outside-programs.ts';

@@ -1,5 +1,5 @@
+import type { Context } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../../context/context.ts';
 import { runProgram } from '../../host/run-program.ts';
 import type { OutsideProgram } from '../../official/outside-programs.ts';
 
