@@ -17,7 +17,7 @@ type Example = Pick<FaultRequest, 'kind' | 'targets'>;
 const special: readonly (readonly [string, Example])[] = [
   ['`pause` and `disconnect-node` of a pod', { kind: 'pause', targets: ['pods/default/web'] }],
   ['`kill docker`', { kind: 'kill', targets: ['docker'] }],
-  ["a kubelet's link to `docker`", { kind: 'partition', targets: ['kubelet', 'docker'] }],
+  ['a `partition` of a kubelet and `docker`', { kind: 'partition', targets: ['kubelet', 'docker'] }],
 ];
 
 /** @returns the page with a new table */

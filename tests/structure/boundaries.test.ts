@@ -91,7 +91,8 @@ describe('boundaries', () => {
   it("lets only the CLI's providers ask whether a cluster is in a container or on machines", () => {
     const question = /\bread(?:Container|Machines)Record\(|\bhasRecord\(\w+, '(?:container|machines)'/g;
     // `state` names the files, and a drill always runs on machines.
-    const mayAsk = /^packages\/cli\/src\/(clusters\/|container\/|machines\/|state\/folder-contents|drills\/)/;
+    const mayAsk =
+      /^packages\/(cli\/src\/(clusters|container|machines|drills)\/|clusters\/src\/state\/folder-contents)/;
     const others = production.filter(({ path }) => !mayAsk.test(path));
     expect(offences(others, ({ text }) => text.match(question) ?? [])).toEqual([]);
   });

@@ -13,7 +13,7 @@ export { detachedSignature, isDetachedSignature } from './detached-signature.ts'
 export { readIfExists, readPair } from './files.ts';
 export { renderKubeconfig, renderMergeableKubeconfig } from './kubeconfig.ts';
 export { loopbackCertificates } from './loopback-certificates.ts';
-export { type CertificateInfo, certificateNames, listTree, renew } from './renew.ts';
+export { type CertificateInfo, certificateNames, describeTree, listTree, renew } from './renew.ts';
 export { advanceRotation, beginRotation, type RotationPhase, rotationPhases } from './rotation.ts';
 export { serviceCertificate } from './service-certificate.ts';
 export { signToken, tokenAlgorithm, tokenKeyId, tokenPublicKeys } from './signed-token.ts';

@@ -20,13 +20,23 @@ const purposes = ['server', 'client'] as const;
 /** Lists all certificates in a folder with kubeadm's `pki` layout, sorted by name. */
 export async function listTree(folder: string): Promise<readonly CertificateInfo[]> {
   const names = await certificateNames(folder);
-  const signers = await readAuthorities(folder);
-  return Promise.all(
-    names.map(async (name) => {
-      const certificate = certificateIn(folder, name, await readPair(folder, name));
-      return { name, endsAtMs: certificate.notAfterMs, signedBy: findSigner(certificate, signers) };
-    }),
-  );
+  const read = async (name: string) => [name, await readPair(folder, name)] as const;
+  return describeTree(folder, new Map(await Promise.all(names.map(read))));
+}
+
+/** `listTree` for the certificates of a folder that have been read already, by their names. */
+export function describeTree(
+  folder: string,
+  pairs: ReadonlyMap<string, Pick<Pair, 'cert'> | undefined>,
+): readonly CertificateInfo[] {
+  const all = [...pairs].map(([name, pair]) => [name, certificateIn(folder, name, pair)] as const);
+  const own = all.filter(([name]) => authorities.some((authority) => authority.name === name));
+  const signers = new Map(own as (readonly [AuthorityName, Certificate])[]);
+  return all.map(([name, certificate]) => ({
+    name,
+    endsAtMs: certificate.notAfterMs,
+    signedBy: findSigner(certificate, signers),
+  }));
 }
 
 /** The names of `listTree`, without reading the files. Hidden files, such as the `._ca.crt` of macOS, are none. */
@@ -60,7 +70,7 @@ export async function renew(folder: string, name: string, validityMs: number, no
 }
 
 /** @throws Error that names the file */
-function certificateIn(folder: string, name: string, pair: Pair | undefined): Certificate {
+function certificateIn(folder: string, name: string, pair: Pick<Pair, 'cert'> | undefined): Certificate {
   try {
     return parseCertificates(pair?.cert ?? '')[0];
   } catch (cause) {

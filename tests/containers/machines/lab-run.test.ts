@@ -38,13 +38,34 @@ steps:
     for: 15s
   - stop: killed
   - until: { run: store status, matches: 'store-1 .* leader' }
+  - fault: kill
+    target: store,dns,proxy-node-1
+    for: 20m
+    name: held
+  - assert: { daemon: store-1, state: gone }
+    for: 15s
+  - assert: { daemon: proxy-node-1, state: gone }
+    for: 1s
+  - stop: held
+  - until: { run: 'get pod etcd-control-plane-1 -n kube-system -o yaml', matches: 'exitCode: 137[^]*restartCount: 1' }
+    within: 5m
+  - until: { leader: scheduler }
+    within: 5m
+  - fault: partition
+    target: [scheduler, apiserver]
+    for: 20m
+    name: alone
+  - until: { fact: scheduler exited, since: alone }
+    within: 5m
+  - run: wait node control-plane-1 --for=condition=Ready
+  - stop: alone
 `;
 
 test.each(['none', 'all'])('with --official %s, a run has its flags, hits, logs and restarts', async (official) => {
   writeFileSync(file, EXPERIMENT);
   const flags = official === 'all' ? ['--official', official] : [];
   const result = JSON.parse(await cluster.wherry(['lab', 'run', file, '--kubeadm', ...flags, '--yes', '-o', 'json']));
-  expect(result.faults.map(({ hits }) => hits > 0)).toEqual([true, true]);
+  expect(result.faults.map(({ hits }) => hits > 0)).toEqual([true, true, true, true]);
   expect(result.gaps).toBeUndefined();
   const restart = { daemon: 'scheduler-1', restartedBy: 'the kubelet of control-plane-1' };
   expect(result.exits).toContainEqual(expect.objectContaining(restart));

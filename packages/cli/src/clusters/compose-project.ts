@@ -20,7 +20,7 @@ async function findProject(context: Context, name: string) {
     throw new Failure(`"${name}" is not a valid compose project name`);
   }
   const engine = findEndpoint(context);
-  const project = new Project(connectEngine(engine), name, context.clock);
+  const project = new Project(connectEngine(engine), name, context);
   const services = await project.services().catch((error: unknown) => {
     throw new Failure(`Cannot reach the Docker engine at ${describeEndpoint(engine)}: ${describeError(error)}`);
   });

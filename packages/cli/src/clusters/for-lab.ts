@@ -47,6 +47,11 @@ const clusters: Clusters = {
   hostOf,
   openVisited,
   enter: (context, layout, command) => providerOf({ context, name: layout.name, layout }).enter(command),
+  async tidyInside(context, layout) {
+    if (hasRecord(layout, 'container')) {
+      await providerOf({ context, name: layout.name, layout }).enter();
+    }
+  },
 
   extraFlagsOf: (layout) => readConfig(layout)?.extraFlags ?? {},
   recordExtraFlags: (layout, extraFlags) => writeConfig(layout, { ...requireConfig(layout), extraFlags }),

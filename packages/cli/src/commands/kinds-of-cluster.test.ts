@@ -55,6 +55,7 @@ let commands: { path: string; hasName: boolean }[];
 let calls: string[];
 // Defining the commands takes most of the time, so all cases share one program and change its context.
 const context = {
+  root: '',
   home: '',
   words: [],
   environment: { WHERRY_CLUSTER: 'c' },
@@ -63,11 +64,11 @@ const context = {
   checkClusterFormat() {},
 };
 
-/** With this query the package's modules are loaded anew, apart from those that other tests of the process use. */
+/** With this query the modules of those folders are loaded anew, apart from those that other tests of the process use. */
 const QUERY = '?recorded';
 const ACTIONS =
   "data:text/javascript,export const actions = new Proxy({}, { get: (_, name) => name === 'then' ? undefined : recorder('actions', name) })";
-const sources = new URL('..', import.meta.url).href;
+const sources = ['..', '../../../clusters/src/'].map((folder) => new URL(folder, import.meta.url).href);
 
 beforeAll(async () => {
   root = realpathSync(mkdtempSync(join(tmpdir(), 'wherry-kinds-')));
@@ -79,11 +80,13 @@ beforeAll(async () => {
         return { url: ACTIONS, shortCircuit: true };
       }
       const found = next(specifier, from);
-      const isOwn = from.parentURL?.endsWith(QUERY) && found.url.startsWith(sources);
+      const isOwn = from.parentURL?.endsWith(QUERY) && sources.some((folder) => found.url.startsWith(folder));
       return isOwn ? { ...found, url: found.url + QUERY } : found;
     },
     load(url, options, next) {
-      const path = implementations.split(/\s+/).find((each) => url === `${sources}${each}.ts${QUERY}`);
+      const path = implementations
+        .split(/\s+/)
+        .find((each) => sources.some((folder) => url === `${folder}${each}.ts${QUERY}`));
       if (path === undefined) return next(url, options);
       const names = readFileSync(new URL(url), 'utf8').match(/(?<=^export (async function|function|const) )\w+/gm);
       const lines = names.map((name) => `export const ${name} = recorder('${path}', '${name}');`);

@@ -1,12 +1,14 @@
 // The containers of one Compose project. Everything goes through the engine's API, so it also works where this host
 // cannot reach their addresses.
-import type { Clock } from '@wherry/daemon';
-import { describeError, Failure } from '@wherry/kubectl/failure';
+import type { Context } from '@wherry/clusters/home';
+import { getOrInsert } from '@wherry/formats';
+import { Failure } from '@wherry/kubectl/failure';
 import type { DaemonState } from '@wherry/lab';
 import type Docker from 'dockerode';
+import { openShell } from '../container/open-shell.ts';
+import { ShellPool } from '../container/shell-pool.ts';
 import { unlessMissing } from '../engine/docker.ts';
 import { type Daemon, daemonsOf, listeners, readReport } from './roles.ts';
-import { EarlierRelease, type ShellResult, Shells } from './shells.ts';
 
 export const COMPOSE_LABEL = 'com.docker.compose';
 export const IMAGE_LABEL = 'io.wherry.image';
@@ -27,17 +29,28 @@ export interface Service {
   readonly info: Docker.ContainerInspectInfo;
 }
 
+const KEEP_FILE = '/opt/wherry/keep.sh';
+
+interface ShellResult {
+  readonly code: number;
+  /** Standard output and standard error. */
+  readonly output: string;
+}
+
+/** A container lacks deploy/keep.sh. */
+class EarlierRelease extends Failure {}
+
 export class Project {
   readonly docker: Docker;
   readonly name: string;
-  readonly #clock: Clock;
-  readonly #shells: Shells;
+  readonly #context: Pick<Context, 'clock' | 'random'>;
+  /** By the container's ID. */
+  readonly #shells = new Map<string, ShellPool>();
 
-  constructor(docker: Docker, name: string, clock: Clock) {
-    this.#clock = clock;
+  constructor(docker: Docker, name: string, context: Pick<Context, 'clock' | 'random'>) {
+    this.#context = context;
     this.docker = docker;
     this.name = name;
-    this.#shells = new Shells(docker);
   }
 
   /** In the order of listings. */
@@ -74,7 +87,7 @@ export class Project {
 
   async daemonsIn(
     service: Service,
-    deadlineMs = this.#clock.monotonicMs() + STOPPING_MS_MAX,
+    deadlineMs = this.#context.clock.monotonicMs() + STOPPING_MS_MAX,
   ): Promise<readonly DaemonState[]> {
     const { name, role, state, info } = service;
     const isByDocker = role !== 'worker' && !hasHooks(service);
@@ -98,23 +111,26 @@ export class Project {
       // Inside a container that Docker has restarted, the new process has the pid of the old one.
       return found.map((daemon) => (isByDocker && daemon.pid ? { ...daemon, pid: info.State.Pid } : daemon));
     } catch (error) {
-      if (this.#clock.monotonicMs() > deadlineMs || error instanceof EarlierRelease) {
+      if (this.#context.clock.monotonicMs() > deadlineMs || error instanceof EarlierRelease) {
         throw error;
       }
-      await this.#clock.sleep(STOPPING_POLL_MS);
+      await this.#context.clock.sleep(STOPPING_POLL_MS);
       return this.daemonsIn((await this.#read(info.Id)) ?? { ...service, state: 'gone' }, deadlineMs);
     }
   }
 
   /** @throws Failure if the script does not end */
   async run({ name, info }: Service, script: string, timeoutMs = SCRIPT_MS_MAX): Promise<ShellResult> {
-    try {
-      return await this.#shells.run(info, script, AbortSignal.timeout(timeoutMs));
-    } catch (error) {
-      throw error instanceof EarlierRelease
-        ? error
-        : new Failure(`Cannot run a command in ${name}: ${describeError(error)}`);
+    const open = () => new ShellPool(this.#context, name, () => openShell(this.docker.getContainer(info.Id)));
+    const whole = `exec 2>&1; set +e; . ${KEEP_FILE}\n${script}`;
+    const { code, output: bytes } = await getOrInsert(this.#shells, info.Id, open).attempt(whole, [], timeoutMs);
+    const output = String(bytes);
+    if (output.startsWith('sh: ') && output.includes(KEEP_FILE)) {
+      throw new EarlierRelease(
+        'The containers are of an earlier release: run "docker compose build && docker compose up -d --wait"',
+      );
     }
+    return { code, output };
   }
 
   /** @throws Failure with the script's output if it fails */

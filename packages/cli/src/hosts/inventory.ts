@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { readVersionedIfExists, writeVersioned } from '@wherry/clusters/home';
 import type { Shape } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
-import type { ShellPool } from '../kubeadm/shell-pool.ts';
+import type { ShellPool } from '../container/shell-pool.ts';
 
 export interface HostFacts {
   readonly destination: string;

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import type { Context } from '@wherry/clusters/home';
 import { requireProgram } from '@wherry/daemon';
-import type { Shell } from '../kubeadm/shell-pool.ts';
+import type { Shell } from '../container/shell-pool.ts';
 
 const ERROR_CHARACTERS_MAX = 1000;
 

@@ -6,9 +6,9 @@ import type { Context } from '@wherry/clusters/home';
 import { isExperimentStep } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
+import type { ShellPool } from '../container/shell-pool.ts';
 import { runProgram } from '../host/run-program.ts';
 import type { MachineState, PowerSwitch } from '../kubeadm/installation.ts';
-import type { ShellPool } from '../kubeadm/shell-pool.ts';
 
 const CONFIG = '.ssh-config';
 

@@ -1,11 +1,12 @@
 // The certificates of the control planes. kubeadm renews them, and they are read as files, so neither needs the API.
 // Upstream: cmd/kubeadm/app/cmd/certs.go.
-import { X509Certificate } from 'node:crypto';
-import type { CertificateInfo } from '@wherry/pki';
+import { type CertificateInfo, describeTree } from '@wherry/pki';
 import type { Host } from './installation.ts';
 
+const PKI = '/etc/kubernetes/pki';
+
 const READ = `
-cd /etc/kubernetes/pki
+cd ${PKI}
 for file in *.crt etcd/*.crt; do echo "file $file"; cat "$file"; done`;
 
 /** With a file of its own and a version in it, kubeadm asks neither the cluster nor the internet. */
@@ -21,18 +22,9 @@ END
 shift
 for name in "$@"; do kubeadm certs renew "$name" --config "$config"; done`;
 
-const authorities = ['ca', 'front-proxy-ca', 'etcd/ca'] as const;
-
 export async function certificatesOf({ shells }: Host): Promise<readonly CertificateInfo[]> {
   const files = [...(await shells.text(READ)).matchAll(/^file (\S+)\.crt\n(-----BEGIN[^]+?END CERTIFICATE-----)/gm)];
-  const byName = new Map(files.map(([, name = '', pem = '']) => [name, new X509Certificate(pem)]));
-  return [...byName].map(([name, certificate]) => {
-    const isSigner = (authority: string): boolean => {
-      const key = byName.get(authority)?.publicKey;
-      return authority !== name && key !== undefined && certificate.verify(key);
-    };
-    return { name, endsAtMs: certificate.validToDate.getTime(), signedBy: authorities.find(isSigner) };
-  });
+  return describeTree(PKI, new Map(files.map(([, name = '', cert = '']) => [name, { cert }])));
 }
 
 /** @param names as `certificatesOf` has them; if empty, all */

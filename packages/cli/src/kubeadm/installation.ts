@@ -2,7 +2,7 @@
 
 import type { Context } from '@wherry/clusters/home';
 import type { Cluster, ClusterSetup, ClusterStatus, LogLines } from '@wherry/lab';
-import type { ShellPool } from './shell-pool.ts';
+import type { ShellPool } from '../container/shell-pool.ts';
 
 export type MachineState = 'running' | 'paused' | 'stopped' | 'missing';
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { membersOf } from './members.ts';
 import { problemsOf, readStatus } from './observe.ts';
 
 const machine = { name: 'm', address: '192.0.2.11' };
@@ -37,4 +38,21 @@ test('the programs of a paused machine are paused, and that is one problem', () 
   const status = readStatus(machine, 'paused', false, '');
   expect(status.programs.map(({ state }) => state)).toEqual(['paused', 'paused', 'paused']);
   expect(problemsOf(status)).toEqual(['m is paused']);
+});
+
+test('a DNS server keeps its name when another one goes, and a pod that a fault holds is not about to start', () => {
+  const output = `file etcd.yaml
+file kill-etcd
+file kube-scheduler.yaml
+pod coredns-66b-zzzzz
+coredns-66b-zzzzz 70 T coredns
+pod coredns-66b-aaaaa
+coredns-66b-aaaaa 60 Z coredns
+process 80 S coredns`;
+  const members = membersOf([readStatus(machine, 'running', true, output)]);
+  expect(members.filter(({ backingOff }) => backingOff).map(({ name }) => name)).toEqual(['scheduler-1', 'dns-aaaaa']);
+  expect(members.filter(({ kind }) => kind === 'dns')).toMatchObject([
+    { name: 'dns-aaaaa', state: 'gone' },
+    { name: 'dns-zzzzz', state: 'paused', pid: 70, aliases: expect.arrayContaining(['dns-2']) },
+  ]);
 });

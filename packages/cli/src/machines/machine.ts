@@ -1,13 +1,13 @@
-import type { Socket } from 'node:net';
 import { Readable } from 'node:stream';
 import { stripVTControlCharacters } from 'node:util';
 import type { Context } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
-import { demultiplex, execIn } from '../container/exec.ts';
+import { execIn } from '../container/exec.ts';
+import { openShell } from '../container/open-shell.ts';
+import { ShellPool } from '../container/shell-pool.ts';
 import { hasStatus, unlessMissing } from '../engine/docker.ts';
 import type { MachineState } from '../kubeadm/installation.ts';
-import { type Shell, ShellPool } from '../kubeadm/shell-pool.ts';
 
 export interface RunOptions {
   readonly input?: AsyncIterable<Uint8Array>;
@@ -118,18 +118,4 @@ export class Machine {
   shell(script: string, args: readonly string[] = [], options?: RunOptions): Promise<string> {
     return this.run(['sh', '-ec', script, 'sh', ...args], options);
   }
-}
-
-async function openShell(container: Docker.Container): Promise<Shell> {
-  const exec = await container.exec({ Cmd: ['sh'], AttachStdin: true, AttachStdout: true });
-  const socket = (await exec.start({ hijack: true, stdin: true })) as Socket;
-  socket.unref();
-  // The next script finds the output at its end.
-  socket.on('error', () => undefined);
-  async function* output(): AsyncGenerator<Buffer> {
-    for await (const { bytes } of demultiplex(socket)) {
-      yield bytes;
-    }
-  }
-  return { write: (text) => socket.write(text), output: output(), close: () => socket.destroy() };
 }

@@ -5,7 +5,7 @@ import type { Cluster, ClusterKind } from '@wherry/lab';
 import { commandFor, describeFailures, hasMitigation } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { hostCpus } from '../lab/host-cpus.ts';
-import type { LabContext } from '../lab/lab-context.ts';
+import type { LabContext } from '../lab-host/lab-context.ts';
 import { experimentRunner, listExperiments } from './experiments.ts';
 import { followEvents } from './follow-events.ts';
 import { podTraffic } from './pod-traffic.ts';

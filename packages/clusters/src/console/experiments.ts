@@ -12,7 +12,7 @@ import {
 } from '@wherry/lab';
 import { runLabInChild } from '../lab/child-run.ts';
 import { allExperiments } from '../lab/experiments.ts';
-import type { LabContext } from '../lab/lab-context.ts';
+import type { LabContext } from '../lab-host/lab-context.ts';
 
 /** The files are parsed once. The cluster's size is read each time, because `wherry up` can change it. */
 export function listExperiments(

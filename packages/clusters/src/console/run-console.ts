@@ -6,9 +6,9 @@ import { describeError, Failure } from '@wherry/kubectl/failure';
 import type { Cluster, ClusterKind } from '@wherry/lab';
 import { hintFor, mitigatedNote } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
-import type { LabContext } from '../lab/lab-context.ts';
 import { openSecretLink } from '../lab/open-browser.ts';
 import { servePage } from '../lab/serve-page.ts';
+import type { LabContext } from '../lab-host/lab-context.ts';
 import { consoleHost } from './console-host.ts';
 
 export interface ConsoleFlags {

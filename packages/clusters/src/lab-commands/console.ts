@@ -3,7 +3,7 @@ import type { ConsoleFlags } from '../console/run-console.ts';
 import type { Context } from '../context/context.ts';
 import { withClusterFlags } from '../flags/cluster-flags.ts';
 import { parsePort } from '../flags/options.ts';
-import type { InnerCommand } from '../lab/lab-context.ts';
+import type { InnerCommand } from '../lab-host/lab-context.ts';
 import type { LabHost } from './host.ts';
 
 export function consoleCommand(parent: Command, host: LabHost): void {

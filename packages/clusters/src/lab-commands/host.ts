@@ -1,7 +1,7 @@
 import type { Cluster, ClusterKind } from '@wherry/lab';
 import type { Command } from 'commander';
 import type { Context } from '../context/context.ts';
-import type { InnerCommand, LabContext } from '../lab/lab-context.ts';
+import type { InnerCommand, LabContext } from '../lab-host/lab-context.ts';
 
 /** The program that has the commands `lab` and `console`. */
 export interface LabHost {

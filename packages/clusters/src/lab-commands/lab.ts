@@ -5,7 +5,7 @@ import { failureModeOptions, officialOptions, parsePort } from '../flags/options
 import type { ExploreFlags } from '../lab/explore.ts';
 import type { TidyFlags } from '../lab/guest/tidy-up.ts';
 import type { WatchFlags } from '../lab/watch-lab.ts';
-import type { RunFlags } from '../lab/where.ts';
+import type { RunFlags } from '../lab-host/run-flags.ts';
 import type { LabHost } from './host.ts';
 
 /** The flags that name a running cluster. */

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import type { RunResult } from '@wherry/lab';
-import type { LabContext } from './lab-context.ts';
+import type { LabContext } from '../lab-host/lab-context.ts';
 
 /** What `wherry lab run -o json` prints. */
 export interface PrintedRun extends Omit<RunResult, 'events' | 'writes' | 'traffic' | 'spans' | 'lanes' | 'curves'> {

@@ -20,9 +20,9 @@ import {
 import { changeBugs } from '@wherry/presets';
 import { readLabFile } from '../host/lab-file.ts';
 import { shellWord } from '../host/shell-quote.ts';
+import type { LabContext } from '../lab-host/lab-context.ts';
 import { countOf } from './count-flag.ts';
 import { relativeTo } from './experiments.ts';
-import type { LabContext } from './lab-context.ts';
 import { writeRunFile } from './run-folder.ts';
 import { CHECK_FAILED, chooseSeed, createRunFolder, saveRun } from './runs.ts';
 import { PARALLEL_MAX, TrialPool } from './trial-pool.ts';

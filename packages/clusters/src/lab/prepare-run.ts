@@ -15,14 +15,15 @@ import {
   isOwnService,
   type ManifestRecord,
   manifestPaths,
+  refusalOn,
   settingText,
 } from '@wherry/lab';
 import { changeFailures, type FailureSettings, failureOptions } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { readLabFile } from '../host/lab-file.ts';
+import type { LabContext } from '../lab-host/lab-context.ts';
+import { makesItsCluster, type RunFlags } from '../lab-host/run-flags.ts';
 import { type ExperimentFile, experimentOf } from './experiments.ts';
-import type { LabContext } from './lab-context.ts';
-import { makesItsCluster, type RunFlags } from './where.ts';
 
 const LONG_WAIT_MS = 3_600_000;
 
@@ -171,4 +172,13 @@ function textOf(path: string): string | undefined {
     }
     throw error;
   }
+}
+
+/** @throws Failure that says why not, and where it can run */
+export function requireRunnable(context: LabContext, experiment: Experiment, flags: RunFlags, suffix = ''): void {
+  const refusal = refusalOn(context.clusters.kindOf(context, flags), experiment);
+  if (refusal !== undefined) {
+    throw new Failure(refusal.replace('.\n', `${suffix}.\n`));
+  }
+  context.clusters.requirePrograms(context, experiment, flags);
 }

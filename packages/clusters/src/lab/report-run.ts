@@ -20,15 +20,15 @@ import {
 } from '@wherry/lab';
 import { type FailureSettings, replacedValues } from '@wherry/presets';
 import { shellWord } from '../host/shell-quote.ts';
+import type { LabContext } from '../lab-host/lab-context.ts';
+import type { RunFlags } from '../lab-host/run-flags.ts';
 import { findExperiment, isExperimentFile } from './experiments.ts';
-import type { LabContext } from './lab-context.ts';
 import { withMeasured } from './measured.ts';
 import { forPeople, MITIGATED_ADVICE, setFlags } from './prepare-run.ts';
 import { printResult, stepLine } from './print-result.ts';
 import { storyText } from './print-story.ts';
 import { CHECK_FAILED, createRunFolder, saveRun } from './runs.ts';
 import { experimentsAfter } from './topics.ts';
-import type { RunFlags } from './where.ts';
 
 export interface RunRequest {
   /** The name or file as given on the command line. */

@@ -17,6 +17,9 @@ import {
 } from '@wherry/lab';
 import { mitigatedNote } from '@wherry/presets';
 import { shellWord } from '../host/shell-quote.ts';
+import type { Host, InnerCommand, LabContext } from '../lab-host/lab-context.ts';
+import type { RunFlags } from '../lab-host/run-flags.ts';
+import { clusterWords, makesItsCluster } from '../lab-host/run-flags.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import {
   clusterNameFor,
@@ -31,7 +34,6 @@ import { fitToHost } from './guest/fit-to-host.ts';
 import { withOwnCluster } from './guest/own-cluster.ts';
 import { type Stay, withVisit } from './guest/visit.ts';
 import { hostCpus } from './host-cpus.ts';
-import type { Host, InnerCommand, LabContext } from './lab-context.ts';
 import {
   experimentFor,
   flagChecker,
@@ -42,14 +44,13 @@ import {
   orFailure,
   recordManifests,
   requireManifests,
+  requireRunnable,
   setFlags,
 } from './prepare-run.ts';
 import { stepLine } from './print-result.ts';
 import { announce, announceOwn, type RunRequest, type RunSetting, report, showProgress } from './report-run.ts';
 import { runOwnService, simulateOwnService } from './run-own-service.ts';
 import { chooseSeed, removeOldest } from './runs.ts';
-import type { RunFlags } from './where.ts';
-import { clusterWords, makesItsCluster, requireRunnable } from './where.ts';
 
 const PROGRESS_EVERY_MS = 5_000;
 

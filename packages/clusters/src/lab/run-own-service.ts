@@ -12,7 +12,8 @@ import {
   renderReport,
   runWorkloadTables,
 } from '@wherry/lab';
-import type { LabContext } from './lab-context.ts';
+import type { LabContext } from '../lab-host/lab-context.ts';
+import { makesItsCluster } from '../lab-host/run-flags.ts';
 import { answerOf } from './own-service/answer.ts';
 import { workloadsText } from './own-service/print-workloads.ts';
 import { forPeople } from './prepare-run.ts';
@@ -21,7 +22,6 @@ import { printJson, type RunRequest, type RunSetting, repeatingCommand, showProg
 import { writeRunFile } from './run-folder.ts';
 import { CHECK_FAILED, createRunFolder, pageAssets, saveRun } from './runs.ts';
 import { defaultParallel, TrialPool } from './trial-pool.ts';
-import { makesItsCluster } from './where.ts';
 
 /** Left to itself, V8 lets a process grow to several times what a run holds. */
 const SMALL_HEAP = ['--max-semi-space-size=16', '--heap-growing-percent=50'];

@@ -7,7 +7,7 @@ import type { Readable, Writable } from 'node:stream';
 import { messageOf, omit } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Experiment, Play, RunResult, RunSummary } from '@wherry/lab';
-import type { LabContext } from './lab-context.ts';
+import type { LabContext } from '../lab-host/lab-context.ts';
 
 /**
  * A process is replaced when it has played this many trials and is this large. A simulated daemon is never stopped in

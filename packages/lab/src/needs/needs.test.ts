@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { allSteps } from '../experiments/experiment.ts';
 import { readExperiment } from '../experiments/read-experiment.ts';
 import { kindsFor, refusalOn } from './needs.ts';
 
@@ -40,11 +41,24 @@ test('a refusal names the step, the reason and the kinds of cluster that can', (
   expect(refusalOn('simulation', builtIn.get('power-loss'))).toBeUndefined();
 });
 
+test('machines play every experiment whose faults are made from outside, and hosts those that change no file', () => {
+  const fromOutside = ['kill', 'pause', 'partition', 'packet-loss', 'kill-node', 'disconnect-node'];
+  const promised = [...builtIn.values()].filter(({ steps }) => {
+    const faults = allSteps(steps).filter(({ kind }) => kind === 'fault');
+    return faults.length > 0 && faults.every(({ request }) => fromOutside.includes(request.kind));
+  });
+  const refusedOn = (kind) => promised.filter((each) => refusalOn(kind, each) !== undefined).map(({ name }) => name);
+  expect(promised.length).toBeGreaterThanOrEqual(36);
+  expect(refusedOn('machines')).toEqual([]);
+  expect(refusedOn('hosts')).toEqual(['one-way-cut', 'member-replaced', 'expired-certificate', 'slow-reconnect']);
+});
+
 test.each([
-  ['leader-kill', undefined],
-  ['member-replaced', 'the command "store"'],
-  ['manager-cut-off', "use their own machine's API server"],
-  ['names-and-rules', 'the fault "kill" on dns'],
-])('on machines, %s has the obstacle %s', (name, reason) => {
-  expect(refusalOn('machines', builtIn.get(name))).toEqual(reason && expect.stringContaining(reason));
+  ['compose', '{ fault: limit-cpu, target: kubelet-node-1, percent: 10 }', 'whole containers'],
+  ['machines', '{ fault: kill-node, target: hollow-node-1 }', 'from outside'],
+  ['machines', '{ fault: kill, target: metrics-server }', 'only kube-proxy and DNS'],
+  ['machines', '{ run: up --kubelet-arg=max-pods=9 }', 'kubeadm manages'],
+])('on %s, the step %s is refused', (kind, step, reason) => {
+  const text = `title: t\ncluster: { nodes: 1, hollowNodes: 1 }\nsteps: [${step}]\n`;
+  expect(refusalOn(kind, readExperiment('mine', text))).toContain(reason);
 });

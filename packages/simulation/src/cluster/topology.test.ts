@@ -17,6 +17,11 @@ test("in kubeadm's topology an API server fails with its own member, and a machi
   await cluster.run(cluster.untilReady());
   expect(gone()).toEqual([]);
 
+  const cut = await cluster.faults.begin({ kind: 'partition', targets: ['scheduler-1', 'apiserver'], forMs: 60_000 });
+  await cluster.advance(10_000);
+  expect([await readiness(1), await cluster.faults.hitsOf(cut)]).toEqual([200, expect.toSatisfy((hits) => hits > 0)]);
+  await cluster.faults.end(cut.id);
+
   await cluster.faults.begin({ kind: 'kill', targets: ['store-1'], forMs: 60_000 });
   await cluster.advance(10_000);
   expect([await readiness(1), await readiness(2), await readiness(3)]).toEqual([500, 200, 200]);

@@ -14,10 +14,10 @@ import { namesOf } from './plan.ts';
 import { type ComposeRecord, readRecord } from './record.ts';
 
 export const projectOf = (
-  { clock }: Context,
+  context: Context,
   layout: ClusterLayout,
   { engine }: Pick<ComposeRecord, 'engine'>,
-): Project => new Project(connectEngine(engine), resourcePrefix(layout), clock);
+): Project => new Project(connectEngine(engine), resourcePrefix(layout), context);
 
 /** A Compose project that the lab has made. It has a folder in $WHERRY_HOME, so every command finds it by its name. */
 export function madeCluster(caller: Context, layout: ClusterLayout): Cluster {

@@ -3,7 +3,7 @@ import { decodeKubeconfig, readConnection, selectContext, unlessNotFound, withTi
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { describeObject, type Effect, type ObjectName, type Reach, reasonsToRefuse } from '@wherry/lab';
 import type { Context } from '../../context/context.ts';
-import type { Host } from '../lab-context.ts';
+import type { Host } from '../../lab-host/lab-context.ts';
 import { REQUEST_MS_MAX, withHostClient } from './host-client.ts';
 
 /** Of each kind. An experiment may apply thousands of objects. */

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { Failure } from '@wherry/kubectl/failure';
-import type { LabContext } from '../lab-context.ts';
+import type { LabContext } from '../../lab-host/lab-context.ts';
 
 /** Does nothing if it gets a line. Its input ends without one if this process is killed. */
 const WATCHER_SCRIPT = 'read -r _ || exec "$@"';

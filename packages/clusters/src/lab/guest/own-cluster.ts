@@ -5,10 +5,10 @@ import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import { uninterrupted } from '../../context/context.ts';
 import { unlessCode } from '../../host/unless-code.ts';
+import type { LabContext } from '../../lab-host/lab-context.ts';
 import { holdsCluster, namesIn } from '../../state/folder-contents.ts';
 import { markOf, RUN_LOCK } from '../../state/lab-runs.ts';
 import { type ClusterLayout, clusterLayout, NAME_CHARACTERS_MAX } from '../../state/layout.ts';
-import type { LabContext } from '../lab-context.ts';
 import { Occupied, withPlace } from './place.ts';
 
 /** Of one experiment, running or kept. */

@@ -6,9 +6,9 @@ import { Failure } from '@wherry/kubectl/failure';
 import type { Cluster, DaemonState, Member } from '@wherry/lab';
 import { type ExtraFlags, holdOn } from '@wherry/presets';
 import { uninterrupted } from '../../context/context.ts';
+import type { LabContext } from '../../lab-host/lab-context.ts';
 import { type ClusterLayout, layoutAt } from '../../state/layout.ts';
 import { withLockInTurn } from '../../state/lock.ts';
-import type { LabContext } from '../lab-context.ts';
 import { JournalFile, journalFileOf } from './journal-file.ts';
 import { readVisit, type Visit } from './visit-record.ts';
 

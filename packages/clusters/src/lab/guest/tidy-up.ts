@@ -1,10 +1,9 @@
 import { join } from 'node:path';
 import { describeError, Exit } from '@wherry/kubectl/failure';
-import { hasRecord } from '../../state/folder-contents.ts';
+import type { LabContext } from '../../lab-host/lab-context.ts';
 import { type Place, placesOfCluster, RUN_LOCK, usedPlaces } from '../../state/lab-runs.ts';
 import { clusterLayout, layoutAt } from '../../state/layout.ts';
 import { holderOf } from '../../state/lock.ts';
-import type { LabContext } from '../lab-context.ts';
 import { endsWithItsRun, removeCluster } from './own-cluster.ts';
 import { inTurnToTidy, Occupied, withPlace } from './place.ts';
 
@@ -20,10 +19,8 @@ export interface TidyFlags {
  */
 export async function runTidy(context: LabContext, flags: TidyFlags): Promise<void> {
   const isDone = await tidyUp(context, flags);
-  const layout = flags.cluster === undefined ? undefined : clusterLayout(context.home, flags.cluster);
-  // A run on a cluster in a container has its records in there.
-  if (layout !== undefined && hasRecord(layout, 'container')) {
-    await context.clusters.enter(context, layout);
+  if (flags.cluster !== undefined) {
+    await context.clusters.tidyInside(context, clusterLayout(context.home, flags.cluster));
   }
   if (!isDone) {
     throw new Exit(1);

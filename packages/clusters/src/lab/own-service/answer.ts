@@ -3,7 +3,7 @@
 import { nodeMachine } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { NoAnswer, type OwnService, type OwnServiceOptions, playOwnService, type RunResult } from '@wherry/lab';
-import type { LabContext } from '../lab-context.ts';
+import type { LabContext } from '../../lab-host/lab-context.ts';
 
 /** @throws Failure for a mistake in the manifests */
 export async function answerOf(

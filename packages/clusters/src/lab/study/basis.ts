@@ -3,8 +3,8 @@
 import { type Basis, type Experiment, REDACTED, refusalOn, type StudyPlan, settingText } from '@wherry/lab';
 import type { FailureSettings } from '@wherry/presets';
 import { shellWord } from '../../host/shell-quote.ts';
-import type { Clusters } from '../lab-context.ts';
-import { type RunFlags } from '../where.ts';
+import type { Clusters } from '../../lab-host/lab-context.ts';
+import { type RunFlags } from '../../lab-host/run-flags.ts';
 
 /** With fewer on each side, a comparison cannot show that two studies agree. */
 const CHECK_SEEDS = 6;

@@ -32,10 +32,12 @@ import {
 } from '@wherry/lab';
 import { changeBugs, failureOptions } from '@wherry/presets';
 import { shellWord } from '../../host/shell-quote.ts';
+import type { LabContext } from '../../lab-host/lab-context.ts';
+import type { RunFlags } from '../../lab-host/run-flags.ts';
+import { makesItsCluster } from '../../lab-host/run-flags.ts';
 import { countOf } from '../count-flag.ts';
 import { type ExperimentFile, experimentOf, findExperimentFile } from '../experiments.ts';
 import { namespaceOf } from '../guest/consent.ts';
-import type { LabContext } from '../lab-context.ts';
 import {
   experimentFor,
   flagChecker,
@@ -43,10 +45,9 @@ import {
   orFailure,
   recordManifests,
   requireManifests,
+  requireRunnable,
 } from '../prepare-run.ts';
 import { chooseSeed } from '../runs.ts';
-import type { RunFlags } from '../where.ts';
-import { makesItsCluster, requireRunnable } from '../where.ts';
 import { basisFor } from './basis.ts';
 
 export interface CheckedStudy {

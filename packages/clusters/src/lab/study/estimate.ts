@@ -3,10 +3,10 @@
 import { Failure } from '@wherry/kubectl/failure';
 import { counted, type Experiment, type GivenValues, SEARCH_VALUES_USUAL, stepTimes } from '@wherry/lab';
 import { changeBugs } from '@wherry/presets';
-import type { LabContext } from '../lab-context.ts';
+import type { LabContext } from '../../lab-host/lab-context.ts';
+import { makesItsCluster } from '../../lab-host/run-flags.ts';
 import { experimentFor } from '../prepare-run.ts';
 import { TrialPool } from '../trial-pool.ts';
-import { makesItsCluster } from '../where.ts';
 import type { CheckedStudy } from './check-study.ts';
 
 /** To make and remove a cluster, and to check the invariants. */

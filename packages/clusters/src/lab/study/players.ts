@@ -4,14 +4,14 @@ import { Failure } from '@wherry/kubectl/failure';
 import { type GivenValues, isOwnService, type RunSummary, redactParameters } from '@wherry/lab';
 import { changeBugs } from '@wherry/presets';
 import { shellWord } from '../../host/shell-quote.ts';
+import type { LabContext } from '../../lab-host/lab-context.ts';
+import type { RunFlags } from '../../lab-host/run-flags.ts';
+import { clusterWords } from '../../lab-host/run-flags.ts';
 import { runLabInChild } from '../child-run.ts';
 import { countOf } from '../count-flag.ts';
-import type { LabContext } from '../lab-context.ts';
 import { answerOf } from '../own-service/answer.ts';
 import { experimentFor, setFlags } from '../prepare-run.ts';
 import { defaultParallel, PARALLEL_MAX, TrialPool } from '../trial-pool.ts';
-import type { RunFlags } from '../where.ts';
-import { clusterWords } from '../where.ts';
 import type { CheckedStudy } from './check-study.ts';
 
 export interface Player extends Disposable {

@@ -21,13 +21,13 @@ import {
   studyRows,
   withGiven,
 } from '@wherry/lab';
+import type { LabContext } from '../../lab-host/lab-context.ts';
+import type { RunFlags } from '../../lab-host/run-flags.ts';
 import { effectsOn, requireConsent } from '../guest/consent.ts';
 import { withEveryEnding } from '../guest/endings.ts';
-import type { LabContext } from '../lab-context.ts';
 import { forPeople, MITIGATED_ADVICE } from '../prepare-run.ts';
 import { recordFiles, writeRunFile } from '../run-folder.ts';
 import { CHECK_FAILED, createFolder, PAGE_FILE, removeOldest, studyAssets } from '../runs.ts';
-import type { RunFlags } from '../where.ts';
 import { type CheckedStudy, checkStudy } from './check-study.ts';
 import { estimateText, roughDuration } from './estimate.ts';
 import { type Player, realPlayer, runCommand, simulatedPlayer } from './players.ts';

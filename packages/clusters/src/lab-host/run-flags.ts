@@ -1,9 +1,6 @@
-// The flags of `wherry lab run`, which cluster they mean, and whether an experiment can run there.
-import { Failure } from '@wherry/kubectl/failure';
-import { type Experiment, refusalOn } from '@wherry/lab';
+// The flags of `wherry lab run`, and which cluster they mean.
 import type { FailureChanges } from '@wherry/presets';
 import { type OtherClusterFlags, otherClusterWords, otherKind } from '../flags/cluster-flags.ts';
-import type { LabContext } from './lab-context.ts';
 
 export interface RunFlags extends FailureChanges, OtherClusterFlags {
   readonly official?: string;
@@ -43,13 +40,4 @@ export function clusterWords(flags: RunFlags): readonly string[] {
     ...option('--cluster', flags.cluster),
     ...option('--kubeconfig', flags.kubeconfig),
   ];
-}
-
-/** @throws Failure that says why not, and where it can run */
-export function requireRunnable(context: LabContext, experiment: Experiment, flags: RunFlags, suffix = ''): void {
-  const refusal = refusalOn(context.clusters.kindOf(context, flags), experiment);
-  if (refusal !== undefined) {
-    throw new Failure(refusal.replace('.\n', `${suffix}.\n`));
-  }
-  context.clusters.requirePrograms(context, experiment, flags);
 }

@@ -1,4 +1,4 @@
-// Runs scripts on a machine through shells that stay open.
+// Runs scripts on a machine or in a container, through shells that stay open.
 //
 // Problem: a run asks each machine something several times a second, and `docker exec` or a login by ssh takes far longer
 // than the script itself.
@@ -19,10 +19,17 @@ export interface Shell {
   close(): void;
 }
 
+interface ScriptResult {
+  readonly code: number;
+  readonly output: Buffer;
+  /** The end of its standard error. */
+  readonly messages: string;
+}
+
 const SCRIPT_MS_MAX = 30_000;
 const MARKER_CHARACTERS = 16;
 const IDLE_SHELLS_MAX = 4;
-const OUTPUT_BYTES_MAX = 64 << 20;
+const OUTPUT_BYTES_MAX = 80 << 20;
 const ERROR_CHARACTERS_MAX = 1000;
 
 export class ShellPool {
@@ -44,6 +51,15 @@ export class ShellPool {
    * @throws Failure if the machine does not answer, or with the script's messages unless it exits with 0
    */
   async run(script: string, args: readonly string[] = [], msMax = SCRIPT_MS_MAX): Promise<Buffer> {
+    const { code, output, messages } = await this.attempt(script, args, msMax);
+    if (code !== 0) {
+      throw new Failure(`A command failed on ${this.#machine} with ${code}: ${messages}`);
+    }
+    return output;
+  }
+
+  /** @throws Failure if the machine does not answer */
+  async attempt(script: string, args: readonly string[], msMax: number): Promise<ScriptResult> {
     const marker = `end-${randomSuffix(this.#context.random, MARKER_CHARACTERS)}`;
     const command = ['sh', '-ec', script, 'sh', ...args].map(quoted).join(' ');
     // A login may print a greeting first, so the output begins with the marker too.
@@ -57,11 +73,8 @@ export class ShellPool {
     const start = output.indexOf(marker) + marker.length;
     const end = output.indexOf(marker, start);
     const [, code, ...words] = output.toString('utf8', end, output.lastIndexOf(marker)).split(' ');
-    if (code !== '0') {
-      const messages = words.join(' ').trim().slice(-ERROR_CHARACTERS_MAX);
-      throw new Failure(`A command failed on ${this.#machine} with ${code}: ${messages}`);
-    }
-    return output.subarray(start, end);
+    const messages = words.join(' ').trim().slice(-ERROR_CHARACTERS_MAX);
+    return { code: Number(code), output: output.subarray(start, end), messages };
   }
 
   async text(script: string, args: readonly string[] = [], msMax = SCRIPT_MS_MAX): Promise<string> {

@@ -9,8 +9,7 @@ import type { Cluster, ClusterKind, Experiment, missingFlags, RunOptions, RunRes
 import type { ExtraFlags } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-import type { Visit } from './guest/visit-record.ts';
-import type { RunFlags } from './where.ts';
+import type { RunFlags } from './run-flags.ts';
 
 export interface LabContext extends Context {
   readonly clusters: Clusters;
@@ -31,9 +30,14 @@ export interface Clusters {
   /** The running cluster on which a run is a guest; undefined if it has one of its own. */
   hostOf(context: Context, flags: RunFlags): Promise<Host | undefined>;
   /** @returns undefined if only its API is reached, or if it was deleted */
-  openVisited(context: Context, visit: Visit): Promise<Cluster | undefined>;
+  openVisited(
+    context: Context,
+    visit: { readonly folder: string; readonly flag?: string | undefined },
+  ): Promise<Cluster | undefined>;
   /** @throws Exit if the cluster is inside a container, after the command has run in there */
-  enter(context: Context, layout: ClusterLayout, command?: InnerCommand): Promise<void>;
+  enter(context: Context, layout: ClusterLayout, command: InnerCommand): Promise<void>;
+  /** @throws Exit if the cluster is inside a container, where its runs have their records, after `lab tidy` has run in there */
+  tidyInside(context: Context, layout: ClusterLayout): Promise<void>;
 
   /** The flags that `wherry up` has recorded for its daemons. */
   extraFlagsOf(layout: ClusterLayout): ExtraFlags;
