@@ -39,6 +39,19 @@ async function pass(seconds: number, ...alive: readonly string[]) {
   }
 }
 
+it('the pods of a node that was not ready before it fell silent stay ready', async () => {
+  await start(['a', 'b', 'c'], 300);
+  await report('a', 'False');
+  await pass(60, 'c');
+  expect([readyOf('a')?.status, readyOf('b')?.status]).toEqual(['Unknown', 'Unknown']);
+  const pods = world.api.list(resources.pods);
+  expect(pods.map(({ status }) => getCondition(status?.conditions, 'Ready')?.status)).toEqual([
+    'True',
+    'False',
+    'True',
+  ]);
+});
+
 it('nodes get a pod CIDR, become unreachable, have their pods evicted and recover', async () => {
   await start(['a', 'b', 'c'], 300);
   expect(['a', 'b', 'c'].map((name) => node(name)?.spec?.podCIDR)).toEqual([

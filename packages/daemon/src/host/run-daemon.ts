@@ -88,8 +88,6 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
   const exit = (code: number, reason: string): void => {
     if (ending) return;
     ending = true;
-    // In text, the last lines are all that many readers see, so they must name the cause of a failure.
-    const endsWithReason = isText && code !== 0;
     logger.info({ reason, code }, 'stopping');
     setTimeout(
       () => crash(new Error(`still running ${scope.shutdownMsMax} ms after the stop request`), 'stop failed'),
@@ -97,8 +95,9 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
     ).unref();
     const startedMs = systemClock.monotonicMs();
     void scope.close().then(() => {
-      if (endsWithReason && code === FATAL_EXIT_CODE) logger.fatal?.({}, reason);
-      else if (endsWithReason) logger.error({}, reason);
+      // The last lines and the errors are all that many readers see, so the cause of a failure is both.
+      if (code === FATAL_EXIT_CODE) logger.fatal?.({}, reason);
+      else if (code !== 0) logger.error({}, reason);
       else logger.info({ code, tookMs: Math.round(systemClock.monotonicMs() - startedMs) }, 'stopped');
       process.exit(code);
     });

@@ -1,7 +1,7 @@
 // Upstream: pkg/kubelet/kuberuntime/instrumented_services.go.
 import { type Clock, DEFAULT_BUCKETS, exponentialBuckets, type Logger, type Metrics } from '@wherry/daemon';
 import { timed } from '../metrics/timed.ts';
-import { failureMessages } from './plan/call-failures.ts';
+import { failureFields, failureMessages } from './plan/call-failures.ts';
 import { type Runtime, RuntimeError, type SandboxSpec } from './runtime.ts';
 
 /** A RuntimeClass may name any handler. Further ones share a series. */
@@ -98,9 +98,10 @@ export function meteredRuntime<T extends Runtime>(runtime: T, metrics: Metrics, 
             errors.inc({ operation_type }, failure === undefined ? 0 : 1);
             duration.observe({ operation_type }, seconds);
             if (key === 'createSandbox') observeSandbox(args[0] as SandboxSpec, seconds, failure !== undefined);
-            const message = failureMessages[criMethods[key] ?? ''];
+            const method = criMethods[key] ?? '';
+            const message = failureMessages[method];
             if (failure?.error instanceof RuntimeError && message !== undefined)
-              logger?.warn({ err: failure.error.message }, message);
+              logger?.warn({ err: failure.error.message, ...failureFields(method, args[0], args[1]) }, message);
           },
         );
     },

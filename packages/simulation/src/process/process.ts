@@ -198,7 +198,9 @@ export class SimulatedProcess {
       host.scope.close(),
       this.#world.clock.sleep(Math.min(host.scope.shutdownMsMax, KILL_AFTER_MS)),
     ]);
-    if (this.host === host) this.#exit(code, reason);
+    if (this.host !== host) return;
+    if (code !== 0) host.logger.error({}, reason);
+    this.#exit(code, reason);
   }
 
   /** Ends the process, and starts it again after a back-off if the code tells of a failure. */

@@ -53,6 +53,8 @@ class NodeLifecycle {
   readonly #waits: NodeWaits;
   readonly #pods = new PodControl();
   readonly #health = new Map<string, Health>();
+  /** The nodes that this process has changed from Ready, until all their pods are marked. Upstream's `nodesToRetry`. */
+  readonly #withPodsToMark = new Set<string>();
   readonly #queuedByMonitor = new Set<string>();
   /** The reconciles that the monitor has queued, while they run. */
   readonly #checks = new Set<Promise<unknown>>();
@@ -85,6 +87,7 @@ class NodeLifecycle {
       if (kind === 'added') this.#recordEvent(object, 'RegisteredNode', `Registered Node ${key} in Controller`);
       if (kind === 'deleted') {
         this.#health.delete(key);
+        this.#withPodsToMark.delete(key);
         this.#waits.removed(key);
         this.#recordEvent(object, 'RemovingNode', `Removing Node ${key} from Controller`);
       }
@@ -257,6 +260,7 @@ class NodeLifecycle {
     });
     if (plan.eviction === undefined) this.#waits.notEvicting(name);
     const isReady = plan.conditions.length === 0 && isConditionTrue(node.status?.conditions, 'Ready');
+    if (isReady) this.#withPodsToMark.delete(name);
     if (isReady && hasTaintsAndLabels(node, plan.taints)) {
       if (!isBeingEvicted(plan.taints)) {
         this.#settled.add(node);
@@ -267,7 +271,9 @@ class NodeLifecycle {
     if (plan.conditions.length > 0) {
       this.#waits.markedUnknown(name, health.probedMs, getCondition(node.status?.conditions, 'Ready') !== undefined);
     }
-    const marked = plan.podsNotReady ? this.#context.caches.pods.byIndex(BY_NODE, name).filter(isPodReady) : [];
+    if (plan.becameNotReady) this.#withPodsToMark.add(name);
+    const pods = this.#withPodsToMark.has(name) ? this.#context.caches.pods.byIndex(BY_NODE, name) : [];
+    const marked = pods.filter(isPodReady);
     // Under a request limit many pods take seconds, and the taints do not wait for them.
     const writes = [
       () => this.#markPods(sync, marked),
@@ -348,5 +354,6 @@ class NodeLifecycle {
     };
     // Upstream marks one pod after the other, so their events get half of the requests.
     await forEachConcurrently(ready, mark, 1);
+    this.#withPodsToMark.delete(sync.key);
   }
 }

@@ -57,7 +57,7 @@ describe('planNode', () => {
     });
     expect(brief(result.taints)).toEqual(['unreachable:NoSchedule']);
     expect(result.eviction).toEqual({ key: 'node.kubernetes.io/unreachable', effect: 'NoExecute', timeAdded: NOW });
-    expect([result.becameNotReady, result.podsNotReady]).toEqual([true, true]);
+    expect(result.becameNotReady).toBe(true);
   });
   it('gives a node that never reported the longer startup period', () => {
     expect(plan(nodeOf(undefined), 55_000).conditions).toEqual([]);
@@ -74,7 +74,6 @@ describe('planNode', () => {
       conditions: [],
       eviction: undefined,
       becameNotReady: false,
-      podsNotReady: true,
     });
     expect(plan(node, 90_000).taints).toEqual(node.spec.taints);
   });

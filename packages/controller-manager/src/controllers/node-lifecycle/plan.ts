@@ -37,10 +37,8 @@ export interface NodePlan {
   readonly taints: readonly Taint[];
   /** The NoExecute taint to add when the zone's eviction rate allows. */
   readonly eviction: Taint | undefined;
-  /** This plan changes Ready from True. */
+  /** This plan changes Ready from True. Only then are the node's pods marked as not ready, and not after False. */
   readonly becameNotReady: boolean;
-  /** The node's pods must be marked not ready. */
-  readonly podsNotReady: boolean;
   readonly why: string;
 }
 
@@ -62,7 +60,6 @@ export function planNode(input: NodeInput): NodePlan {
     taints: withNoSchedule(kept, all, node.spec?.unschedulable === true, now),
     eviction: has || input.allDown || isSwapLeft ? undefined : wanted,
     becameNotReady: reported?.status === 'True' && ready !== 'True',
-    podsNotReady: ready === 'Unknown',
     why: conditions.length > 0 ? `no heartbeat for ${Math.round(silentMs)} ms` : `Ready is ${ready ?? 'not known'}`,
   };
 }

@@ -75,6 +75,14 @@ it.each([
   expect(lines).toEqual(expected);
 });
 
+it('names the container and the command of an exec that fails', async () => {
+  await serve((_, answer) => answer({ code: 4, details: 'no' }), '/runtime.v1.RuntimeService/ExecSync');
+  const lines = [];
+  using logging = new CriClient(path, TIMEOUT_MS, clock, { ...silentLogger, warn: (fields) => lines.push(fields) });
+  await expect(logging.call('ExecSync', { id: 'c1', command: ['cat', 'ready'] })).rejects.toThrow('desc = no');
+  expect(lines).toMatchObject([{ containerID: 'c1', cmd: ['cat', 'ready'] }]);
+});
+
 it.each(['timeout', 'abort'])('cancels a call at its %s', async (how) => {
   const arrived = Promise.withResolvers();
   await serve(arrived.resolve);

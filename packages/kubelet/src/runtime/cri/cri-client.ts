@@ -4,7 +4,7 @@ import type { Clock, Logger } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { GrpcClient } from '../../plugins/grpc-client.ts';
 import { DialError, RpcError, rpcCodeName } from '../../plugins/rpc-error.ts';
-import { failureMessages } from '../plan/call-failures.ts';
+import { failureFields, failureMessages } from '../plan/call-failures.ts';
 import { RuntimeError, type RuntimeFailure } from '../runtime.ts';
 import { type CriMethod, criMessages, criMethods, type ResponseOf } from './messages.ts';
 
@@ -16,6 +16,14 @@ const MESSAGE_BYTES_MAX = 16 << 20;
 
 /** Upstream's events quote only the runtime's own text for these, and "rpc error: …" for the others. */
 const plainErrors: readonly CriMethod[] = ['CreateContainer', 'StartContainer'];
+
+/** The fields of a request that say what it is about. */
+interface Subjects {
+  readonly id?: string;
+  readonly sandboxId?: string;
+  readonly image?: { readonly image?: string };
+  readonly command?: readonly string[];
+}
 
 /** It connects at the first call, and again at the next one after the connection has broken. */
 export class CriClient implements Disposable {
@@ -49,16 +57,17 @@ export class CriClient implements Disposable {
       signal?.throwIfAborted();
       // After a failed dial, a channel fails all calls until its back-off has ended.
       if (error instanceof DialError && grpc === this.#grpc) this[Symbol.dispose]();
-      throw this.#report(name, error);
+      throw this.#report(name, value, error);
     }
   }
 
-  #report(name: CriMethod, cause: unknown): RuntimeError {
+  #report(name: CriMethod, request: Subjects, cause: unknown): RuntimeError {
     const failure = failureOf(name, cause);
     const message = failureMessages[name];
     // A container or sandbox may have been removed since it was listed.
     const isGone = failure === 'not-found' && name !== 'PullImage';
-    if (message !== undefined && !isGone) this.#logger.warn({ err: messageOf(cause) }, message);
+    const fields = failureFields(name, request.id ?? request.sandboxId ?? request.image?.image, request.command);
+    if (message !== undefined && !isGone) this.#logger.warn({ err: messageOf(cause), ...fields }, message);
     const text = cause instanceof RpcError && plainErrors.includes(name) ? cause.details : messageOf(cause);
     return new RuntimeError(failure, text, { cause });
   }

@@ -16,3 +16,29 @@ export const failureMessages: Readonly<Record<string, string>> = {
   ImageStatus: 'Get ImageStatus from image service failed',
   PullImage: 'PullImage from image service failed',
 };
+
+/** The field with which that line names the call's subject. */
+const subjectFields: Readonly<Record<string, string>> = {
+  StopPodSandbox: 'podSandboxID',
+  RemovePodSandbox: 'podSandboxID',
+  CreateContainer: 'podSandboxID',
+  StartContainer: 'containerID',
+  StopContainer: 'containerID',
+  RemoveContainer: 'containerID',
+  ContainerStatus: 'containerID',
+  ExecSync: 'containerID',
+  ImageStatus: 'image',
+  PullImage: 'image',
+};
+
+/**
+ * @param subject the ID of the sandbox or the container, or the name of the image
+ * @param command that of `ExecSync`
+ */
+export function failureFields(method: string, subject: unknown, command: unknown): Record<string, unknown> {
+  const field = subjectFields[method];
+  return {
+    ...(field !== undefined && typeof subject === 'string' && { [field]: subject }),
+    ...(method === 'ExecSync' && { cmd: command }),
+  };
+}

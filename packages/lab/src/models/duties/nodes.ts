@@ -83,11 +83,11 @@ function* boundPodDuties(pod: Pod, moment: Moment): Generator<Duty> {
     const timerMs = allowedMs === 0 ? 0 : 1000 * Math.max(...seconds);
     yield duty('node-controller', pod, `is not evicted from ${nodeName}`, timerMs + SOON_MS);
   }
+  // A pod may stay ready on an unreachable node: it is marked only by a controller that changes the node from Ready.
   if (!moment.isHealthy(nodeName)) {
-    const isUnknown = getCondition(node.status?.conditions, 'Ready')?.status === 'Unknown';
-    if (isUnknown && isPodReady(pod) && !isBeingDeleted(pod))
-      yield duty('node-controller', pod, 'is ready on an unreachable node');
-  } else if (isBeingDeleted(pod)) {
+    return;
+  }
+  if (isBeingDeleted(pod)) {
     const graceMs = 1000 * Number(pod.metadata?.deletionGracePeriodSeconds ?? 0);
     if (graceMs > 0) yield duty('kubelet', pod, 'is still terminating', graceMs + PROMPTLY_MS);
   } else if (!isPodTerminal(pod)) yield* kubeletDuties(pod, moment);
