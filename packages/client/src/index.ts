@@ -110,4 +110,4 @@ export {
   type Warn,
 } from './yaml/typed-file.ts';
 export { toYaml } from './yaml/writer.ts';
-export { parseYaml, readYaml, YAML_STRICT_ERRORS, YamlError, yamlProblem } from './yaml/yaml.ts';
+export { noBreakSpaceHint, parseYaml, readYaml, YAML_STRICT_ERRORS, YamlError, yamlProblem } from './yaml/yaml.ts';

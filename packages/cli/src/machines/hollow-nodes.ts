@@ -12,6 +12,9 @@ const PKI = '/etc/kubernetes/pki';
 /** The machine's own kubelet has 10250. */
 const PORT = 10_260;
 
+/** A machine's programs are found by the names of their processes, and Node.js overwrites that of its `--title`. */
+const NAMING = '--import=data:text/javascript,process.title="hollow-nodes"';
+
 const START = `
 printf %s "$2" >"$1"
 systemctl enable --quiet --now hollow-nodes
@@ -24,7 +27,7 @@ export async function startHollowNodes(
   { hollowNodes, profile, hollowFlags = [] }: Tuning,
 ): Promise<void> {
   const command = [
-    ...[join(PROGRAMS, 'node'), '--title=hollow-nodes', ...nodeFlags('hollow-nodes')],
+    ...[join(PROGRAMS, 'node'), NAMING, ...nodeFlags('hollow-nodes')],
     join(RELEASE_FOLDER, PROGRAMS_FOLDER, 'hollow-nodes/main.mjs'),
     `--kubeconfig=${ADMIN_KUBECONFIG}`,
     `--hollow-nodes=${hollowNodes}`,

@@ -25,8 +25,10 @@ export interface YamlDocument {
  * @throws YamlError
  */
 export function readYaml(source: Source, firstLine = 1): YamlDocument {
+  let input = '';
   try {
-    const { text, events } = parseYaml(decodeText(source, 'refused'));
+    input = decodeText(source, 'refused');
+    const { text, events } = parseYaml(input);
     const { value, repeatedKeys } = new DocumentValue(text, events);
     const lines = repeatedKeys.map(
       ({ key, position }) => `  line ${firstLine + lineBreaksBefore(text, position)}: key ${key} already set in map`,
@@ -35,7 +37,7 @@ export function readYaml(source: Source, firstLine = 1): YamlDocument {
   } catch (cause) {
     if (!(cause instanceof YAMLException)) throw new YamlError(`yaml: ${yamlProblem(cause)}`, { cause });
     const line = cause.mark === undefined ? '' : `line ${firstLine + cause.mark.line}: `;
-    throw new YamlError(`yaml: ${line}${cause.reason}`, { cause });
+    throw new YamlError(`yaml: ${line}${cause.reason}${noBreakSpaceHint(input, firstLine)}`, { cause });
   }
 }
 
@@ -51,6 +53,18 @@ export function parseYaml(input: string): { readonly text: string; readonly even
     if (!(error instanceof YAMLException)) throw error;
     return parsed(toYaml12(input));
   }
+}
+
+/**
+ * A text from a web page may have them where YAML needs a space, and looks right in an editor. They are valid inside a text,
+ * so this is only for a file that has been refused.
+ * @returns the end of a message, or nothing
+ */
+export function noBreakSpaceHint(text: string, firstLine = 1): string {
+  const position = text.search(/^[ -]*(?:[^\s#]+:)? *\u00a0/m);
+  return position === -1
+    ? ''
+    : `; line ${firstLine + lineBreaksBefore(text, position)} has a no-break space (U+00A0) where YAML needs a space`;
 }
 
 export function lineBreaksBefore(text: string, position: number): number {

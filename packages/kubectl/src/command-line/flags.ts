@@ -157,7 +157,7 @@ export function withWrite(command: Command): Command {
     .option('--dry-run <strategy>', 'none, server (send without storing) or client (only print)', parseDryRun, 'none')
     .option(
       '-o, --output <format>',
-      'print the object as json, yaml, name, jsonpath=… instead of a message',
+      'print the object as json, yaml, kyaml, name, jsonpath=… instead of a message',
       checkedOutput,
     )
     .addOption(new Option('--field-manager <name>', 'name of the field manager').hideHelp());

@@ -5,7 +5,7 @@ import type { Files } from './machine.ts';
 export type OutputFormat =
   | { readonly kind: 'table'; readonly wide: boolean }
   | { readonly kind: 'name' }
-  | { readonly kind: 'json' | 'yaml' }
+  | { readonly kind: 'json' | 'yaml' | 'kyaml' }
   | { readonly kind: 'jsonpath' | 'jsonpath-as-json'; readonly template: string }
   | { readonly kind: 'go-template'; readonly fill: (document: object) => string }
   | {
@@ -15,7 +15,7 @@ export type OutputFormat =
 
 const NO_TEMPLATE = 'template format specified but no template given';
 const ALLOWED_FORMATS =
-  'custom-columns,custom-columns-file,go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,name,template,templatefile,wide,yaml';
+  'custom-columns,custom-columns-file,go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,kyaml,name,template,templatefile,wide,yaml';
 
 /** Whether the format reads a file or runs a program. `withSession` checks these, and the parser of flags the others. */
 export const needsFiles = (text = ''): boolean =>
@@ -40,7 +40,7 @@ function parsePlainOutput(text: string | undefined): OutputFormat {
   if (text === undefined || text === '') return { kind: 'table', wide: false };
   if (text === 'wide') return { kind: 'table', wide: true };
   const kind = text.toLowerCase();
-  if (kind === 'json' || kind === 'yaml' || kind === 'name') return { kind };
+  if (kind === 'json' || kind === 'yaml' || kind === 'kyaml' || kind === 'name') return { kind };
   const [format, argument] = splitFormat(text);
   switch (format) {
     case 'jsonpath':

@@ -6,6 +6,7 @@ import type { DiscoveredResource } from '../session/discovery.ts';
 import { escapeControls } from '../terminal/escape.ts';
 import { alignColumns } from './columns.ts';
 import { fillTemplate, templateResults, valuesAt } from './json-path.ts';
+import { toKyaml } from './kyaml.ts';
 
 export { type OutputFormat, parseOutput } from '../command-line/output-format.ts';
 export { toYaml };
@@ -38,7 +39,7 @@ export function printObjects(
   if (format.kind === 'name') {
     return objects.map(({ resource, object }) => `${displayName(resource, object.metadata?.name ?? '')}\n`).join('');
   }
-  const isWhole = options.managedFields === true || (format.kind !== 'json' && format.kind !== 'yaml');
+  const isWhole = options.managedFields === true || !['json', 'yaml', 'kyaml'].includes(format.kind);
   const shown = objects.map(({ object }) => (isWhole ? object : withoutManagedFields(object)));
   if (format.kind === 'custom-columns') {
     const rows = shown.map((object) =>
@@ -64,6 +65,8 @@ export function printDocument(
       return `${goJson(document, 4)}\n`;
     case 'yaml':
       return toYaml(document);
+    case 'kyaml':
+      return toKyaml(document);
     case 'go-template':
       return format.fill(document ?? {});
     case 'jsonpath':

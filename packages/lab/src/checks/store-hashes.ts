@@ -1,4 +1,5 @@
 import type { Clock } from '@wherry/daemon';
+import type { Finding } from './invariants.ts';
 
 /** One member's result of `wherry store hashkv`. */
 export interface StoreHash {
@@ -9,31 +10,42 @@ export interface StoreHash {
   readonly revision: number;
 }
 
-const TRIES = 30;
 const PAUSE_MS = 500;
+/** After a long partition a member hears nothing until TCP sends again, which it does every two minutes. */
+export const CATCH_UP_MS_MAX = 135_000;
+/** For a store that a fault still breaks, whose members need not catch up. */
+export const BROKEN_MS_MAX = 15_000;
 
 /**
- * Waits until all members have applied `revision`, then checks that their hashes are equal.
- * @param fetchHashes returns the hashes of the members that respond
+ * Waits until all members have applied `revision`, then checks that their hashes are equal. Raft lets a member be behind,
+ * so that is no violation. Hashes of one revision that differ are one, however early that revision is.
+ * @param fetchHashes returns the hashes of the members that respond, at the latest revision that all of them have
  * @param revision the highest revision that a client has seen
  */
-export async function hashProblems(
+export async function compareHashes(
   fetchHashes: () => Promise<readonly StoreHash[]>,
   revision: bigint,
-  clock: Pick<Clock, 'sleep'>,
-): Promise<readonly string[]> {
-  for (let tries = 1; ; tries++) {
+  clock: Pick<Clock, 'sleep' | 'monotonicMs'>,
+  waitMs: number,
+): Promise<Finding> {
+  const endMs = clock.monotonicMs() + waitMs;
+  for (;;) {
     const hashes = await fetchHashes();
-    const summary = hashes.map((each) => `${each.endpoint} has ${each.hash} at ${each.revision}`).join(', ');
-    if (areComparable(hashes, revision)) return agreeOn(hashes, 'hash') ? [] : [`their hashes differ: ${summary}`];
-    if (tries === TRIES) return [`not all have come to revision ${revision}: ${summary || 'none answers'}`];
+    const areComparable = agreeOn(hashes, 'compactRevision') && agreeOn(hashes, 'revision');
+    if (areComparable && !agreeOn(hashes, 'hash')) {
+      const summary = hashes.map((each) => `${each.endpoint} has ${each.hash} at ${each.revision}`).join(', ');
+      return { problems: [`their hashes differ: ${summary}`] };
+    }
+    if (areComparable && hashes.every((each) => each.revision >= revision)) {
+      return { problems: [], ...(hashes.length === 1 && { unchecked: 'there is no second member to compare with' }) };
+    }
+    if (clock.monotonicMs() >= endMs) {
+      const unchecked = hashes.length === 0 ? 'no member answers' : `a member is still behind revision ${revision}`;
+      return { problems: [], unchecked };
+    }
     await clock.sleep(PAUSE_MS);
   }
 }
-
-/** Whether some members answer, and all of them have applied `revision` and the same compaction. */
-export const areComparable = (hashes: readonly StoreHash[], revision: bigint): boolean =>
-  agreeOn(hashes, 'compactRevision') && hashes.every((each) => each.revision >= revision);
 
 const agreeOn = (hashes: readonly StoreHash[], field: keyof StoreHash): boolean =>
   new Set(hashes.map((each) => each[field])).size === 1;

@@ -98,6 +98,10 @@ function readDefaults(declared: unknown, profile: Profile, errorAt: ErrorAt): Pa
     if (!new RegExp(`^${PARAMETER_NAME}$`).test(name)) {
       throw errorAt(path, `the name "${name}" must be a letter, and then up to 39 letters, digits, "-" or "_"`);
     }
+    if (name === 'true' || name === 'false') {
+      const words = name === 'true' ? 'y, yes and on' : 'n, no and off';
+      throw errorAt(path, `YAML reads the names ${words} as ${name}: put such a name in quotes`);
+    }
     if (reservedNames.includes(name)) {
       throw errorAt(path, `a parameter cannot be called "${name}", because the lab uses that name`);
     }

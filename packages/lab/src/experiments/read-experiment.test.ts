@@ -218,3 +218,11 @@ test.each([
 ])('%s is refused before it runs', (rest, problem) => {
   expect(() => readExperiment('mine', `title: t\ncluster: { hollowNodes: 2 }\n${rest}`, true)).toThrow(problem);
 });
+
+test.each([
+  ['title: t\nsteps:\n  - fault: kill\n    target:\u00a0store\n    for: 5s\n', 'line 4 has a no-break space'],
+  ['title: t\nsteps:\n  - wait: 1s\n\u00a0\u00a0\u00a0\u00a0name: a\n', 'line 4 has a no-break space'],
+  ['title: t\nparameters: { y: 1 }\nsteps: [{ wait: 1s }]\n', 'YAML reads the names y, yes and on as true'],
+])('a mistake that an editor does not show is named: %j', (text, message) => {
+  expect(() => readExperiment('mine', text)).toThrow(message);
+});

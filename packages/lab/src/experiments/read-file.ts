@@ -1,4 +1,4 @@
-import { readDocuments, readYaml, yamlProblem } from '@wherry/client';
+import { noBreakSpaceHint, readDocuments, readYaml, yamlProblem } from '@wherry/client';
 import { isObject, suggest } from '@wherry/formats';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import type { Schema } from './file-schema.ts';
@@ -39,7 +39,8 @@ export function readFile<T>(
   schema: Schema,
   prepare: (document: unknown, errorAt: ErrorAt) => unknown = (document) => document,
 ): { readonly content: T; readonly errorAt: ErrorAt } {
-  const errorAt: ErrorAt = (path, problem) => new BadExperiment(`${name}: line ${lineOf(text, path)}: ${problem}`);
+  const errorAt: ErrorAt = (path, problem) =>
+    new BadExperiment(`${name}: line ${lineOf(text, path)}: ${problem}${noBreakSpaceHint(text)}`);
   let documents: readonly unknown[];
   try {
     documents = readDocuments(text);

@@ -59,7 +59,7 @@ function lastWaitsOfKey(evidence: Evidence, point: Point): readonly Cause[] {
 }
 
 /** The write that has woken a plan, or else the last one that the work had read. */
-function inputOf(evidence: Evidence, point: Point): Cause | undefined {
+export function inputOf(evidence: Evidence, point: Point): Cause | undefined {
   const { atMs, controller, inputs = [], event } = point;
   const answered = evidence.run.result.events[event?.cause ?? -1];
   if (answered !== undefined) {

@@ -8,6 +8,7 @@ export const ownReasons = {
   poll: 'until the experiment looked again',
   nextWrite: 'until the next write of the lab',
   fault: 'the fault lasted',
+  faults: 'two faults lasted, and each would have sufficed',
   delay: 'the fault delayed it',
 } as const;
 

@@ -4,16 +4,19 @@
 // that scheduled it, but that chain leads from a periodic check only to the check before.
 import type { RecordedWait } from '../record/waits.ts';
 import type { TimePart } from '../run/result.ts';
-import { causeOf } from './causes.ts';
+import { causeOf, inputOf } from './causes.ts';
 import { AT_ONCE_MS, type Cause, type Point } from './chain.ts';
 import { entryOf } from './entries.ts';
 import type { Evidence } from './evidence.ts';
 import { ownReasons } from './own-reasons.ts';
+import { isOfFault, withRivalFaults } from './rival-faults.ts';
 
 export const NO_SETTING = 'none';
 const WORK = { reason: ownReasons.work, setting: NO_SETTING };
 /** What is left beyond so many links counts as unexplained. */
 const LINKS_MAX = 5_000;
+/** Of the other writes that the chain has needed, so many are followed in search of a second fault. */
+const RIVALS_MAX = 20;
 /** A shorter part is counted with its neighbour. */
 const PART_MS_MIN = 100;
 
@@ -28,6 +31,22 @@ export interface Chain {
 
 /** @param last the event that has ended the period */
 export function followChain(evidence: Evidence, last: Point, fromMs: number, toMs: number): Chain {
+  const { passed, ...chain } = followOne(evidence, last, fromMs, toMs);
+  const hasRivals = evidence.run.result.outages.length > 1 && chain.parts.some(isOfFault);
+  const rivals = (hasRivals ? passed.slice(0, RIVALS_MAX) : []).map(
+    (input) => followOne(evidence, input, fromMs, input.atMs).parts,
+  );
+  return { ...chain, parts: rivals.reduce(withRivalFaults, chain.parts) };
+}
+
+/** @returns also the writes that some work on the chain needed too, and that came before what it waited for last */
+function followOne(
+  evidence: Evidence,
+  last: Point,
+  fromMs: number,
+  toMs: number,
+): Chain & { readonly passed: readonly Point[] } {
+  const passed = new Map<object, Point>();
   const backwards: TimePart[] = [];
   const waits: RecordedWait[] = [];
   const controllers = new Set([last.controller]);
@@ -55,6 +74,10 @@ export function followChain(evidence: Evidence, last: Point, fromMs: number, toM
       break;
     }
     followed.add(record);
+    const input = inputOf(evidence, point)?.point;
+    if (input?.event !== undefined && input.event !== record && input.atMs > fromMs) {
+      passed.set(input.event, input);
+    }
     controllers.add(next?.controller ?? wait?.controller);
     addGap(cause.atMs, Math.min(point.atMs, leftUntilMs));
     if (next !== undefined) {
@@ -72,7 +95,8 @@ export function followChain(evidence: Evidence, last: Point, fromMs: number, toM
     }
   }
   addPart(fromMs, {});
-  return { parts: tidied(backwards.reverse(), Math.round(toMs - fromMs)), waits: waits.reverse(), controllers };
+  const parts = tidied(backwards.reverse(), Math.round(toMs - fromMs));
+  return { parts, waits: waits.reverse(), controllers, passed: [...passed.values()] };
 }
 
 function nameOf({ writes, run }: Evidence, wait: RecordedWait): Omit<TimePart, 'ms'> {

@@ -87,8 +87,12 @@ function relatedEvents(
   const related = new Set(changes);
   const sinceMs = changes.reduce((earliest, { atMs }) => Math.min(earliest, atMs), Number.POSITIVE_INFINITY);
   const plans = events.filter(({ kind, atMs }) => kind === 'plan' && atMs >= sinceMs);
-  // "deployment-controller default/web" is about deployments/default/web.
-  const plansAbout = Map.groupBy(plans, (plan) => actorOf(plan).replace('-controller ', 's/'));
+  // "deployment-controller default/web" is about deployments/default/web. The controllers of endpoints work on Services.
+  const plansAbout = Map.groupBy(plans, (plan) =>
+    actorOf(plan)
+      .replace(/^endpoints(lice)?(?=-controller )/, 'service')
+      .replace('-controller ', 's/'),
+  );
   const owned = new Set([key]);
   // Both loops also visit the members that they add.
   for (const owner of owned) {

@@ -27,6 +27,23 @@ test('the worst hazard comes first, and workloads with one hazard share its sent
   ]);
 });
 
+test('a webhook that keeps other pods away is a hazard of its own, but only if its workload can lose all pods', () => {
+  const webhooks = [{ name: 'pods.example.com', guarded: ['Deployment shop/web'] }];
+  const hazardsWith = (death) =>
+    answerOfSurvey(survey([rows[0], { ...row('door', 2, { death }), webhooks }])).hazards.filter((each) =>
+      each.includes('webhook'),
+    );
+  expect(hazardsWith(away(30_000))).toEqual([expect.stringMatching(/^door serves .*When a dead node .* one of web,/)]);
+  expect(hazardsWith({ fewest: 1 })).toEqual([]);
+});
+
+test('a workload that is never ready has the cause that it had before any fault', () => {
+  const never = { before: 0, fewest: 0, after: 0, setback: { kind: 'tolerates', seconds: 300 } };
+  const web = row('web', 1, { drain: never, death: never, zone: never });
+  const atFirst = { ...web.death, setback: { kind: 'starting' }, causes: ['a pod waits: InvalidImageName'] };
+  expect(answerOfSurvey(survey([{ ...web, atFirst }])).hazards).toEqual([expect.stringMatching(/InvalidImageName.$/)]);
+});
+
 test.each([
   [{ death: 'preferred', zone: 'preferred' }, /^web has only a preference to keep its pods apart/],
   [{ death: 'required', zone: 'preferred' }, /^web has only a preference to keep its pods in different zones/],

@@ -7,6 +7,7 @@ import type { WorkloadResult } from '../workloads/harm.ts';
 import type { LoadPlan } from '../workloads/plan-load.ts';
 import { templateOf } from '../workloads/pod-templates.ts';
 import { type Survey, type SurveyFault, type SurveyRow, surveyFaults, TIME_STEP_MS } from '../workloads/survey.ts';
+import { podWebhooks } from '../workloads/webhook-cycles.ts';
 import { assumptionsOf } from './assumed.ts';
 import { labelOfObject } from './batches.ts';
 import { longestOf, type OwnService, WITH_ALL_NODES, WITHOUT_A_ZONE } from './experiments.ts';
@@ -122,8 +123,15 @@ function rowsOf({ own, plan: { objects }, room, runs }: Parts): readonly SurveyR
       }
       return withoutChance(result, countsGrace(room), own.settings.patienceMs);
     };
+    const first = workloadsOf(room, WITH_ALL_NODES).find((each) => each.workload === workload);
+    const webhooks = podWebhooks(objects)
+      .filter(({ servers }) => servers.includes(object))
+      .map(({ name, guarded }) => ({ name, guarded: guarded.filter((each) => each !== object).map(labelOfObject) }));
     return {
       workload,
+      ...(first !== undefined &&
+        first.after < first.wanted && { atFirst: withoutChance(first, false, own.settings.patienceMs) }),
+      ...(webhooks.length > 0 && { webhooks }),
       budgets: budgetsOf(object, objects).map((budget) => describeBudget(budget, objects)),
       apart: separationsOf(object),
       drain: resultOf('drain'),

@@ -1,5 +1,6 @@
 // The hazards of a survey: one sentence each, with its cause, and the worst first.
 import { formatDuration } from '@wherry/formats';
+import { someOf } from '../workloads/assumptions.ts';
 import type { WorkloadResult } from '../workloads/harm.ts';
 import { isLasting, type Setback } from '../workloads/setback.ts';
 import { type Survey, type SurveyRow, surveyFaults } from '../workloads/survey.ts';
@@ -7,6 +8,7 @@ import { type Survey, type SurveyRow, surveyFaults } from '../workloads/survey.t
 /** From the worst on. The findings come before the last. */
 const severities = [
   'never ready',
+  'webhook',
   'gone',
   'blocks',
   'most gone',
@@ -58,7 +60,12 @@ export const lackedResources = (reason: string): readonly string[] => [
 /** Workloads with the same hazard share its sentence. */
 export function hazardsOf({ rows, findings }: Survey): readonly string[] {
   const nameOf = shortNames(rows);
-  const all = rows.flatMap((row) => hazardsOfRow(row).map((hazard) => ({ ...hazard, name: nameOf(row.workload) })));
+  const all = rows.flatMap((row) =>
+    [...hazardsOfRow(row), ...hazardsOfWebhooks(row, nameOf)].map((hazard) => ({
+      ...hazard,
+      name: nameOf(row.workload),
+    })),
+  );
   const sorted = all.sort((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity) || b.size - a.size);
   const sentences = (some: typeof all) =>
     [...Map.groupBy(some, ({ text }) => text)].map(([text, same]) => {
@@ -97,19 +104,29 @@ function hazardsOfRow(row: SurveyRow): readonly Hazard[] {
   if (wanted === 0) {
     return [];
   }
-  // At the end of a drain all nodes are there, so what a workload lacks then it has lacked from the start.
-  const why = causeOf(before === 0 ? row.death : row.drain, row);
+  // What a fault has done to it since is not why it lacked pods before.
+  const why = causeOf(row.atFirst ?? row.death, row);
   if (before === 0) {
     return [{ severity: 'never ready', size: 0, text: `gets no ready pod even without a fault: ${why}` }];
   }
-  const isDrainHeld = ['blocks-drain', 'slows-drain'].includes(row.drain.setback?.kind ?? '');
-  const incomplete = `gets only ${before} of its ${wanted} pods ready even without a fault: ${isDrainHeld ? causeOf(row.death, row) : why}`;
+  const incomplete = `gets only ${before} of its ${wanted} pods ready even without a fault: ${why}`;
   return [
     ...(before < wanted ? [{ severity: 'fewer', size: Number.MAX_VALUE, text: incomplete } as const] : []),
     ...hazardsOfLosses(row),
     ...hazardsOfDrain(row),
     ...hazardsOfPreference(row),
   ];
+}
+
+/** While nobody serves such a webhook, the outage of one workload is that of all which lose a pod. */
+function hazardsOfWebhooks(row: SurveyRow, nameOf: (workload: string) => string): readonly Hazard[] {
+  const faults = surveyFaults.filter((fault) => row[fault].before > 0 && row[fault].fewest === 0);
+  const when = new Intl.ListFormat('en', { type: 'disjunction' }).format(faults.map((fault) => events[fault]));
+  return (faults.length === 0 ? [] : (row.webhooks ?? [])).map(({ name, guarded }) => {
+    const such = guarded.length === 0 ? '' : `, such as one of ${someOf(guarded.map(nameOf))},`;
+    const text = `serves the webhook "${name}", which fails closed. When ${when} takes its last pod, no pod that the webhook covers${such} can be created until it is back`;
+    return { severity: 'webhook', size: guarded.length, text };
+  });
 }
 
 /** The runs have room for every preference, and a user's cluster may not. */

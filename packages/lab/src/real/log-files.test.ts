@@ -25,6 +25,22 @@ test('a log that was rotated or cannot be read is not taken for complete', async
   expect(await readLogs([log, gone])).toMatchObject([{ isCut: true }, { problem: expect.stringContaining('ENOENT') }]);
 });
 
+test('all of a log is its rotated files, the oldest first, and then itself', async () => {
+  const { folder, path, log } = logWith('new\n');
+  writeFileSync(`${path}.1`, 'old\n');
+  const files = {
+    'a.audit.log': '3',
+    'a.audit-2027-01-02T00-00-00.000.log': '2',
+    'a.audit-2027-01-01T00-00-00.000.log': '1',
+  };
+  for (const [name, line] of Object.entries(files)) writeFileSync(join(folder, name), `${line}\n`);
+  const audit = new LogFiles().open({ member: 'a', path: join(folder, 'a.audit.log'), isAudit: true });
+  expect((await readLogs([log, audit])).map(({ lines }) => lines)).toEqual([
+    ['old', 'new'],
+    ['1', '2', '3'],
+  ]);
+});
+
 test('the tail has complete lines only, and reading goes on after it', async () => {
   const { path, log } = logWith('a\nb\nc\nd');
   expect((await log.tail(0)).lines).toEqual([]);

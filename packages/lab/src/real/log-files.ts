@@ -1,9 +1,12 @@
-import { statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
+import { join, parse } from 'node:path';
 import type { DaemonLog, LogLines } from '../record/daemon-log.ts';
 
 /** At most this much is read from the end of a log. */
 const LOG_BYTES_MAX = 64 << 20;
+/** Of the rotated files of one log, the latest so many are read. */
+const OLDER_FILES_MAX = 4;
 /** How far back `tail` looks. */
 const TAIL_BYTES_MAX = 8 << 20;
 
@@ -14,31 +17,50 @@ export interface LogFile {
   readonly isAudit?: boolean;
 }
 
-/** A rotation moves a log's lines to this older file. */
-const rotatedMs = (path: string): number | undefined => statSync(`${path}.1`, { throwIfNoEntry: false })?.mtimeMs;
+/** The files to which rotations have moved a log's lines, the oldest first. An audit log's have the time in their names. */
+function olderFiles({ path, isAudit }: LogFile): readonly string[] {
+  if (!isAudit) {
+    return existsSync(`${path}.1`) ? [`${path}.1`] : [];
+  }
+  const { dir, name, ext } = parse(path);
+  const names = readdirSync(dir).filter((each) => each.startsWith(`${name}-`) && each.endsWith(ext));
+  return names.sort().map((each) => join(dir, each));
+}
+
+function rotatedMs(file: LogFile): number | undefined {
+  const latest = olderFiles(file).at(-1);
+  return latest === undefined ? undefined : statSync(latest, { throwIfNoEntry: false })?.mtimeMs;
+}
 
 /** Reads logs that are files of this computer. Their cursors are byte offsets. */
 export class LogFiles {
   /** By path: the time of the latest rotation when the log was last looked at. */
   readonly #rotatedMs = new Map<string, number | undefined>();
 
-  open({ member, path, isAudit = false }: LogFile): DaemonLog {
+  open(file: LogFile): DaemonLog {
+    const { member, path, isAudit = false } = file;
     return {
       member,
       name: path,
       isAudit,
       end: async () => {
-        this.#wasRotated(path);
+        this.#wasRotated(file);
         return (await stat(path)).size;
       },
       read: async (from) => {
-        const isRotated = this.#wasRotated(path);
+        const isRotated = this.#wasRotated(file);
         const read = await readLines(path, isRotated ? 0 : from, LOG_BYTES_MAX);
-        const lacksStart = from === 0 && rotatedMs(path) !== undefined;
+        const lacksStart = from === 0 && rotatedMs(file) !== undefined;
         return { ...read, isCut: read.isCut || isRotated || lacksStart };
       },
+      async older() {
+        const read = olderFiles(file)
+          .slice(-OLDER_FILES_MAX)
+          .map((older) => readLines(older, 0, LOG_BYTES_MAX));
+        return (await Promise.all(read)).flatMap(({ lines }) => lines);
+      },
       tail: async (count) => {
-        this.#wasRotated(path);
+        this.#wasRotated(file);
         const { lines, next, isCut } = await readLines(path, 0, TAIL_BYTES_MAX);
         return { lines: lines.slice(Math.max(0, lines.length - count)), next, isCut: isCut && lines.length < count };
       },
@@ -46,8 +68,9 @@ export class LogFiles {
   }
 
   /** Notices a rotation since the last call, also where the log has grown beyond a reader's offset again. */
-  #wasRotated(path: string): boolean {
-    const atMs = rotatedMs(path);
+  #wasRotated(file: LogFile): boolean {
+    const { path } = file;
+    const atMs = rotatedMs(file);
     const isNew = this.#rotatedMs.has(path) && this.#rotatedMs.get(path) !== atMs;
     this.#rotatedMs.set(path, atMs);
     return isNew;

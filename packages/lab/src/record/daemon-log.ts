@@ -14,6 +14,8 @@ export interface DaemonLog {
   read(from: number): Promise<LogLines>;
   /** The last complete lines. */
   tail(count: number): Promise<LogLines>;
+  /** The lines that rotations have moved to other files, which `read` does not give. */
+  older?(): Promise<readonly string[]>;
 }
 
 export interface LogLines {
@@ -30,8 +32,9 @@ export async function readLogs(logs: readonly DaemonLog[]): Promise<readonly Log
   for (const log of logs) {
     const { member } = log;
     try {
+      const older = (await log.older?.()) ?? [];
       const { lines, isCut } = await log.read(0);
-      texts.push({ member, lines, isCut });
+      texts.push({ member, lines: [...older, ...lines], isCut });
     } catch (error) {
       texts.push({ member, lines: [], problem: messageOf(error) });
     }

@@ -7,7 +7,7 @@ import { lateResponses } from '../checks/late-responses.ts';
 import { duplicateLeaders, termLed } from '../checks/leaders.ts';
 import { misplacedPods } from '../checks/placement.ts';
 import { podProblems } from '../checks/pod-rules.ts';
-import { areComparable, hashProblems, type StoreHash } from '../checks/store-hashes.ts';
+import { BROKEN_MS_MAX, CATCH_UP_MS_MAX, compareHashes } from '../checks/store-hashes.ts';
 import { surplusPods } from '../checks/surplus-pods.ts';
 import { type WatchHistory, withoutReplays } from '../checks/watch-history.ts';
 import type { Cluster, ContainerRuns } from '../cluster/cluster.ts';
@@ -260,17 +260,7 @@ export class InvariantChecker {
   async #compareMembers(readRevision: bigint, endsBroken: boolean): Promise<Finding> {
     const { storeHashes } = this.#cluster;
     if (storeHashes === undefined) return { problems: [], unchecked: NO_STORE };
-    let latest: readonly StoreHash[] = [];
-    const fetchHashes = async () => {
-      latest = await storeHashes();
-      return latest;
-    };
-    const problems = await hashProblems(fetchHashes, readRevision, this.#clock);
-    // The members of a broken store need not answer or catch up.
-    if (endsBroken && !areComparable(latest, readRevision)) {
-      return { problems: [], unchecked: 'the store is still broken' };
-    }
-    return finding(problems, latest.length > 1, 'there is no second member to compare with');
+    return compareHashes(storeHashes, readRevision, this.#clock, endsBroken ? BROKEN_MS_MAX : CATCH_UP_MS_MAX);
   }
 }
 

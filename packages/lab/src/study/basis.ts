@@ -28,6 +28,7 @@ const ownStandings: ReadonlyMap<string | undefined, Standing> = new Map([
   [ownReasons.poll, 'own'],
   [ownReasons.nextWrite, 'own'],
   [ownReasons.fault, 'own'],
+  [ownReasons.faults, 'own'],
   [ownReasons.delay, 'own'],
   [ownReasons.work, 'work'],
   [ownReasons.waitInVain, 'unexplained'],

@@ -12,6 +12,10 @@ export interface SurveyRow extends Readonly<Record<SurveyFault, WorkloadResult>>
   readonly workload: string;
   /** Such as `minAvailable 2`, for each budget that covers its pods. */
   readonly budgets: readonly string[];
+  /** Set if it lacks pods without any fault: how it was then. */
+  readonly atFirst?: WorkloadResult;
+  /** The webhooks that it serves and that fail closed for new pods, each with the other workloads whose pods need it. */
+  readonly webhooks?: readonly { readonly name: string; readonly guarded: readonly string[] }[];
   readonly apart: { readonly death: Separation; readonly zone: Separation };
 }
 

@@ -23,7 +23,7 @@ export interface GetFlags extends ObjectFlags {
 }
 
 const OUTPUT_HELP =
-  'wide, json, yaml, name, jsonpath=TEMPLATE, jsonpath-as-json=, jsonpath-file=, go-template=, go-template-file=, custom-columns=HEADING:PATH,… or custom-columns-file=';
+  'wide, json, yaml, kyaml, name, jsonpath=TEMPLATE, jsonpath-as-json=, jsonpath-file=, go-template=, go-template-file=, custom-columns=HEADING:PATH,… or custom-columns-file=';
 
 export const getCommand: CommandDefinition = (parent, context) => {
   objectCommand(parent, 'get')

@@ -36,7 +36,9 @@ type Locate = (flags: WhyFlags, command: Command, here: () => Promise<void>) => 
 
 export function whyCommand(parent: Command, context: Context, open: OpenWhySite, locate?: Locate): Command {
   return withConnectionFlags(parent.command('why'))
-    .description('Show who changed an object and why; for a pod, also explain the scheduling decision')
+    .description(
+      'Show what is wrong with an object, and who changed it and why; for a pod, also the scheduling decision',
+    )
     .argument('<object...>', 'kind/name, kind name, or the name of a pod')
     .option('--all', 'show all nodes, scheduling attempts and changes')
     .option('-o, --output <format>', 'output format: json')

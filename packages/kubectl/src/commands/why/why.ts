@@ -8,6 +8,7 @@ import { type Session, withSession } from '../../session/session.ts';
 import { columnsOf, wrapRow } from '../../terminal/wrap.ts';
 import { attemptText, type PlacementAttempt } from './attempt-text.ts';
 import type { OpenWhySite, WhyFlags, WhySite } from './command.ts';
+import { presentTroubles } from './present.ts';
 
 const NO_RECORD =
   'No scheduler has a record of choosing this node. Either the pod named it, or the record is gone: a scheduler keeps only its latest attempts, and none after a restart.';
@@ -31,9 +32,14 @@ export function why(context: Context, words: readonly string[], flags: WhyFlags,
       gaps,
       lines,
     } = await site.history(resource, object, flags.all === true, width !== undefined);
+    const troubles = await presentTroubles(session.client, resource, object).catch((error: unknown) => {
+      session.signal.throwIfAborted();
+      session.terminal.err(`Warning: what is wrong with it now is not known: ${messageOf(error)}`);
+      return [];
+    });
     if (flags.output === 'json') {
       return context.terminal.out(
-        JSON.stringify({ attempts, history, ...(gaps.length > 0 && { gaps }) }, undefined, 2),
+        JSON.stringify({ troubles, attempts, history, ...(gaps.length > 0 && { gaps }) }, undefined, 2),
       );
     }
     const isRecordMissing = hasAttempts && attempts.length === 0 && Boolean((object as Pod).spec?.nodeName);
@@ -45,7 +51,8 @@ export function why(context: Context, words: readonly string[], flags: WhyFlags,
           '',
         ]
       : [];
-    for (const line of [...scheduling, ...lines]) {
+    const present = troubles.length === 0 ? [] : ['What is wrong now:', ...troubles.map((text) => `  ${text}`), ''];
+    for (const line of [...present, ...scheduling, ...lines]) {
       context.terminal.out(wrapRow(line, width));
     }
   });
