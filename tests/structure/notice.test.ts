@@ -20,6 +20,7 @@ const works = [
   [/Go's/, 'github.com/golang/go'],
   [/robfig\/cron/, 'github.com/robfig/cron'],
   [/lumberjack/, 'github.com/natefinch/lumberjack'],
+  [/sigs\.k8s\.io\/yaml/, 'sigs.k8s.io/yaml'],
   [/go-yaml/, 'github.com/go-yaml/yaml'],
   [/libcni/, 'github.com/containernetworking/cni'],
   [/containerd/, 'github.com/containerd/containerd'],

@@ -74,9 +74,9 @@ function timelines() {
 const figures = comparison.expectations.map(({ what, wanted, observedMs, observed, held }) => [
   what,
   ...held.map((good, side) => {
-    if (good === null) return '-';
+    if (observed[side] === null) return '-';
     const text = observedMs[side] === null ? observed[side] : time(observedMs[side]);
-    return wanted === '' ? text : make('span', { class: good ? 'good' : 'bad' }, `${good ? '✓' : '✗'} ${text}`);
+    return good === null ? text : make('span', { class: good ? 'good' : 'bad' }, `${good ? '✓' : '✗'} ${text}`);
   }),
   wanted || 'only measured',
 ]);

@@ -57,6 +57,8 @@ export {
   needOfFault,
   targetedPod,
 } from './faults/request.ts';
+export { cutsClients, electedKinds } from './faults/select.ts';
+export { nodeStandIns, obstacleForGuest, withNodeNames } from './guest/fit.ts';
 export { type Journal, type JournalEntry, journaledCluster, withJournal } from './guest/journal.ts';
 export { describeObject, type ObjectName } from './guest/object-name.ts';
 export { type Effect, type Reach, reachOf } from './guest/reach.ts';
@@ -68,8 +70,6 @@ export type { Limits, Model, Operation } from './linearizability/model.ts';
 export { nodePortUrl } from './load/node-port-url.ts';
 export { NumberedWriter } from './load/numbered-writer.ts';
 export { Traffic, type Visit } from './load/traffic.ts';
-export { cutsClients, electedKinds } from './faults/select.ts';
-export { nodeStandIns, obstacleForGuest, withNodeNames } from './guest/fit.ts';
 export type { Need } from './members/capabilities.ts';
 export type { DaemonState, Member } from './members/member.ts';
 export { type ClusterKind, clusterKinds, unsimulatedCommands } from './needs/kinds.ts';
@@ -143,6 +143,7 @@ export { fitColumns, rowsOf, studyCsv, studyRows, summaryTable } from './study/t
 export {
   isSurveyStudy,
   runWorkloadTables,
+  studyRegressions,
   studyWorkloadChanges,
   studyWorkloadTables,
   type WorkloadTable,

@@ -3,7 +3,7 @@ import { allSteps } from '@wherry/lab';
 import { expect, test } from 'vitest';
 import { allChallenges } from './catalog.ts';
 
-const challenges = allChallenges({ root: join(import.meta.dirname, '../../../../..') });
+const challenges = allChallenges({ root: join(import.meta.dirname, '../../../..') });
 
 test('there are twelve challenges, easiest first', () => {
   expect(challenges.map(({ difficulty }) => difficulty).join()).toMatch(/^(easy,)+(medium,)+(hard,?)+$/);

@@ -41,7 +41,7 @@ export async function compareSavedRuns(
   const { runs, expectations, invariants, facts, timeline } = comparison;
   const figures = expectations.map(({ what, observed, held, wanted }) => [
     what,
-    ...observed.map((text, side) => (text === null ? '-' : `${text}${held[side] ? '' : ' ✗'}`)),
+    ...observed.map((text, side) => (text === null ? '-' : `${text}${held[side] === false ? ' ✗' : ''}`)),
     wanted || 'only measured',
   ]);
   out(

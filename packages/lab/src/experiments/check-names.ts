@@ -14,7 +14,7 @@ import { changesCluster, conditionProblem, KnownNames, objectProblem } from './c
 import { containsProblem, unknownField } from './check-fields.ts';
 import { checkReferences, placedSteps } from './check-references.ts';
 import { allSteps, CHOSEN_NODES, type ClusterSize, type Experiment, type Step } from './experiment.ts';
-import type { ErrorAt, Path } from './read-file.ts';
+import { type ErrorAt, mapAll, type Path } from './read-file.ts';
 
 const addOns = ['dns', 'metrics-server', 'local-path', 'ingress', 'vertical-pod-autoscaler', 'balancer'];
 
@@ -139,7 +139,7 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
       refuse(mustPass && resource ? unknownField(resource, object) : undefined, at);
     }
   };
-  for (const { step, path } of placedSteps(experiment.steps)) checkStep(step, path);
+  mapAll([...placedSteps(experiment.steps)], ({ step, path }) => checkStep(step, path));
 
   const checkPeriod = (period: { readonly from?: string; readonly to: string }, path: Path): void => {
     const { to, from = to } = period;

@@ -14,7 +14,7 @@ import {
   type StepPhase,
 } from './experiment.ts';
 import { parseClients, type RawClients } from './parse-clients.ts';
-import type { ErrorAt, Path } from './read-file.ts';
+import { type ErrorAt, mapAll, type Path } from './read-file.ts';
 import { conditionSchemas } from './schema.ts';
 
 const WITHIN_MS = 60_000;
@@ -27,6 +27,7 @@ export interface RawStep extends ClientOptions, RawClients, NodeChoice {
   readonly phase?: StepPhase;
   readonly optional?: boolean;
   readonly assumesDefaults?: boolean;
+  readonly if?: Readonly<Record<string, unknown>>;
   readonly wait?: string | readonly [string, string];
   readonly fault?: string;
   readonly target?: string | readonly string[];
@@ -63,6 +64,9 @@ export interface RawStep extends ClientOptions, RawClients, NodeChoice {
  */
 export function parseSteps(steps: readonly RawStep[], path: Path, errorAt: ErrorAt): readonly Step[] {
   const parse = (step: RawStep, at: Path): Step => {
+    if (step.if !== undefined) {
+      throw errorAt([...at, 'if'], '"if" is for the steps of an experiment with parameters, outside of "parallel"');
+    }
     const common = withoutUndefined({ name: step.name, note: step.note, phase: step.phase, optional: step.optional });
     const branches = step.parallel?.map((branch, index) =>
       Array.isArray(branch)
@@ -76,7 +80,7 @@ export function parseSteps(steps: readonly RawStep[], path: Path, errorAt: Error
       throw errorAt(at, messageOf(error));
     }
   };
-  return steps.map((step, index) => parse(step, [...path, index]));
+  return mapAll(steps, (step, index) => parse(step, [...path, index]));
 }
 
 /** @throws Error for a mistake that the schema cannot find, such as an invalid regular expression */

@@ -226,3 +226,32 @@ test.each([
 ])('a mistake that an editor does not show is named: %j', (text, message) => {
   expect(() => readExperiment('mine', text)).toThrow(message);
 });
+
+test('a file gets all its mistakes at once, and a wrong option names the faults that have it', () => {
+  expect(() => readExperiment('mine', 'title: t\nsteps:\n  - wait: 1\n  - { run: get pods, matchs: a }\n')).toThrow(
+    /^mine: line 3: .*\nmine: line 4: .*"matchs".*$/,
+  );
+  const steps =
+    '  - { fault: stale-cache, target: apiserver, resource: pods }\n  - { fault: delay, target: [store, store] }';
+  expect(() => readExperiment('mine', `title: t\nsteps:\n${steps}\n`)).toThrow(
+    /needs "delay", and takes no "resource"\. Those options fit .*stall-watch.*\nmine: line 4: .*needs "delay"$/,
+  );
+});
+
+const REMEDIES = `title: t
+parameters: { remedy: none }
+steps:
+  - { if: { remedy: undo }, run: rollout undo deployment/a, name: remedy }
+  - { if: { remedy: [restart, both] }, run: rollout restart deployment/a, name: remedy }
+  - { if: { remedy: both }, stop: nothing }
+  - wait: 1s
+`;
+
+test('a step with "if" is played only while the parameter has its value', () => {
+  const read = (given) =>
+    readExperiment('mine', REMEDIES, true, given).steps.map(({ command, kind }) => command ?? kind);
+  expect(read({})).toEqual(['wait']);
+  expect(read({ remedy: 'restart' })).toEqual(['rollout restart deployment/a', 'wait']);
+  expect(() => read({ remedy: 'both' })).toThrow('line 6');
+  expect(() => read({ remedy: 'unod' })).toThrow(/"remedy" cannot be "unod".*undo/);
+});

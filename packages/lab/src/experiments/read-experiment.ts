@@ -7,11 +7,11 @@ import { defaultClusterSize, type Experiment } from './experiment.ts';
 import { givenPaths, type Locate, locateSteps } from './file-paths.ts';
 import { fillParameters } from './fill-parameters.ts';
 import { migrateKeys } from './migrate.ts';
-import { asMeasurement, stepForOtherValues } from './other-values.ts';
+import { asMeasurement, chosenSteps, stepForOtherValues } from './other-values.ts';
 import { chooseValues, type GivenValues, type ParameterValues, type Profile } from './parameters.ts';
 import { parseExpectation, type RawExpectation } from './parse-expectation.ts';
 import { parseSteps, type RawStep } from './parse-steps.ts';
-import { type ErrorAt, readFile } from './read-file.ts';
+import { type ErrorAt, mapAll, readFile } from './read-file.ts';
 import { secretInputsOf } from './redact.ts';
 import { experimentFile } from './schema.ts';
 
@@ -32,7 +32,7 @@ export interface RawExperiment
  * @param given the values of parameters that do not keep their defaults
  * @param profile chooses among the defaults of a parameter that has one for each
  * @param locate replaces the paths in its steps, apart from given ones; without it they stay as they are
- * @throws BadExperiment with the line of the first mistake
+ * @throws BadExperiment with the line of each mistake
  */
 export function readExperiment(
   name: string,
@@ -64,7 +64,7 @@ export function readExperiment(
     cluster: withNodeSize({ ...defaultClusterSize, nodes, ...content.cluster }),
     steps: parsed,
     ...withoutUndefined({ summary: summary?.trim(), incident, allowDataLoss, expectViolations }),
-    expect: expect.map((each, index) => parseExpectation(each, ['expect', index], errorAt)),
+    expect: mapAll(expect, (each, index) => parseExpectation(each, ['expect', index], errorAt)),
   };
   checkNames(experiment, isSized, errorAt);
   return experiment;
@@ -128,7 +128,14 @@ export function readRawExperiment(
   const isTyped = (path: string): boolean => typedPaths.some((typed) => `${path}/`.startsWith(`${typed}/`));
   const steps = locateSteps(content.steps, ['steps'], errorAt, (path) => (isTyped(path) ? path : locate(path)));
   const { values: parameters, hasOtherValues } = chosen;
-  return { content: { ...content, steps }, parameters, secretParameters, hasOtherValues, errorAt };
+  const kept = chosenSteps(steps, parameters, given, errorAt);
+  return {
+    content: { ...content, steps: kept.steps },
+    parameters,
+    secretParameters,
+    hasOtherValues,
+    errorAt: kept.errorAt,
+  };
 }
 
 /** The title of a valid file and the names of its expectations, with `{{name}}` still in them. */

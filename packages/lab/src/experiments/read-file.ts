@@ -14,6 +14,43 @@ export class BadExperiment extends Error {
   override readonly name = 'BadExperiment';
 }
 
+/** Further ones are only counted. */
+const MISTAKES_MAX = 10;
+
+/**
+ * `map` that goes on after a mistake, so that the author learns of all at once.
+ * @throws BadExperiment with a line for each
+ */
+export function mapAll<T, R>(items: readonly T[], map: (item: T, index: number) => R): R[] {
+  const results: R[] = [];
+  const mistakes: BadExperiment[] = [];
+  for (const [index, item] of items.entries()) {
+    try {
+      results.push(map(item, index));
+    } catch (error) {
+      if (!(error instanceof BadExperiment)) {
+        throw error;
+      }
+      mistakes.push(...(error instanceof Mistakes ? error.all : [error]));
+    }
+  }
+  if (mistakes.length > 0) {
+    throw mistakes.length === 1 ? mistakes[0] : new Mistakes(mistakes);
+  }
+  return results;
+}
+
+class Mistakes extends BadExperiment {
+  readonly all: readonly BadExperiment[];
+
+  constructor(all: readonly BadExperiment[]) {
+    const lines = [...new Set(all.map(({ message }) => message))];
+    const more = lines.length > MISTAKES_MAX ? [`and ${lines.length - MISTAKES_MAX} more`] : [];
+    super([...lines.slice(0, MISTAKES_MAX), ...more].join('\n'));
+    this.all = all;
+  }
+}
+
 /** Keys and indexes. */
 export type Path = readonly (string | number)[];
 export type ErrorAt = (path: Path, problem: string) => BadExperiment;
@@ -31,7 +68,7 @@ export class UntypedValue {
  * Parses a YAML file, migrates it, and checks it against a schema.
  * @param prepare changes the parsed document before it is checked
  * @returns the content, and a maker of errors with line numbers for further checks
- * @throws BadExperiment for the first mistake
+ * @throws BadExperiment with all mistakes that the schema finds
  */
 export function readFile<T>(
   name: string,
@@ -82,7 +119,7 @@ function check(schema: Schema, value: unknown, path: Path, errorAt: ErrorAt): un
     if (!Array.isArray(value)) throw mustBe('a list, with "- " before each item');
     if (value.length < least || value.length > most)
       throw mustBe(`a list of ${least === most ? least : `${least} to ${most}`} items`);
-    return value.map((item, index) => check(items, item, [...path, index], errorAt));
+    return mapAll(value, (item, index) => check(items, item, [...path, index], errorAt));
   }
   if (values !== undefined) {
     const present = migrateValue(schema, value);
@@ -104,16 +141,16 @@ function typedFor(schema: Schema, text: string): unknown {
 
 function checkMapping(schema: Schema, value: Record<string, unknown>, path: Path, errorAt: ErrorAt): unknown {
   const { title, properties = {}, required = [] } = schema;
-  const result = new Map<string, unknown>();
-  for (const [key, item] of Object.entries(value)) {
+  const entries = mapAll(Object.entries(value), ([key, item]) => {
     const itemSchema = Object.hasOwn(properties, key) ? properties[key] : undefined;
     if (itemSchema === undefined && schema['additionalProperties'] === false)
       throw errorAt([...path, key], `this ${title} has no key "${key}"${suggest(key, Object.keys(properties))}`);
-    result.set(key, itemSchema === undefined ? item : check(itemSchema, item, [...path, key], errorAt));
-  }
-  const missing = required.find((key) => !result.has(key));
-  if (missing !== undefined) throw errorAt(path, `this ${title} needs "${missing}"`);
-  return Object.fromEntries(result);
+    return [key, itemSchema === undefined ? item : check(itemSchema, item, [...path, key], errorAt)] as const;
+  });
+  // Only now, since a key that is missing is often one that was misspelt.
+  const missing = required.filter((key) => !Object.hasOwn(value, key)).map((key) => `"${key}"`);
+  if (missing.length > 0) throw errorAt(path, `this ${title} needs ${missing.join(' and ')}`);
+  return Object.fromEntries(entries);
 }
 
 /** The alternative that the author meant: by the type of the value, and among mappings by their first key. */

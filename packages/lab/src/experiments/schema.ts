@@ -44,7 +44,14 @@ export const conditionSchemas: Readonly<Record<ConditionKind, Schema>> = {
 };
 const condition = { oneOf: Object.values(conditionSchemas) };
 
-const keysOfAnyStep = { name: text, note: text, phase: { enum: stepPhases }, optional: flag, assumesDefaults: flag };
+const keysOfAnyStep = {
+  name: text,
+  note: text,
+  phase: { enum: stepPhases },
+  optional: flag,
+  assumesDefaults: flag,
+  if: mapping,
+};
 
 const stepKind = (required: Record<string, Schema>, optional: Record<string, Schema> = {}): Schema =>
   shape('step', { ...required, ...optional, ...keysOfAnyStep }, Object.keys(required));

@@ -285,6 +285,16 @@ function parseValue(value: string): unknown {
   }
 }
 
+/** The end of a message: the faults that have just the options which were given, if there are any. */
+function fittingFaults(request: FaultRequest): string {
+  const given = (Object.keys(optionNames) as FaultOption[]).filter((name) => request[name] !== undefined);
+  const fitting = Object.entries<FaultDescription>(faultNames).flatMap(([kind, { requires = [], takes = [] }]) => {
+    const takesAll = given.every((name) => requires.includes(name) || takes.includes(name));
+    return takesAll && requires.every((name) => given.includes(name)) ? kind : [];
+  });
+  return fitting.length === 0 ? '' : `. Those options fit ${fitting.join(', ')}`;
+}
+
 /**
  * @param spell turns a flag into the option's name in messages
  * @throws Error when a target or option is missing, or does not apply to the fault
@@ -298,13 +308,18 @@ export function checkRequest(request: FaultRequest, spell = (flag: string) => fl
     throw new Error(`A fault "${fault}" needs ${wanted}, not ${count}`);
   }
   const allowed = [...(description.requires ?? []), ...(description.takes ?? [])];
-  for (const name of description.requires ?? []) {
-    if (request[name] === undefined) throw new Error(`A fault "${fault}" needs ${spell(optionNames[name])}`);
-  }
-  for (const name of Object.keys(optionNames) as FaultOption[]) {
-    if (request[name] !== undefined && !allowed.includes(name)) {
-      throw new Error(`A fault "${fault}" takes no ${spell(optionNames[name])}`);
-    }
+  const missing = (description.requires ?? []).filter((name) => request[name] === undefined);
+  const surplus = (Object.keys(optionNames) as FaultOption[]).filter(
+    (name) => request[name] !== undefined && !allowed.includes(name),
+  );
+  if (missing.length + surplus.length > 0) {
+    const clauses = [
+      ...missing.map((name) => `needs ${spell(optionNames[name])}`),
+      ...surplus.map((name) => `takes no ${spell(optionNames[name])}`),
+    ];
+    throw new Error(
+      `A fault "${fault}" ${clauses.join(', and ')}${surplus.length === 0 ? '' : fittingFaults(request)}`,
+    );
   }
   const needed = missingAmount(request, spell);
   if (needed !== undefined) throw new Error(`A fault "${fault}" needs ${needed}`);

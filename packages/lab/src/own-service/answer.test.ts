@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { answerOfSurvey, changesBetween } from './answer.ts';
+import { parseBounds } from '../workloads/bounds.ts';
+import { answerOfSurvey, changesBetween, regressionsBetween } from './answer.ts';
 import { readSettings } from './settings.ts';
 
 function row(name, wanted, { budgets = [], ...faults } = {}) {
@@ -55,15 +56,43 @@ test.each([
 
 test.each([
   [rows, undefined, []],
-  [rows.slice(0, 3), 360_000, [expect.stringContaining('passed')]],
-  [rows, 360_000, [expect.stringContaining('failed'), expect.stringContaining('shop/db')]],
+  [rows.slice(0, 2), 360_000, [expect.stringContaining('passed')]],
   [
-    rows.slice(1, 3),
+    rows,
+    360_000,
+    [
+      expect.stringContaining('failed'),
+      expect.stringMatching(/cache keeps its node/),
+      expect.stringContaining('shop/db'),
+    ],
+  ],
+  [
+    [row('web', 3, { zone: { fewest: 2, after: 2 } })],
+    0,
+    [expect.anything(), expect.stringContaining('only 2 of its 3')],
+  ],
+  [
+    rows.slice(1, 2),
     30_000,
     [expect.stringContaining('failed'), expect.stringContaining('shop/api has no pod for 6m0s')],
   ],
 ])('only a bound gives a verdict, and it names who exceeds it (%#)', (some, boundMs, verdict) => {
   expect(answerOfSurvey(survey(some, boundMs)).verdict).toEqual(verdict);
+});
+
+test('a workload can have a bound of its own, or none', () => {
+  const { verdict } = answerOfSurvey({ ...survey(rows), ...parseBounds('30s web:6m shop/cache:none db:none') });
+  expect(verdict.slice(1)).toEqual([expect.stringMatching(/^Deployment shop\/api has no pod for 6m0s/)]);
+  expect(['30', 'web:', '1s 2s', ''].map(parseBounds)).toEqual(Array(4).fill(undefined));
+});
+
+test('a later version is worse only by what the first did not suffer', () => {
+  const later = [
+    row('web', 2, { death: away(370_000), zone: { fewest: 1, after: 1 } }),
+    row('api', 2, { death: gone }),
+    rows[2],
+  ];
+  expect(regressionsBetween(survey(rows), survey(later))).toEqual(['Deployment shop/api does worse under "dead node"']);
 });
 
 test('a comparison lists the rows that changed, and not a time that was rounded the other way', () => {

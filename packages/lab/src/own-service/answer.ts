@@ -1,5 +1,5 @@
 // The answer of `own-service` as people read it, and what differs between two of them.
-import { formatDuration } from '@wherry/formats';
+import { describeBounds, hasBound, holdsDrain, isShort } from '../workloads/bounds.ts';
 import type { WorkloadResult } from '../workloads/harm.ts';
 import { cellOf, worseOf } from '../workloads/harm-table.ts';
 import { type Survey, type SurveyFault, type SurveyRow, surveyFaults, TIME_STEP_MS } from '../workloads/survey.ts';
@@ -93,12 +93,30 @@ function cellsOf(row: SurveyRow): readonly string[] {
 }
 
 function verdictOf(survey: Survey): readonly string[] {
-  if (survey.boundMs === undefined) {
+  if (!hasBound(survey)) {
     return [];
   }
-  const bound = formatDuration(survey.boundMs);
+  const bound = describeBounds(survey);
   const breaches = breachesOf(survey);
   return breaches.length === 0
-    ? [`✓ The run passed: no workload was without a pod for more than ${bound}.`]
-    : [`✗ The run failed, as the bound on the time without a pod is ${bound}:`, ...breaches];
+    ? [`✓ The run passed: all pods came back, and no workload was without one for longer than its bound (${bound}).`]
+    : [`✗ The run failed. All pods must come back, and the bound on the time without one is ${bound}:`, ...breaches];
+}
+
+/** One line for each workload of both versions that does worse in the later one. */
+export function regressionsBetween(before: Survey, after: Survey): readonly string[] {
+  // A workload that is only scaled down keeps fewer pods, and loses no more of them.
+  const isWorse = (earlier: WorkloadResult, later: WorkloadResult): boolean =>
+    later.wanted > 0 &&
+    ((later.fewest === 0 && earlier.fewest > 0) ||
+      (later.after === 0 && earlier.after > 0) ||
+      (earlier.after > 0 && later.withoutAnyMs > earlier.withoutAnyMs + TIME_STEP_MS) ||
+      (isShort(later) && !isShort(earlier) && earlier.fewest > 0) ||
+      (holdsDrain(later) && !holdsDrain(earlier)));
+  return after.rows.flatMap((row) => {
+    const first = before.rows.find(({ workload }) => workload === row.workload);
+    const worse = surveyFaults.filter((fault) => first !== undefined && isWorse(first[fault], row[fault]));
+    const names = worse.map((fault) => `"${headings[headings.indexOf('drain') + surveyFaults.indexOf(fault)]}"`);
+    return worse.length === 0 ? [] : `${row.workload} does worse under ${names.join(' and ')}`;
+  });
 }

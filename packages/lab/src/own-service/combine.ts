@@ -1,8 +1,9 @@
 // Makes one result of the runs of `own-service`.
-import { formatDuration, omit, pick, sha256 } from '@wherry/formats';
+import { omit, pick, sha256 } from '@wherry/formats';
 import { isAsExpected } from '../run/evaluate.ts';
 import type { ExpectationResult, RunResult } from '../run/result.ts';
 import type { Assumptions } from '../workloads/assumptions.ts';
+import { type Bounds, breachOf, describeBounds, hasBound, isShort } from '../workloads/bounds.ts';
 import type { WorkloadResult } from '../workloads/harm.ts';
 import type { LoadPlan } from '../workloads/plan-load.ts';
 import { templateOf } from '../workloads/pod-templates.ts';
@@ -12,7 +13,6 @@ import { assumptionsOf } from './assumed.ts';
 import { labelOfObject } from './batches.ts';
 import { longestOf, type OwnService, WITH_ALL_NODES, WITHOUT_A_ZONE } from './experiments.ts';
 import { findingsOfManifests, findingsOfRequests, findingsOfRoom } from './findings.ts';
-import { exceedsBound, isShort } from './hazards.ts';
 import { NoAnswer } from './no-answer.ts';
 import { budgetsOf, describeBudget, separationsOf } from './traits.ts';
 
@@ -49,7 +49,7 @@ export function workloadsOf({ expectations }: PartResult, name: string): readonl
 
 export function combine(parts: Parts): RunResult {
   const { own, plan, room, runs } = parts;
-  const { boundMs, zones } = own.settings;
+  const { bounds, zones } = own.settings;
   const all = [room, ...runs.map(({ result }) => result)];
   const rows = rowsOf(parts);
   const expectations = own.expect.map(({ name }) => expectationOf(name, rows, all, own));
@@ -58,7 +58,7 @@ export function combine(parts: Parts): RunResult {
     ...findingsOfManifests(plan.objects),
     ...findingsOfRequests(expectations),
   ];
-  const survey: Survey = { rows, findings, ...(boundMs !== undefined && { boundMs }) };
+  const survey: Survey = { rows, findings, ...bounds };
   const invariants = [
     ...Map.groupBy(
       all.flatMap((each) => each.invariants),
@@ -82,7 +82,7 @@ export function combine(parts: Parts): RunResult {
     invariants,
     ...(room.facts && { facts: { steps: {}, expectations: {}, observed } }),
     held,
-    verdict: verdictOf(held, boundMs),
+    verdict: verdictOf(held, bounds),
     ...(host && { host }),
     ...(room.trace && {
       trace: sha256(all.map(({ trace }) => trace).join())
@@ -102,11 +102,11 @@ export function combine(parts: Parts): RunResult {
   };
 }
 
-function verdictOf(held: boolean, boundMs: number | undefined): RunResult['verdict'] {
+function verdictOf(held: boolean, bounds: Bounds): RunResult['verdict'] {
   if (!held) {
     return 'failed';
   }
-  return boundMs === undefined ? 'measured' : 'passed';
+  return hasBound(bounds) ? 'passed' : 'measured';
 }
 
 /** On other clusters the grace period is not known. */
@@ -161,7 +161,7 @@ function expectationOf(
   name: string,
   rows: readonly SurveyRow[],
   all: readonly PartResult[],
-  { settings: { boundMs, patienceMs } }: OwnService,
+  { settings: { bounds, patienceMs } }: OwnService,
 ): ExpectationResult {
   const bare = { name, wanted: '', upstream: '', source: '', held: true };
   const notWithin = { absence: { kind: 'not-within', ms: patienceMs } } as const;
@@ -170,9 +170,9 @@ function expectationOf(
     const workloads = rows.map((row) => row[fault]);
     const isOver = workloads.every(({ wanted, after }) => wanted === 0 || after > 0);
     const value = isOver ? { observedMs: Math.max(...workloads.map((each) => each.withoutAnyMs)) } : notWithin;
-    const bound = boundMs !== undefined && {
-      wanted: `at most ${formatDuration(boundMs)}`,
-      held: !workloads.some((each) => exceedsBound(each, boundMs)),
+    const bound = hasBound(bounds) && {
+      wanted: `at most ${describeBounds(bounds)}`,
+      held: workloads.every((each) => breachOf(each, bounds) === undefined),
     };
     return { ...bare, measure: 'workloads', ...value, workloads, ...bound };
   }

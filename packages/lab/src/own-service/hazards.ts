@@ -1,6 +1,7 @@
 // The hazards of a survey: one sentence each, with its cause, and the worst first.
 import { formatDuration } from '@wherry/formats';
 import { someOf } from '../workloads/assumptions.ts';
+import { breachOf, isDaemonSet, isShort } from '../workloads/bounds.ts';
 import type { WorkloadResult } from '../workloads/harm.ts';
 import { isLasting, type Setback } from '../workloads/setback.ts';
 import { type Survey, type SurveyRow, surveyFaults } from '../workloads/survey.ts';
@@ -42,15 +43,6 @@ const reasons: readonly (readonly [RegExp, string])[] = [
   [/free ports/, 'its host port is taken on every node'],
 ];
 
-const isDaemonSet = ({ workload }: Pick<WorkloadResult, 'workload'>): boolean => workload.startsWith('DaemonSet ');
-
-/** Whether it ends with fewer pods than it had. A DaemonSet needs none on a dead node. */
-export const isShort = (result: WorkloadResult): boolean =>
-  result.after < result.before && (result.after === 0 || !isDaemonSet(result));
-
-export const exceedsBound = ({ wanted, after, withoutAnyMs }: WorkloadResult, boundMs: number): boolean =>
-  wanted > 0 && (after === 0 || withoutAnyMs > boundMs);
-
 /** What no node has enough of, by the scheduler's reason. */
 export const lackedResources = (reason: string): readonly string[] => [
   ...(reason.match(/(?<=Insufficient )[\w-]+/g) ?? []),
@@ -80,15 +72,14 @@ export function hazardsOf({ rows, findings }: Survey): readonly string[] {
   ];
 }
 
-/** One line for each workload that is without a pod for longer than the bound. */
-export function breachesOf({ rows, boundMs }: Survey): readonly string[] {
-  return rows.flatMap((row) => {
-    const faults = surveyFaults.filter((fault) => boundMs !== undefined && exceedsBound(row[fault], boundMs));
-    const told = faults.map((fault) => {
-      const { after, withoutAnyMs } = row[fault];
-      return `${after === 0 ? 'to the end' : `for ${formatDuration(withoutAnyMs)}`} after ${events[fault]}`;
+/** One line for each workload that breaks its bound. */
+export function breachesOf(survey: Survey): readonly string[] {
+  return survey.rows.flatMap((row) => {
+    const told = surveyFaults.flatMap((fault) => {
+      const breach = breachOf(row[fault], survey);
+      return breach === undefined ? [] : `${breach} ${fault === 'drain' ? 'in' : 'after'} ${events[fault]}`;
     });
-    return told.length === 0 ? [] : `${row.workload} has no pod ${told.join(', ')}`;
+    return told.length === 0 ? [] : `${row.workload} ${told.join(', and ')}`;
   });
 }
 

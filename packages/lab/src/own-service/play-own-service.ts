@@ -1,11 +1,14 @@
 // `own-service`: plays short experiments until each workload has met its own worst drain, node and zone.
+
 import type { ApiObject, StatefulSet } from '@wherry/api';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Experiment, PreparedLoad } from '../experiments/experiment.ts';
 import type { RunResult } from '../run/result.ts';
-import { Assumptions } from '../workloads/assumptions.ts';
+import { Assumptions, someOf } from '../workloads/assumptions.ts';
+import { isCalled } from '../workloads/bounds.ts';
 import type { WorkloadResult } from '../workloads/harm.ts';
 import { type LoadPlan, planLoad } from '../workloads/plan-load.ts';
+import { templateOf } from '../workloads/pod-templates.ts';
 import { readManifests } from '../workloads/read-manifests.ts';
 import { type Batch, chooseBatches, labelOfObject, loadFor } from './batches.ts';
 import { combine, type JudgedRun, type PartResult, workloadsOf } from './combine.ts';
@@ -31,6 +34,12 @@ export async function playOwnService(own: OwnService, options: OwnServiceOptions
   const plan = await planOf(own, options, notes).catch((cause: Error) => {
     throw new NoAnswer(cause.message, { cause });
   });
+  const workloads = plan.objects.filter(templateOf).map(labelOfObject);
+  const names = Object.keys(own.settings.bounds.ownBoundsMs ?? {});
+  const unknown = names.find((name) => !workloads.some((workload) => isCalled(workload, name)));
+  if (unknown !== undefined) {
+    throw new NoAnswer(`"bound" names the workload "${unknown}", and the manifests have ${someOf(workloads)}`);
+  }
   const player = new Player(own, plan, options);
   // It comes first, because it tells what the API server refuses.
   const room = await player.playRoom();

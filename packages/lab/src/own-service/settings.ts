@@ -3,6 +3,7 @@ import { milliValue, quantityValue } from '@wherry/api';
 import { parseDuration } from '@wherry/formats';
 import { type GivenValues, type ParameterValues, quoted } from '../experiments/parameters.ts';
 import { BadExperiment } from '../experiments/read-file.ts';
+import { type Bounds, parseBounds } from '../workloads/bounds.ts';
 
 export interface Settings {
   readonly manifests: string;
@@ -17,7 +18,7 @@ export interface Settings {
   readonly volumes: 'zonal' | 'local';
   readonly rebootMs: number;
   readonly patienceMs: number;
-  readonly boundMs?: number;
+  readonly bounds: Bounds;
 }
 
 /** A fault ends after an hour. */
@@ -53,6 +54,10 @@ export function readSettings(values: ParameterValues, given: GivenValues): Setti
     volumes: read('volumes', 'zonal or local', (text) => (text === 'zonal' || text === 'local' ? text : undefined)),
     rebootMs: read('reboot', 'a time such as 1m', anyTime),
     patienceMs: read('patience', 'a time from 1s to 55m', timeWithin(1_000, PATIENCE_MS_MAX)),
-    ...(textOf('bound') !== 'none' && { boundMs: read('bound', 'a time such as 30s, or none', anyTime) }),
+    bounds: read(
+      'bound',
+      'a time such as 30s, times for workloads as in "30s web:10s cache:none", first, or none',
+      parseBounds,
+    ),
   };
 }

@@ -2,7 +2,7 @@ import { describeValues } from '../experiments/parameters.ts';
 import { type FactRow, factRows } from '../facts/compare-facts.ts';
 import { gapLines } from '../record/gaps.ts';
 import { describeObserved, isWorthTelling } from '../run/evaluate.ts';
-import type { InvariantResult, RunResult } from '../run/result.ts';
+import type { ExpectationResult, InvariantResult, RunResult } from '../run/result.ts';
 import type { Statement } from '../story/statement.ts';
 import { tellStory } from '../story/story.ts';
 import { describeMode } from './mode.ts';
@@ -31,10 +31,12 @@ export interface Comparison {
   })[];
   readonly expectations: readonly {
     readonly what: string;
+    /** The bound of both runs, or that of each if they differ. Empty if both only measure. */
     readonly wanted: string;
     readonly observedMs: readonly (number | null)[];
     /** Any measure as text, with its unit. */
     readonly observed: readonly (string | null)[];
+    /** Null also for a run that has no bound. */
     readonly held: readonly (boolean | null)[];
   }[];
   readonly invariants: readonly (Pick<InvariantResult, 'id' | 'what'> & {
@@ -85,12 +87,12 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
   const told = rows(allExpectations, 'name').filter(([, both]) =>
     both.some((each) => each !== undefined && isWorthTelling(each)),
   );
-  const expectations = told.map(([{ name, wanted }, both]) => ({
+  const expectations = told.map(([{ name }, both]) => ({
     what: name,
-    wanted,
+    wanted: wantedOf(both),
     observedMs: both.map((each) => each?.observedMs ?? null),
     observed: both.map((each) => (each === undefined ? null : describeObserved(each))),
-    held: both.map((each) => each?.held ?? null),
+    held: both.map((each) => (each === undefined || (each.wanted === '' && each.held) ? null : each.held)),
   }));
   const allInvariants = named.map(({ result }) => result.invariants);
   const invariants = rows(allInvariants, 'what').map(([{ id, what }, both]) => ({
@@ -118,6 +120,11 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
     facts,
     timeline: timeline.sort((a, b) => a.sinceOriginMs - b.sinceOriginMs),
   };
+}
+
+function wantedOf(both: readonly (ExpectationResult | undefined)[]): string {
+  const [first = '', second = first] = both.flatMap((each) => each?.wanted ?? []);
+  return first === second ? first : `first: ${first || 'only measured'}; second: ${second || 'only measured'}`;
 }
 
 /** The programs and settings of a run in a few words. */

@@ -1,6 +1,6 @@
 // The first lines of a run's result, at a terminal, in the playground and in the report.
 import { gapLines } from '../record/gaps.ts';
-import { describeObserved, hasValue, isTime } from '../run/evaluate.ts';
+import { describeObserved, hasValue } from '../run/evaluate.ts';
 import type { ExpectationResult, RunResult, StepResult } from '../run/result.ts';
 import { largestWaitOf } from './largest-wait.ts';
 import { mainPeriod } from './marked-steps.ts';
@@ -102,11 +102,10 @@ function effectLines(sentences: readonly string[], linesMax: number): readonly s
   return shown.map((line, index) => `Effect: ${line}${index === shown.length - 1 ? more : ''}`);
 }
 
-/** Times first. One that has missed its bound is among the failures. */
+/** In the order of the file, since a name such as "until then" refers to the one before it. One that has missed its bound is among the failures. */
 function measuredValues({ expectations }: RunResult): readonly string[] {
   const shown = expectations.filter((each) => hasValue(each) && (each.held || !isMeasured(each)));
-  const rank = ({ measure }: ExpectationResult) => (isTime(measure) ? 0 : 1);
-  return shown.toSorted((a, b) => rank(a) - rank(b)).map((each) => `${each.name}: ${describeObserved(each)}`);
+  return shown.map((each) => `${each.name}: ${describeObserved(each)}`);
 }
 
 /** Fills lines in order. The last one that is allowed takes all the rest. */

@@ -1,5 +1,5 @@
 import { describeValues } from '../experiments/parameters.ts';
-import { answerOfSurvey, changesBetween, worstSurvey } from '../own-service/answer.ts';
+import { answerOfSurvey, changesBetween, regressionsBetween, worstSurvey } from '../own-service/answer.ts';
 import type { RunResult } from '../run/result.ts';
 import { type HarmTable, harmTable } from '../workloads/harm-table.ts';
 import type { Survey } from '../workloads/survey.ts';
@@ -68,6 +68,23 @@ export function studyWorkloadChanges({ runs, varied }: Study): readonly Workload
       { name: describeValues(other.values), survey: surveyOf(other.runs) },
     ),
   );
+}
+
+/**
+ * For `bound=first`: what does worse than with the first combination of values.
+ * @returns undefined if the study has no such bound
+ */
+export function studyRegressions({ runs, varied }: Pick<Study, 'runs' | 'varied'>): readonly string[] | undefined {
+  if (!runs.some(({ survey }) => survey?.isRelative)) {
+    return undefined;
+  }
+  const [first, ...others] = groupsOf(runs, varied);
+  const before = surveyOf(first?.runs ?? []);
+  return others.flatMap(({ values, runs: own }) => {
+    const after = surveyOf(own);
+    const lines = before === undefined || after === undefined ? [] : regressionsBetween(before, after);
+    return lines.map((line) => `With ${describeValues(values)}, ${line}`);
+  });
 }
 
 /** None unless both have a survey. */

@@ -1,4 +1,5 @@
 // What `own-service` has found. It is stored with its run, and its answer is made from it alone.
+import type { Bounds } from './bounds.ts';
 import type { WorkloadResult } from './harm.ts';
 
 export const surveyFaults = ['drain', 'death', 'zone'] as const;
@@ -19,12 +20,10 @@ export interface SurveyRow extends Readonly<Record<SurveyFault, WorkloadResult>>
   readonly apart: { readonly death: Separation; readonly zone: Separation };
 }
 
-export interface Survey {
+export interface Survey extends Bounds {
   readonly rows: readonly SurveyRow[];
   /** The hazards that belong to no row's figures, as sentences. */
   readonly findings: readonly string[];
-  /** The longest that a workload may be without a pod. */
-  readonly boundMs?: number;
 }
 
 export const TIME_STEP_MS = 10_000;

@@ -10,6 +10,7 @@ import {
   rowsOf,
   type Study,
   type StudyRun,
+  studyRegressions,
   studyWorkloadChanges,
   studyWorkloadTables,
   summaryTable,
@@ -39,7 +40,17 @@ export function studyText(study: Study, name: string, width: number | undefined)
   const parts = isSurveyStudy(study)
     ? [...changes, ...workloads, ...(study.isComplete ? loadWarnings(study) : warnings), ...problems(study)]
     : [...prose, ...tables, ...workloads, ...problems(study)];
-  return [...parts, `Plot: wherry lab report ${shellWord(name)} --open`].join('\n\n');
+  return [...parts, ...regressionsText(study, width), `Plot: wherry lab report ${shellWord(name)} --open`].join('\n\n');
+}
+
+function regressionsText(study: Study, width: number | undefined): readonly string[] {
+  const worse = studyRegressions(study);
+  if (worse === undefined) {
+    return [];
+  }
+  return [
+    listText('✗ Worse than the first version:', worse, width) || '✓ No workload does worse than in the first version.',
+  ];
 }
 
 /** A line that has a command stays whole, so that it can be copied. */

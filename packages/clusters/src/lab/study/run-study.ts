@@ -18,6 +18,7 @@ import {
   type StudyRun,
   sortRuns,
   studyCsv,
+  studyRegressions,
   studyRows,
   withGiven,
 } from '@wherry/lab';
@@ -86,12 +87,13 @@ function sizeText({ plan }: CheckedStudy, { parallel }: Player): string {
 }
 
 /** A search is meant to find runs that fail, but not runs that cannot tell. */
-export function exitCodeOf({ runs, sought }: Pick<Study, 'runs' | 'sought'>): number {
+export function exitCodeOf(study: Pick<Study, 'runs' | 'sought' | 'varied'>): number {
+  const { runs, sought } = study;
   if (runs.every(({ verdict }) => verdict === 'crashed')) {
     return 1;
   }
   const isAmiss = (run: StudyRun) => (sought === undefined ? !hasHeld(run) : run.found === undefined);
-  return runs.some(isAmiss) ? CHECK_FAILED : 0;
+  return runs.some(isAmiss) || studyRegressions(study)?.length ? CHECK_FAILED : 0;
 }
 
 /** Plays the runs of a study, shows the progress, and keeps the record. */
