@@ -39,30 +39,29 @@ export async function machinesStoreSite(context: Context, roster: Roster): Promi
     return found;
   }
 
-  const list = async () => (await ask<{ members: EtcdMember[] }>(roster, await leader(), ['member', 'list'])).members;
+  /** Each of these commands answers with all members. One that gives up early could still take effect. */
+  async function members(...words: string[]): Promise<readonly EtcdMember[]> {
+    const command = ['member', ...words, '--command-timeout=20s'];
+    return (await ask<{ members: EtcdMember[] }>(roster, await leader(), command)).members;
+  }
 
-  async function described() {
-    const members = (await list()).map((member) => ({
+  async function described(...words: string[]) {
+    const all = (await members(...words)).map((member) => ({
       id: hex(member.ID),
       name: member.name === undefined ? '' : (daemonOf(member)?.name ?? member.name),
       peerUrls: member.peerURLs,
       clientUrls: member.clientURLs ?? [],
       isLearner: member.isLearner ?? false,
     }));
-    return { members };
+    return { members: all };
   }
 
   async function find(given: unknown) {
-    const found = (await described()).members.find(({ id, name }) => id === given || name === given);
+    const found = (await described('list')).members.find(({ id, name }) => id === given || name === given);
     if (found === undefined) {
       throw new Failure(`The store has no member "${given}"`);
     }
     return found;
-  }
-
-  async function change(...words: string[]) {
-    await etcdctl(roster, await leader(), words);
-    return described();
   }
 
   async function operateOnStore(request: Request): Promise<object> {
@@ -73,17 +72,17 @@ export async function machinesStoreSite(context: Context, roster: Roster): Promi
       case 'hashKv':
         return { members: await storeHashes(roster) };
       case 'memberList':
-        return described();
+        return described('list');
       case 'memberAdd': {
-        const after = await change('member', 'add', 'new', `--peer-urls=${urls}`, `--learner=${request['isLearner']}`);
+        const after = await described('add', 'new', `--peer-urls=${urls}`, `--learner=${request['isLearner']}`);
         return { ...after, added: after.members.find(({ peerUrls }) => peerUrls.join() === urls)?.id };
       }
       case 'memberUpdate':
-        return change('member', 'update', (await find(request['member'])).id, `--peer-urls=${urls}`);
+        return described('update', (await find(request['member'])).id, `--peer-urls=${urls}`);
       case 'memberRemove':
-        return change('member', 'remove', (await find(request['member'])).id);
+        return described('remove', (await find(request['member'])).id);
       case 'memberPromote':
-        return change('member', 'promote', (await find(request['member'])).id);
+        return described('promote', (await find(request['member'])).id);
       case 'moveLeader': {
         const { id, name } = await find(request['member']);
         await etcdctl(roster, await leader(), ['move-leader', id]);
@@ -100,11 +99,10 @@ export async function machinesStoreSite(context: Context, roster: Roster): Promi
     if (daemon.state !== 'gone') {
       throw new Failure(`${name} still runs with the data of a former member: "wherry daemon kill ${name}" ends it`);
     }
-    const peers = (await list()).map((member) => `${member.name ?? daemon.machine}=${member.peerURLs[0]}`);
-    const flags = [`--initial-cluster=${peers.join()}`, '--initial-cluster-state=existing'];
+    const peers = (await members('list')).map((member) => `${member.name ?? daemon.machine}=${member.peerURLs[0]}`);
     const aside = `/var/lib/etcd-removed-${context.clock.now()}`;
     const moved = await roster.host(daemon.machine).shells.text(SET_ASIDE, [aside]);
-    await changeCommand(roster, daemon, (command) => replaceFlags(command, flags));
+    await changeCommand(roster, daemon, (command) => joining(command, peers));
     return moved === '' ? undefined : `${aside} on ${daemon.machine}`;
   }
 
@@ -124,6 +122,20 @@ export async function machinesStoreSite(context: Context, roster: Roster): Promi
     recover: refuse,
     restore: refuse,
   };
+}
+
+/** The member that joined last has these flags already, and keeps its pod. */
+function joining(command: readonly string[], peers: readonly string[]): readonly string[] {
+  const named =
+    command
+      .find((word) => word.startsWith('--initial-cluster='))
+      ?.replace(/^.*?=/, '')
+      .split(',') ?? [];
+  const isSame = named.toSorted().join() === peers.toSorted().join();
+  return replaceFlags(command, [
+    `--initial-cluster=${(isSame ? named : peers).join()}`,
+    '--initial-cluster-state=existing',
+  ]);
 }
 
 function refuse(): never {

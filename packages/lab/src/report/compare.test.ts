@@ -21,7 +21,7 @@ test('a failed run and an official one are aligned at their faults', () => {
     killedAt(1000, {
       verdict: 'inconclusive',
       official: { etcd: '3.4.23' },
-      expectations: [{ name: 'gap', wanted: '', observedMs: 5, held: true }],
+      expectations: [{ name: 'gap', wanted: 'at most 1s', observedMs: 5, held: true }],
       invariants: [{ what: 'safe', verdict: 'held', problems: [] }],
     }),
   ]);
@@ -45,4 +45,16 @@ test('two runs that differ only in their seeds or experiments have different hea
   };
   expect(headings({ seed: 1 }, { seed: 2 })).toEqual(['W, seed 1', 'W, seed 2']);
   expect(headings({ seed: 1, experiment: 'a' }, { seed: 1, experiment: 'b' })).toEqual(['a, W', 'b, W']);
+});
+
+test("a run that only measures is not judged by the other's bound", () => {
+  const sides = [
+    ['at least 5m', 330_000],
+    ['', 83_000],
+  ].map(([wanted, observedMs]) =>
+    killedAt(1000, { invariants: [], expectations: [{ name: 'gap', wanted, observedMs, held: true }] }),
+  );
+  expect(compareRuns(sides).expectations).toMatchObject([
+    { wanted: 'first: at least 5m; second: only measured', held: [true, null] },
+  ]);
 });

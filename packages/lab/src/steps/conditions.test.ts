@@ -30,8 +30,8 @@ test.each([
   [{ changed: true, leader: 'store' }, 'leader', ['daemons']],
   [{ daemon: 'store-1', state: 'gone' }, 'daemon', ['daemons']],
   [{ event: 'elected', logged: true }, 'event', ['logs']],
-  [{ run: 'store status', matches: 'a' }, 'run', [{ command: 'store', verb: 'status' }]],
-  [{ run: 'get nodes', matches: 'a' }, 'run', [{ command: 'get', verb: 'nodes' }]],
+  [{ run: 'store status', matches: 'a' }, 'run', [{ command: 'store', verb: 'status', flags: [] }]],
+  [{ run: 'get nodes --watch', matches: 'a' }, 'run', [{ command: 'get', verb: 'nodes', flags: ['--watch'] }]],
   [{ converged: true }, 'converged', ['simulation']],
   [{ ready: 0, pods: 'tier=web' }, 'pods', []],
 ])('%j in a file has the kind %s and needs %j', (until, kind, needs) => {
