@@ -25,7 +25,7 @@ const differences: Readonly<Record<string, string>> = {
   'leader-kill':
     'On machines a scheduler and a controller-manager exit too, as in `leader-cut-off` and `apiserver-kill`. Each uses only the API server of its machine, and that only the member of its machine.',
   'quorum-lost':
-    'On machines the run fails, because what it awaits after the loss of the quorum does not come within its minute. The reason is not known.',
+    "Only the API server beside the surviving member is told that there is no leader, and gives up its watch cache, after about as long as in the simulation. The other two keep trying to connect to their dead members, and their watches stay open. So the run fails if the balancer has given the lab's watch to one of those.",
 };
 
 /**
