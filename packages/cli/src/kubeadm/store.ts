@@ -6,12 +6,14 @@ import type { StoreHash } from '@wherry/lab';
 import type { ProgramMember } from './members.ts';
 import type { Roster } from './roster.ts';
 
-/** A host that Wherry has not prepared has etcdctl only in etcd's image. */
+/** A host that Wherry has not prepared has etcdctl only in etcd's image. Before its error it logs each attempt as JSON. */
 const ETCDCTL = `
 program=$(command -v etcdctl) || program=/proc/$1/root/usr/local/bin/etcdctl
 shift
 cd /etc/kubernetes/pki/etcd
-$program --cacert ca.crt --cert healthcheck-client.crt --key healthcheck-client.key --write-out json "$@"`;
+exec 3>&1
+said=$($program --cacert ca.crt --cert healthcheck-client.crt --key healthcheck-client.key --write-out json "$@" 2>&1 >&3) ||
+  { printf '%s\\n' "$said" | grep -v '^{' >&2; exit 1; }`;
 
 interface Header {
   readonly member_id: string;

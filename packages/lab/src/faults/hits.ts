@@ -1,13 +1,15 @@
 // What counts as a hit of each kind of fault.
 import { faultStepId } from '@wherry/daemon';
 import { clientFaultsOf } from './client-faults.ts';
+import { DOCKER } from './links.ts';
 import { type FaultStep, killsEngine } from './plan.ts';
 import type { FaultRecord } from './record.ts';
 import { type FaultRequest, faultNames, readField, targetedPod } from './request.ts';
 
-/** What the hits of this fault count, in the singular. */
-export function unitOfHits(request: FaultRequest): string {
-  if (killsEngine(request)) return 'engine';
+/** What the hits of this fault count, in the singular. On machines, a cut from an engine pauses that. */
+export function unitOfHits(request: FaultRequest, steps: readonly FaultStep[] = []): string {
+  const pausesEngine = request.targets[1] === DOCKER && steps.some(({ act }) => act === 'pause');
+  if (killsEngine(request) || pausesEngine) return 'engine';
   return targetedPod(request) === undefined ? faultNames[request.kind].hits : 'pod';
 }
 

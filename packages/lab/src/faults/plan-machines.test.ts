@@ -73,9 +73,13 @@ test("the engine of a machine is its containerd, which starts last when the whol
       aliases: [name === 'w' ? 'worker' : 'control-plane'],
     }),
   );
-  const cluster = { ...single, members: [...single.members, ...engines] };
+  const withRoles = single.members.map((each) => (each.machine === 'w' ? { ...each, aliases: ['worker'] } : each));
+  const cluster = { ...single, members: [...withRoles, ...engines] };
   expect(plan('kill docker', {}, cluster)).toEqual(['kill containerd-w']);
-  expect(plan('partition kubelet-w docker', {}, cluster)).toEqual(['pause containerd-w']);
+  expect(plan('partition kubelet-a docker', {}, cluster)).toEqual(['pause containerd-a']);
+  const { request, steps } = stepsOf('partition kubelet docker', {}, cluster);
+  expect(steps).toEqual([{ act: 'pause', member: 'containerd-w' }]);
+  expect(faultOutage(request, steps, cluster.members, 0).sides).toEqual([['kubelet-w'], ['docker']]);
   expect(plan('kill w', {}, cluster)).toEqual(['kill containerd-w', 'kill proxy-w', 'kill kubelet-w']);
   expect(() => plan('partition store docker', {}, cluster)).toThrow('Only a kubelet');
 });

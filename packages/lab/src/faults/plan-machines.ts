@@ -76,9 +76,13 @@ function killSteps(found: readonly Member[]): readonly FaultStep[] {
   return found.toSorted((a, b) => rank(a) - rank(b)).map(({ name }) => ({ act: 'kill', member: name }));
 }
 
-/** A machine's engine is its containerd, which only its kubelet uses. Containers run on while it is paused. */
+/**
+ * A machine's engine is its containerd. Containers run on while it is paused, until one blocks on its log, which containerd
+ * copies. That soon stops a control plane, so `kubelet` means the kubelets of the workers here.
+ */
 function hangSteps({ targets: [from = ''], oneWay }: FaultRequest, members: readonly Member[]): readonly FaultStep[] {
-  const nodes = select(members, from).flatMap(({ kind, node }) => (kind === 'kubelet' ? (node ?? []) : []));
+  const named = select(members, from).filter(({ aliases }) => from !== 'kubelet' || aliases?.includes('worker'));
+  const nodes = named.flatMap(({ kind, node }) => (kind === 'kubelet' ? (node ?? []) : []));
   if (nodes.length === 0 || oneWay) {
     throw new Error(`Only a kubelet can be cut off from "${DOCKER}", and on machines only in both directions`);
   }

@@ -54,7 +54,10 @@ export class FaultLog {
     for (const [id, { what, fromMs, toMs }] of this.outages) {
       const record = this.#records.get(id) as FaultRecord;
       const hits = await this.#faults.hitsOf(record);
-      const unit = unitOfHits(record.request);
+      const unit = unitOfHits(
+        record.request,
+        record.steps.map(({ step }) => step),
+      );
       faults.push({ what, fromMs, toMs: Math.min(toMs, nowMs), ...(hits !== undefined && { hits }), unit });
       if (hits !== 0 || !this.#required.has(id)) continue;
       failed.push({

@@ -2,7 +2,7 @@ import { isClientFault } from '../faults/client-faults.ts';
 import { isLimitStep } from '../faults/limits.ts';
 import type { FaultStep } from '../faults/plan.ts';
 import { type FaultRequest, faultNames } from '../faults/request.ts';
-import { select, sidesOf, withMachines } from '../faults/select.ts';
+import { select, sidesOf } from '../faults/select.ts';
 import type { Member } from '../members/member.ts';
 import { describeFault } from './describe.ts';
 import type { Outage, StepResult } from './result.ts';
@@ -21,7 +21,9 @@ export function faultOutage(
     if ('pod' in step || (step.act === 'inject' && step.fault.kind === 'nodes')) return [];
     if ('node' in step) return names(select(members, step.node));
     // On kubeadm's machines, packets are dropped by a machine.
-    const onMachine = members.filter(({ machine }) => machine === step.member);
+    const isOfClients = step.act === 'lose' && step.loss.connections?.cgroups !== undefined;
+    const candidates = isOfClients ? select(members, request.targets.join()) : members;
+    const onMachine = candidates.filter(({ machine }) => machine === step.member);
     return onMachine.length === 0 ? [step.member] : names(onMachine);
   });
   const { kind, forMs, oneWay, targets, delayMs } = request;
@@ -45,10 +47,9 @@ export function faultOutage(
   }
   const [from = '', to = ''] = targets;
   if (faultNames[kind].targets === 1 || from === to) return outage;
+  const lacksEngine = ({ machine }: Member): boolean => machine === undefined || hit.includes(`containerd-${machine}`);
   const [first = [], second = []] =
-    to === 'docker'
-      ? [names(select(members, withMachines(members, from))), [to]]
-      : sidesOf(members, from, to).map(names);
+    to === 'docker' ? [names(select(members, from).filter(lacksEngine)), [to]] : sidesOf(members, from, to).map(names);
   return { ...outage, sides: [first, second], ...(oneWay === true && { oneWay }) };
 }
 
