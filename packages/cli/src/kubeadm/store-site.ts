@@ -39,14 +39,19 @@ export async function machinesStoreSite(context: Context, roster: Roster): Promi
     return found;
   }
 
-  /** Each of these commands answers with all members. One that gives up early could still take effect. */
-  async function members(...words: string[]): Promise<readonly EtcdMember[]> {
-    const command = ['member', ...words, '--command-timeout=20s'];
-    return (await ask<{ members: EtcdMember[] }>(roster, await leader(), command)).members;
+  const list = async (asked: ProgramMember) =>
+    (await ask<{ members: EtcdMember[] }>(roster, asked, ['member', 'list'])).members;
+
+  /** A change that gave up early could still take effect. etcdctl 3.5 cannot print the answer to `promote` as JSON. */
+  async function change(...words: string[]) {
+    const asked = await leader();
+    await etcdctl(roster, asked, ['member', ...words, '--command-timeout=20s', '--write-out=simple']);
+    // A leader that has removed itself no longer answers.
+    return described(words[0] === 'remove' ? await leader() : asked);
   }
 
-  async function described(...words: string[]) {
-    const all = (await members(...words)).map((member) => ({
+  async function described(asked: ProgramMember) {
+    const all = (await list(asked)).map((member) => ({
       id: hex(member.ID),
       name: member.name === undefined ? '' : (daemonOf(member)?.name ?? member.name),
       peerUrls: member.peerURLs,
@@ -57,7 +62,7 @@ export async function machinesStoreSite(context: Context, roster: Roster): Promi
   }
 
   async function find(given: unknown) {
-    const found = (await described('list')).members.find(({ id, name }) => id === given || name === given);
+    const found = (await described(await leader())).members.find(({ id, name }) => id === given || name === given);
     if (found === undefined) {
       throw new Failure(`The store has no member "${given}"`);
     }
@@ -72,17 +77,17 @@ export async function machinesStoreSite(context: Context, roster: Roster): Promi
       case 'hashKv':
         return { members: await storeHashes(roster) };
       case 'memberList':
-        return described('list');
+        return described(await leader());
       case 'memberAdd': {
-        const after = await described('add', 'new', `--peer-urls=${urls}`, `--learner=${request['isLearner']}`);
+        const after = await change('add', 'new', `--peer-urls=${urls}`, `--learner=${request['isLearner']}`);
         return { ...after, added: after.members.find(({ peerUrls }) => peerUrls.join() === urls)?.id };
       }
       case 'memberUpdate':
-        return described('update', (await find(request['member'])).id, `--peer-urls=${urls}`);
+        return change('update', (await find(request['member'])).id, `--peer-urls=${urls}`);
       case 'memberRemove':
-        return described('remove', (await find(request['member'])).id);
+        return change('remove', (await find(request['member'])).id);
       case 'memberPromote':
-        return described('promote', (await find(request['member'])).id);
+        return change('promote', (await find(request['member'])).id);
       case 'moveLeader': {
         const { id, name } = await find(request['member']);
         await etcdctl(roster, await leader(), ['move-leader', id]);
@@ -99,7 +104,9 @@ export async function machinesStoreSite(context: Context, roster: Roster): Promi
     if (daemon.state !== 'gone') {
       throw new Failure(`${name} still runs with the data of a former member: "wherry daemon kill ${name}" ends it`);
     }
-    const peers = (await members('list')).map((member) => `${member.name ?? daemon.machine}=${member.peerURLs[0]}`);
+    const peers = (await list(await leader())).map(
+      (member) => `${member.name ?? daemon.machine}=${member.peerURLs[0]}`,
+    );
     const aside = `/var/lib/etcd-removed-${context.clock.now()}`;
     const moved = await roster.host(daemon.machine).shells.text(SET_ASIDE, [aside]);
     await changeCommand(roster, daemon, (command) => joining(command, peers));
