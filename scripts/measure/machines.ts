@@ -24,6 +24,8 @@ export const machineExperiments = [
 const differences: Readonly<Record<string, string>> = {
   'leader-kill':
     'On machines a scheduler and a controller-manager exit too, as in `leader-cut-off` and `apiserver-kill`. Each uses only the API server of its machine, and that only the member of its machine.',
+  'store-outage':
+    'On machines the member is a static pod. Its kubelet has to notice the exit and start a new container, and the simulation starts only a process.',
   'quorum-lost':
     "Only the API server beside the surviving member is told that there is no leader, and gives up its watch cache, after about as long as in the simulation. The other two keep trying to connect to their dead members, and their watches stay open. So the run fails if the balancer has given the lab's watch to one of those.",
 };
@@ -56,10 +58,11 @@ export function machinesSection(): readonly string[] {
   const runs = currentRuns(runsFile);
   const onMachines = runs.filter(({ simulated }) => !simulated);
   const programs = describePrograms(omit(onMachines[0]?.official ?? {}, 'kubelet', 'kube-proxy'));
+  const loadMax = Math.max(...onMachines.map(({ load = 0 }) => load));
   const missing = machineExperiments.filter(({ name }) => !onMachines.some(({ experiment }) => experiment === name));
   return [
     "## On kubeadm's machines",
-    `These experiments were chosen beforehand. Each ran once with \`--kubeadm --official all\` (${programs}, on ${onMachines[0]?.cores} cores), and with
+    `These experiments were chosen beforehand. Each ran once with \`--kubeadm --official all\` (${programs}, on ${onMachines[0]?.cores} cores with a load of up to ${Math.ceil(loadMax)}), and with
 ${SEEDS.length} seeds in the simulation, of which the table has the median. \`npm run measure -- --kubeadm\` repeats that.`,
     table(
       ['Experiment', 'What is timed', 'Simulation', 'Machines'],

@@ -1,8 +1,7 @@
 import { realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { checkFormat, layoutAt, VISIT_VARIABLE } from '@wherry/clusters/home';
+import { type Context, checkFormat, layoutAt, VISIT_VARIABLE } from '@wherry/clusters/home';
 import { systemClock, systemRandom } from '@wherry/daemon';
 import { CommandError, nodeMachine, normalizeArguments, processTerminal } from '@wherry/kubectl';
 import { Exit, Failure } from '@wherry/kubectl/failure';

@@ -1,5 +1,4 @@
-import type { Context } from '@wherry/clusters/home';
-import { checkFormat, clusterLayout } from '@wherry/clusters/home';
+import { type Context, checkFormat, clusterLayout } from '@wherry/clusters/home';
 import { Command, Help } from 'commander';
 import { explainName, fillInName, takesClusterName } from './clusters/choosing-a-cluster.ts';
 import { warnAboutHollowNodes } from './clusters/open.ts';

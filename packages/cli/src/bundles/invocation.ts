@@ -1,7 +1,6 @@
 import { realpathSync } from 'node:fs';
 import { delimiter, join, relative, sep } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { shellWord } from '@wherry/clusters/home';
+import { type Context, shellWord } from '@wherry/clusters/home';
 import { findProgram } from '@wherry/daemon';
 
 type Installation = Pick<Context, 'root' | 'environment'>;

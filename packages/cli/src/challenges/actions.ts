@@ -1,7 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { shellWord } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, shellWord } from '@wherry/clusters/home';
 import { counted } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
 import { Exit, Failure } from '@wherry/kubectl/failure';

@@ -1,7 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { readLabFile } from '@wherry/clusters/home';
+import { type Context, readLabFile } from '@wherry/clusters/home';
 import { didYouMean } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Challenge, readChallenge } from '@wherry/lab';

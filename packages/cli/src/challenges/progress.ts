@@ -1,8 +1,13 @@
 import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { type ClusterLayout, clusterLayout, readVersionedIfExists, writeVersioned } from '@wherry/clusters/home';
+import {
+  type ClusterLayout,
+  type Context,
+  clusterLayout,
+  readVersionedIfExists,
+  writeVersioned,
+} from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Challenge } from '@wherry/lab';
 import { typedCommand } from '../bundles/invocation.ts';

@@ -1,7 +1,6 @@
 import { accessSync, constants, existsSync, readdirSync, readFileSync, statfsSync, watch } from 'node:fs';
 import { dirname } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { unlessCode } from '@wherry/clusters/home';
+import { type Context, unlessCode } from '@wherry/clusters/home';
 import { findSystemProgram } from '@wherry/daemon';
 import { describeError, Failure, hasCode } from '@wherry/kubectl/failure';
 import { runProgram } from '../host/run-program.ts';

@@ -1,7 +1,6 @@
 // Most commands choose a cluster by --name, kubectl's by a kubeconfig, and "lab run" by --cluster.
 import { join } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { shellWord } from '@wherry/clusters/home';
+import { type Context, shellWord } from '@wherry/clusters/home';
 import type { Command } from 'commander';
 
 export function takesClusterName(command: Command): boolean {

@@ -1,7 +1,6 @@
 // `--compose[=PROJECT]`: finds a project by the labels and the variables of its containers.
 import { basename, dirname, join, resolve } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { hasRecord, layoutAt } from '@wherry/clusters/home';
+import { type Context, hasRecord, layoutAt } from '@wherry/clusters/home';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type { Cluster, ClusterSetup } from '@wherry/lab';
 import { composeCluster } from '../compose/compose-cluster.ts';

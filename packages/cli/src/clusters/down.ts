@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
 import {
   type ClusterLayout,
+  type Context,
   clusterLayout,
   endRunsOn,
   hasClusterData,

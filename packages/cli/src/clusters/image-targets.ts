@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
-import type { Context } from '@wherry/clusters/home';
-import { hasAnyRecord } from '@wherry/clusters/home';
+import { type Context, hasAnyRecord } from '@wherry/clusters/home';
 import { ClusterContainer } from '../container/cluster-container.ts';
 import { readContainerRecord } from '../container/record.ts';
 import { observeDaemons } from '../daemons/records.ts';

@@ -1,7 +1,13 @@
 // `wherry clusters`: what the folders of $WHERRY_HOME hold. It asks no daemon, so it also works when they hang.
 
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { checkFormat, hasAnyRecord, hasClusterData, hasRecord } from '@wherry/clusters/home';
+import {
+  type ClusterLayout,
+  type Context,
+  checkFormat,
+  hasAnyRecord,
+  hasClusterData,
+  hasRecord,
+} from '@wherry/clusters/home';
 import { table } from '@wherry/kubectl';
 import { describeError } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';

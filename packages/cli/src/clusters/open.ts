@@ -1,7 +1,13 @@
 // Chooses a cluster's provider. No folder above this one asks which kind of cluster it has.
 
-import type { Context } from '@wherry/clusters/home';
-import { type ClusterLayout, clusterLayout, hasRecord, unknownFormat, unlessDamaged } from '@wherry/clusters/home';
+import {
+  type ClusterLayout,
+  type Context,
+  clusterLayout,
+  hasRecord,
+  unknownFormat,
+  unlessDamaged,
+} from '@wherry/clusters/home';
 import type { ConnectionFlags } from '@wherry/kubectl';
 import type { Command } from 'commander';
 import { readContainerRecord } from '../container/record.ts';

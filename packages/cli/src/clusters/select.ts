@@ -1,7 +1,6 @@
 // The one place that turns the flags of a command into a `Cluster`.
 import type { CommandHost, Purpose } from '@wherry/clusters/commands';
-import type { Context } from '@wherry/clusters/home';
-import { type OtherClusterFlags, otherKind, withClusterFlags } from '@wherry/clusters/home';
+import { type Context, type OtherClusterFlags, otherKind, withClusterFlags } from '@wherry/clusters/home';
 import type { Cluster, ClusterKind } from '@wherry/lab';
 import type { Command } from 'commander';
 import { openCluster, providerOf, targetOf } from './open.ts';

@@ -1,6 +1,6 @@
-import type { Context } from '@wherry/clusters/home';
 import {
   type ClusterLayout,
+  type Context,
   clusterLayout,
   hasClusterData,
   hasRecord,

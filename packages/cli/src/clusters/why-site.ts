@@ -1,7 +1,6 @@
 import { undiciTransport } from '@wherry/client';
 import { whySite } from '@wherry/clusters';
-import type { Context } from '@wherry/clusters/home';
-import { hasRecord, type OtherClusterFlags } from '@wherry/clusters/home';
+import { type Context, hasRecord, type OtherClusterFlags } from '@wherry/clusters/home';
 import type { ConnectionFlags, WhySite } from '@wherry/kubectl';
 import { kubeconfigFile } from '@wherry/kubectl/lazy';
 import type { Cluster } from '@wherry/lab';

@@ -1,5 +1,4 @@
-import type { CommandDefinition } from '@wherry/clusters/home';
-import { parsePort } from '@wherry/clusters/home';
+import { type CommandDefinition, parsePort } from '@wherry/clusters/home';
 import { Option } from 'commander';
 import type { LinkFlags } from '../course/actions.ts';
 import type { PlaygroundFlags } from '../course/run-playground.ts';

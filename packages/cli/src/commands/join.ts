@@ -1,5 +1,4 @@
-import type { CommandDefinition } from '@wherry/clusters/home';
-import { clusterOption } from '@wherry/clusters/home';
+import { type CommandDefinition, clusterOption } from '@wherry/clusters/home';
 import { collect, collectArray } from '@wherry/kubectl';
 import { Option } from 'commander';
 import { openCluster } from '../clusters/open.ts';

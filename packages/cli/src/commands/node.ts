@@ -1,6 +1,5 @@
 import { nodeCommands as defineNode } from '@wherry/clusters/commands';
-import type { CommandDefinition } from '@wherry/clusters/home';
-import { officialOptions } from '@wherry/clusters/home';
+import { type CommandDefinition, officialOptions } from '@wherry/clusters/home';
 import { type Command, Option } from 'commander';
 import { openCluster } from '../clusters/open.ts';
 import { commandHost } from '../clusters/select.ts';

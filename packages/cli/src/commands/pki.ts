@@ -1,5 +1,4 @@
-import type { CommandDefinition } from '@wherry/clusters/home';
-import { clusterOption } from '@wherry/clusters/home';
+import { type CommandDefinition, clusterOption } from '@wherry/clusters/home';
 import { collect } from '@wherry/kubectl';
 import { type Command, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';

@@ -1,5 +1,4 @@
-import type { CommandDefinition } from '@wherry/clusters/home';
-import { clusterLayout, clusterOption, keysFileOf } from '@wherry/clusters/home';
+import { type CommandDefinition, clusterLayout, clusterOption, keysFileOf } from '@wherry/clusters/home';
 import * as kubectl from '@wherry/kubectl';
 import { hintFor } from '@wherry/presets';
 import { MANIFESTS } from '../clusters/on-machines.ts';

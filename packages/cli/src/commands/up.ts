@@ -1,6 +1,6 @@
 import { isIPv4 } from 'node:net';
-import type { CommandDefinition } from '@wherry/clusters/home';
 import {
+  type CommandDefinition,
   failureModeOptions,
   joinRepeats,
   officialOptions,

@@ -1,5 +1,4 @@
-import type { CommandDefinition } from '@wherry/clusters/home';
-import { type OtherClusterFlags, withOtherClusterFlags } from '@wherry/clusters/home';
+import { type CommandDefinition, type OtherClusterFlags, withOtherClusterFlags } from '@wherry/clusters/home';
 import * as kubectl from '@wherry/kubectl';
 import { providerOf, targetOfKubeconfig } from '../clusters/open.ts';
 import { otherCluster } from '../clusters/select.ts';

@@ -1,7 +1,6 @@
 // A Compose project as a `Cluster`: the user's, of docker-compose.yml, or one that the lab has made (see made/).
 
-import type { Context } from '@wherry/clusters/home';
-import { quoted } from '@wherry/clusters/home';
+import { type Context, quoted } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Cluster, DaemonState } from '@wherry/lab';
 import { withFaults } from '../faults/fault-lifecycle.ts';

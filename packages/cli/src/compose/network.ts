@@ -1,7 +1,6 @@
 // The faults that drop a container's packets with nftables.
 import { Writable } from 'node:stream';
-import type { Context } from '@wherry/clusters/home';
-import { quoted } from '@wherry/clusters/home';
+import { type Context, quoted } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import { beginLoss, type Cluster, endLoss } from '@wherry/lab';
 import { lossScripts } from '../faults/outside.ts';

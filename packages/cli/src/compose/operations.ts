@@ -1,8 +1,7 @@
 // Killing, pausing and starting on docker-compose. A daemon is a process below `keep`, and a node is a whole container.
 // The container of a killed daemon runs on. So it keeps its address and its name, and Docker has nothing to start again.
 
-import type { Context } from '@wherry/clusters/home';
-import { quoted } from '@wherry/clusters/home';
+import { type Context, quoted } from '@wherry/clusters/home';
 import { counted } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Cluster, type FaultRecord, listLoss, lostPackets, stepsOf } from '@wherry/lab';

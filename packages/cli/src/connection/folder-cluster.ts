@@ -1,6 +1,5 @@
 import { dirname } from 'node:path';
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { EXPERIMENT_STEP } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, EXPERIMENT_STEP } from '@wherry/clusters/home';
 import type { Cluster } from '@wherry/lab';
 import { apiCluster, runWherry } from './api-cluster.ts';
 

@@ -3,8 +3,7 @@
 
 import { createReadStream } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { hasRecord, stateOf, unlessDamaged } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, hasRecord, stateOf, unlessDamaged } from '@wherry/clusters/home';
 import { omit, withoutUndefined } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Exit, Failure } from '@wherry/kubectl/failure';

@@ -3,8 +3,7 @@
 import { createReadStream } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { removeVersioned } from '@wherry/clusters/home';
+import { type Context, removeVersioned } from '@wherry/clusters/home';
 import { runProgram } from '../host/run-program.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import type { ClusterConfig } from '../state/config.ts';

@@ -1,7 +1,12 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import type { ClusterLayout, ProcessIdentity } from '@wherry/clusters/home';
-import { readVersionedIfExists, removeVersioned, writeVersioned } from '@wherry/clusters/home';
+import {
+  type ClusterLayout,
+  type ProcessIdentity,
+  readVersionedIfExists,
+  removeVersioned,
+  writeVersioned,
+} from '@wherry/clusters/home';
 import type { Shape } from '@wherry/formats';
 import { hintFor } from '@wherry/presets';
 import type { Endpoint } from '../engine/endpoint.ts';

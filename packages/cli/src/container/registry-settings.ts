@@ -2,8 +2,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
-import type { Context } from '@wherry/clusters/home';
-import { unlessCode } from '@wherry/clusters/home';
+import { type Context, unlessCode } from '@wherry/clusters/home';
 import { dockerFolder, isOnLoopback } from '../engine/endpoint.ts';
 import type { ClusterContainer } from './cluster-container.ts';
 

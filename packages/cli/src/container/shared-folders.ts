@@ -3,8 +3,7 @@
 
 import { mkdirSync, readdirSync, readFileSync, realpathSync, rmdirSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { unlessCode } from '@wherry/clusters/home';
+import { type Context, unlessCode } from '@wherry/clusters/home';
 import { randomSuffix } from '@wherry/daemon';
 import { createRequest } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';

@@ -6,8 +6,7 @@
 // Invariant: a shell runs one script at a time, and is closed unless that has ended in order.
 import { once } from 'node:events';
 import { withTimeout } from '@wherry/client';
-import type { Context } from '@wherry/clusters/home';
-import { quoted } from '@wherry/clusters/home';
+import { type Context, quoted } from '@wherry/clusters/home';
 import { randomSuffix } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 

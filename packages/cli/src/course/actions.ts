@@ -1,8 +1,7 @@
 // `wherry course`.
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { WRITTEN_FILES } from '@wherry/clusters/home';
+import { type Context, WRITTEN_FILES } from '@wherry/clusters/home';
 import { counted, messageOf } from '@wherry/formats';
 import { Exit, Failure } from '@wherry/kubectl/failure';
 import { escapeControls } from '@wherry/kubectl/lazy';

@@ -1,7 +1,6 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import type { Context } from '@wherry/clusters/home';
-import { shellWord } from '@wherry/clusters/home';
+import { type Context, shellWord } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { daemonEnvironment, daemonProgram } from './start.ts';

@@ -1,8 +1,7 @@
 import { closeSync, existsSync, fstatSync, openSync, readSync } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { ClusterLayout } from '@wherry/clusters/home';
-import { unlessCode } from '@wherry/clusters/home';
+import { type ClusterLayout, unlessCode } from '@wherry/clusters/home';
 import { LOG_BYTES_MAX, renameDurably } from '@wherry/daemon';
 import { hasCode } from '@wherry/kubectl/failure';
 import { RESTARTING_MESSAGE } from '@wherry/presets';

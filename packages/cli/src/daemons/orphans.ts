@@ -1,7 +1,7 @@
 import { readlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { ClusterLayout } from '@wherry/clusters/home';
 import {
+  type ClusterLayout,
   identify,
   isSameFolder,
   type ListedProcess,

@@ -1,7 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { ClusterLayout } from '@wherry/clusters/home';
 import {
+  type ClusterLayout,
   folderId,
   jsonNamesIn,
   type ProcessIdentity,

@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto';
 import { mkdir, readFile } from 'node:fs/promises';
 import type { Duplex } from 'node:stream';
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { identify, type ProcessIdentity, signalProcess } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, identify, type ProcessIdentity, signalProcess } from '@wherry/clusters/home';
 import { rfc3339 } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { isCheckout, programFile } from '../bundles/programs.ts';

@@ -1,5 +1,4 @@
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { type ProcessIdentity, signalProcess, stateOf } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, type ProcessIdentity, signalProcess, stateOf } from '@wherry/clusters/home';
 import { describeError } from '@wherry/kubectl/failure';
 import type { DaemonKind } from '../state/daemon-spec.ts';
 import { findOrphans, rejectMovedDaemon } from './orphans.ts';

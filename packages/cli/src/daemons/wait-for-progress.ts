@@ -1,7 +1,13 @@
 // The one wait of every step that starts something.
 
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { activityOf, type ProcessIdentity, STEP_MS_MAX, waitLimitMs } from '@wherry/clusters/home';
+import {
+  activityOf,
+  type ClusterLayout,
+  type Context,
+  type ProcessIdentity,
+  STEP_MS_MAX,
+  waitLimitMs,
+} from '@wherry/clusters/home';
 import { pause } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import type { DaemonSpec } from '../state/daemon-spec.ts';

@@ -1,7 +1,6 @@
 // The commands of lab/challenges/actions.ts, for drills.
 
-import type { Context } from '@wherry/clusters/home';
-import { shellWord } from '@wherry/clusters/home';
+import { type Context, shellWord } from '@wherry/clusters/home';
 import { parseDuration } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
 import { Exit, Failure } from '@wherry/kubectl/failure';

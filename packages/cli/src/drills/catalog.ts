@@ -1,7 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { readLabFile } from '@wherry/clusters/home';
+import { type Context, readLabFile } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import { BadExperiment, type Drill, drillOfSeed, readDrill } from '@wherry/lab';
 import type { MachineCluster } from '../machines/machine-cluster.ts';

@@ -1,5 +1,4 @@
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { withLockInTurn } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, withLockInTurn } from '@wherry/clusters/home';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { DrillSize, DrillStep } from '@wherry/lab';

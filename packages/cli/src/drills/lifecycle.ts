@@ -1,6 +1,5 @@
 import { join } from 'node:path';
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { unlessDamaged, withLock } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, unlessDamaged, withLock } from '@wherry/clusters/home';
 import { chooseSeed } from '@wherry/clusters/lab';
 import { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';

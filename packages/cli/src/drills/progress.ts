@@ -1,5 +1,4 @@
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { hasRecord, unlessDamaged } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, hasRecord, unlessDamaged } from '@wherry/clusters/home';
 import { hasShape, type Shape } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Drill } from '@wherry/lab';

@@ -1,8 +1,7 @@
 // Which drill `start random` plays. The seed alone decides that, so the line of `show` repeats a drill on any host.
 // A difficulty and the student's experience only choose the seed.
 import { join } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { readJsonFile } from '@wherry/clusters/home';
+import { type Context, readJsonFile } from '@wherry/clusters/home';
 import { type Random, seededRandom, writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Drill, drillOfSeed } from '@wherry/lab';

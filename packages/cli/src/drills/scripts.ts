@@ -1,8 +1,7 @@
 // Runs a drill's scripts. They are arguments of a process, so no file or history of a machine has them.
 import { stripVTControlCharacters } from 'node:util';
 import { withTimeout } from '@wherry/client';
-import type { Context } from '@wherry/clusters/home';
-import { waitLimitMs } from '@wherry/clusters/home';
+import { type Context, waitLimitMs } from '@wherry/clusters/home';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type { DrillScript, DrillSign, DrillStep } from '@wherry/lab';
 import type { MachineCluster } from '../machines/machine-cluster.ts';

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
 import {
+  type Context,
   ENGINE_FOLDER_NAME,
   identify,
   listProcesses,

@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
 import { join, resolve } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { shellWord } from '@wherry/clusters/home';
+import { type Context, shellWord } from '@wherry/clusters/home';
 import { readTextIfExists, writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { userCache } from '../bundles/cache-folders.ts';

@@ -2,8 +2,7 @@
 import { existsSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Pod, resources } from '@wherry/api';
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { signalProcess } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, signalProcess } from '@wherry/clusters/home';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { beginLoss, endLoss, type FaultRequest, type PodStep } from '@wherry/lab';
 import { withAdminClient } from '../lifecycle/wait.ts';

@@ -2,8 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { isExperimentStep } from '@wherry/clusters/home';
+import { type Context, isExperimentStep } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import type { ShellPool } from '../container/shell-pool.ts';

@@ -5,9 +5,9 @@ import { hostname } from 'node:os';
 import { join as joinPath, resolve } from 'node:path';
 import { isConditionTrue, isNotFound, isUnauthorized, type Node, resources } from '@wherry/api';
 import { type ApiClient, createClient } from '@wherry/client';
-import type { Context } from '@wherry/clusters/home';
 import {
   type ClusterLayout,
+  type Context,
   clusterLayout,
   holdsCluster,
   unlessDamaged,

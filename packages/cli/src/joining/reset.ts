@@ -1,7 +1,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { type ClusterLayout, clusterLayout, holdsCluster, unlessDamaged, withLockInTurn } from '@wherry/clusters/home';
+import {
+  type ClusterLayout,
+  type Context,
+  clusterLayout,
+  holdsCluster,
+  unlessDamaged,
+  withLockInTurn,
+} from '@wherry/clusters/home';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';

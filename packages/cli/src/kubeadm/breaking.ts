@@ -1,7 +1,6 @@
 // The methods of a `Cluster` that break and repair machines and their programs.
 
-import type { Context } from '@wherry/clusters/home';
-import { quoted } from '@wherry/clusters/home';
+import { type Context, quoted } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import {
   beginLoss,

@@ -23,7 +23,7 @@ shift
 for name in "$@"; do kubeadm certs renew "$name" --config "$config"; done`;
 
 export async function certificatesOf({ shells }: Host): Promise<readonly CertificateInfo[]> {
-  const files = [...(await shells.text(READ)).matchAll(/^file (\S+)\.crt\n(-----BEGIN[^]+?END CERTIFICATE-----)/gm)];
+  const files = [...(await shells.text(READ)).matchAll(/^file (\S+)\.crt\n(-----BEGIN.+?END CERTIFICATE-----)/gms)];
   return describeTree(PKI, new Map(files.map(([, name = '', cert = '']) => [name, { cert }])));
 }
 

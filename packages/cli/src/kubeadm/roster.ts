@@ -1,5 +1,4 @@
-import type { Context } from '@wherry/clusters/home';
-import { waitLimitMs } from '@wherry/clusters/home';
+import { type Context, waitLimitMs } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Cluster, DaemonState, Member } from '@wherry/lab';
 import type { Host, Installation } from './installation.ts';

@@ -3,8 +3,7 @@
 import { existsSync, globSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { type ClusterLayout, containerdFiles } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, containerdFiles } from '@wherry/clusters/home';
 import { findSystemProgram, nodeFolderOf, prepareNodeFolder } from '@wherry/daemon';
 import { architectureOf, type ImageSource, sandboxImage } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';

@@ -1,5 +1,4 @@
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { isSameFolder, unlessDamaged } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, isSameFolder, unlessDamaged } from '@wherry/clusters/home';
 import { counted } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';

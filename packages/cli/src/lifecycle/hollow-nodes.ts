@@ -1,6 +1,5 @@
 import { resources } from '@wherry/api';
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { STEP_MS_MAX } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, STEP_MS_MAX } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import { deleteIfExists } from '@wherry/presets/addons';
 import { requestProbe } from '../daemons/health.ts';

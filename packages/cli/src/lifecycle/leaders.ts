@@ -3,8 +3,7 @@
 import { hostname } from 'node:os';
 import { isConflict, type Lease, resources, StatusError } from '@wherry/api';
 import { type ApiClient, unlessNotFound } from '@wherry/client';
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { isExperimentStep } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, isExperimentStep } from '@wherry/clusters/home';
 import { allSettledOrThrow } from '@wherry/daemon';
 import { omit } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';

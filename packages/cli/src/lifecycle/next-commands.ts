@@ -1,7 +1,6 @@
 // The commands that `up` suggests. Typed in the same shell, they must reach the cluster that it has started.
 
-import type { Context } from '@wherry/clusters/home';
-import { shellWord } from '@wherry/clusters/home';
+import { type Context, shellWord } from '@wherry/clusters/home';
 import { commandFor, DEFAULT_CLUSTER, type NamedCluster } from '@wherry/presets';
 
 /**

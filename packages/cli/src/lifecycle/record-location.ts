@@ -1,5 +1,4 @@
-import type { ClusterLayout } from '@wherry/clusters/home';
-import { hasAnyRecord, writeLocation } from '@wherry/clusters/home';
+import { type ClusterLayout, hasAnyRecord, writeLocation } from '@wherry/clusters/home';
 import type { Progress } from '@wherry/kubectl';
 import { describeError } from '@wherry/kubectl/failure';
 

@@ -1,8 +1,7 @@
 import { existsSync, lstatSync, readFileSync, realpathSync, rmdirSync, statSync } from 'node:fs';
 import { realpath, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { LOCATION_FILE_NAME, namesIn, unlessCode } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, LOCATION_FILE_NAME, namesIn, unlessCode } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import { runProgram } from '../host/run-program.ts';
 

@@ -1,6 +1,5 @@
 import { appendFile } from 'node:fs/promises';
-import type { Context } from '@wherry/clusters/home';
-import { type ClusterLayout, clusterLayout, Locked, withLock } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, clusterLayout, Locked, withLock } from '@wherry/clusters/home';
 import { messageOf } from '@wherry/formats';
 import {
   type DaemonExit,

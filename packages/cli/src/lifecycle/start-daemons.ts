@@ -1,5 +1,4 @@
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { isExperimentStep, signalProcess } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, isExperimentStep, signalProcess } from '@wherry/clusters/home';
 import { allSettledOrThrow, END_BACKOFFS_SIGNAL } from '@wherry/daemon';
 import { holdOf } from '../daemons/holds.ts';
 import { hasLostNode } from '../daemons/lost-node.ts';

@@ -3,8 +3,14 @@
 import { globSync, lstatSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { readRemains, shellWord, unlessCode, writeLocation } from '@wherry/clusters/home';
+import {
+  type ClusterLayout,
+  type Context,
+  readRemains,
+  shellWord,
+  unlessCode,
+  writeLocation,
+} from '@wherry/clusters/home';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { commandFor } from '@wherry/presets';

@@ -4,8 +4,16 @@ import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import { type Node, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { hasClusterData, hasRecord, isStoreEmpty, namesIn, readRemains, removeVersioned } from '@wherry/clusters/home';
+import {
+  type ClusterLayout,
+  type Context,
+  hasClusterData,
+  hasRecord,
+  isStoreEmpty,
+  namesIn,
+  readRemains,
+  removeVersioned,
+} from '@wherry/clusters/home';
 import { allSettledOrThrow, writeAtomically } from '@wherry/daemon';
 import { counted } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';

@@ -1,8 +1,7 @@
 // The network, containers and volumes of a cluster of machines.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ClusterLayout } from '@wherry/clusters/home';
-import { unlessCode } from '@wherry/clusters/home';
+import { type ClusterLayout, unlessCode } from '@wherry/clusters/home';
 import { createRequest } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';

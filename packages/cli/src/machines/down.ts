@@ -1,6 +1,5 @@
 import { join } from 'node:path';
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { unlessDamaged, withLockInTurn } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, unlessDamaged, withLockInTurn } from '@wherry/clusters/home';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';

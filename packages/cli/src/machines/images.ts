@@ -1,8 +1,7 @@
 // `wherry image` for machines. Each machine's containerd has its own images.
 import { createReadStream } from 'node:fs';
 import { Readable } from 'node:stream';
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { hasRecord } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, hasRecord } from '@wherry/clusters/home';
 import { imageArchive } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import { engineArchitecture } from '../container/base-image.ts';

@@ -1,7 +1,6 @@
 // The commands of `wherry node` for machines, but `shell` and `install`.
 
-import type { Context } from '@wherry/clusters/home';
-import { withLockInTurn } from '@wherry/clusters/home';
+import { type Context, withLockInTurn } from '@wherry/clusters/home';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { connectEngine } from '../engine/docker.ts';

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
-import type { ClusterLayout, UpstreamProgram } from '@wherry/clusters/home';
-import { readVersionedIfExists, writeVersioned } from '@wherry/clusters/home';
+import { type ClusterLayout, readVersionedIfExists, type UpstreamProgram, writeVersioned } from '@wherry/clusters/home';
 import type { Shape } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';

@@ -1,6 +1,5 @@
 import { resources } from '@wherry/api';
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { hasAnyRecord, holdsCluster, withLockInTurn } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, hasAnyRecord, holdsCluster, withLockInTurn } from '@wherry/clusters/home';
 import { counted, withoutUndefined } from '@wherry/formats';
 import { Progress, table } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';

@@ -1,8 +1,7 @@
 import { existsSync, readdirSync, rmdirSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { unlessCode } from '@wherry/clusters/home';
+import { type Context, unlessCode } from '@wherry/clusters/home';
 import { runProgram } from '../host/run-program.ts';
 
 /**

@@ -4,9 +4,9 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import type { Context } from '@wherry/clusters/home';
 import {
   type ClusterLayout,
+  type Context,
   containerdFiles,
   identify,
   listProcesses,

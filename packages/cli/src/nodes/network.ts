@@ -1,6 +1,5 @@
 import { writeFile } from 'node:fs/promises';
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { isSameFolder } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, isSameFolder } from '@wherry/clusters/home';
 import { findSystemProgram } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';

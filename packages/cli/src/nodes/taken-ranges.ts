@@ -1,7 +1,6 @@
 // The ranges of addresses that others than a cluster use on its host.
 import { join } from 'node:path';
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { isSameFolder, readVersionedIfExists } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, isSameFolder, readVersionedIfExists } from '@wherry/clusters/home';
 import { familyOf } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';

@@ -1,7 +1,6 @@
 import { statSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { STEP_MS_MAX } from '@wherry/clusters/home';
+import { type Context, STEP_MS_MAX } from '@wherry/clusters/home';
 import { findSystemProgram, isExecutable } from '@wherry/daemon';
 import { architectureOf } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';

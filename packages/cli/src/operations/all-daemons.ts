@@ -1,5 +1,13 @@
-import type { ClusterLayout, Context, ListedProcess } from '@wherry/clusters/home';
-import { hasRecord, identify, type ProcessIdentity, stateOf, unlessDamaged } from '@wherry/clusters/home';
+import {
+  type ClusterLayout,
+  type Context,
+  hasRecord,
+  identify,
+  type ListedProcess,
+  type ProcessIdentity,
+  stateOf,
+  unlessDamaged,
+} from '@wherry/clusters/home';
 import { listOrphans } from '../daemons/orphans.ts';
 import { damagedRecords, type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { DEFAULT_DOCKER_HOST } from '../engine/endpoint.ts';

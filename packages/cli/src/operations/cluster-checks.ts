@@ -1,7 +1,6 @@
 import { getCondition, type Pod, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { waitLimitMs } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, waitLimitMs } from '@wherry/clusters/home';
 import { describeError } from '@wherry/kubectl/failure';
 import { hintFor, type NamedCluster } from '@wherry/presets';
 import { type Check, fail, ok, skip, warn } from '../checks/check.ts';

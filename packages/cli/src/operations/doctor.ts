@@ -1,6 +1,5 @@
 import { faultCure } from '@wherry/clusters';
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { Damaged, hasClusterData } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, Damaged, hasClusterData } from '@wherry/clusters/home';
 import { Exit } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 import { type Check, describeCheck, fail, ok, skip, warn } from '../checks/check.ts';

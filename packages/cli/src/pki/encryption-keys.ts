@@ -1,8 +1,7 @@
 import { join } from 'node:path';
 import { isConflict, isNotFound, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import type { Context } from '@wherry/clusters/home';
-import { type ClusterLayout, clusterLayout, withLockInTurn } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, clusterLayout, withLockInTurn } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';

@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { clusterLayout } from '@wherry/clusters/home';
+import { type Context, clusterLayout } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
 

@@ -1,8 +1,7 @@
 import { realpathSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { visibleNamesIn } from '@wherry/clusters/home';
+import { type Context, visibleNamesIn } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import { table, withKubeconfigLocks } from '@wherry/kubectl';

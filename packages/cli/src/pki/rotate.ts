@@ -1,6 +1,5 @@
 import { type Pod, resources } from '@wherry/api';
-import type { Context } from '@wherry/clusters/home';
-import { type ClusterLayout, clusterLayout, withLockInTurn } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, clusterLayout, withLockInTurn } from '@wherry/clusters/home';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { advanceRotation, authorities, beginRotation, type RotationPhase, rotationPhases } from '@wherry/pki';

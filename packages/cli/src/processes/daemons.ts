@@ -3,8 +3,15 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { findDaemon as findByName } from '@wherry/clusters';
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { SAMPLE_TIMEOUT_MS, signalProcess, unlessDamaged, withLock, withLockInTurn } from '@wherry/clusters/home';
+import {
+  type ClusterLayout,
+  type Context,
+  SAMPLE_TIMEOUT_MS,
+  signalProcess,
+  unlessDamaged,
+  withLock,
+  withLockInTurn,
+} from '@wherry/clusters/home';
 import { withoutUndefined } from '@wherry/formats';
 import type { Cluster, DaemonState, Member } from '@wherry/lab';
 import { daemonStatuses, restartsOf } from '../daemons/health.ts';

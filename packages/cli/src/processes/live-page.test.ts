@@ -1,8 +1,7 @@
 import { appendFile, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { clusterLayout } from '@wherry/clusters/home';
+import { type Context, clusterLayout } from '@wherry/clusters/home';
 import { serveLivePage } from '@wherry/clusters/lab';
 import { systemClock } from '@wherry/daemon';
 import type { TimelineEvent } from '@wherry/lab';

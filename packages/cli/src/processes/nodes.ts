@@ -1,5 +1,4 @@
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { withLockInTurn } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, withLockInTurn } from '@wherry/clusters/home';
 import { counted } from '@wherry/formats';
 import { isBackingOff, observeDaemons } from '../daemons/records.ts';
 import { killOnRequest } from '../daemons/stop.ts';

@@ -1,8 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readConnection } from '@wherry/client';
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { unlessCode } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, unlessCode } from '@wherry/clusters/home';
 import { withoutUndefined } from '@wherry/formats';
 import { type Cluster, ContainerObserver, type LogFile, LogFiles } from '@wherry/lab';
 import { folderCluster } from '../connection/folder-cluster.ts';

@@ -1,5 +1,4 @@
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { withLock } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, withLock } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import {
   type Cluster,

@@ -1,5 +1,4 @@
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { interruptedRunLines } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, interruptedRunLines } from '@wherry/clusters/home';
 import type { ClusterStatus } from '@wherry/lab';
 import { hintFor } from '@wherry/presets';
 import { dataPlaneNotes } from '../daemons/data-plane.ts';

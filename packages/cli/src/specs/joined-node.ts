@@ -1,6 +1,5 @@
 import { join } from 'node:path';
-import type { ClusterLayout } from '@wherry/clusters/home';
-import { readVersionedIfExists, writeVersioned } from '@wherry/clusters/home';
+import { type ClusterLayout, readVersionedIfExists, writeVersioned } from '@wherry/clusters/home';
 import type { Shape } from '@wherry/formats';
 import { hintFor, replaceFlags } from '@wherry/presets';
 import { CLUSTER_CIDR, CLUSTER_DOMAIN, clusterCidrFlag, DNS_IP } from '../state/config.ts';

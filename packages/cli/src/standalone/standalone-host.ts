@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { jsonNamesIn, signalProcess, stateOf } from '@wherry/clusters/home';
+import { type Context, jsonNamesIn, signalProcess, stateOf } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { kubeconfigFile } from '@wherry/kubectl/lazy';

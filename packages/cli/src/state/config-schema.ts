@@ -1,5 +1,4 @@
-import type { ClusterLayout } from '@wherry/clusters/home';
-import { unlessDamaged } from '@wherry/clusters/home';
+import { type ClusterLayout, unlessDamaged } from '@wherry/clusters/home';
 import { parseCidr } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';

@@ -4,8 +4,7 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { ClusterLayout } from '@wherry/clusters/home';
-import { readJsonFile } from '@wherry/clusters/home';
+import { type ClusterLayout, readJsonFile } from '@wherry/clusters/home';
 import { renameDurably, writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';

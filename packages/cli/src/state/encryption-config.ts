@@ -4,8 +4,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { ClusterLayout } from '@wherry/clusters/home';
-import { namesIn, readJsonFile, unlessCode, unlessDamaged } from '@wherry/clusters/home';
+import { type ClusterLayout, namesIn, readJsonFile, unlessCode, unlessDamaged } from '@wherry/clusters/home';
 import { type Random, renameDurably, writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';

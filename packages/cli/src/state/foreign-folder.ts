@@ -2,8 +2,8 @@
 
 import { existsSync, lstatSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { ClusterLayout } from '@wherry/clusters/home';
 import {
+  type ClusterLayout,
   hasAnyRecord,
   holdsCluster,
   isSameFolder,

@@ -2,8 +2,7 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { PersistentVolume } from '@wherry/api';
-import type { ClusterLayout } from '@wherry/clusters/home';
-import { readJsonFile } from '@wherry/clusters/home';
+import { type ClusterLayout, readJsonFile } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import type { ClusterConfig } from './config.ts';

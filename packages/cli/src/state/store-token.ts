@@ -1,8 +1,7 @@
 // The store's data is bound to the --initial-cluster-token that it was made with, which has the cluster's first name.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ClusterLayout } from '@wherry/clusters/home';
-import { membersWithData, unlessCode } from '@wherry/clusters/home';
+import { type ClusterLayout, membersWithData, unlessCode } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 
 /** Beside the data, so that it outlives a lost cluster.json. Only a renamed cluster has it. */

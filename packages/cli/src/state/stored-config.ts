@@ -1,6 +1,6 @@
 import { accessSync, constants } from 'node:fs';
-import type { ClusterLayout } from '@wherry/clusters/home';
 import {
+  type ClusterLayout,
   Damaged,
   FORMAT_VERSION_MAX,
   hasClusterData,

@@ -1,7 +1,6 @@
 // etcdctl changes the store's members without telling cluster.json, and leaves a removed member's data in place.
 
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { hasRecord, withLockInTurn } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, hasRecord, withLockInTurn } from '@wherry/clusters/home';
 import { adoptAddedMember } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { hintFor, holdOn } from '@wherry/presets';

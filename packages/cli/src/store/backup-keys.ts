@@ -1,8 +1,7 @@
 // The encryption keys that a backup needs.
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { type ClusterLayout, keysFileOf, unlessCode } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, keysFileOf, unlessCode } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import {

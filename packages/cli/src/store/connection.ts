@@ -1,6 +1,5 @@
 import { join } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { type ClusterLayout, clusterLayout, Damaged } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, clusterLayout, Damaged } from '@wherry/clusters/home';
 import type { StoreFlags } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { observeDaemons } from '../daemons/records.ts';

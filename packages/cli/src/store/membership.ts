@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
-import type { Context } from '@wherry/clusters/home';
-import { type ClusterLayout, clusterLayout } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, clusterLayout } from '@wherry/clusters/home';
 import { renameDurably } from '@wherry/daemon';
 import type { Slot } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';

@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { clusterLayout, withLockInTurn } from '@wherry/clusters/home';
+import { type Context, clusterLayout, withLockInTurn } from '@wherry/clusters/home';
 import { renameDurably } from '@wherry/daemon';
 import { counted } from '@wherry/formats';
 import {

@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { type ClusterLayout, clusterLayout, withLockInTurn } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, clusterLayout, withLockInTurn } from '@wherry/clusters/home';
 import { Progress, type RestoreFlags, reportRestore } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { hintFor, SAFE_BUMP_REVISIONS } from '@wherry/presets';

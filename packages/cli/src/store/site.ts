@@ -1,6 +1,5 @@
 import { resolve } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { clusterLayout, quoted, withLockInTurn } from '@wherry/clusters/home';
+import { type Context, clusterLayout, quoted, withLockInTurn } from '@wherry/clusters/home';
 import type { StoreFlags, StoreSite } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { commandFor } from '@wherry/presets';

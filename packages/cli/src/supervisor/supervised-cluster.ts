@@ -2,9 +2,9 @@ import { setMaxListeners } from 'node:events';
 import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
 import {
   type ClusterLayout,
+  type Context,
   clusterLayout,
   identify,
   killWithDescendants,

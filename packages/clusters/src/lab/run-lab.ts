@@ -18,8 +18,7 @@ import {
 import { mitigatedNote } from '@wherry/presets';
 import { shellWord } from '../host/shell-quote.ts';
 import type { Host, InnerCommand, LabContext } from '../lab-host/lab-context.ts';
-import type { RunFlags } from '../lab-host/run-flags.ts';
-import { clusterWords, makesItsCluster } from '../lab-host/run-flags.ts';
+import { clusterWords, makesItsCluster, type RunFlags } from '../lab-host/run-flags.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import {
   clusterNameFor,

@@ -1,7 +1,6 @@
 // The commands of `wherry` that change a project that the lab has made.
 
-import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import { endRunsOn, quoted, withLockInTurn } from '@wherry/clusters/home';
+import { type ClusterLayout, type Context, endRunsOn, quoted, withLockInTurn } from '@wherry/clusters/home';
 import { omit } from '@wherry/formats';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
-import type { ClusterLayout } from '@wherry/clusters/home';
-import { readVersionedIfExists, writeVersioned } from '@wherry/clusters/home';
+import { type ClusterLayout, readVersionedIfExists, writeVersioned } from '@wherry/clusters/home';
 import type { Shape } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type { ClusterSetup } from '@wherry/lab';

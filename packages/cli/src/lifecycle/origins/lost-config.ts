@@ -1,7 +1,6 @@
 // What `up` does about a cluster.json that is missing or damaged.
 
-import type { ClusterLayout, Remains } from '@wherry/clusters/home';
-import { readVersioned } from '@wherry/clusters/home';
+import { type ClusterLayout, type Remains, readVersioned } from '@wherry/clusters/home';
 import { renameDurably } from '@wherry/daemon';
 import { counted } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';

@@ -2,8 +2,7 @@
 import { realpathSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Context } from '@wherry/clusters/home';
-import { standIns, type UpstreamProgram } from '@wherry/clusters/home';
+import { type Context, standIns, type UpstreamProgram } from '@wherry/clusters/home';
 import { requireProgram } from '@wherry/daemon';
 import { architectureOf, type ImageSource, type Layer, type LayerEntry, sandboxImage } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';

@@ -1,7 +1,7 @@
 import { Failure } from '@wherry/kubectl/failure';
 import { type Experiment, missingFlags, nodeStandIns, obstacleForGuest, sizeOf, withNodeNames } from '@wherry/lab';
 import type { Host, LabContext } from '../../lab-host/lab-context.ts';
-import { type RunFlags } from '../../lab-host/run-flags.ts';
+import type { RunFlags } from '../../lab-host/run-flags.ts';
 
 /**
  * @returns the file's text, with the names of that cluster's nodes

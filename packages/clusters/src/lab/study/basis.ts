@@ -4,7 +4,7 @@ import { type Basis, type Experiment, REDACTED, refusalOn, type StudyPlan, setti
 import type { FailureSettings } from '@wherry/presets';
 import { shellWord } from '../../host/shell-quote.ts';
 import type { Clusters } from '../../lab-host/lab-context.ts';
-import { type RunFlags } from '../../lab-host/run-flags.ts';
+import type { RunFlags } from '../../lab-host/run-flags.ts';
 
 /** With fewer on each side, a comparison cannot show that two studies agree. */
 const CHECK_SEEDS = 6;

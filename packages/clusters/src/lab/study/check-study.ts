@@ -33,8 +33,7 @@ import {
 import { changeBugs, failureOptions } from '@wherry/presets';
 import { shellWord } from '../../host/shell-quote.ts';
 import type { LabContext } from '../../lab-host/lab-context.ts';
-import type { RunFlags } from '../../lab-host/run-flags.ts';
-import { makesItsCluster } from '../../lab-host/run-flags.ts';
+import { makesItsCluster, type RunFlags } from '../../lab-host/run-flags.ts';
 import { countOf } from '../count-flag.ts';
 import { type ExperimentFile, experimentOf, findExperimentFile } from '../experiments.ts';
 import { namespaceOf } from '../guest/consent.ts';

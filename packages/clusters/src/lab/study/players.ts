@@ -5,8 +5,7 @@ import { type GivenValues, isOwnService, type RunSummary, redactParameters } fro
 import { changeBugs } from '@wherry/presets';
 import { shellWord } from '../../host/shell-quote.ts';
 import type { LabContext } from '../../lab-host/lab-context.ts';
-import type { RunFlags } from '../../lab-host/run-flags.ts';
-import { clusterWords } from '../../lab-host/run-flags.ts';
+import { clusterWords, type RunFlags } from '../../lab-host/run-flags.ts';
 import { runLabInChild } from '../child-run.ts';
 import { countOf } from '../count-flag.ts';
 import { answerOf } from '../own-service/answer.ts';
