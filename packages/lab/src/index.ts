@@ -73,7 +73,7 @@ export { Traffic, type Visit } from './load/traffic.ts';
 export type { Need } from './members/capabilities.ts';
 export type { DaemonState, Member } from './members/member.ts';
 export { type ClusterKind, clusterKinds, unsimulatedCommands } from './needs/kinds.ts';
-export { kindsFor, needsOf, obstacleOn, refusalOn, whyLacks } from './needs/needs.ts';
+export { kindsFor, obstacleOn, refusalOn, whyLacks } from './needs/needs.ts';
 export { asOwnService, isOwnService, type OwnService } from './own-service/experiments.ts';
 export { hazardsOf } from './own-service/hazards.ts';
 export { NoAnswer } from './own-service/no-answer.ts';

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { seededRandom, systemClock } from '@wherry/daemon';
 import { expect, onTestFinished, test } from 'vitest';
+import { ShellPool } from '../container/shell-pool.ts';
 import { auditLog, LogCopy } from './logs.ts';
-import { ShellPool } from './shell-pool.ts';
 
 function localShells() {
   const children = [];
