@@ -31,10 +31,12 @@ test('the worst hazard comes first, and workloads with one hazard share its sent
 test('a webhook that keeps other pods away is a hazard of its own, but only if its workload can lose all pods', () => {
   const webhooks = [{ name: 'pods.example.com', guarded: ['Deployment shop/web'] }];
   const hazardsWith = (death) =>
-    answerOfSurvey(survey([rows[0], { ...row('door', 2, { death }), webhooks }])).hazards.filter((each) =>
+    answerOfSurvey(survey([rows[0], { ...row('injector', 2, { death }), webhooks }])).hazards.filter((each) =>
       each.includes('webhook'),
     );
-  expect(hazardsWith(away(30_000))).toEqual([expect.stringMatching(/^door serves .*When a dead node .* one of web,/)]);
+  expect(hazardsWith(away(30_000))).toEqual([
+    expect.stringMatching(/^injector serves .*When a dead node .* one of web,/),
+  ]);
   expect(hazardsWith({ fewest: 1 })).toEqual([]);
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { studyOf, studyRun } from '../testing/studies.ts';
-import { runWorkloadTables, studyWorkloadTables } from './workload-tables.ts';
+import { runWorkloadTables, studyRegressions, studyWorkloadTables } from './workload-tables.ts';
 
 const web = {
   workload: 'Deployment default/web',
@@ -29,4 +29,9 @@ test('a study has one for each combination that has, and tells an assumption onc
     { title: 'The fewest ready pods of each workload, with x=1', assumptions: ['one'] },
     { title: 'The fewest ready pods of each workload, with x=2', assumptions: ['two'] },
   ]);
+});
+
+test('a study of one version does not say that nothing got worse', () => {
+  const survey = { isRelative: true, rows: [] };
+  expect(studyRegressions(studyOf([{ ...studyRun({ x: 1 }, 0), survey }]))).toBeUndefined();
 });

@@ -72,13 +72,13 @@ export function studyWorkloadChanges({ runs, varied }: Study): readonly Workload
 
 /**
  * For `bound=first`: what does worse than with the first combination of values.
- * @returns undefined if the study has no such bound
+ * @returns undefined if the study has no such bound, or nothing to compare with the first
  */
 export function studyRegressions({ runs, varied }: Pick<Study, 'runs' | 'varied'>): readonly string[] | undefined {
-  if (!runs.some(({ survey }) => survey?.isRelative)) {
+  const [first, ...others] = groupsOf(runs, varied);
+  if (others.length === 0 || !runs.some(({ survey }) => survey?.isRelative)) {
     return undefined;
   }
-  const [first, ...others] = groupsOf(runs, varied);
   const before = surveyOf(first?.runs ?? []);
   return others.flatMap(({ values, runs: own }) => {
     const after = surveyOf(own);
