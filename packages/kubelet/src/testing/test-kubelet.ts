@@ -24,6 +24,7 @@ import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
 import { simulateDevices } from '../hollow/simulated-devices.ts';
 import { type RunCommand, runCommand } from '../host/commands.ts';
 import { machineInfo } from '../host/machine-info.ts';
+import type { MachineInfo } from '../host/plan/machine.ts';
 import { type Kubelet, startKubelet } from '../kubelet.ts';
 import { StaticPods } from '../pods/static-pods.ts';
 import type { Runtime } from '../runtime/runtime.ts';
@@ -112,7 +113,7 @@ export async function startTestKubelet(options: TestKubeletOptions): Promise<Tes
   const { manifestPath: path, nodeName } = config;
   const kubelet = await startKubelet(config, {
     ...base,
-    machine: await machineInfo(rootDirectory),
+    machine: await machineWithoutReads(rootDirectory),
     statics: path === undefined ? undefined : new StaticPods({ ...base, path, nodeName }),
     networkPlugin: hollowNetworkPlugin,
     ...(runtime instanceof HollowRuntime && options.hasDisk !== true
@@ -130,6 +131,13 @@ export async function startTestKubelet(options: TestKubeletOptions): Promise<Tes
       if (options.rootDirectory === undefined) await rm(rootDirectory, { recursive: true, force: true });
     },
   };
+}
+
+/** A virtual clock does not wait for a real disk, so the machine's files are read before the kubelet starts. */
+async function machineWithoutReads(directory: string): Promise<MachineInfo> {
+  const machine = await machineInfo(directory);
+  const info = await machine.systemInfo('');
+  return { ...machine, systemInfo: async (containerRuntimeVersion) => ({ ...info, containerRuntimeVersion }) };
 }
 
 export interface TestPodOptions {
