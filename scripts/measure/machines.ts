@@ -1,7 +1,7 @@
 // Ten experiments in the simulation, and on machines on which kubeadm has installed the official programs.
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { formatDuration, omit } from '@wherry/formats';
+import { omit, roughly } from '@wherry/formats';
 import { describePrograms, type Experiment, isTime } from '@wherry/lab';
 import { type MeasuredRun, medianFigure } from '../../packages/clusters/src/lab/measured.ts';
 import { repository } from '../../tests/harness/repository.ts';
@@ -79,7 +79,7 @@ function timeRows({ name, expect }: Experiment, all: readonly MeasuredRun[]): re
   const timed = runs.length === 0 ? [] : expect.filter(({ measure }) => isTime(measure));
   return timed.map((expectation, index) => {
     const times = sides.map((side) => medianFigure(side, expectation.name));
-    const texts = times.map((ms) => (ms === undefined ? 'not reached' : formatDuration(ms)));
+    const texts = times.map((ms) => (ms === undefined ? 'not reached' : roughly(ms)));
     return [index === 0 ? code(name) : '', expectation.name, ...texts];
   });
 }

@@ -1,4 +1,4 @@
-import { describeObserved, factRows, isAsExpected, type RunResult } from '@wherry/lab';
+import { factRows, figureOf, isAsExpected, type RunResult } from '@wherry/lab';
 
 /** Why a run did not pass, or has left its cluster broken; empty otherwise. */
 export function problemsOf({
@@ -10,7 +10,7 @@ export function problemsOf({
   return [
     ...(endsBroken ? ['the API takes no write at the end'] : []),
     ...steps.flatMap(({ what, problem }) => (problem === undefined ? [] : `${what}: ${problem}`)),
-    ...expectations.flatMap((each) => (each.held ? [] : `${each.name}: ${describeObserved(each)} (${each.wanted})`)),
+    ...expectations.flatMap((each) => (each.held ? [] : `${each.name}: ${figureOf(each).text} (${each.wanted})`)),
     ...invariants.filter((each) => !isAsExpected(each)).map(({ id, problems }) => `${id}: ${problems.join('; ')}`),
   ];
 }

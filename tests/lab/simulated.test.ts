@@ -1,6 +1,6 @@
 // Every built-in experiment on virtual time, as a user runs it.
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { bugs, mitigations } from '@wherry/presets';
 import { afterAll, expect, test } from 'vitest';
 import { officialRuns } from '../../packages/clusters/src/lab/measured.ts';
@@ -9,6 +9,7 @@ import { run } from '../harness/run.ts';
 import { testFolder } from '../harness/test-folder.ts';
 import { builtInNames as all, needingRealProcesses as real } from './built-in.ts';
 import { changedFacts } from './problems.ts';
+import { expectViewsToAgree } from './views.ts';
 
 const home = testFolder('lab-simulated');
 afterAll(() => rmSync(home, { recursive: true, force: true }));
@@ -27,6 +28,8 @@ test.concurrent.each(unmeasured)('%s passes', async (name) => {
   expect(code, stderr).toBe(0);
   const verdict = name === 'own-service' ? 'measured' : 'passed';
   expect(JSON.parse(stdout)).toMatchObject({ simulated: true, verdict, profile: 'upstream', seed: 1 });
+  const record = join(dirname(JSON.parse(stdout).report), 'run.json');
+  expectViewsToAgree(JSON.parse(readFileSync(record, 'utf8')));
 });
 
 test.each(real)('%s says why it needs real processes', async (name) => {

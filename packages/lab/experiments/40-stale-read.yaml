@@ -10,6 +10,8 @@ description: |
   With --bug read-without-read-index that API server keeps answering, with values that have been overwritten.
 cluster: { stores: 3, apiservers: 2 }
 steps:
+  - run: store move-leader store-2
+    note: with kubeadm, this member shares its machine with apiserver-2
   - fault: kill
     target: apiserver-2
     for: 60s
@@ -22,22 +24,15 @@ steps:
     phase: setup
     note: The writers use apiserver-1.
   - fault: partition
-    target: [apiserver-2, store-followers]
-    for: 3m
-    name: apart
-  - wait: 12s
-    note: apiserver-2 gives up the members that it cannot reach
-  - fault: partition
-    target: [store-leader, store-followers]
+    target: ['apiserver-2,store-2', 'store-1,store-3']
     for: 3m
     name: cut
   - until: { leader: store, changed: true }
   - until: { writes: acknowledged }
     name: written
-  - wait: 4s
-    note: apiserver-1 writes to the new leader, and apiserver-2 reaches only the old one
+  - wait: 16s
+    note: apiserver-1 writes to the new leader, and apiserver-2 gives up all members but the old one
   - stop: cut
-  - stop: apart
   - until: { writes: acknowledged }
 expect:
   - name: until the majority accepts writes

@@ -71,12 +71,13 @@ function timelines() {
   });
 }
 
-const figures = comparison.expectations.map(({ what, wanted, observedMs, observed, held }) => [
+const marks = { held: ['good', '✓ '], missed: ['bad', '✗ '], measured: ['', ''] };
+const figures = comparison.expectations.map(({ what, wanted, figures: both }) => [
   what,
-  ...held.map((good, side) => {
-    if (observed[side] === null) return '-';
-    const text = observedMs[side] === null ? observed[side] : time(observedMs[side]);
-    return good === null ? text : make('span', { class: good ? 'good' : 'bad' }, `${good ? '✓' : '✗'} ${text}`);
+  ...both.map((figure) => {
+    if (figure === null) return '-';
+    const [tone, mark] = marks[figure.verdict];
+    return make('span', { class: tone }, mark + figure.text);
   }),
   wanted || 'only measured',
 ]);
@@ -92,8 +93,9 @@ const facts = comparison.facts
 document.getElementById('compare').append(
   make('p', { class: 'soft small' }, 'Wherry failure lab · comparison'),
   make('h1', {}, [...new Set(reports.map(({ title }) => title))].join(' / ')),
+  make('div', { class: 'answer' }, ...comparison.opening.map((text) => make('p', {}, text))),
+  ...table('Measured, in the order of time', ['What', ...sides, 'Expected'], figures),
   make('div', { class: 'pair' }, ...comparison.runs.map(runCard)),
-  ...table('Measurements', ['What', ...sides, 'Expected'], figures),
   ...table('Facts', ['What', ...sides], facts),
   make('h2', {}, 'What happened, from the first fault'),
   make('ol', { class: 'both' }, ...storyRows),

@@ -8,12 +8,15 @@ const BUCKET = 6;
 const BUCKET_MS_MIN = 250;
 const ZIGZAG = 6;
 
+/** The page has no modules, so this repeats `roughly` of @wherry/formats for the axes. A test compares the two. */
 function time(ms) {
   if (ms === undefined) return '–';
-  if (Math.abs(ms) < 1000) return `${Math.round(ms)} ms`;
-  if (Math.abs(ms) < 60_000) return `${Number((ms / 1000).toFixed(2))} s`;
-  const seconds = Math.round(ms / 1000);
-  return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
+  if (Math.round(ms) < 0) return `-${time(-ms)}`;
+  if (Math.round(ms) < 1000) return Math.round(ms) === 0 ? '0s' : `${Math.round(ms)}ms`;
+  const tenths = Math.round(ms / 100);
+  const hours = Math.floor(tenths / 36_000);
+  const minutes = Math.floor((tenths % 36_000) / 600);
+  return `${hours > 0 ? `${hours}h` : ''}${tenths >= 600 ? `${minutes}m` : ''}${(tenths % 600) / 10}s`;
 }
 
 /** Writes as much of the text as fits between two x positions. */

@@ -6,22 +6,12 @@ run.statements = run.story.episodes.flatMap(({ statements, fromMs }) =>
   statements.map((statement) => Object.assign(statement, { sinceMs: fromMs })),
 );
 for (const [index, statement] of run.statements.entries()) statement.number = index + 1;
-// The story, the timeline and the steps all count from the first fault.
-run.originMs = run.story.episodes[0]?.fromMs ?? run.startedMs;
 const root = document.getElementById('report');
 const timeline = new Timeline(run);
 const since = (atMs) => timeline.since(atMs);
-const verdict = (held, good, bad) => make('span', { class: held ? 'good' : 'bad' }, held ? good : bad);
 
 const PART_SHADES = 6;
 const OTHER_TIMERS_MAX = 4;
-
-/** A line of the answer begins with its label, as in `Effect: `. */
-function answerLine(line) {
-  const end = line.indexOf(': ') + 1;
-  const tone = { 'Failed:': 'bad', 'Not known:': 'warn' }[line.slice(0, end)] ?? '';
-  return make('p', { class: tone }, make('strong', {}, line.slice(0, end)), line.slice(end));
-}
 
 function head() {
   const outcome = run.verdict;
@@ -38,8 +28,7 @@ function head() {
       ...Object.entries(run.parameters ?? {}).map(([name, value]) => ` · ${name}=${value}`),
     ),
     make('h1', {}, run.title),
-    make('div', { class: 'answer' }, ...run.answer.map(answerLine)),
-    ...(run.held && run.summary ? [make('p', { class: 'point' }, run.summary)] : []),
+    ...rendered(run.answerHtml),
     ...(run.bugs ?? []).map((bug) => make('p', { class: 'warn' }, `The bug ${bug} was switched on.`)),
     ...(run.caveat ? [make('p', { class: 'warn small' }, run.caveat)] : []),
     ...expected.map(({ what }) => make('p', { class: 'bad' }, `Violated, as expected: ${what}.`)),
@@ -128,27 +117,25 @@ function incident() {
   ];
 }
 
-const observed = ({ observedMs, observedText }) => (observedMs === undefined ? observedText : time(observedMs));
-
-const figure = (each) => (each.wanted === '' ? observed(each) : verdict(each.held, observed(each), observed(each)));
+const tones = { held: 'good', missed: 'bad', measured: '' };
 
 function expectations() {
-  if (run.expectations.length === 0) return [load()];
-  const rows = run.expectations.map((each) =>
+  if (run.expectations.length === 0) return [];
+  const rows = run.expectations.map(({ figure, ...each }) =>
     make(
       'tr',
       {},
-      make('td', {}, each.name),
-      make('td', { class: 'figure', 'data-name': 'Here' }, figure(each)),
-      make('td', { 'data-name': 'Expected' }, each.wanted || 'only measured'),
+      make('td', {}, figure.name),
+      make('td', { class: 'figure', 'data-name': 'Here' }, make('span', { class: tones[figure.verdict] }, figure.text)),
+      make('td', { 'data-name': 'Expected' }, figure.bound ?? 'only measured'),
       make('td', { 'data-name': 'Upstream' }, ...upstreamFigures(each)),
     ),
   );
   const header = ['What', 'Here', 'Expected', 'Upstream'].map((name) => make('th', {}, name));
-  return [make('h2', {}, 'Expected and observed'), make('table', {}, make('tr', {}, ...header), ...rows), load()];
+  return [make('h2', {}, 'Expected and observed'), make('table', {}, make('tr', {}, ...header), ...rows)];
 }
 
-/** The table of workloads and the curves come as HTML in which all text is escaped. */
+/** The answer, the table of workloads and the curves come as HTML in which all text is escaped. */
 function rendered(html) {
   const section = make('div', {});
   section.innerHTML = html;
@@ -163,7 +150,7 @@ function whereTimeWent() {
   const reasons = [...new Set(times.flatMap(({ parts }) => parts.flatMap(({ reason }) => reason ?? [])))];
   const shade = ({ reason }) =>
     reason === undefined ? { class: 'unexplained' } : { class: `shade-${reasons.indexOf(reason) % PART_SHADES}` };
-  const figures = times.map(({ name, observedMs, parts, shownParts }) => {
+  const figures = times.map(({ figure, parts, shownParts }) => {
     const longestMs = Math.max(...shownParts.map(({ ms }) => ms));
     const segments = parts.map((part) => make('i', { ...shade(part), style: `flex-grow: ${part.ms}` }));
     const rows = shownParts.map((part) =>
@@ -172,7 +159,7 @@ function whereTimeWent() {
     return make(
       'figure',
       { class: 'parts' },
-      make('figcaption', {}, `${name}: `, make('strong', {}, time(observedMs))),
+      make('figcaption', {}, `${figure.name}: `, make('strong', {}, figure.text)),
       make('div', { class: 'bar', 'aria-hidden': 'true' }, ...segments),
       make('ol', {}, ...rows),
     );
@@ -200,17 +187,6 @@ function partRow({ ms, reason = 'not known', setting = 'none', object, times }, 
   const text = `${reason}${object === undefined ? '' : ` (${object})`}${times > 1 ? `, ${times} times` : ''} `;
   const name = make('span', {}, text, setting === 'none' ? undefined : make('code', {}, setting));
   return make('li', attributes, swatch, make('span', { class: 'figure' }, time(ms)), name);
-}
-
-function load() {
-  const count = (what, { acknowledgedMs, failedMs }) =>
-    `${what}: ${acknowledgedMs.length} answered, ${failedMs.length} failed. `;
-  return make(
-    'p',
-    { class: 'soft' },
-    count('Writes to the API', run.writes),
-    run.traffic && count('Requests to the application', run.traffic),
-  );
 }
 
 function costs() {

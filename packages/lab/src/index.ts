@@ -97,14 +97,13 @@ export { renderStudy, renderStudyComparison } from './report/render-study.ts';
 export { renderSurveyChanges } from './report/render-survey.ts';
 export { describeFault, describeStep } from './run/describe.ts';
 export {
-  describeObserved,
   isAsExpected,
   isMeasurement,
-  isTime,
   isWithinBounds,
   isWorthTelling,
 } from './run/evaluate.ts';
 export { withoutFaults } from './run/fault-log.ts';
+export { figureOf, isTime } from './run/figure.ts';
 export { OpenRun } from './run/open-run.ts';
 export { perform, undo } from './run/perform-fault.ts';
 export type { LiveStep, Outage, RunResult, StepResult, TimePart } from './run/result.ts';
@@ -112,7 +111,7 @@ export { stepMs } from './run/result.ts';
 export type { RunOptions } from './run/run-experiment.ts';
 export { splitArguments, substituteVariables } from './steps/command-line.ts';
 export { describeObstacles } from './steps/obstacles.ts';
-export { answerOf } from './story/answer.ts';
+export { answerOf, answerParagraphs, verdictMarks } from './story/answer.ts';
 export { listed } from './story/bands.ts';
 export { overloadCaveat } from './story/caveat.ts';
 export { tellObserved } from './story/observed.ts';

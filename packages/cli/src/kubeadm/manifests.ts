@@ -16,9 +16,9 @@ const REPLACE_MS_MAX = 240_000;
 
 /** A kubelet reads every file of that folder, so the draft is beside it. */
 const WRITE = `
-umask 077
-printf %s "$2" >/etc/kubernetes/draft.yaml
-mv /etc/kubernetes/draft.yaml "$1"`;
+draft=$(mktemp -p /etc/kubernetes) &&
+  printf %s "$2" >"$draft" &&
+  mv "$draft" "$1"`;
 
 const manifestOf = ({ program }: ProgramMember): string => `/etc/kubernetes/manifests/${program}.yaml`;
 

@@ -2,7 +2,7 @@ import { type CustomResourceDefinition, resources } from '@wherry/api';
 import { ApiClient, withTimeout } from '@wherry/client';
 import { formatDuration } from '@wherry/formats';
 import { describeError, Failure } from '@wherry/kubectl/failure';
-import { type Context, table } from '@wherry/kubectl/portable';
+import { type Context, fitTable } from '@wherry/kubectl/portable';
 import {
   type Cluster,
   checkResourceInCluster,
@@ -55,7 +55,7 @@ async function listDefinitions(
 }
 
 export function listFaultKinds({ terminal }: Context): void {
-  terminal.out(table(['KIND', 'WHAT HAPPENS'], describeFaultKinds()));
+  terminal.out(fitTable(['KIND', 'WHAT HAPPENS'], describeFaultKinds(), terminal.columns));
 }
 
 export async function listFaults({ terminal, clock }: Context, { faults }: Cluster): Promise<void> {
@@ -68,7 +68,9 @@ export async function listFaults({ terminal, clock }: Context, { faults }: Clust
   for (const id of faults.damaged()) {
     rows.push([id, 'may be active: its record is damaged', '?', '?', HITS_NOT_KNOWN]);
   }
-  terminal.out(rows.length === 0 ? 'No faults' : table(['ID', 'FAULT', 'MADE BY', 'ENDS IN', 'HITS'], rows));
+  terminal.out(
+    rows.length === 0 ? 'No faults' : fitTable(['ID', 'FAULT', 'MADE BY', 'ENDS IN', 'HITS'], rows, terminal.columns),
+  );
 }
 
 /** @param id undefined for all faults */

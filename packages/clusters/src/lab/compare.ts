@@ -1,8 +1,15 @@
 import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
-import { formatDuration } from '@wherry/formats';
-import { table } from '@wherry/kubectl';
-import { compareRuns, isVerdict, renderComparison, renderSurveyChanges, workloadChanges } from '@wherry/lab';
+import { columnsOf, fitTable, wrapAfter } from '@wherry/kubectl';
+import {
+  compareRuns,
+  isVerdict,
+  renderComparison,
+  renderSurveyChanges,
+  roughly,
+  verdictMarks,
+  workloadChanges,
+} from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { listText } from './own-service/print-workloads.ts';
 import { pageAssets, readRun, type Saved } from './runs.ts';
@@ -22,6 +29,8 @@ export async function compareSavedRuns(
   output: 'json' | undefined,
 ): Promise<void> {
   const { out } = context.terminal;
+  const width = columnsOf(context);
+  const table = (header: readonly string[], rows: readonly (readonly string[])[]) => fitTable(header, rows, width);
   const both = [
     { name: first.name, result: readRun(first) },
     { name: second.name, result: readRun(second) },
@@ -30,30 +39,27 @@ export async function compareSavedRuns(
   const results = both.map(({ result }) => result);
   const [changes] = workloadChanges(...both.map(({ name, result }) => ({ name, survey: result.survey })));
   if (changes !== undefined) {
-    await writeAtomically(page, renderSurveyChanges(changes, results, pageAssets(context, 'compare.js')), 0o600);
-    const text = `${listText(changes.title, changes.lines, context.terminal.columns)}\n\nPage: ${page}`;
+    await writeAtomically(page, renderSurveyChanges(changes, both, pageAssets(context, 'compare.js')), 0o600);
+    const text = `${listText(changes.title, changes.lines, width)}\n\nPage: ${page}`;
     const json = { page, changes: changes.lines, ...compareRuns(both) };
     return out(output === 'json' ? JSON.stringify(json, undefined, 2) : text);
   }
   const comparison = compareRuns(both);
   await writeAtomically(page, renderComparison(comparison, results, pageAssets(context, 'compare.js')), 0o600);
   if (output === 'json') return out(JSON.stringify({ page, ...comparison }, undefined, 2));
-  const { runs, expectations, invariants, facts, timeline } = comparison;
-  const figures = expectations.map(({ what, observed, held, wanted }) => [
+  const { opening, runs, expectations, invariants, facts, timeline } = comparison;
+  out(opening.map((text) => wrapAfter('', text, width ?? Infinity)).join('\n'));
+  const figures = expectations.map(({ what, figures: ofBoth, wanted }) => [
     what,
-    ...observed.map((text, side) => (text === null ? '-' : `${text}${held[side] === false ? ' ✗' : ''}`)),
+    ...ofBoth.map((figure) => (figure === null ? '-' : `${verdictMarks[figure.verdict]} ${figure.text}`)),
     wanted || 'only measured',
   ]);
-  out(
-    table(
-      ['WHAT', first.name, second.name, 'EXPECTED'].map((name) => name.toUpperCase()),
-      figures,
-    ),
-  );
-  const described = runs.map(({ run, verdict, controlPlane }, side) => [sides[side] ?? '', run, verdict, controlPlane]);
-  out(`\n${table(['', 'RUN', 'VERDICT', 'CONTROL PLANE'], described)}`);
-  for (const [side, { notKnown }] of runs.entries()) {
-    for (const line of notKnown) out(`${sides[side]}: ${line}`);
+  if (figures.length > 0) {
+    out(`\n${table(['WHAT', ...sides, 'EXPECTED'], figures)}`);
+  }
+  for (const [side, { run, verdict, controlPlane, notKnown }] of runs.entries()) {
+    const details = [`Verdict: ${verdict}. ${controlPlane}.`, ...notKnown].join('\n');
+    out(`\n${sides[side]}: ${run}\n${wrapAfter('   ', details, width ?? Infinity)}`);
   }
   // Steps and expectations that passed in both runs would hide the rest.
   const shown = facts.filter((row) => !isVerdict(row) || row.values.includes(false));
@@ -62,7 +68,7 @@ export async function compareSavedRuns(
   const verdicts = invariants.map(({ id, verdicts }) => [id, ...verdicts.map((each) => each ?? '-')]);
   out(`\n${table(['INVARIANT', ...sides], verdicts)}`);
   const story = timeline.map(({ sinceOriginMs, side, lane, text }) => [
-    formatDuration(sinceOriginMs),
+    roughly(sinceOriginMs),
     sides[side] ?? '',
     lane,
     text,

@@ -1,13 +1,13 @@
 import { pick } from '@wherry/formats';
-import { table, wrapAfter } from '@wherry/kubectl';
+import { fitTable, table, wrapAfter } from '@wherry/kubectl';
 import {
   clusterKinds,
-  describeObserved,
   describePrograms,
   describeStep,
   describeValues,
   type Experiment,
   experimentSchema,
+  figureOf,
   kindsFor,
 } from '@wherry/lab';
 import { bugs, mitigations } from '@wherry/presets';
@@ -61,13 +61,13 @@ function listByTopic(experiments: readonly Listed[], columns: number): string {
 export function listBugs({ terminal }: Context, output: 'json' | undefined): void {
   const rows = bugs.map(({ name, what, experiment, invariant }) => [name, what, experiment, invariant]);
   if (output === 'json') terminal.out(JSON.stringify(bugs, undefined, 2));
-  else terminal.out(table(['NAME', 'WHAT IS WRONG', 'EXPERIMENT', 'VIOLATES'], rows));
+  else terminal.out(fitTable(['NAME', 'WHAT IS WRONG', 'EXPERIMENT', 'VIOLATES'], rows, terminal.columns));
 }
 
 export function listMitigations({ terminal }: Context, output: 'json' | undefined): void {
   const rows = mitigations.map(({ name, what, experiment }) => [name, what, experiment]);
   if (output === 'json') terminal.out(JSON.stringify(mitigations, undefined, 2));
-  else terminal.out(table(['NAME', 'WHAT IT CHANGES', 'EXPERIMENT'], rows));
+  else terminal.out(fitTable(['NAME', 'WHAT IT CHANGES', 'EXPERIMENT'], rows, terminal.columns));
 }
 
 export async function show(context: Context, name: string, output: 'yaml' | undefined): Promise<void> {
@@ -125,7 +125,7 @@ export function results(context: Context): void {
     const run = runs.findLast((each) => each.experiment === name && hasDefaults(each, experiment));
     return (run === undefined ? [] : withMeasured(context.root, name, run.expectations)).map((each, index) => {
       const { held } = each;
-      const observed = describeObserved(each);
+      const observed = figureOf(each).text;
       return [
         index === 0 ? title : '',
         each.name,

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { formatDuration, omit, sha256, withSortedKeys } from '@wherry/formats';
+import { omit, roughly, sha256, withSortedKeys } from '@wherry/formats';
 import {
   describePrograms,
   type Experiment,
@@ -127,6 +127,6 @@ export function upstreamText({
   upstream,
 }: Pick<Expectation, 'measured'> & { readonly upstream?: string }): string {
   const figure =
-    measured && `measured ${formatDuration(measured.observedMs)} (${measured.programs}, profile ${measured.profile})`;
+    measured && `measured ${roughly(measured.observedMs)} (${measured.programs}, profile ${measured.profile})`;
   return [figure, upstream && `quoted “${upstream}”`].filter(Boolean).join(', ');
 }

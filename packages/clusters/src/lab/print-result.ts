@@ -1,19 +1,20 @@
 // What `wherry lab run` prints about each step and each check: into a pipe, or with --verbose.
-import { formatDuration } from '@wherry/formats';
 import {
   answerOf,
+  answerParagraphs,
   describeHits,
-  describeObserved,
   differenceLines,
+  figureOf,
   isAsExpected,
-  isMeasurement,
   isWorthTelling,
   partLines,
   type RunResult,
+  roughly,
   runWorkloadTables,
   type StepResult,
   stepMs,
   tellStory,
+  verdictMarks,
 } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { upstreamText } from './measured.ts';
@@ -28,7 +29,7 @@ export const UNLIKE_KUBERNETES = 'Unlike Kubernetes:';
 export function stepLine(step: StepResult): string {
   const { what, problem, ignoredProblem } = step;
   if (ignoredProblem !== undefined) return `  - ${what} (optional): ${indented(ignoredProblem)}`;
-  const took = formatDuration(stepMs(step));
+  const took = roughly(stepMs(step));
   return problem === undefined ? `  ✓ ${what} (${took})` : `  ✗ ${what}: ${indented(problem)}`;
 }
 
@@ -48,12 +49,10 @@ export function invariantLines(invariant: RunResult['invariants'][number]): read
 }
 
 export function expectationLine(expectation: RunResult['expectations'][number]): string {
-  const { name, wanted, held } = expectation;
+  const { name, text, bound, verdict } = figureOf(expectation);
   const upstream = upstreamText(expectation);
-  if (isMeasurement(expectation)) {
-    return `• ${name}: ${describeObserved(expectation)}${upstream && ` (upstream: ${upstream})`}`;
-  }
-  return `${held ? '✓' : '✗'} ${name}: ${describeObserved(expectation)} (${wanted}${upstream && `; upstream: ${upstream}`})`;
+  const details = [bound, upstream && `upstream: ${upstream}`].filter(Boolean).join('; ');
+  return `${verdictMarks[verdict]} ${name}: ${text}${details && ` (${details})`}`;
 }
 
 /** @param listsSteps false if they were printed as they ended */
@@ -61,8 +60,8 @@ export function printResult({ terminal }: Context, result: RunResult, listsSteps
   const { steps, expectations, effects, invariants, facts, host, verdict, simulated, seed, trace } = result;
   const answer = answerOf(result, tellStory(result));
   const parts = [
-    answer,
-    effects.filter(({ text }) => !answer.some((line) => line.includes(text))).map(({ text }) => `  ${text}`),
+    ...answerParagraphs(answer),
+    effects.filter(({ text }) => !answer.followed.includes(text)).map(({ text }) => `  ${text}`),
     listsSteps ? steps.map(stepLine) : [],
     [
       ...result.faults.map((fault) => `• hits of the fault ${fault.what}: ${describeHits(fault)}`),

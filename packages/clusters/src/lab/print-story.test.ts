@@ -38,9 +38,9 @@ const result = {
 const options = { columns: 80, name: 'mine', run: 'mine-1', next: { name: 'other', title: 'Another' } };
 
 test('a run begins with its answer, is told in the order of time, and says nothing of checks that held', () => {
-  expect(storyText(result, options)).toBe(`Fault: A change.
+  expect(storyText(result, options)).toBe(`It broke, because of the cause.
 
-It broke, because of the cause.
+A change.
 
 What happened
        0s  A change.

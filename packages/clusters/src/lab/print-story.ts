@@ -2,11 +2,12 @@
 import { wrapAfter } from '@wherry/kubectl';
 import {
   answerOf,
+  answerParagraphs,
   counted,
-  describeObserved,
   describeObstacles,
   differenceLines,
   type Experiment,
+  figureOf,
   isAsExpected,
   isMeasurement,
   isWorthTelling,
@@ -38,8 +39,7 @@ export function storyText(result: RunResult, options: StoryOptions): string {
   const width = Math.min(options.columns, WIDTH_MAX);
   const story = tellStory(result);
   const parts = [
-    answerOf(result, story).map((line) => wrapAfterLabel(line, options.columns)),
-    result.held && result.summary !== undefined ? [wrapAfter('', result.summary, width)] : [],
+    ...answerParagraphs(answerOf(result, story)).map((lines) => lines.map((line) => wrapAnswerLine(line, width))),
     happenings(story, width),
     whereTimeWent(result, width),
     teaching(result, width),
@@ -55,9 +55,10 @@ export function storyText(result: RunResult, options: StoryOptions): string {
     .join('\n\n');
 }
 
-/** The label of a line of the answer, such as `Effect: `, stands out at the left. */
-function wrapAfterLabel(line: string, width: number): string {
-  return wrapAfter('  ', line, width).trimStart();
+/** A figure continues behind its mark. */
+function wrapAnswerLine(line: string, width: number): string {
+  const [mark = ''] = /^ +\S /.exec(line) ?? [];
+  return wrapAfter(mark, line.slice(mark.length), width);
 }
 
 function happenings({ setup, episodes, untold }: ReturnType<typeof tellStory>, width: number): readonly string[] {
@@ -82,7 +83,7 @@ function whereTimeWent({ expectations }: RunResult, width: number): readonly str
   const times = expectations.flatMap((each) => {
     const { name, parts = [] } = each;
     if (parts.every(({ reason }) => reason === undefined)) return [];
-    return [wrapAfter('  ', `${name}: ${describeObserved(each)}`, width), ...partLines(parts, width)];
+    return [wrapAfter('  ', `${name}: ${figureOf(each).text}`, width), ...partLines(parts, width)];
   });
   const doubts = differenceLines(expectations).map((line) => wrapAfter('  ', `${UNLIKE_KUBERNETES} ${line}`, width));
   return times.length + doubts.length === 0 ? [] : ['Where the time went', ...times, ...doubts];

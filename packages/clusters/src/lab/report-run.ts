@@ -3,6 +3,7 @@
 import { omit } from '@wherry/formats';
 import { columnsOf, wrapAfter } from '@wherry/kubectl';
 import {
+  answerOf,
   describeMode,
   describeValues,
   type Experiment,
@@ -17,6 +18,7 @@ import {
   type RunResult,
   recordedInputs,
   redactParameters,
+  tellStory,
 } from '@wherry/lab';
 import { type FailureSettings, replacedValues } from '@wherry/presets';
 import { shellWord } from '../host/shell-quote.ts';
@@ -125,8 +127,9 @@ export function repeatingCommand({ name, seed, values, secretParameters }: RunRe
 export function printJson({ terminal }: LabContext, saved: { run: string; page: string }, result: RunResult): void {
   // The timeline can have 200,000 events; it is in the run's record.
   const summary = omit(result, 'events', 'writes', 'traffic', 'spans', 'timers', 'lanes', 'curves');
-  const hazards = result.survey && { hazards: hazardsOf(result.survey) };
-  terminal.out(JSON.stringify({ run: saved.run, report: saved.page, ...hazards, ...summary }, undefined, 2));
+  const { figures, ...answer } = answerOf(result, tellStory(result));
+  const opening = result.survey === undefined ? { answer } : { hazards: hazardsOf(result.survey) };
+  terminal.out(JSON.stringify({ run: saved.run, report: saved.page, ...opening, figures, ...summary }, undefined, 2));
 }
 
 /** The next one that can run on the kind of cluster that this one had. */

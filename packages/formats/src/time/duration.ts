@@ -73,3 +73,9 @@ export function formatDuration(ms: number): string {
   const seconds = Number(((ms % 60_000) / 1000).toFixed(9));
   return `${hours > 0 ? `${hours}h` : ''}${hours > 0 || minutes > 0 ? `${minutes}m` : ''}${seconds}s`;
 }
+
+/** A time that was measured, as people read it everywhere: `460ms`, `52.2s`, `5m53.3s`. */
+export function roughly(ms: number): string {
+  const stepMs = Math.abs(ms) < 1000 ? 1 : 100;
+  return formatDuration(stepMs * Math.round(ms / stepMs));
+}

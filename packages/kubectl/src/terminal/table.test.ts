@@ -37,3 +37,13 @@ test('a cell that fits nowhere gets a line of its own, and the other rows keep t
   const lines = fitTable(header, [...rows, ['containerd', 'containerd', '7', 'healthy', '', socket]], 80, ['KIND']);
   expect(lines).toBe(`${fitTable(header, rows, 80, ['KIND'])}\ncontainerd             7         healthy\n${socket}`);
 });
+
+test('if one column cannot give enough, all of them continue, also in the header', () => {
+  const row = ['Deployment default/web', '0 for 6m0s, stays at 1', '1, holds it up'];
+  expect(fitTable(['WORKLOAD', 'THE DEAD NODE OF IT', 'DRAIN'], [row], 40).split('\n')).toEqual([
+    'WORKLOAD      THE DEAD      DRAIN',
+    '              NODE OF IT',
+    'Deployment    0 for 6m0s,   1, holds it',
+    'default/web   stays at 1    up',
+  ]);
+});

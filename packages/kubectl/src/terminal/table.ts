@@ -20,7 +20,7 @@ export function table(header: readonly string[], rows: Rows): string {
 
 /**
  * A table for a terminal, which would break a long line inside a word. The cells of the widest column continue on further
- * lines, after a comma or a space. Where that is not enough, columns are left out.
+ * lines, after a comma or a space. Where that is not enough, columns are left out, and then all cells continue so.
  * @param width undefined for a pipe, which gets one line for each row
  * @param expendable the headers of the columns that may be left out, in that order
  */
@@ -33,14 +33,16 @@ export function fitTable(
   if (width === undefined) {
     return table(header, rows);
   }
+  const fits = (text: string) => text.split('\n').every((line) => line.length <= width);
   const text = table(header, continueWidestColumn(header, rows, width));
-  if (text.split('\n').every((line) => line.length <= width)) {
+  if (fits(text)) {
     return text;
   }
   const [first, ...others] = expendable;
   if (first === undefined) {
+    const narrow = continueAllColumns([header, ...rows], width);
     const lines = text.split('\n').flatMap((line) => (line.length <= width ? [line] : wrap(line, '', width)));
-    return lines.map((line) => line.trimEnd()).join('\n');
+    return fits(narrow) ? narrow : lines.map((line) => line.trimEnd()).join('\n');
   }
   const without = (row: readonly string[]) => row.filter((_, column) => header[column] !== first);
   return fitTable(without(header), rows.map(without), width, others);
@@ -57,6 +59,26 @@ function continueWidestColumn(header: readonly string[], rows: Rows, width: numb
     const blank = header.map(() => '');
     return [row.with(index, first), ...others.map((line) => blank.with(index, line))];
   });
+}
+
+/** The widest column gives way first, but none gets narrower than its longest word. */
+function continueAllColumns(all: Rows, width: number): string {
+  const longest = (column: number, room: number) =>
+    Math.max(...all.flatMap((row) => breakCell(row[column] ?? '', room)).map((line) => line.length));
+  const columns = (all[0] ?? []).map((_, column) => ({ room: longest(column, Infinity), least: longest(column, 0) }));
+  for (let excess = columns.reduce((sum, { room }) => sum + room + GAP, -GAP) - width; excess > 0; excess--) {
+    const [widest] = columns.filter(({ room, least }) => room > least).sort((a, b) => b.room - a.room);
+    if (widest === undefined) {
+      break;
+    }
+    widest.room--;
+  }
+  const [header = [], ...rows] = all.flatMap((row) => {
+    const cells = columns.map(({ room }, column) => breakCell(row[column] ?? '', room));
+    const height = Math.max(...cells.map(({ length }) => length));
+    return Array.from({ length: height }, (_, line) => cells.map((lines) => lines[line] ?? ''));
+  });
+  return table(header, rows);
 }
 
 function breakCell(cell: string, room: number): readonly string[] {

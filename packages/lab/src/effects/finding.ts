@@ -54,7 +54,8 @@ export function joinedWithin<T extends Period>(periods: readonly T[], within: Pe
 
 /** `for 20s`, or `for 20s, until the end` if the last of the periods lasts as long as the steps. */
 export function lasting(periods: readonly Period[], main: Period): string {
-  return `for ${roughly(totalMs(periods))}${periods.at(-1)?.toMs === main.toMs ? ', until the end' : ''}`;
+  const times = periods.length > 1 ? ` in all, in ${periods.length} periods` : '';
+  return `for ${roughly(totalMs(periods))}${times}${periods.at(-1)?.toMs === main.toMs ? ', until the end' : ''}`;
 }
 
 /** From the first of some periods to the last. */

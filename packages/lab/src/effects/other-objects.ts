@@ -1,5 +1,6 @@
 // Services that have lost all their endpoints, and namespaces that do not go.
 import type { EndpointSlice, Namespace } from '@wherry/api';
+import { ENTRY_SERVICE } from '../workloads/plan-load.ts';
 import {
   type Finding,
   joinedWithin,
@@ -25,7 +26,7 @@ export function lostEndpoints(own: OwnObjects): readonly Finding[] {
   return [...byService].flatMap(([service, versions]): readonly Finding[] => {
     const periods = joinedWithin(withoutEndpoints(versions), own.main);
     const [first] = periods;
-    if (first === undefined) {
+    if (first === undefined || service.endsWith(`/${ENTRY_SERVICE}`)) {
       return [];
     }
     const text = `${withoutDefault(service)} had no ready endpoint ${lasting(periods, own.main)}.`;

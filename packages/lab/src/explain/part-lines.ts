@@ -1,4 +1,4 @@
-import { formatDuration } from '@wherry/formats';
+import { roughly } from '@wherry/formats';
 import type { TimePart } from '../run/result.ts';
 import { NO_SETTING, sumOf } from './parts.ts';
 
@@ -43,7 +43,7 @@ function settingText({ ms, setting = NO_SETTING, object }: TimePart): string {
 /** A table of the parts. A setting for which a line of `width` has no room gets a line of its own. */
 export function partLines(parts: readonly TimePart[], width = Number.POSITIVE_INFINITY): readonly string[] {
   const rows = shownParts(parts).map(({ ms, reason = UNEXPLAINED, times, ...named }) => ({
-    start: `${formatDuration(ms < 1000 ? ms : Math.round(ms / 100) * 100).padStart(9)}  ${reason}${times > 1 ? `, ${times} times` : ''}`,
+    start: `${roughly(ms).padStart(9)}  ${reason}${times > 1 ? `, ${times} times` : ''}`,
     setting: settingText({ ms, ...named }),
   }));
   const column = Math.max(0, ...rows.map(({ start, setting }) => (setting === '' ? 0 : start.length))) + 2;

@@ -2,7 +2,7 @@ import { omit } from '@wherry/formats';
 import { dump } from 'js-yaml';
 import type { Experiment } from '../experiments/experiment.ts';
 import { readExperiment } from '../experiments/read-experiment.ts';
-import { describeObserved } from '../run/evaluate.ts';
+import { figureOf } from '../run/figure.ts';
 import type { RunResult } from '../run/result.ts';
 import { type Plan, RESTORED } from './generate.ts';
 import { type Line, REQUIRED, stepsOf } from './script.ts';
@@ -77,5 +77,5 @@ export async function playTrial({ head, lines }: Plan, seed: number, play: Play)
 function missedExpectations({ expectations = [] }: RunResult): readonly Violation[] {
   return expectations
     .filter(({ held }) => !held)
-    .map((each) => ({ invariant: 'expectation', problem: `${each.name}: ${describeObserved(each)} (${each.wanted})` }));
+    .map((each) => ({ invariant: 'expectation', problem: `${each.name}: ${figureOf(each).text} (${each.wanted})` }));
 }

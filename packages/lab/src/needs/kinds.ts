@@ -111,7 +111,8 @@ const compose: KindRow = {
 const FROM_OUTSIDE = 'the programs that kubeadm installs are only killed, paused and cut off from outside';
 const BY_KUBEADM = 'kubeadm manages its programs and their files';
 
-const READING_COMMANDS = ['store status', 'store hashkv', 'pki expiration'];
+/** They leave nothing that would have to be undone. */
+const PASSING_COMMANDS = ['store status', 'store hashkv', 'store move-leader', 'pki expiration'];
 
 const machines: KindRow = {
   place: "on kubeadm's machines (--kubeadm)",
@@ -129,8 +130,8 @@ const machines: KindRow = {
   },
   lacksCommands: { store: BY_KUBEADM, pki: BY_KUBEADM, up: BY_KUBEADM, down: BY_KUBEADM },
   hasSubcommands: [
-    ...READING_COMMANDS,
-    ...['store move-leader', 'store member', 'pki renew'],
+    ...PASSING_COMMANDS,
+    ...['store member', 'pki renew'],
     ...['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'].map((name) => `up --${name}-arg`),
   ],
 };
@@ -142,7 +143,7 @@ const hosts: KindRow = {
   short: 'hosts',
   has: { ...machines.has, 'hollow-nodes': 'a guest installs no program there' },
   lacksCommands: { store: LASTS, pki: LASTS, up: LASTS, down: LASTS },
-  hasSubcommands: READING_COMMANDS,
+  hasSubcommands: PASSING_COMMANDS,
 };
 
 const ONLY_API = 'Wherry reaches only the API of that cluster';

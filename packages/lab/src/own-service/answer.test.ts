@@ -23,7 +23,7 @@ test('the worst hazard comes first, and workloads with one hazard share its sent
   expect(answerOfSurvey(survey(rows)).hazards).toEqual([
     expect.stringMatching(/^db has one replica, and does not return from a dead node or a lost zone: a StatefulSet/),
     'cache blocks the drain of its node: with 1 ready pod, its budget minAvailable 1 allows no eviction.',
-    'Each of web and api has 2 replicas that nothing keeps apart, and is without a pod for 6m0s after a dead node or a lost zone.',
+    'Each of web and api has 2 replicas that nothing keeps apart, and is without a pod for 6m0s (adjusted) after a dead node or a lost zone.',
     expect.stringMatching(/^Each of web, api and db has no budget/),
   ]);
 });

@@ -21,7 +21,7 @@ export function answerOfSurvey(survey: Survey): SurveyAnswer {
   const hazards = hazardsOf(survey);
   return {
     hazards: hazards.length > 0 ? hazards : [NO_HAZARD],
-    title: 'The fewest ready pods of each workload, in its own worst case',
+    title: 'The fewest ready pods of each workload, in its own worst case, and the adjusted time without any',
     headings,
     rows: survey.rows.map(cellsOf),
     verdict: verdictOf(survey),

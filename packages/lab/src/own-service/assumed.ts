@@ -68,6 +68,6 @@ function ofTimes({ own: { parameters = {} }, isGuest, graceMs }: Basis): string 
     graceMs === undefined
       ? ''
       : ` count ${formatDuration(graceMs)} until it is missed, which chance moves by some seconds, and`;
-  const times = `The times${grace} are rounded up to ${formatDuration(TIME_STEP_MS)}.`;
+  const times = `The adjusted times${grace} are rounded up to ${formatDuration(TIME_STEP_MS)}.`;
   return `A pod stays on a dead node for ${toleration} after that is missed, unless it says otherwise. ${times}`;
 }

@@ -11,7 +11,7 @@ import { type Survey, type SurveyFault, type SurveyRow, surveyFaults, TIME_STEP_
 import { podWebhooks } from '../workloads/webhook-cycles.ts';
 import { assumptionsOf } from './assumed.ts';
 import { labelOfObject } from './batches.ts';
-import { longestOf, type OwnService, WITH_ALL_NODES, WITHOUT_A_ZONE } from './experiments.ts';
+import { adjustedOf, longestOf, type OwnService, WITH_ALL_NODES, WITHOUT_A_ZONE } from './experiments.ts';
 import { findingsOfManifests, findingsOfRequests, findingsOfRoom } from './findings.ts';
 import { NoAnswer } from './no-answer.ts';
 import { budgetsOf, describeBudget, separationsOf } from './traits.ts';
@@ -52,7 +52,7 @@ export function combine(parts: Parts): RunResult {
   const { bounds, zones } = own.settings;
   const all = [room, ...runs.map(({ result }) => result)];
   const rows = rowsOf(parts);
-  const expectations = own.expect.map(({ name }) => expectationOf(name, rows, all, own));
+  const expectations = own.expect.map(({ name }) => expectationOf(name, rows, parts));
   const findings = [
     ...findingsOfRoom(rows, zones > 1 ? workloadsOf(room, WITHOUT_A_ZONE) : [], workloadsOf(room, WITH_ALL_NODES)),
     ...findingsOfManifests(plan.objects),
@@ -115,14 +115,8 @@ const countsGrace = ({ simulated, profile }: PartResult): boolean => simulated =
 function rowsOf({ own, plan: { objects }, room, runs }: Parts): readonly SurveyRow[] {
   return objects.filter(templateOf).map((object) => {
     const workload = labelOfObject(object);
-    const resultOf = (fault: SurveyFault): WorkloadResult => {
-      const results = runs.filter((run) => run.fault === fault).flatMap((run) => run.results);
-      const result = results.find((each) => each.workload === workload);
-      if (result === undefined) {
-        throw new NoAnswer(`No run has measured ${workload}`);
-      }
-      return withoutChance(result, countsGrace(room), own.settings.patienceMs);
-    };
+    const resultOf = (fault: SurveyFault): WorkloadResult =>
+      withoutChance(measuredResult(workload, fault, runs), countsGrace(room), own.settings.patienceMs);
     const first = workloadsOf(room, WITH_ALL_NODES).find((each) => each.workload === workload);
     const webhooks = podWebhooks(objects)
       .filter(({ servers }) => servers.includes(object))
@@ -141,6 +135,16 @@ function rowsOf({ own, plan: { objects }, room, runs }: Parts): readonly SurveyR
   });
 }
 
+/** @throws NoAnswer if no run has measured it */
+function measuredResult(workload: string, fault: SurveyFault, runs: readonly JudgedRun[]): WorkloadResult {
+  const results = runs.filter((run) => run.fault === fault).flatMap((run) => run.results);
+  const result = results.find((each) => each.workload === workload);
+  if (result === undefined) {
+    throw new NoAnswer(`No run has measured ${workload}`);
+  }
+  return result;
+}
+
 /** The moment of a node's last heartbeat, the names of pods and the length of a run say nothing about a workload. */
 function withoutChance(result: WorkloadResult, hasGrace: boolean, patienceMs: number): WorkloadResult {
   const { withoutAnyMs, unnoticedMs, after, setback, causes } = result;
@@ -156,39 +160,55 @@ function withoutChance(result: WorkloadResult, hasGrace: boolean, patienceMs: nu
   };
 }
 
-/** The worst that a run has measured under this name. */
-function expectationOf(
-  name: string,
-  rows: readonly SurveyRow[],
-  all: readonly PartResult[],
-  { settings: { bounds, patienceMs } }: OwnService,
-): ExpectationResult {
-  const bare = { name, wanted: '', upstream: '', source: '', held: true };
-  const notWithin = { absence: { kind: 'not-within', ms: patienceMs } } as const;
-  const fault = surveyFaults.find((each) => longestOf(each) === name);
-  if (fault !== undefined) {
-    const workloads = rows.map((row) => row[fault]);
-    const isOver = workloads.every(({ wanted, after }) => wanted === 0 || after > 0);
-    const value = isOver ? { observedMs: Math.max(...workloads.map((each) => each.withoutAnyMs)) } : notWithin;
-    const bound = hasBound(bounds) && {
+/** The worst that a run has measured under this name. Its period has no times, since it stands for several runs. */
+function expectationOf(name: string, rows: readonly SurveyRow[], parts: Parts): ExpectationResult {
+  const all = [parts.room, ...parts.runs.map(({ result }) => result)].flatMap(({ expectations }) => expectations);
+  const fault = surveyFaults.find((each) => longestOf(each) === name || adjustedOf(each) === name);
+  const measured = all.filter((each) => each.name === (fault === undefined ? name : longestOf(fault)));
+  const worst = fault === undefined ? worstOf(name, measured, rows, parts) : withoutPodOf(name, fault, rows, parts);
+  const period = measured.find((each) => each.period !== undefined)?.period;
+  return { ...worst, ...(period && { period: omit(period, 'fromMs', 'toMs') }) };
+}
+
+const unbounded = (name: string) => ({ name, wanted: '', upstream: '', source: '', held: true });
+
+const notWithin = ({ own }: Parts) => ({ absence: { kind: 'not-within', ms: own.settings.patienceMs } }) as const;
+
+function withoutPodOf(name: string, fault: SurveyFault, rows: readonly SurveyRow[], parts: Parts): ExpectationResult {
+  const { bounds } = parts.own.settings;
+  const isAdjusted = name === adjustedOf(fault);
+  const workloads = isAdjusted
+    ? rows.map((row) => row[fault])
+    : rows.map(({ workload }) => measuredResult(workload, fault, parts.runs));
+  const running = workloads.filter(({ wanted }) => wanted > 0);
+  const isOver = running.every(({ after }) => after > 0);
+  const value = isOver ? { observedMs: Math.max(0, ...running.map((each) => each.withoutAnyMs)) } : notWithin(parts);
+  const bound = isAdjusted &&
+    hasBound(bounds) && {
       wanted: `at most ${describeBounds(bounds)}`,
       held: workloads.every((each) => breachOf(each, bounds) === undefined),
     };
-    return { ...bare, measure: 'workloads', ...value, workloads, ...bound };
-  }
+  return { ...unbounded(name), measure: 'workloads', ...value, workloads, ...bound };
+}
+
+function worstOf(
+  name: string,
+  measured: readonly ExpectationResult[],
+  rows: readonly SurveyRow[],
+  parts: Parts,
+): ExpectationResult {
   // The wait for the pods also ends when no more of them can come.
   const isUnmet =
     surveyFaults.some((each) => name === `${each}: pods are back` && rows.some((row) => isShort(row[each]))) ||
     (name === 'all pods are ready at first' && rows.some(({ drain }) => drain.before < drain.wanted));
   if (isUnmet) {
-    return { ...bare, measure: 'time', ...notWithin };
+    return { ...unbounded(name), measure: 'time', ...notWithin(parts) };
   }
-  const measured = all.flatMap(({ expectations }) => expectations.filter((each) => each.name === name));
   const sizeOf = ({ observedMs, observed, absence }: ExpectationResult) =>
     observedMs ?? observed ?? (absence?.kind === 'not-within' ? Number.MAX_VALUE : -1);
   return (
     measured.toSorted((a, b) => sizeOf(b) - sizeOf(a))[0] ?? {
-      ...bare,
+      ...unbounded(name),
       measure: 'time',
       absence: { kind: 'not-measurable' },
     }

@@ -4,7 +4,7 @@ import type { GivenValues } from '../experiments/parameters.ts';
 import { readExperiment } from '../experiments/read-experiment.ts';
 import { ZONE_LABEL } from '../steps/nodes.ts';
 import { HOSTNAME_LABEL } from '../workloads/pod-templates.ts';
-import type { SurveyFault } from '../workloads/survey.ts';
+import { type SurveyFault, surveyFaults } from '../workloads/survey.ts';
 import { readSettings, type Settings } from './settings.ts';
 
 /** Its steps and expectations are those of all its experiments. They tell what it does, and only `playOwnService` plays them. */
@@ -29,13 +29,16 @@ interface Script {
 
 /** node-1 stands for a load balancer. */
 export const WORKERS = `${HOSTNAME_LABEL}!=node-1`;
-export const WITHOUT_A_ZONE = 'without a zone';
-export const WITH_ALL_NODES = 'with all nodes';
+export const WITHOUT_A_ZONE = 'without a zone: longest without a pod';
+export const WITH_ALL_NODES = 'with all nodes: longest without a pod';
 /** The step has a path of its own, which is no syntax. */
 const LOAD = { load: 'manifests', expose: 'default/entry', name: 'loaded' };
 const LEAVE_ZONE = { run: `label node node-1 ${ZONE_LABEL}-`, name: 'begun' };
 
 export const longestOf = (fault: SurveyFault): string => `${fault}: longest without a pod`;
+
+/** The same time, with the usual wait until a dead node is missed, and rounded up. The bound applies to this one. */
+export const adjustedOf = (fault: SurveyFault): string => `${fault}: without a pod, adjusted`;
 
 export const isOwnService = (experiment: Experiment): experiment is OwnService => 'settings' in experiment;
 
@@ -48,7 +51,12 @@ export function asOwnService(file: Experiment, given: GivenValues): OwnService {
   const parts = (['room', 'drain', 'death', 'zone'] as const).map((part) =>
     experimentFor(part, bare, { hasTraffic: true, cleansUp: false }),
   );
-  const expect = parts.flatMap((part) => part.expect);
+  const expect = parts
+    .flatMap((part) => part.expect)
+    .flatMap((each) => {
+      const fault = surveyFaults.find((kind) => longestOf(kind) === each.name);
+      return fault === undefined ? [each] : [each, { ...each, name: adjustedOf(fault) }];
+    });
   return {
     ...bare,
     steps: parts.flatMap((part) => part.steps),
@@ -99,7 +107,7 @@ const scripts: Readonly<Record<Part, (settings: Settings, variant: Variant) => S
       ],
       expect: [
         { name: 'all pods are ready at first', from: 'begun', to: 'started' },
-        { name: WITHOUT_A_ZONE, measure: 'workloads', from: 'begun', to: 'short' },
+        { name: WITHOUT_A_ZONE, measure: 'workloads', from: 'short', to: 'short' },
         { name: WITH_ALL_NODES, measure: 'workloads', from: 'short', to: 'whole' },
       ],
     };

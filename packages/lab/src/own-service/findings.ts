@@ -1,6 +1,6 @@
 // The hazards that the figures of no single workload show.
 import type { ApiObject } from '@wherry/api';
-import { describeObserved } from '../run/evaluate.ts';
+import { figureOf } from '../run/figure.ts';
 import type { ExpectationResult } from '../run/result.ts';
 import type { WorkloadResult } from '../workloads/harm.ts';
 import { templateOf } from '../workloads/pod-templates.ts';
@@ -74,9 +74,7 @@ export function findingsOfRequests(expectations: readonly ExpectationResult[]): 
     if (end?.absence?.kind === 'not-within') {
       return `Requests to the Service still fail long after ${event}.`;
     }
-    const howMany = share?.observed === undefined ? '' : `, and ${describeObserved(share)} of them until then`;
-    return end?.observedMs
-      ? `Requests to the Service fail until ${describeObserved(end)} after ${event}${howMany}.`
-      : [];
+    const howMany = share?.observed === undefined ? '' : `, and ${figureOf(share).text} of them until then`;
+    return end?.observedMs ? `Requests to the Service fail until ${figureOf(end).text} after ${event}${howMany}.` : [];
   });
 }

@@ -155,7 +155,7 @@ function hazardOfLoss(row: SurveyRow, fault: 'death' | 'zone', event: string): H
   }
   const rest = isShort(result) ? `${isOver ? 'stays' : 'is still'} at ${after}: ${cause}` : undefined;
   if (fewest === 0) {
-    const text = `${premise}, and is without a pod for ${time} after ${event}${rest ? `, and then ${rest}` : ''}`;
+    const text = `${premise}, and is without a pod for ${time} (adjusted) after ${event}${rest ? `, and then ${rest}` : ''}`;
     return { severity: 'outage', size: withoutAnyMs, text };
   }
   const losesMost = before - fewest > 1 && 2 * fewest <= before && !isDaemonSet(row);
@@ -204,7 +204,7 @@ function hazardsOfDrain(row: SurveyRow): readonly Hazard[] {
   if (after === 0 && !isHeld) {
     hazards.push({ severity: 'gone', size: 2, text: `${premise}, and does not return from a drain: ${cause}` });
   } else if (fewest === 0) {
-    const text = `${premise}, and is without a pod for ${formatDuration(withoutAnyMs)} in a drain`;
+    const text = `${premise}, and is without a pod for ${formatDuration(withoutAnyMs)} (adjusted) in a drain`;
     hazards.push({ severity: 'drain outage', size: withoutAnyMs, text });
   } else if (before - fewest > 1 && 2 * fewest <= before) {
     const text = `${premise}, and keeps only ${fewest} in a drain, which evicts more before the first is back`;

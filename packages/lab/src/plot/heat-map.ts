@@ -1,6 +1,7 @@
 // The layout of a heat map: the first varied parameter goes across, and the combinations of the others go down.
 import { describeValue } from '../experiments/parameters.ts';
-import { formatAbsences, formatFigure, formatShare, groupsOf, shareOf, spreadOf } from '../study/statistics.ts';
+import { formatFigure } from '../run/figure.ts';
+import { formatAbsences, formatShare, groupsOf, shareOf, spreadOf } from '../study/statistics.ts';
 import type { Measurement, Study, StudyRun } from '../study/study.ts';
 import { parameterScale } from './scales.ts';
 

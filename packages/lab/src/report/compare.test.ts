@@ -5,6 +5,7 @@ const killedAt = (fromMs, more) => ({
   name: `at-${fromMs}`,
   result: {
     ...{ profile: 'fast', command: '', startedMs: 0, endedMs: 9000, steps: [], events: [], spans: [] },
+    ...{ effects: [], faults: [] },
     outages: [{ what: 'kill it', kind: 'kill', members: ['store-1'], fromMs, toMs: fromMs * 2 }],
     writes: { acknowledgedMs: [], failedMs: [] },
     ...more,
@@ -21,7 +22,7 @@ test('a failed run and an official one are aligned at their faults', () => {
     killedAt(1000, {
       verdict: 'inconclusive',
       official: { etcd: '3.4.23' },
-      expectations: [{ name: 'gap', wanted: 'at most 1s', observedMs: 5, held: true }],
+      expectations: [{ name: 'gap', measure: 'time', wanted: 'at most 1s', observedMs: 5, held: true }],
       invariants: [{ what: 'safe', verdict: 'held', problems: [] }],
     }),
   ]);
@@ -55,6 +56,21 @@ test("a run that only measures is not judged by the other's bound", () => {
     killedAt(1000, { invariants: [], expectations: [{ name: 'gap', wanted, observedMs, held: true }] }),
   );
   expect(compareRuns(sides).expectations).toMatchObject([
-    { wanted: 'first: at least 5m; second: only measured', held: [true, null] },
+    { wanted: 'A: at least 5m; B: only measured', held: [true, null] },
+  ]);
+});
+
+test('a comparison begins with what differs, what broke, and what followed on one side only', () => {
+  const side = (grace, observed) =>
+    killedAt(1000, {
+      invariants: [],
+      expectations: [],
+      parameters: { grace, nodes: 2 },
+      facts: { steps: {}, expectations: {}, observed },
+    });
+  expect(compareRuns([side('50s', []), side('5s', ['scheduler exited'])]).opening).toEqual([
+    'Only A has grace=50s. Only B has grace=5s.',
+    'In both: store-1 was killed, and stayed down for 1s.',
+    'Only in B, scheduler exited.',
   ]);
 });

@@ -1,10 +1,13 @@
 import { describeValues } from '../experiments/parameters.ts';
-import { type FactRow, factRows } from '../facts/compare-facts.ts';
+import { type FactRow, factRows, isVerdict } from '../facts/compare-facts.ts';
 import { gapLines } from '../record/gaps.ts';
-import { describeObserved, isWorthTelling } from '../run/evaluate.ts';
+import { isWorthTelling } from '../run/evaluate.ts';
+import { type Figure, figureOf, inOrderOfTime } from '../run/figure.ts';
 import type { ExpectationResult, InvariantResult, RunResult } from '../run/result.ts';
-import type { Statement } from '../story/statement.ts';
+import { describeSides } from '../story/sides.ts';
+import { enumerated, type Statement } from '../story/statement.ts';
 import { tellStory } from '../story/story.ts';
+import { whatBroke } from '../story/what-broke.ts';
 import { describeMode } from './mode.ts';
 
 export interface NamedRun {
@@ -14,6 +17,8 @@ export interface NamedRun {
 
 /** Two runs side by side. Each list in a row has one entry for each run: null where that run has none. */
 export interface Comparison {
+  /** Sentences on what differs between the runs, what broke in each, and what followed in only one of them. */
+  readonly opening: readonly string[];
   readonly runs: readonly (Pick<
     RunResult,
     'experiment' | 'profile' | 'host' | 'simulated' | 'failures' | 'mitigations'
@@ -29,8 +34,10 @@ export interface Comparison {
     /** The zero of the common time axis: the run's first fault, or without one its start. */
     readonly originMs: number;
   })[];
+  /** In the order of time. The other members of a row are views of its figures. */
   readonly expectations: readonly {
     readonly what: string;
+    readonly figures: readonly (Figure | null)[];
     /** The bound of both runs, or that of each if they differ. Empty if both only measure. */
     readonly wanted: string;
     readonly observedMs: readonly (number | null)[];
@@ -87,13 +94,19 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
   const told = rows(allExpectations, 'name').filter(([, both]) =>
     both.some((each) => each !== undefined && isWorthTelling(each)),
   );
-  const expectations = told.map(([{ name }, both]) => ({
-    what: name,
-    wanted: wantedOf(both),
-    observedMs: both.map((each) => each?.observedMs ?? null),
-    observed: both.map((each) => (each === undefined ? null : describeObserved(each))),
-    held: both.map((each) => (each === undefined || (each.wanted === '' && each.held) ? null : each.held)),
-  }));
+  const expectations = inOrderOfTime(told, ([, [own]]) => own?.period).map(([{ name }, both]) => {
+    const figures = both.map((each) => (each === undefined ? null : figureOf(each)));
+    return {
+      what: name,
+      figures,
+      wanted: wantedOf(both),
+      observedMs: both.map((each) => each?.observedMs ?? null),
+      observed: figures.map((figure) => figure?.text ?? null),
+      held: figures.map((figure) =>
+        figure === null || figure.verdict === 'measured' ? null : figure.verdict === 'held',
+      ),
+    };
+  });
   const allInvariants = named.map(({ result }) => result.invariants);
   const invariants = rows(allInvariants, 'what').map(([{ id, what }, both]) => ({
     id,
@@ -113,7 +126,15 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
       })),
   );
   const facts = factRows(named.map(({ result }) => result.facts));
+  const broke = named.map(({ result }) => whatBroke(result).join(' '));
   return {
+    opening: [
+      ...describeSides(
+        runs.map(({ controlPlane }) => controlPlane),
+        broke,
+      ),
+      ...onlyInOne(facts),
+    ],
     runs,
     expectations,
     invariants,
@@ -122,9 +143,16 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
   };
 }
 
+function onlyInOne(facts: readonly FactRow[]): readonly string[] {
+  return ['A', 'B'].flatMap((name, side) => {
+    const own = facts.filter((row) => !isVerdict(row) && row.values[side] === true && row.values[1 - side] === false);
+    return own.length === 0 ? [] : `Only in ${name}, ${enumerated(own.map(({ fact }) => fact))}.`;
+  });
+}
+
 function wantedOf(both: readonly (ExpectationResult | undefined)[]): string {
   const [first = '', second = first] = both.flatMap((each) => each?.wanted ?? []);
-  return first === second ? first : `first: ${first || 'only measured'}; second: ${second || 'only measured'}`;
+  return first === second ? first : `A: ${first || 'only measured'}; B: ${second || 'only measured'}`;
 }
 
 /** The programs and settings of a run in a few words. */

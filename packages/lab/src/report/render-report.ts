@@ -1,7 +1,8 @@
 import { shownParts } from '../explain/part-lines.ts';
 import { describeHits } from '../faults/hits.ts';
 import { runCurveFigures } from '../plot/curve-plot.ts';
-import { describeObserved, isWorthTelling } from '../run/evaluate.ts';
+import { isWorthTelling } from '../run/evaluate.ts';
+import { figureOf } from '../run/figure.ts';
 import { type RunResult, stepMs } from '../run/result.ts';
 import { answerOf } from '../story/answer.ts';
 import { bandsOf } from '../story/bands.ts';
@@ -11,6 +12,7 @@ import { mainPeriod } from '../story/marked-steps.ts';
 import { sentenceOf } from '../story/statement.ts';
 import { tellStory } from '../story/story.ts';
 import { runWorkloadTables } from '../study/workload-tables.ts';
+import { answerHtml } from './answer-html.ts';
 import type { Comparison } from './compare.ts';
 import { type PageAssets, page } from './html-page.ts';
 import { workloadsHtml } from './render-study.ts';
@@ -39,6 +41,7 @@ export function renderComparison(comparison: Comparison, results: readonly RunRe
 
 function shown(result: RunResult): object {
   const story = tellStory(result);
+  const answer = answerOf(result, story);
   const main = mainPeriod(result);
   const episodes = story.episodes.map((episode) => ({
     ...episode,
@@ -51,14 +54,15 @@ function shown(result: RunResult): object {
     steps: result.steps.map((step) => ({ ...step, tookMs: stepMs(step) })),
     expectations: result.expectations.filter(isWorthTelling).map((each) => ({
       ...each,
-      observedText: describeObserved(each),
+      figure: figureOf(each),
       shownParts: shownParts(each.parts ?? []),
     })),
     workloadsHtml: runWorkloadTables(result).map(workloadsHtml).join(''),
     curvesHtml: curvesHtml(runCurveFigures(result.expectations)),
     faults: result.faults.map((fault) => ({ ...fault, hitsText: describeHits(fault) })),
     votes: votesOf(result.events),
-    answer: answerOf(result, story),
+    answerHtml: answerHtml(answer),
+    originMs: answer.originMs,
     caveat: overloadCaveat(result),
     story: { ...story, episodes },
     main: { ...main, fromMs: Math.max(result.startedMs, main.fromMs - calmMs) },

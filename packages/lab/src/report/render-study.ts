@@ -4,14 +4,12 @@ import { describeValue, describeValues } from '../experiments/parameters.ts';
 import { studyCurveFigures } from '../plot/curve-plot.ts';
 import { figuresOf, type PlottedRun, SIDES } from '../plot/figures.ts';
 import { partBarsOf } from '../plot/part-bars.ts';
-import { describeAbsence } from '../run/absence.ts';
 import { counted } from '../story/statement.ts';
 import { basisOf } from '../study/basis.ts';
 import { conclusionsOf, describeAgreement, type StudyComparison } from '../study/compare-studies.ts';
 import { COMPARISON_RULE } from '../study/judge.ts';
 import { resultsOf } from '../study/results.ts';
-import { absenceIn, formatFigure } from '../study/statistics.ts';
-import { hasHeld, loadWarnings, type Study, type StudyRun } from '../study/study.ts';
+import { figuresOfRun, hasHeld, loadWarnings, type Study, type StudyRun } from '../study/study.ts';
 import { rowsOf, summaryTable } from '../study/tables.ts';
 import {
   isSurveyStudy,
@@ -75,8 +73,8 @@ export function renderStudyComparison(
   const body = [
     paragraph('soft small', 'Wherry failure lab · two studies'),
     `<h1>${escapeHtml([...new Set(studies.map(({ title }) => title))].join(' / '))}</h1>`,
+    paragraph('answer', [...comparison.opening, ...conclusionsOf(comparison)].join('\n')),
     `<div class="pair">${cards.join('')}</div>`,
-    paragraph('answer', conclusionsOf(comparison).join('\n')),
     plotsHtml(studies, comparison.matchedBy),
     overTimeHtml(studies, comparison.matchedBy),
     `<h2>Comparisons</h2>${paragraph('soft small', COMPARISON_RULE)}`,
@@ -107,11 +105,11 @@ function plotsHtml(studies: readonly Study[], varied: readonly string[]): string
   }
 
   const describe = ({ run, side }: PlottedRun): string => {
-    const figures = studies[side]?.measurements.map(
-      ({ name }, index) => `${name}: ${figureOf(studies[side], run, index)}`,
+    const figures = figuresOfRun(studies[side] ?? { measurements: [] }, run).map(
+      ({ name, text }) => `${name}: ${text}`,
     );
     const values = describeValues(pick(run.values, ...varied));
-    return [[values, `seed ${run.seed}`, run.verdict].filter(Boolean).join(', '), ...(figures ?? [])].join('\n');
+    return [[values, `seed ${run.seed}`, run.verdict].filter(Boolean).join(', '), ...figures].join('\n');
   };
   const { series, figures } = figuresOf(studies, varied);
   const drawing = { series, describe, linkOf: (run: StudyRun) => links.get(run) ?? '' };
@@ -165,14 +163,6 @@ function partsHtml(study: Study): string {
     : `<h2>Where the time went</h2>${explanation}<div class="figures">\n${partFiguresHtml(figures)}\n</div>`;
 }
 
-function figureOf(study: Study | undefined, run: StudyRun, index: number): string {
-  const value = run.measured[index] ?? undefined;
-  if (value === undefined) {
-    return run.verdict === 'crashed' ? '-' : describeAbsence(absenceIn(run, index));
-  }
-  return formatFigure(value, study?.measurements[index]?.unit ?? '');
-}
-
 function runsHtml(study: Study, side: number): string {
   const { varied, measurements, runs } = study;
   const rows = runs.map((each, index) => {
@@ -186,7 +176,7 @@ function runsHtml(study: Study, side: number): string {
       ...varied.map((name) => escapeHtml(describeValue(values[name] ?? ''))),
       String(seed),
       chip(verdict),
-      ...measurements.map((_, at) => figureOf(study, each, at)),
+      ...figuresOfRun(study, each).map(({ text }) => escapeHtml(text)),
       details.join(''),
     ];
     return rowHtml(cells, rowId(side, index));

@@ -1,6 +1,8 @@
 // The pages of `own-service`. The stories are in the reports of its runs.
+import { describeValues } from '../experiments/parameters.ts';
 import type { RunResult } from '../run/result.ts';
 import { runWorkloadTables, type WorkloadChanges } from '../study/workload-tables.ts';
+import type { NamedRun } from './compare.ts';
 import { escapeHtml, type PageAssets, page } from './html-page.ts';
 import { changesHtml, workloadsHtml } from './render-study.ts';
 
@@ -20,11 +22,13 @@ export function renderSurvey(result: RunResult, { css }: PageAssets): string {
   return page(`${title} · Wherry failure lab`, `<main>${body.join('\n')}</main>`, { css, scripts: [] });
 }
 
-export function renderSurveyChanges(
-  changes: WorkloadChanges,
-  results: readonly RunResult[],
-  { css }: PageAssets,
-): string {
-  const body = [changesHtml(changes), ...results.flatMap(runWorkloadTables).map(workloadsHtml)];
+export function renderSurveyChanges(changes: WorkloadChanges, both: readonly NamedRun[], { css }: PageAssets): string {
+  const body = [
+    changesHtml(changes),
+    ...both.flatMap(({ name, result }) => [
+      `<h2>${escapeHtml(name)}</h2><p class="soft">${escapeHtml(describeValues(result.parameters ?? {}))}</p>`,
+      ...runWorkloadTables(result).map(workloadsHtml),
+    ]),
+  ];
   return page('Two runs · Wherry failure lab', `<main>${body.join('\n')}</main>`, { css, scripts: [] });
 }

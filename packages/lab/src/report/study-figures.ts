@@ -7,7 +7,7 @@ import { type DotPlot, PLOT_WIDTH } from '../plot/dot-plot.ts';
 import type { Figure, PlottedRun, Series } from '../plot/figures.ts';
 import type { HeatCell, HeatMap } from '../plot/heat-map.ts';
 import type { PartBars } from '../plot/part-bars.ts';
-import { formatFigure } from '../study/statistics.ts';
+import { formatFigure } from '../run/figure.ts';
 import { hasHeld, type StudyRun } from '../study/study.ts';
 import { escapeHtml } from './html-page.ts';
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { absenceOf, describeAbsence } from './absence.ts';
+import { absenceOf } from './evaluate.ts';
+import { describeAbsence } from './figure.ts';
 
 const expectation = { measure: 'time', from: 'killed', to: 'back' };
 const killed = new Map([['killed', 1_000]]);

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Expectation } from '../experiments/experiment.ts';
-import { describeObserved, evaluateRun, type Observations, runVerdict } from './evaluate.ts';
+import { evaluateRun, type Observations, runVerdict } from './evaluate.ts';
+import { figureOf } from './figure.ts';
 
 const expected: Expectation = {
   name: 'a time',
@@ -69,7 +70,7 @@ test.each([
     requests: (step) => (step === undefined ? requests : []),
     scrape: (_, step) => ({ ...scrapes, ...changedScrapes })[step],
   }).expectations;
-  expect([describeObserved(result), result.held]).toEqual([observed, held]);
+  expect([figureOf(result).text, result.held]).toEqual([observed, held]);
 });
 
 test.each([
@@ -77,7 +78,7 @@ test.each([
   [2010, 'there was no request'],
 ])('a period without requests is judged by those of its first second: one at %d ms gives %s', (atMs, observed) => {
   const [result] = judged({ measure: 'errorRate' }, 'upstream', { requests: () => [{ atMs, tookMs: 5 }] }).expectations;
-  expect(describeObserved(result)).toBe(observed);
+  expect(figureOf(result).text).toBe(observed);
 });
 
 test('a broken invariant fails a run whose times were right', () => {
@@ -104,7 +105,7 @@ test('without a bound it is a measurement, which holds even if its value never c
   const measured = (to: string) => evaluateRun({ expect: [{ ...measurement, to }] }, 'upstream', moments, well);
   expect(measured('back')).toMatchObject({ held: true, expectations: [{ observedMs: 500, wanted: '' }] });
   expect(measured('never').held).toBe(true);
-  expect(measured('never').expectations.map(describeObserved)).toEqual(['not reached']);
+  expect(measured('never').expectations.map((each) => figureOf(each).text)).toEqual(['not reached']);
 });
 
 test('a later step whose condition was true before has taken no time', () => {

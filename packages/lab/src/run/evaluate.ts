@@ -1,14 +1,15 @@
-import { formatDuration, messageOf } from '@wherry/formats';
+import { messageOf, withoutUndefined } from '@wherry/formats';
 import type { InvariantId } from '../checks/invariants.ts';
 import type { RequestOutcome } from '../clients/tally.ts';
 import { DEFAULT_DAEMON, metricValue, type Scrape } from '../counts/metrics.ts';
 import { between, curveOf, extremeOf, type Series, timeAtOrBelowMs, valueAt } from '../counts/series.ts';
 import { type Expectation, type Experiment, timeFor } from '../experiments/experiment.ts';
 import type { HostLoad } from '../record/host-load.ts';
+import { hasGivenUp } from '../steps/giving-up.ts';
 import type { WorkloadResult } from '../workloads/harm.ts';
-import { absenceOf, describeAbsence } from './absence.ts';
+import { formatExactly, isTime, unitOf } from './figure.ts';
 import { judgeInvariant } from './invariants.ts';
-import type { ExpectationResult, InvariantResult, RunResult, StepResult } from './result.ts';
+import type { Absence, ExpectationResult, FigurePeriod, InvariantResult, RunResult, StepResult } from './result.ts';
 
 /** Two steps can end so close together that no request is between them. Then those of this long after the first count. */
 const SHORT_PERIOD_MS = 1_000;
@@ -86,11 +87,13 @@ function checkExpectation(
   const { name, to, from = to, measure, upstream = '', source = '' } = expectation;
   const least = expectation.atLeast === undefined ? undefined : timeFor(expectation.atLeast, profile);
   const most = expectation.atMost === undefined ? undefined : timeFor(expectation.atMost, profile);
+  const describeBound = (bound: number) => formatExactly(isTime(measure) ? bound / 1000 : bound, unitOf(measure));
   const wanted = [
-    least === undefined ? [] : `at least ${formatMeasured(measure, least)}`,
-    most === undefined ? [] : `at most ${formatMeasured(measure, most)}`,
+    least === undefined ? [] : `at least ${describeBound(least)}`,
+    most === undefined ? [] : `at most ${describeBound(most)}`,
   ].flat();
-  const description = { name, measure, wanted: wanted.join(', '), upstream, source };
+  const period = describePeriod(expectation, moments, observed);
+  const description = { name, measure, ...(period && { period }), wanted: wanted.join(', '), upstream, source };
   const fromMs = moments.get(from);
   const toMs = moments.get(to);
   // A measurement has no bound to miss, even if its value never comes.
@@ -131,6 +134,44 @@ function checkExpectation(
   } catch (error) {
     return { ...description, absence: { kind: 'not-measurable' }, problem: messageOf(error), held: holdsWithoutValue };
   }
+}
+
+/** For an expectation of which one step has no moment. */
+export function absenceOf(
+  { to, from = to, measure }: Expectation,
+  moments: ReadonlyMap<string, number>,
+  steps: readonly StepResult[],
+): Absence {
+  const fromMs = moments.get(from);
+  const last = steps.findLast(({ name }) => name === to);
+  const problem = last?.problem ?? last?.ignoredProblem;
+  if (measure !== 'time' || fromMs === undefined || last === undefined || problem === undefined) {
+    return { kind: 'not-reached' };
+  }
+  // Any other failure of the step, such as a refused command, says nothing of how long the thing takes.
+  return hasGivenUp(problem)
+    ? { kind: 'not-within', ms: Math.round(last.endedMs - fromMs) }
+    : { kind: 'not-measurable' };
+}
+
+function describePeriod(
+  expectation: Expectation,
+  moments: ReadonlyMap<string, number>,
+  { steps = [], afterMs }: Observations,
+): FigurePeriod | undefined {
+  const { from, to, measure } = expectation;
+  const whatOf = (step: string | undefined) => steps.findLast(({ name }) => name !== undefined && name === step)?.what;
+  const last = whatOf(to);
+  if (last === undefined) {
+    return undefined;
+  }
+  const isOfMoments = measure === 'time' || measure === 'workloads';
+  const [fromMs = 0, toMs = 0] = isOfMoments
+    ? [moments.get(from ?? to), moments.get(to)]
+    : periodOf(expectation, moments, afterMs);
+  // A condition may have been true before the step from which it is measured.
+  const times = moments.has(from ?? to) && moments.has(to) && { fromMs, toMs: Math.max(fromMs, toMs) };
+  return { ...withoutUndefined({ from: whatOf(from) }), to: last, ...times };
 }
 
 /** @throws Error with the reason if the expectation is about requests that could not be sent */
@@ -231,24 +272,4 @@ function measureBetween(expectation: Expectation, fromMs: number, toMs: number, 
   const latencyMs = times[Math.ceil((percentile * times.length) / 100) - 1];
   if (latencyMs === undefined) throw new Error('no request succeeded');
   return latencyMs;
-}
-
-export const isTime = (measure: Expectation['measure']): boolean =>
-  ['time', 'writeGap', 'latency', 'workloads', 'timeAtOrBelow'].includes(measure);
-
-export function formatMeasured(measure: Expectation['measure'], value: number): string {
-  if (isTime(measure)) return formatDuration(value);
-  const digits = Math.abs(value) < 100 ? Number(value.toPrecision(3)) : Math.round(value);
-  return `${digits}${measure === 'errorRate' ? '%' : ''}`;
-}
-
-/** What was observed, with its unit, or why nothing was. */
-export function describeObserved({
-  measure,
-  observedMs,
-  observed = observedMs,
-  absence,
-  problem,
-}: ExpectationResult): string {
-  return observed === undefined ? (problem ?? describeAbsence(absence)) : formatMeasured(measure, observed);
 }

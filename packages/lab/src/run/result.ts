@@ -268,9 +268,20 @@ export type Absence =
   /** This cluster or this run could not show it. */
   | { readonly kind: 'not-measurable' };
 
+export interface FigurePeriod {
+  /** What the two steps do. A value that is read at one step has no `from`. */
+  readonly from?: string;
+  readonly to: string;
+  /** Milliseconds since the Unix epoch. They are absent if a step did not complete, or the figure is of several runs. */
+  readonly fromMs?: number;
+  readonly toMs?: number;
+}
+
 export interface ExpectationResult {
   readonly name: string;
   readonly measure: Expectation['measure'];
+  /** Absent if its last step was never played. */
+  readonly period?: FigurePeriod;
   /** A time or a latency. Absent if one of the two steps never completed. */
   readonly observedMs?: number;
   /** Where a time or a gap between writes went, in order. */

@@ -1,37 +1,95 @@
-// The first lines of a run's result, at a terminal, in the playground and in the report.
+// The first screen of a run's result, at a terminal, in the playground, in the report and in the JSON.
+//
+// It is one value, so that the views only draw it: sentences on what broke and what followed, the figures in the order of
+// time, and then the largest wait and what is not known.
 import { gapLines } from '../record/gaps.ts';
-import { describeObserved, hasValue } from '../run/evaluate.ts';
-import type { ExpectationResult, RunResult, StepResult } from '../run/result.ts';
+import { hasValue } from '../run/evaluate.ts';
+import { type Figure, figureOf, inOrderOfTime } from '../run/figure.ts';
+import type { RunResult, StepResult } from '../run/result.ts';
 import { largestWaitOf } from './largest-wait.ts';
 import { mainPeriod } from './marked-steps.ts';
-import { enumerated, isWithin } from './statement.ts';
+import { counted, enumerated, isWithin, roughly } from './statement.ts';
 import type { Story } from './story.ts';
 import { whatBroke } from './what-broke.ts';
 
-const LINES_MAX = 5;
-/** Sentences share a line up to this length. */
-const LINE_CHARACTERS_MAX = 175;
+const EFFECTS_MAX = 6;
 const REASON_CHARACTERS_MAX = 200;
 
-/**
- * In at most five lines: what broke, what failed and why, what that did to the user's objects, each measured value, and the
- * largest wait. Further lines say what is not known.
- */
-export function answerOf(run: RunResult, story: Story): readonly string[] {
-  const opening = [whatBroke(run), failureOf(run)].filter((line) => line !== undefined);
-  const closing = [largestWaitOf(run)].filter((line) => line !== undefined);
-  const values = measuredValues(run);
-  const spare = LINES_MAX - opening.length - closing.length;
-  const sentences = effectsOf(run, story);
-  const measured = packed(values, '; ', spare - Math.min(1, sentences.length)).map((line) => `Measured: ${line}.`);
-  const effects = effectLines(sentences, spare - measured.length);
-  return [...opening, ...effects, ...measured, ...closing, ...gapLines(run.gaps ?? []), ...checksNotMade(run)];
+export interface Answer {
+  /** The experiment's own sentences. They describe only a run that has passed. */
+  readonly summary: readonly string[];
+  readonly broke: readonly string[];
+  /** Why the run did not pass. */
+  readonly failed: readonly string[];
+  /** The gravest first. */
+  readonly followed: readonly string[];
+  readonly figures: readonly Figure[];
+  /** The zero of the story's times and of the figures' periods: the first fault, or else the run's start. */
+  readonly originMs: number;
+  readonly largestWait: readonly string[];
+  readonly notKnown: readonly string[];
 }
 
-function failureOf(run: RunResult): string | undefined {
+export function answerOf(run: RunResult, story: Story): Answer {
+  const figures = run.expectations.filter(hasValue).map(figureOf);
+  const effects = effectsOf(run, story);
+  const more = effects.length - EFFECTS_MAX;
+  return {
+    summary: run.held && run.summary !== undefined ? [run.summary] : [],
+    broke: whatBroke(run),
+    failed: failureOf(run),
+    followed: [
+      ...effects.slice(0, EFFECTS_MAX),
+      ...(more > 0 ? [`The story has ${counted(more, 'more effect')}.`] : []),
+    ],
+    figures: inOrderOfTime(figures, ({ period }) => period),
+    originMs: story.episodes[0]?.fromMs ?? run.startedMs,
+    largestWait: [largestWaitOf(run)].filter((line) => line !== undefined),
+    notKnown: [...gapLines(run.gaps ?? []), ...checksNotMade(run)],
+  };
+}
+
+export const FIGURES_HEADING = 'Measured, in the order of time';
+export const verdictMarks: Readonly<Record<Figure['verdict'], string>> = { held: '✓', missed: '✗', measured: '•' };
+
+/** The answer as text. Each paragraph is a list of lines, and a figure's line is indented. */
+export function answerParagraphs(answer: Answer): readonly (readonly string[])[] {
+  const { summary, broke, failed, followed, figures, originMs, largestWait, notKnown } = answer;
+  const lines = figures.map((figure) => {
+    const { name, text, verdict } = figure;
+    return `  ${verdictMarks[verdict]} ${name}: ${text}${circumstancesOf(figure, originMs)}`;
+  });
+  return [
+    summary,
+    [...broke, ...followed],
+    failed,
+    lines.length === 0 ? [] : [`${FIGURES_HEADING}:`, ...lines],
+    [...largestWait, ...notKnown],
+  ].filter(({ length }) => length > 0);
+}
+
+/** What stands behind a figure's value: its period, unless that is the value itself, and a bound that it has missed. */
+export function circumstancesOf({ period, value, bound, verdict }: Figure, originMs: number): string {
+  const { from, fromMs, toMs } = period ?? {};
+  const details: string[] = [];
+  if (fromMs !== undefined && toMs !== undefined) {
+    const [start, end] = [roughly(fromMs - originMs), roughly(toMs - originMs)];
+    if (from === undefined) {
+      details.push(`at ${end}`);
+    } else if (value === null || end !== roughly(1000 * value) || start !== '0s') {
+      details.push(`from ${start} to ${end}`);
+    }
+  }
+  if (verdict === 'missed') {
+    details.push(`should be ${bound}`);
+  }
+  return details.length === 0 ? '' : ` (${details.join('; ')})`;
+}
+
+function failureOf(run: RunResult): readonly string[] {
   const { held, steps, invariants, expectations, bugs = [], mitigations = [] } = run;
   if (held) {
-    return undefined;
+    return [];
   }
   const violated = invariants.filter(
     ({ problems, isViolationExpected }) => problems.length > 0 && !isViolationExpected,
@@ -41,19 +99,19 @@ function failureOf(run: RunResult): string | undefined {
   const failed = steps.filter(({ problem }) => problem !== undefined);
   const [first] = failed;
   // Behind a failed step, a value that never came is no news.
-  const missed = expectations.filter((each) => !each.held && (first === undefined || isMeasured(each)));
+  const missed = expectations
+    .map(figureOf)
+    .filter(({ verdict, value }) => verdict === 'missed' && (first === undefined || value !== null));
   const switchedOn = [...bugs.map((name) => `the bug ${name}`), ...mitigations.map((name) => `the mitigation ${name}`)];
   const sentences = [
+    `The run did not pass${switchedOn.length === 0 ? '' : `, with ${enumerated(switchedOn)}`}`,
     ...violated.slice(0, 1).map(({ what, problems }) => `It is not true that ${what}: ${inOneLine(problems[0])}`),
     ...failed.filter((step) => step === first || step.isUnhitFault).map(describeFailedStep),
-    ...missed.map((each) => `“${each.name}” was ${describeObserved(each)}, and should be ${each.wanted}`),
+    ...missed.map(({ name, text, bound }) => `“${name}” was ${text}, and should be ${bound}`),
     ...spared.map(({ what }) => `The experiment expects a violation of “${what}”, and there was none`),
-    ...(switchedOn.length === 0 ? [] : [`It ran with ${enumerated(switchedOn)}`]),
   ];
-  return `Failed: ${sentences.map((text) => (/[.…]$/.test(text) ? text : `${text}.`)).join(' ')}`;
+  return sentences.map((text) => (/[.…]$/.test(text) ? text : `${text}.`));
 }
-
-const isMeasured = ({ observedMs, observed }: ExpectationResult): boolean => (observedMs ?? observed) !== undefined;
 
 /** Of a command's output it has the error, and of the pods that were not ready the first. */
 function describeFailedStep({ what, problem = '', output = '', obstacles: [obstacle] = [] }: StepResult): string {
@@ -61,7 +119,7 @@ function describeFailedStep({ what, problem = '', output = '', obstacles: [obsta
   const own =
     obstacle === undefined ? problem : problem.slice(0, problem.lastIndexOf(`\n${obstacle.workload}: ${obstacle.why}`));
   const reasons = [error ?? own, ...(obstacle === undefined ? [] : [`${obstacle.workload}: ${obstacle.why}`])];
-  return `“${inOneLine(what)}”: ${reasons.map(inOneLine).join('; ')}`;
+  return `The step “${inOneLine(what)}” failed: ${reasons.map(inOneLine).join('; ')}`;
 }
 
 function inOneLine(text = ''): string {
@@ -92,34 +150,6 @@ function effectsOf(run: RunResult, { episodes }: Story): readonly string[] {
     ...spared.map(({ text }) => text),
   ];
   return [...new Set(sentences)];
-}
-
-function effectLines(sentences: readonly string[], linesMax: number): readonly string[] {
-  const lines = packed(sentences, ' ', Infinity);
-  const shown = lines.slice(0, linesMax);
-  const left = sentences.filter((sentence) => !shown.some((line) => line.includes(sentence))).length;
-  const more = left === 0 ? '' : ` (and ${left} more)`;
-  return shown.map((line, index) => `Effect: ${line}${index === shown.length - 1 ? more : ''}`);
-}
-
-/** In the order of the file, since a name such as "until then" refers to the one before it. One that has missed its bound is among the failures. */
-function measuredValues({ expectations }: RunResult): readonly string[] {
-  const shown = expectations.filter((each) => hasValue(each) && (each.held || !isMeasured(each)));
-  return shown.map((each) => `${each.name}: ${describeObserved(each)}`);
-}
-
-/** Fills lines in order. The last one that is allowed takes all the rest. */
-function packed(texts: readonly string[], separator: string, linesMax: number): readonly string[] {
-  const lines: string[] = [];
-  for (const text of texts) {
-    const last = lines.at(-1);
-    if (last !== undefined && (lines.length >= linesMax || last.length + text.length < LINE_CHARACTERS_MAX)) {
-      lines[lines.length - 1] = `${last}${separator}${text}`;
-    } else {
-      lines.push(text);
-    }
-  }
-  return lines;
 }
 
 /** These checks compare the run with the store's final state. A single member has no other to be compared with. */

@@ -1,7 +1,7 @@
 // The wait that has taken most of a run's time, and whose it was.
 import { ownReasons } from '../explain/own-reasons.ts';
 import { NO_SETTING, sumOf } from '../explain/parts.ts';
-import type { RunResult, TimePart } from '../run/result.ts';
+import type { ExpectationResult, RunResult, TimePart } from '../run/result.ts';
 import { mainPeriod } from './marked-steps.ts';
 import { roughly } from './statement.ts';
 
@@ -19,8 +19,12 @@ interface Candidate extends TimePart {
 
 /** The experiment's own waits do not count, because its author knows them. */
 export function largestWaitOf(run: RunResult): string | undefined {
-  const measured = run.expectations.flatMap(({ name, parts = [] }) => {
-    const foreign = parts.filter(({ reason = '' }) => !OWN_REASONS.includes(reason));
+  const explained = run.expectations.flatMap(placedParts).filter(({ reason }) => reason !== undefined);
+  const measured = run.expectations.flatMap((expectation) => {
+    const { name } = expectation;
+    const foreign = placedParts(expectation)
+      .filter(({ reason = '' }) => !OWN_REASONS.includes(reason))
+      .map((part) => (part.reason === undefined ? { ms: uncoveredMs(part, explained) } : part));
     const alike = Map.groupBy(foreign, ({ reason, setting, daemon }) => `${reason} ${setting} ${daemon}`);
     return [...alike.values()].map((same): Candidate => ({ ...sumOf(same), of: name }));
   });
@@ -33,10 +37,43 @@ export function largestWaitOf(run: RunResult): string | undefined {
   const isOneOfSeveral = run.expectations.filter(({ parts }) => parts !== undefined).length > 1;
   const share = `${roughly(ms)}${isOneOfSeveral ? ` of “${largest.of}”` : ''}`;
   if (reason === undefined) {
-    return `Largest wait: not known. The record has no cause for ${share}.`;
+    return `The largest wait is not known: the record has no cause for ${share}.`;
   }
   const details = [ownerOf(largest), setting === NO_SETTING ? '' : `set by ${setting}`].filter((text) => text !== '');
-  return `Largest wait: ${share}, ${reason}${details.length === 0 ? '' : ` (${details.join('; ')})`}.`;
+  return `The largest wait was ${share}: ${reason}${details.length === 0 ? '' : ` (${details.join('; ')})`}.`;
+}
+
+/** A part with its start, if that is known. */
+type PlacedPart = TimePart & { readonly fromMs?: number };
+
+/** Only the parts of a `time` fill its period. */
+function placedParts({ measure, period, parts = [] }: ExpectationResult): readonly PlacedPart[] {
+  let fromMs = measure === 'time' ? period?.fromMs : undefined;
+  return parts.map((part) => {
+    if (fromMs === undefined) {
+      return part;
+    }
+    fromMs += part.ms;
+    return { ...part, fromMs: fromMs - part.ms };
+  });
+}
+
+/** One time may lack the cause of a wait that another time has. This is how much of a part no other one explains. */
+function uncoveredMs({ ms, fromMs }: PlacedPart, explained: readonly PlacedPart[]): number {
+  if (fromMs === undefined) {
+    return ms;
+  }
+  let leftMs = ms;
+  let reachedMs = fromMs;
+  for (const other of explained.toSorted((a, b) => (a.fromMs ?? 0) - (b.fromMs ?? 0))) {
+    const startMs = Math.max(reachedMs, other.fromMs ?? Infinity);
+    const endMs = Math.min(fromMs + ms, (other.fromMs ?? 0) + other.ms);
+    if (endMs > startMs) {
+      leftMs -= endMs - startMs;
+      reachedMs = endMs;
+    }
+  }
+  return leftMs;
 }
 
 /** Those within the gravest effect, if there is one. Others belong to something that has gone well. */

@@ -1,4 +1,4 @@
-import { formatDuration } from '@wherry/formats';
+import { roughly } from '@wherry/formats';
 import type { Phase } from '../experiments/experiment.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import type { RunResult } from '../run/result.ts';
@@ -49,8 +49,6 @@ export interface Period {
 
 export const isWithin = ({ fromMs, toMs }: Period, atMs: number): boolean => atMs >= fromMs && atMs < toMs;
 
-export const roughly = (ms: number): string => formatDuration(Math.round(ms < 1000 ? ms : Math.round(ms / 100) * 100));
-
 /** Events at most this far apart may be told in one statement. */
 const CLOSE_MS = 1_000;
 /** How often an episode tells the same kind of event, at different times. */
@@ -80,7 +78,7 @@ export function withDuration(sentence: string, timesMs: readonly number[]): stri
   return tookMs > CLOSE_MS ? `${sentence} This takes ${roughly(tookMs)}.` : sentence;
 }
 
-export { counted } from '@wherry/formats';
+export { counted, roughly } from '@wherry/formats';
 
 /** `a, b and c`. */
 export const enumerated = (items: readonly string[]): string =>

@@ -62,7 +62,12 @@ test.each([
   const events = [{ atMs, wait: { id: 'three', ms: 0, ...subject } }];
   const chain = { parts: [checked(10)], controllers: new Set(['kubelet']) };
   const differences = differencesIn(events, { fromMs: 10, toMs: 20 }, chain);
-  const outcome = outcomeOf({ held: true, expectations: [{ observedMs: 10, parts: [checked(10)], differences }] });
+  const outcome = outcomeOf({
+    held: true,
+    steps: [],
+    faults: [],
+    expectations: [{ held: true, observedMs: 10, parts: [checked(10)], differences }],
+  });
   const [text] = basisOf(studyOf([studyRun({}, 1, outcome)], { basis }), waits);
   expect(text.includes('It is earlier.')).toBe(isNamed);
 });

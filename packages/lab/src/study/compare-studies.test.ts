@@ -105,7 +105,13 @@ test('one value is taken to vary as those of the other study do', () => {
 });
 
 test('a comparison says that a host was overloaded', () => {
-  const busy = outcomeOf({ held: true, expectations: [{ observedMs: 9000 }], host: { overloaded: true } });
+  const busy = outcomeOf({
+    held: true,
+    steps: [],
+    faults: [],
+    expectations: [{ observedMs: 9000, held: true }],
+    host: { overloaded: true },
+  });
   const comparison = compareStudies(studyOf([studyRun({ x: 1 }, 5)]), studyOf([studyRun({ x: 1 }, 9, busy)]));
   expect(conclusionsOf(comparison).at(-1)).toContain('B: The host was overloaded in 1 of 1 runs');
 });

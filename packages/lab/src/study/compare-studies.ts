@@ -1,9 +1,11 @@
 // Where two studies agree, and where they do not.
 import { jsonEqual } from '@wherry/formats';
 import { describeValues, type ParameterValues, quoted } from '../experiments/parameters.ts';
+import { describeSides } from '../story/sides.ts';
 import { counted } from '../story/statement.ts';
 import { amountsOf } from './amount.ts';
 import { type Question, questionOfShares, questionOfSpreads, type Verdict, verdictOf } from './judge.ts';
+import { faultSentences } from './opening.ts';
 import { pointsOf } from './search.ts';
 import { type Agreement, standardFor } from './significance.ts';
 import { describeSought } from './sought.ts';
@@ -23,6 +25,8 @@ import {
 import { loadWarnings, type Measurement, type Study } from './study.ts';
 
 export interface StudyComparison {
+  /** Sentences on what differs between the studies, and what broke in each. */
+  readonly opening: readonly string[];
   /** The parameters by which runs are matched: those that either study varies. */
   readonly matchedBy: readonly string[];
   /** For each combination that both have: the verdicts, each measurement of both, and each fact. */
@@ -80,7 +84,14 @@ export function compareStudies(a: Study, b: Study): StudyComparison {
   );
   const differingIn = (values: ParameterValues) =>
     Object.fromEntries(Object.entries(values).filter(([name]) => differing.includes(name)));
+  const settings = [a, b].map(({ experiment, mode, runs }) =>
+    [experiment, mode, describeValues(differingIn(runs[0]?.values ?? {}))].filter(Boolean).join(', '),
+  );
   return {
+    opening: describeSides(
+      settings,
+      [a, b].map((study) => faultSentences(study).join(' ')),
+    ),
     matchedBy,
     rows,
     unmatched: [without(groupsOfA, groupsOfB), without(groupsOfB, groupsOfA)],

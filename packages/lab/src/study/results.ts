@@ -1,46 +1,57 @@
 // A study's result in sentences, made from its runs alone.
 import { describeValues, quoted } from '../experiments/parameters.ts';
+import { formatFigure, inOrderOfTime } from '../run/figure.ts';
+import type { FigurePeriod } from '../run/result.ts';
 import { counted, enumerated } from '../story/statement.ts';
 import { amountsOf } from './amount.ts';
 import { answersOf } from './answer.ts';
-import {
-  factShare,
-  factsIn,
-  formatAbsences,
-  formatFigure,
-  formatSpread,
-  type Group,
-  groupsOf,
-  isAnswered,
-  type Spread,
-  spreadOf,
-} from './statistics.ts';
-import type { Measurement, Study } from './study.ts';
+import { faultSentences, namesOf, openingOf } from './opening.ts';
+import { formatAbsences, formatSpread, type Group, groupsOf, isAnswered, type Spread, spreadOf } from './statistics.ts';
+import type { Measurement, Study, StudyRun } from './study.ts';
 
 /** Medians differ if the runs do not overlap, and they are more than this share apart, and times also this much. */
 const CHANGE_SHARE = 0.1;
 const CHANGE_SECONDS = 0.5;
-const COMBINATIONS_NAMED_MAX = 3;
 
 type Trend = 'grows with' | 'falls with' | 'changes with' | 'shows no change with';
 type Range = NonNullable<Spread['range']>;
 
-/** The answer of a search, or else a paragraph for each measurement. A study that has measured nothing begins with its facts. */
+/** Paragraphs: the opening, and then the answer of a search, or one for each measurement in the order of time. */
 export function resultsOf(study: Study): readonly string[] {
   if (study.sought !== undefined) {
-    return answersOf(study);
+    return [...faultSentences(study), ...answersOf(study)];
   }
   if (study.runs.every(({ verdict }) => verdict === 'crashed')) {
     return ['No run had a result.'];
   }
-  const measured = study.measurements.map((measurement, index) => measurementText(study, measurement, index));
-  const answers = measured.filter((_, index) => isAnswered(study.runs, index));
-  const others = measured.filter((text) => !answers.includes(text));
-  return [...(answers.length > 0 ? answers : [factsText(study)]), ...others];
+  // The times of different runs cannot be compared, so one run that got furthest decides the order.
+  const countOf = ({ measured }: StudyRun) => measured.filter((value) => value !== null).length;
+  const [furthest] = study.runs.toSorted((a, b) => countOf(b) - countOf(a));
+  const inOrder = inOrderOfTime([...study.measurements.entries()], ([index]) => furthest?.figures?.[index]?.period);
+  const { answered = [], others = [] } = Object.groupBy(inOrder, ([index]) =>
+    isAnswered(study.runs, index) ? 'answered' : 'others',
+  );
+  const texts = [...answered, ...others].map(
+    ([index, each]) => measurementText(study, each, index) + missesOf(study, index),
+  );
+  return [openingOf(study).join('\n'), ...texts];
+}
+
+function missesOf({ runs }: Study, index: number): string {
+  const figures = runs.flatMap((run) => run.figures?.[index] ?? []);
+  const missed = figures.filter(({ verdict }) => verdict === 'missed');
+  const [bound, ...others] = new Set(missed.map((each) => each.bound));
+  const which = others.length === 0 ? ` (${bound})` : '';
+  return missed.length === 0
+    ? ''
+    : ` It missed its bound${which} in ${missed.length} of ${counted(figures.length, 'run')}.`;
 }
 
 function measurementText({ runs, varied }: Study, measurement: Measurement, index: number): string {
-  const subject = subjectOf(measurement);
+  const subject = subjectOf(
+    measurement,
+    runs.flatMap((run) => run.figures?.[index]?.period ?? []),
+  );
   const { unit } = measurement;
   const groups = groupsOf(runs, varied).map((group) => ({ ...group, spread: spreadOf(group.runs, index) }));
   const ranked = groups
@@ -89,12 +100,17 @@ function lastOf<Point extends Pick<Group, 'values'>>(points: readonly Point[]): 
   return points[positions.indexOf(Math.max(...positions))];
 }
 
-function subjectOf({ name, from, to }: Measurement): string {
+/** A step is told by what it does, or by its name if a parameter or chance changes that. */
+function subjectOf(measurement: Measurement, periods: readonly FigurePeriod[]): string {
+  const [from, to] = (['from', 'to'] as const).map((end) => {
+    const [what, ...others] = new Set(periods.map((period) => period[end]));
+    return what !== undefined && others.length === 0 ? what : measurement[end];
+  });
   if (to === undefined) {
-    return quoted(name);
+    return quoted(measurement.name);
   }
-  const steps = from === undefined ? `at the step ${quoted(to)}` : `from the step ${quoted(from)} to ${quoted(to)}`;
-  return `${quoted(name)}, measured ${steps},`;
+  const steps = from === undefined ? `at the step “${to}”` : `from the step “${from}” to “${to}”`;
+  return `${quoted(measurement.name)}, measured ${steps},`;
 }
 
 /** @returns undefined if no two values of the parameter have a value to compare */
@@ -144,25 +160,4 @@ function directionOf(one: Range, later: Range, unit: Measurement['unit']): numbe
   const overlaps = one.least <= later.most && later.least <= one.most;
   const difference = later.median - one.median;
   return overlaps || Math.abs(difference) <= marginOfMedians ? 0 : Math.sign(difference);
-}
-
-function factsText({ runs, varied }: Study): string {
-  const passed = runs.filter(({ verdict }) => verdict === 'passed').length;
-  const changing = factsIn(runs).flatMap((fact) => {
-    const { count, of } = factShare(runs, fact);
-    const showing = groupsOf(runs, varied).filter((group) => factShare(group.runs, fact).count > 0);
-    const where = varied.length === 0 ? '' : `, with ${namesOf(showing)}`;
-    return count === of ? [] : `${quoted(fact)} was seen in ${count} of ${of} runs${where}.`;
-  });
-  const lacking = runs.filter(({ incomplete }) => incomplete !== undefined).length;
-  const unknown = `Some facts are not known of ${counted(lacking, 'run')}, whose record is incomplete.`;
-  const facts = lacking === 0 ? changing : [...changing, unknown];
-  const differences = facts.length === 0 ? ['No fact differs between them.'] : facts;
-  return [`${passed} of ${counted(runs.length, 'run')} passed.`, ...differences].join(' ');
-}
-
-function namesOf(groups: readonly Group[]): string {
-  const names = groups.slice(0, COMBINATIONS_NAMED_MAX).map(({ values }) => describeValues(values));
-  const more = groups.length - names.length;
-  return enumerated(more === 0 ? names : [...names, counted(more, 'other combination')]);
 }

@@ -1,9 +1,9 @@
 // What the runs with one combination of values have in common.
 import { pick } from '@wherry/formats';
 import type { ParameterValues } from '../experiments/parameters.ts';
-import { describeAbsence } from '../run/absence.ts';
+import { describeAbsence, formatFigure } from '../run/figure.ts';
 import type { Absence } from '../run/result.ts';
-import { canonicalValue, formatAmount } from './amount.ts';
+import { canonicalValue } from './amount.ts';
 import { hasFact } from './sought.ts';
 import type { Measurement, StudyRun } from './study.ts';
 
@@ -99,12 +99,6 @@ export const factsIn = (runs: readonly StudyRun[]): readonly string[] =>
   [...new Set(runs.flatMap(({ facts }) => facts))].sort();
 
 export const formatShare = ({ count, of }: Share): string => (of === 0 ? 'not known' : `${count}/${of}`);
-
-/** With three digits, and at least the whole units: `6.47s`, `5m52s`, `12.5%`. */
-export function formatFigure(value: number, unit: Measurement['unit']): string {
-  const rounded = Math.abs(value) < 100 ? Number(value.toPrecision(3)) : Math.round(value);
-  return formatAmount({ value: rounded, unit });
-}
 
 /** For example `not within 50s 1/5, not reached 2/5`. */
 export const formatAbsences = ({ absences }: Spread): string =>

@@ -7,13 +7,15 @@ test('times are in seconds, a rate of errors is in percent, and a count has no u
 });
 
 test('an outcome has only the fields of which its run has something', () => {
-  const plain = { verdict: 'passed', measured: [1], absences: [null], parts: [null], facts: [] };
-  expect(outcomeOf({ held: true, verdict: 'passed', expectations: [{ observed: 1 }] })).toStrictEqual(plain);
+  const figures = [{ period: null, text: '1', bound: null, verdict: 'measured' }];
+  const one = { observed: 1, wanted: '', held: true };
+  const passed = { held: true, verdict: 'passed', steps: [], faults: [] };
+  const plain = { verdict: 'passed', faults: [], measured: [1], figures, absences: [null], parts: [null], facts: [] };
+  expect(outcomeOf({ ...passed, expectations: [one] })).toStrictEqual(plain);
   const more = { assumptions: ['All pods start at once.'], endedAt: 'apply', trace: 'abc' };
   const outcome = outcomeOf({
-    held: true,
-    verdict: 'passed',
-    expectations: [{ observed: 1, curve: 'c', workloads: ['w'] }],
+    ...passed,
+    expectations: [{ ...one, curve: 'c', workloads: ['w'] }],
     ...more,
   });
   expect(outcome).toStrictEqual({ ...plain, ...more, curves: ['c'], workloads: [['w']] });
@@ -47,7 +49,7 @@ test.each([
     'the violation that the experiment expects did not occur',
   ],
 ])('the problem of a run is %s', (_, result, problem) => {
-  expect(outcomeOf({ held: false, invariants: [holds], steps: [], expectations: [met], ...result }).problem).toBe(
-    problem,
-  );
+  expect(
+    outcomeOf({ held: false, invariants: [holds], steps: [], faults: [], expectations: [met], ...result }).problem,
+  ).toBe(problem);
 });

@@ -1,11 +1,12 @@
 // The record of a study: an experiment that was run with several values and seeds.
-import { withoutUndefined } from '@wherry/formats';
+import { omit, withoutUndefined } from '@wherry/formats';
 import type { ValueCurve } from '../counts/series.ts';
-import type { Expectation, Experiment } from '../experiments/experiment.ts';
+import type { Experiment } from '../experiments/experiment.ts';
 import type { ParameterValues } from '../experiments/parameters.ts';
 import { partsByReason } from '../explain/part-lines.ts';
 import type { FactSource } from '../facts/names.ts';
-import { describeObserved, isAsExpected, isTime, NOT_MEASURED } from '../run/evaluate.ts';
+import { isAsExpected, NOT_MEASURED } from '../run/evaluate.ts';
+import { describeAbsence, type Figure, figureOf, formatFigure, type Unit, unitOf } from '../run/figure.ts';
 import type { Absence, Manifest, RunResult, TimePart } from '../run/result.ts';
 import type { WorkloadResult } from '../workloads/harm.ts';
 import type { Survey } from '../workloads/survey.ts';
@@ -51,7 +52,7 @@ export type Basis =
 export interface Measurement {
   /** No other column of the study has it. */
   readonly name: string;
-  readonly unit: 's' | '%' | '';
+  readonly unit: Unit;
   /** The names of its steps. Absent if they are not known; the value of a metric has no `from`. */
   readonly from?: string;
   readonly to?: string;
@@ -67,8 +68,12 @@ export interface StudyRun {
   readonly verdict: RunResult['verdict'] | 'crashed';
   /** Why it crashed, or its first failed check. */
   readonly problem?: string;
+  /** Its faults, and the steps that the experiment calls faults. */
+  readonly faults?: readonly string[];
   /** One for each of the study's measurements, in its unit; null if the value never came. */
   readonly measured: readonly (number | null)[];
+  /** The rest of each one's figure. Absent, like `faults`, in a study that 0.8.0 or an earlier release has saved. */
+  readonly figures?: readonly Omit<Figure, 'name' | 'unit' | 'value'>[];
   /** For each null among them, why. Absent if that is not known, like `parts`. */
   readonly absences?: readonly (Absence | null)[];
   /** For each time among them, where it went, with each reason once. */
@@ -102,6 +107,7 @@ export type RunSummary = Pick<
   | 'steps'
   | 'expectations'
   | 'invariants'
+  | 'faults'
   | 'facts'
   | 'held'
   | 'verdict'
@@ -133,20 +139,11 @@ export function measurementsOf({ expect, parameters = {} }: Pick<Experiment, 'ex
   });
 }
 
-function unitOf(measure: Expectation['measure']): Measurement['unit'] {
-  if (isTime(measure)) {
-    return 's';
-  }
-  return measure === 'errorRate' ? '%' : '';
-}
-
 type Outcome = Omit<StudyRun, 'values' | 'seed' | 'found' | 'run' | 'command'>;
 
 export function outcomeOf(result: RunSummary): Outcome {
   const { expectations, facts, trace, endedAt, held, verdict } = result;
-  const measured = expectations.map(({ observedMs, observed }) =>
-    observedMs === undefined ? (observed ?? null) : observedMs / 1000,
-  );
+  const figures = expectations.map(figureOf);
   const unmeasured = expectations.flatMap(({ problem }) =>
     problem?.startsWith(NOT_MEASURED) ? `Requests are ${problem}.` : [],
   );
@@ -154,7 +151,9 @@ export function outcomeOf(result: RunSummary): Outcome {
   return {
     verdict,
     ...(!held && { problem: firstProblem(result).slice(0, PROBLEM_CHARACTERS_MAX) }),
-    measured,
+    faults: faultsOf(result),
+    measured: figures.map(({ value }) => value),
+    figures: figures.map((figure) => omit(figure, 'name', 'unit', 'value')),
     absences: expectations.map(({ absence }) => absence ?? null),
     parts: expectations.map(({ parts }) => (parts === undefined ? null : partsByReason(parts))),
     ...(expectations.some(({ differences }) => differences) && {
@@ -172,6 +171,21 @@ export function outcomeOf(result: RunSummary): Outcome {
     ...(trace !== undefined && { trace }),
     ...(result.host?.overloaded === true && { isOverloaded: true }),
   };
+}
+
+/** One for each of the study's measurements, under its name there. */
+export function figuresOfRun({ measurements }: Pick<Study, 'measurements'>, run: StudyRun): readonly Figure[] {
+  return measurements.map(({ name, unit }, index) => {
+    const value = run.measured[index] ?? null;
+    const absence = run.verdict === 'crashed' ? '-' : describeAbsence(run.absences?.[index] ?? undefined);
+    const text = value === null ? absence : formatFigure(value, unit);
+    return { name, unit, value, text, period: null, bound: null, verdict: 'measured', ...run.figures?.[index] };
+  });
+}
+
+function faultsOf({ faults, steps }: RunSummary): readonly string[] {
+  const marked = steps.filter(({ phase }) => phase === 'fault');
+  return [...new Set((faults.length > 0 ? faults : marked).map(({ what }) => what))];
 }
 
 /** A measurement has no bound that would make its run inconclusive, so the study itself has to say this. */
@@ -198,7 +212,7 @@ function firstProblem({ steps, expectations, invariants }: RunSummary): string {
   const missed = expectations.find(({ held }) => !held);
   if (missed !== undefined) {
     const gaveUp = steps.find(({ obstacles }) => obstacles !== undefined)?.ignoredProblem;
-    return [`${missed.name}: ${describeObserved(missed)} (${missed.wanted})`, gaveUp].filter(Boolean).join('\n');
+    return [`${missed.name}: ${figureOf(missed).text} (${missed.wanted})`, gaveUp].filter(Boolean).join('\n');
   }
   return 'the violation that the experiment expects did not occur';
 }

@@ -9,8 +9,8 @@ test.each([
   [[3, 1, 2], 's', '2s (1s-3s)'],
   [[10, 9, 100, 20], '', '15 (9-100)'],
   [[0, 0], '%', '0%'],
-  [[0.0123456, null], 's', '12.3ms, never 1/2'],
-  [[352.4, 360], 's', '5m56s (5m52s-6m)'],
+  [[0.0123456, null], 's', '12ms, never 1/2'],
+  [[352.4, 360], 's', '5m56.2s (5m52.4s-6m0s)'],
   [[null, null], 's', 'never 2/2'],
 ])('the values %j in %j are summed up as %s', (values, unit, text) => {
   const runs = values.map((value) => studyRun({}, value));
@@ -36,12 +36,20 @@ test('the table counts values that never came, and crashed runs apart from them'
 
 test('a run whose record has a gap does not count against a fact', () => {
   const facts = { observed: [], incomplete: ['exits'] };
-  const lacking = outcomeOf({ verdict: 'passed', held: true, expectations: [], invariants: [], steps: [], facts });
+  const lacking = outcomeOf({
+    verdict: 'passed',
+    held: true,
+    expectations: [],
+    invariants: [],
+    steps: [],
+    faults: [],
+    facts,
+  });
   const runs = [studyRun({ x: 1 }, 5, { facts: ['scheduler exited'] }), studyRun({ x: 2 }, 5, lacking)];
   const gapped = studyOf(runs, { measurements: [] });
   expect(summaryTable(gapped).results.at(-1)).toEqual({ heading: 'scheduler exited', cells: ['1/1', 'not known'] });
   expect(resultsOf(gapped)).toEqual([
-    '2 of 2 runs passed. Some facts are not known of 1 run, whose record is incomplete.',
+    'The runs differ in x (1, 2). 2 of 2 runs passed.\nIn every run that can tell, scheduler exited.\nSome facts are not known of 1 run, whose record is incomplete.',
   ]);
 });
 
@@ -53,7 +61,7 @@ test('a measurement that no run could take has no column, and comes last', () =>
   ];
   const partial = studyOf([studyRun({}, null, absent)], { measurements });
   expect(summaryTable(partial).results.map(({ heading }) => heading)).toEqual(['passed', 'exit: median (range)']);
-  expect(resultsOf(partial)).toEqual(['"exit" is 5s in 1 run.', '"errors" has no value: not measurable 1/1.']);
+  expect(resultsOf(partial).slice(1)).toEqual(['"exit" is 5s in 1 run.', '"errors" has no value: not measurable 1/1.']);
 });
 
 test('the table of a search has one column for what it looks for', () => {
@@ -107,12 +115,13 @@ test('no two columns have one name', () => {
 });
 
 test('times become seconds, and a failed run keeps its first problem', () => {
-  const expectations = [{ observedMs: 1500 }, { observed: 0 }, {}];
+  const expectations = [{ observedMs: 1500 }, { observed: 0 }, {}].map((each) => ({ ...each, held: true }));
   const result = {
     held: false,
     verdict: 'failed',
     expectations,
     invariants: [],
+    faults: [],
     steps: [{ what: 'until x', problem: 'not in time' }],
   };
   expect(outcomeOf(result)).toMatchObject({

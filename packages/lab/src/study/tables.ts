@@ -1,6 +1,6 @@
 // A study as a table of its combinations, and as rows of its runs.
 import { describeValue, type ParameterValue } from '../experiments/parameters.ts';
-import { describeAbsence } from '../run/absence.ts';
+import { describeAbsence } from '../run/figure.ts';
 import { describeSought } from './sought.ts';
 import {
   absenceIn,
@@ -14,7 +14,7 @@ import {
   isAnswered,
   spreadOf,
 } from './statistics.ts';
-import type { Study, StudyRun } from './study.ts';
+import { figuresOfRun, type Study, type StudyRun } from './study.ts';
 
 export interface Column {
   readonly heading: string;
@@ -118,6 +118,7 @@ export function studyRows(study: Study, name: string): readonly object[] {
     const curves = each.curves && byName(each.curves.map((curve) => curve?.points));
     const workloads = each.workloads && byName(each.workloads);
     const more = Object.entries({
+      figures: figuresOfRun(study, each),
       parts: byName(each.parts),
       curves,
       workloads,

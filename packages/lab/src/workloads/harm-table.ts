@@ -1,5 +1,5 @@
 // The results for each workload as people read them.
-import { formatDuration } from '@wherry/formats';
+import { roughly } from '@wherry/formats';
 import { isBlockedEviction } from '../steps/obstacles.ts';
 import { someOf } from './assumptions.ts';
 import type { WorkloadResult } from './harm.ts';
@@ -75,9 +75,10 @@ export function cellOf(result: WorkloadResult | undefined): string {
   }
   const { workload, wanted, before, fewest, after, withoutAnyMs, causes, setback } = result;
   if (before === 0) {
-    return wanted === 0 ? '-' : 'never ready';
+    const outcome = after === 0 ? 'never ready' : `0 at first, ends with ${after}`;
+    return wanted === 0 ? '-' : outcome;
   }
-  const time = formatDuration(withoutAnyMs < 1_000 ? withoutAnyMs : 1_000 * Math.round(withoutAnyMs / 1_000));
+  const time = roughly(withoutAnyMs);
   const least = fewest === 0 && after > 0 ? `0 for ${time}` : String(fewest);
   if (setback?.kind === 'slows-drain') {
     return `${least}, holds it up`;

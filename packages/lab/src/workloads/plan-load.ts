@@ -19,6 +19,9 @@ import { EXIT_CODE_ANNOTATION, templateOf } from './pod-templates.ts';
 import { isBudget, isService, selectingNoPod, selects } from './selection.ts';
 import { standInsFor } from './stand-ins.ts';
 
+/** The name of the Service that the lab adds, by which its requests enter. */
+export const ENTRY_SERVICE = 'wherry-lab-entry';
+
 interface LoadRequest {
   /** For objects that name none. By default the one that the other objects name. */
   readonly namespace?: string | undefined;
@@ -274,6 +277,6 @@ function entryFor(objects: readonly ApiObject[], request: LoadRequest, notes: As
   }
   const { selector, ports = [] } = service.spec ?? {};
   const spec = { type: 'NodePort', selector, ports: ports.slice(0, 1).map((port) => pick(port, 'port', 'targetPort')) };
-  const metadata = { name: 'wherry-lab-entry', namespace: service.metadata?.namespace };
+  const metadata = { name: ENTRY_SERVICE, namespace: service.metadata?.namespace };
   return { apiVersion: 'v1', kind: 'Service', metadata, spec } as Service;
 }

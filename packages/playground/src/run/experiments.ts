@@ -1,5 +1,5 @@
 import type { ClientsView, ConsoleHost, RunOutcome } from '@wherry/console';
-import { formatDuration, omit } from '@wherry/formats';
+import { omit, roughly } from '@wherry/formats';
 import { allSteps, type Experiment, missingFlags } from '@wherry/lab';
 import { failureOptions } from '@wherry/presets';
 import type { SimulatedCluster } from '@wherry/simulation';
@@ -119,7 +119,7 @@ const outcomeLines = ({ answer = [], episodes, expectations, violations }: Outco
     '',
     ...lines.map(
       ({ phase, afterMs, text }) =>
-        `${phase}, ${afterMs === undefined ? 'overall' : `after ${formatDuration(afterMs)}`}: ${text}`,
+        `${phase}, ${afterMs === undefined ? 'overall' : `after ${roughly(afterMs)}`}: ${text}`,
     ),
   ]),
   '',

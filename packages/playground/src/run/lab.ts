@@ -1,8 +1,9 @@
 // The lab's reader and runner. They are loaded with the first experiment.
 import {
   answerOf,
-  describeObserved,
+  answerParagraphs,
   type Experiment,
+  figureOf,
   isWorthTelling,
   partLines,
   type RunResult,
@@ -40,7 +41,7 @@ export function outcomeOf(result: RunResult): NonNullable<ExperimentStatus['outc
   const story = tellStory(result);
   return {
     verdict: result.held ? 'passed' : 'failed',
-    answer: answerOf(result, story),
+    answer: answerParagraphs(answerOf(result, story)).flat(),
     episodes: story.episodes.map(({ fromMs, statements }) =>
       statements.map((each) => ({
         phase: each.phase,
@@ -50,7 +51,7 @@ export function outcomeOf(result: RunResult): NonNullable<ExperimentStatus['outc
     ),
     expectations: result.expectations.filter(isWorthTelling).map((each) => {
       const { name, upstream, held } = each;
-      return { name, observed: describeObserved(each), parts: partLines(each.parts ?? []), upstream, held };
+      return { name, observed: figureOf(each).text, parts: partLines(each.parts ?? []), upstream, held };
     }),
     violations: result.invariants.filter(({ verdict }) => verdict === 'violated').map(({ what }) => what),
   };

@@ -1,5 +1,5 @@
 // Experiments as a newcomer writes them, without any `phase`, and the lines with which their results begin.
-import { answerOf, tellStory } from '@wherry/lab';
+import { answerOf, answerParagraphs, tellStory } from '@wherry/lab';
 import { expect, test } from 'vitest';
 import { play } from '../testing/play.ts';
 
@@ -25,7 +25,7 @@ test.each([
     'a webhook refuses every pod',
     [{ apply: [unreachable] }, { run: 'create configmap other' }, create, { wait: '30s' }],
     [
-      /^Cause: apply ValidatingWebhookConfiguration guard; then wherry create deployment web [^;]*$/m,
+      /^The cause was the step “apply ValidatingWebhookConfiguration guard”, and then “wherry create deployment web [^”]*”\.$/m,
       /requests to create pods were refused .* the webhook "guard.example.com" failed/,
       /Deployment web had no ready pod for 30s, until the end/,
     ],
@@ -40,8 +40,8 @@ test.each([
       { until: { pods: 'app=web', ready: 5 }, within: '20s' },
     ],
     [
-      /^Cause: wherry create quota small .*; then wherry scale /,
-      /^Failed: “until 5 pods app=web are ready”: not within 20s: 3 of 3 .*its pods cannot be created/m,
+      /^The cause was the step “wherry create quota small .*”, and then “wherry scale /,
+      /^The step “until 5 pods app=web are ready” failed: not within 20s: 3 of 3 .*its pods cannot be created/m,
       /because of the quota "small"/,
     ],
   ],
@@ -49,7 +49,7 @@ test.each([
     'a rollout stalls',
     [create, ready, { run: 'set resources deployment/web --requests cpu=100' }, { wait: '30s' }],
     [
-      /^Cause: wherry set resources /,
+      /^The cause was the step “wherry set resources /,
       /rollout of Deployment web was unfinished at the end, after 30s: .*Insufficient cpu/,
     ],
   ],
@@ -63,7 +63,7 @@ test.each([
       { wait: '20s' },
     ],
     [
-      /^Cause: wherry taint node node-1 a=b:NoExecute\.$/m,
+      /^The cause was the step “wherry taint node node-1 a=b:NoExecute”\.$/m,
       /Service web had no ready endpoint for 20s/,
       /2 pods of Deployment web were evicted because of a taint/,
     ],
@@ -82,9 +82,9 @@ test.each([
       ready,
     ],
     [
-      /^Fault: kill scheduler \(scheduler-1\) for 10s\./,
+      /^scheduler-1 was killed, and stayed down for 10s\./,
       /a pod waited for the scheduler/,
-      /^Largest wait: .*Lease.*scheduler-1/m,
+      /^The largest wait was .*Lease.*scheduler-1/m,
     ],
   ],
   [
@@ -96,11 +96,10 @@ test.each([
       { fault: 'pause', target: 'scheduler', for: '2s' },
       { assert: { pods: 'app=web', ready: 2, onNode: '{{node}}' }, for: '3s' },
     ],
-    [/^Fault: [^\n]*\nEffect: Deployment web never fell short of ready pods\.$/],
+    [/^scheduler-1 was frozen for 2s\.\nDeployment web never fell short of ready pods\.$/],
   ],
 ])('%s', async (title, steps, wanted) => {
   const result = await play(JSON.stringify({ title, cluster: { nodes: 1 }, steps }));
-  const lines = answerOf(result, tellStory(result));
-  expect(lines.length).toBeLessThanOrEqual(5);
+  const lines = answerParagraphs(answerOf(result, tellStory(result))).flat();
   for (const pattern of wanted) expect(lines.join('\n')).toMatch(pattern);
 });

@@ -1,20 +1,23 @@
 // What a run and a study print about the workloads of a user's manifests.
-import { table, wrapAfter } from '@wherry/kubectl';
+import { fitTable, wrapAfter } from '@wherry/kubectl';
 import type { WorkloadTable } from '@wherry/lab';
 
 /** @param width undefined for a pipe, in which no line is wrapped */
 export function workloadsText(workloads: WorkloadTable, width?: number): string {
   const { hazards = [], title, headings, rows, causes, assumptions, verdict = [] } = workloads;
-  const cells = table(
+  const cells = fitTable(
     headings.map((heading) => heading.toUpperCase()),
     rows,
+    width && width - 2,
   );
   const parts = [
     listText(['Hazards', workloads.values, 'the worst first'].filter(Boolean).join(', '), hazards, width),
-    `${title}\n${cells.replace(/^/gm, '  ')}`,
+    `${wrapAfter('', title, width ?? Infinity)}\n${cells.replace(/^/gm, '  ')}`,
     listText('Why', causes, width),
     listText('What was assumed or left out', assumptions, width),
-    verdict.length > 1 ? listText(verdict[0] ?? '', verdict.slice(1), width) : verdict.join(),
+    verdict.length > 1
+      ? listText(verdict[0] ?? '', verdict.slice(1), width)
+      : wrapAfter('', verdict.join(), width ?? Infinity),
   ];
   return parts.filter(Boolean).join('\n\n');
 }
@@ -24,5 +27,5 @@ export function listText(heading: string, items: readonly string[], width: numbe
   const lines = items
     .map((item) => item.replace(/\p{Cc}/gu, ' '))
     .map((item) => (width === undefined ? `  • ${item}` : wrapAfter('  • ', item, width)));
-  return items.length === 0 ? '' : [heading, ...lines].join('\n');
+  return items.length === 0 ? '' : [wrapAfter('', heading, width ?? Infinity), ...lines].join('\n');
 }

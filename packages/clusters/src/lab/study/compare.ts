@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
-import { table } from '@wherry/kubectl';
+import { columnsOf, fitTable, wrapAfter } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import {
   COMPARISON_RULE,
@@ -51,11 +51,13 @@ async function compareSavedStudies(
   }
 
   const { matchedBy, rows, differingValues } = comparison;
-  const described = both.map(({ name, study }, side) => {
+  const width = columnsOf(context);
+  const wrapped = (text: string) => wrapAfter(/^ */.exec(text)?.[0] ?? '', text.trimStart(), width ?? Infinity);
+  out([...comparison.opening, ...conclusionsOf(comparison)].map(wrapped).join('\n'));
+  for (const [side, { name, study }] of both.entries()) {
     const mode = [study.mode, describeValues(differingValues[side] ?? {})].filter(Boolean).join(', ');
-    return [sides[side] ?? '', name, mode];
-  });
-  out(table(['', 'STUDY', 'MODE'], described));
+    out(`\n${sides[side]}: ${name}\n${wrapped(`   ${mode}`)}`);
+  }
   if (rows.length > 0) {
     const cells = rows.map(({ values, what, seen, agreement }) => [
       ...matchedBy.map((name) => describeValue(values[name] ?? '')),
@@ -63,9 +65,8 @@ async function compareSavedStudies(
       ...seen,
       agreement === 'agree' ? '' : `${agreement === 'disagree' ? '✗' : '?'} ${describeAgreement(agreement)}`,
     ]);
-    out(`\n${table([...matchedBy.map((name) => name.toUpperCase()), 'WHAT', ...sides, ''], cells)}`);
+    out(`\n${fitTable([...matchedBy.map((name) => name.toUpperCase()), 'WHAT', ...sides, ''], cells, width)}`);
   }
-  out(`\n${conclusionsOf(comparison).join('\n')}`);
-  out(`\n${COMPARISON_RULE}`);
+  out(`\n${wrapped(COMPARISON_RULE)}`);
   out(`\nPage: ${page}`);
 }

@@ -1,4 +1,4 @@
-import { table } from '@wherry/kubectl';
+import { fitTable } from '@wherry/kubectl';
 import { controlPlaneOf, formatPassed } from '@wherry/lab';
 import type { Context } from '../../context/context.ts';
 import { allSaved, mapSaved, readRun, readStudy, type Saved } from '../runs.ts';
@@ -22,7 +22,7 @@ export function listRuns(context: Context, output: 'json' | undefined): void {
     terminal.err('There is no run yet: see "wherry lab list"');
   } else {
     const rows = listed.map(({ name, kind, result, mode }) => [name, kind, result, mode]);
-    terminal.out(table(['NAME', 'KIND', 'RESULT', 'MODE'], rows));
+    terminal.out(fitTable(['NAME', 'KIND', 'RESULT', 'MODE'], rows, terminal.columns, ['MODE', 'KIND']));
   }
 }
 

@@ -1,5 +1,5 @@
 // What a study prints when it is over.
-import { table, wrapAfter } from '@wherry/kubectl';
+import { fitTable, wrapAfter } from '@wherry/kubectl';
 import {
   basisOf,
   counted,
@@ -28,9 +28,10 @@ const PROBLEMS_SHOWN_MAX = 3;
  */
 export function studyText(study: Study, name: string, width: number | undefined): string {
   const tables = fitColumns(summaryTable(study), width ?? Number.POSITIVE_INFINITY, COLUMN_GAP).map((columns) =>
-    table(
+    fitTable(
       columns.map(({ heading }) => heading.toUpperCase()),
       rowsOf(columns),
+      width,
     ),
   );
   const warnings = [...loadWarnings(study), ...caveats(study)];
@@ -38,7 +39,7 @@ export function studyText(study: Study, name: string, width: number | undefined)
   const workloads = studyWorkloadTables(study).map((each) => workloadsText(each, width));
   const changes = studyWorkloadChanges(study).map(({ title, lines }) => listText(title, lines, width));
   const parts = isSurveyStudy(study)
-    ? [...changes, ...workloads, ...(study.isComplete ? loadWarnings(study) : warnings), ...problems(study)]
+    ? [...changes, ...workloads, ...warnings, ...problems(study)]
     : [...prose, ...tables, ...workloads, ...problems(study)];
   return [...parts, ...regressionsText(study, width), `Plot: wherry lab report ${shellWord(name)} --open`].join('\n\n');
 }
@@ -80,10 +81,5 @@ function problems({ runs }: Study): readonly string[] {
   return lines.length === 0 ? [] : [lines.join('\n')];
 }
 
-function caveats({ isComplete, runs, seeds, varied }: Study): readonly string[] {
-  if (!isComplete) {
-    return [`The study was interrupted. It keeps ${counted(runs.length, 'finished run')}.`];
-  }
-  const isChancy = seeds.length === 1 && varied.length > 0;
-  return isChancy ? ['With one seed, a difference may be chance. --seeds 5 shows how much runs vary.'] : [];
-}
+const caveats = ({ isComplete, runs }: Study): readonly string[] =>
+  isComplete ? [] : [`The study was interrupted. It keeps ${counted(runs.length, 'finished run')}.`];

@@ -3,6 +3,7 @@
 import { basename, join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { getOrInsert, messageOf, pick, withoutUndefined } from '@wherry/formats';
+import { columnsOf } from '@wherry/kubectl';
 import {
   counted,
   crashOutcome,
@@ -64,7 +65,7 @@ async function playStudy(context: LabContext, checked: CheckedStudy): Promise<vo
     context.signal.throwIfAborted();
   }
   const name = basename(await session.save());
-  terminal.out(studyText(study, name, terminal.columns));
+  terminal.out(studyText(study, name, columnsOf(context)));
   if (flags.output === 'csv') {
     await context.terminal.write(studyCsv(study));
   } else if (flags.output === 'json') {

@@ -12,7 +12,15 @@ import {
   type Service,
 } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import { troublesOfConditions, troublesOfPods, troublesOfService, warningsIn } from './troubles.ts';
+import {
+  type FindWarning,
+  troublesOfClaims,
+  troublesOfConditions,
+  troublesOfPods,
+  troublesOfService,
+  troublesOfWorkload,
+  warningsIn,
+} from './troubles.ts';
 
 const WORKLOADS = ['deployments.apps', 'replicasets.apps', 'statefulsets.apps', 'daemonsets.apps', 'jobs.batch'];
 
@@ -29,10 +37,21 @@ export async function presentTroubles(
     (await client.list(resources.pods, { ...scope, labelSelector: formatLabelFilter(compileLabelSelector(selector)) }))
       .items;
 
+  /** The scheduler says only that a claim is unbound. The claim's events say why. */
+  const claimTroubles = async (pods: readonly Pod[], warning: FindWarning): Promise<readonly string[]> => {
+    const waiting = pods.filter(({ spec }) => !spec?.nodeName && spec?.volumes !== undefined);
+    const claims = waiting.length === 0 ? [] : (await client.list(resources.persistentvolumeclaims, scope)).items;
+    return troublesOfClaims(waiting, claims, warning);
+  };
+  const ofPods = async (pods: readonly Pod[]): Promise<readonly string[]> => {
+    const warning = await warnings();
+    return [...troublesOfPods(pods, warning), ...(await claimTroubles(pods, warning))];
+  };
+
   const kind = `${resource.resource}.${resource.group}`;
   if (kind === 'pods.') {
     // What keeps it from a node is told with the scheduler's attempts.
-    return (object as Pod).spec?.nodeName ? troublesOfPods([object], await warnings()) : [];
+    return (object as Pod).spec?.nodeName ? ofPods([object]) : claimTroubles([object], await warnings());
   }
   if (kind === 'services.') {
     const matchLabels = (object as Service).spec?.selector;
@@ -40,7 +59,7 @@ export async function presentTroubles(
       return [];
     }
     const pods = await podsOf({ matchLabels });
-    return [...troublesOfService(object, pods), ...troublesOfPods(pods, await warnings())];
+    return [...troublesOfService(object, pods), ...(await ofPods(pods))];
   }
   if (kind === 'persistentvolumeclaims.' && (object as PersistentVolumeClaim).status?.phase === 'Pending') {
     const message = (await warnings())(object, /./);
@@ -52,11 +71,5 @@ export async function presentTroubles(
   const { spec } = object as { readonly spec?: { readonly selector?: LabelSelector } };
   const pods = (await podsOf(spec?.selector)).filter(({ metadata }) => controllerOf(metadata) !== undefined);
   const warning = await warnings();
-  // Only a ReplicaSet and a Deployment have a condition for it.
-  const refusal = pods.length === 0 && kind !== 'replicasets.apps' ? warning(object, /^FailedCreate:/) : undefined;
-  return [
-    ...troublesOfConditions(object),
-    ...(refusal === undefined ? [] : [refusal]),
-    ...troublesOfPods(pods, warning),
-  ];
+  return [...troublesOfWorkload(resource.kind, object, pods, warning), ...(await claimTroubles(pods, warning))];
 }

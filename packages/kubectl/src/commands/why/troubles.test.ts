@@ -1,5 +1,12 @@
 import { expect, test } from 'vitest';
-import { troublesOfConditions, troublesOfPods, troublesOfService, warningsIn } from './troubles.ts';
+import {
+  troublesOfClaims,
+  troublesOfConditions,
+  troublesOfPods,
+  troublesOfService,
+  troublesOfWorkload,
+  warningsIn,
+} from './troubles.ts';
 
 const container = {
   name: 'web',
@@ -70,5 +77,32 @@ test('a Service without pods has its selector named, and any other kind its bad 
   ];
   expect(troublesOfConditions({ status: { conditions } })).toEqual([
     'Ready is Unknown: Kubelet stopped posting node status.',
+  ]);
+});
+
+const readyPod = { status: { conditions: [{ type: 'Ready', status: 'True' }] } };
+
+test.each([
+  ['StatefulSet', { spec: { replicas: 2 } }, ['exceeded quota']],
+  ['StatefulSet', { spec: { replicas: 1 } }, []],
+  ['DaemonSet', { status: { desiredNumberScheduled: 2 } }, ['exceeded quota']],
+  ['Job', { spec: { parallelism: 2, completions: 4 } }, ['exceeded quota']],
+  ['Job', { spec: { parallelism: 2, completions: 4 }, status: { succeeded: 3 } }, []],
+])('a refusal of pods is a trouble of the %s %j with one pod: %j', (kind, workload, troubles) => {
+  expect(troublesOfWorkload(kind, workload, [readyPod], () => 'exceeded quota')).toEqual(troubles);
+});
+
+test('the failed pods of a Job are no trouble once it has completed', () => {
+  const failed = { metadata: { name: 'a' }, status: { phase: 'Failed', reason: 'Evicted', message: 'no memory' } };
+  const troubles = (conditions) => troublesOfWorkload('Job', { status: { conditions } }, [failed], () => undefined);
+  expect(troubles([])).toEqual(['Pod a: Evicted: no memory']);
+  expect(troubles([{ type: 'Complete', status: 'True' }])).toEqual([]);
+});
+
+test('a pod that waits for a claim gets the warning of that claim, and of no other', () => {
+  const waiting = { spec: { volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'data' } }] } };
+  const claims = ['data', 'other'].map((name) => ({ metadata: { name }, status: { phase: 'Pending' } }));
+  expect(troublesOfClaims([waiting], claims, () => 'storageclass "fast" not found')).toEqual([
+    'The claim "data" has no volume: storageclass "fast" not found',
   ]);
 });

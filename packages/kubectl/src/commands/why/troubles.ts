@@ -3,10 +3,16 @@ import {
   type ApiObject,
   type Container,
   type ContainerStatus,
+  claimNameOf,
+  type DaemonSet,
   type Event,
   isPodReady,
+  isPodTerminal,
+  type Job,
+  type PersistentVolumeClaim,
   type Pod,
   type Service,
+  type StatefulSet,
 } from '@wherry/api';
 import { counted } from '@wherry/formats';
 
@@ -28,12 +34,63 @@ export function warningsIn(events: readonly Event[]): FindWarning {
     )?.message;
 }
 
+/** @param pods those that it controls */
+export function troublesOfWorkload(
+  kind: string,
+  workload: ApiObject,
+  pods: readonly Pod[],
+  warning: FindWarning,
+): readonly string[] {
+  const conditions = (workload as Job).status?.conditions ?? [];
+  // The failed pods of a Job that has completed are its history.
+  if (kind === 'Job' && conditions.some(({ type, status }) => type === 'Complete' && status === 'True')) {
+    return [];
+  }
+  const refusal = lacksPods(kind, workload, pods) ? warning(workload, /^FailedCreate:/) : undefined;
+  return [
+    ...troublesOfConditions(workload),
+    ...(refusal === undefined ? [] : [refusal]),
+    ...troublesOfPods(pods, warning),
+  ];
+}
+
+/** A ReplicaSet and a Deployment have a condition for pods that they cannot create. The others have only an event. */
+function lacksPods(kind: string, workload: ApiObject, pods: readonly Pod[]): boolean {
+  switch (kind) {
+    case 'StatefulSet':
+      return pods.length < ((workload as StatefulSet).spec?.replicas ?? 1);
+    case 'DaemonSet':
+      return pods.length < ((workload as DaemonSet).status?.desiredNumberScheduled ?? 0);
+    case 'Job': {
+      const { spec: { parallelism = 1, completions = parallelism } = {}, status } = workload as Job;
+      const wanted = Math.min(parallelism, completions - (status?.succeeded ?? 0));
+      return pods.filter((pod) => !isPodTerminal(pod)).length < wanted;
+    }
+    default:
+      return false;
+  }
+}
+
 export function troublesOfPods(pods: readonly Pod[], warning: FindWarning): readonly string[] {
   const all = pods.flatMap((pod) => troublesOfPod(pod, warning).map((text) => ({ text, name: pod.metadata?.name })));
   return [...Map.groupBy(all, ({ text }) => text)].map(([text, same]) => {
     const names = same.slice(0, PODS_NAMED_MAX).map(({ name }) => name);
     const more = same.length > names.length ? ` and ${same.length - names.length} more` : '';
     return `${same.length === 1 ? 'Pod' : 'Pods'} ${names.join(', ')}${more}: ${text}`;
+  });
+}
+
+/** Of the pods' claims, those that have no volume and a warning that says why. */
+export function troublesOfClaims(
+  pods: readonly Pod[],
+  claims: readonly PersistentVolumeClaim[],
+  warning: FindWarning,
+): readonly string[] {
+  const names = pods.flatMap((pod) => (pod.spec?.volumes ?? []).map((volume) => claimNameOf(pod, volume)));
+  return claims.flatMap((claim) => {
+    const { metadata: { name } = {}, status } = claim;
+    const message = status?.phase === 'Pending' && names.includes(name) ? warning(claim, /./) : undefined;
+    return message === undefined ? [] : `The claim "${name}" has no volume: ${message}`;
   });
 }
 
