@@ -1,12 +1,14 @@
 import { join } from 'node:path';
 import { gateOfResource, gateTable } from '@wherry/formats';
+import { resourceTable } from '../src/resources/generated/table.ts';
 import { apiParts } from './api-parts.ts';
 import { readDefaults, readDefinitions } from './document.ts';
 import type { Messages } from './extract-fields.ts';
 import { factsFile } from './facts.ts';
+import { goneVersions } from './further-versions.ts';
 import { goFields } from './go-fields.ts';
-import { flatNames } from './names.ts';
-import { openDecisions } from './open-decisions.ts';
+import { flatNames, isOrderedGroup } from './names.ts';
+import { clashingNames, openDecisions, removedVersions } from './open-decisions.ts';
 import { readResources, resourceFile, type ServedResource, versionRanks } from './resources.ts';
 import { withRetiredProperties } from './retired-fields.ts';
 import { typeFiles } from './types.ts';
@@ -14,18 +16,22 @@ import { readUpstreamGates, upstreamGatesFile } from './upstream-gates.ts';
 
 /**
  * The generated files, by their path relative to src/generated.
- * @throws when the checkout lacks a document, or has something that the table of gates does not account for
+ * @throws when the checkout lacks a document, or has something that needs a decision
  */
 export function generatedFiles(checkout: string, release: string, messages: Messages): ReadonlyMap<string, string> {
   const openApi = join(checkout, 'api/openapi-spec');
   const definitions = readDefinitions(openApi, withRetiredProperties);
   const resources = readResources(checkout);
   const gates = readUpstreamGates(checkout, release);
-  const open = openDecisions(gateTable, gates, apiParts(resources, definitions, messages));
+  const kinds = [...definitions.all.values()].flatMap(({ kinds: [first] }) => first ?? []);
+  const open = [
+    ...openDecisions(gateTable, gates, apiParts(resources, definitions, messages)),
+    ...removedVersions(resourceTable, resources, goneVersions),
+    ...clashingNames(kinds, isOrderedGroup),
+  ];
   if (open.length > 0) {
-    const table = 'packages/formats/src/gates/gate-table.ts';
     throw new Error(
-      `${open.join('\n')}\nNothing was generated: ${release} needs these ${open.length} decisions in ${table}`,
+      `${open.join('\n')}\nNothing was generated: ${release} needs these ${open.length} decisions. See CONTRIBUTING.md`,
     );
   }
   const served = resources.filter(isServed);

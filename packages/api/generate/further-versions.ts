@@ -41,6 +41,9 @@ export const furtherVersions: readonly FurtherVersion[] = [
   },
 ];
 
+/** As `group/version/resource`: what the checkout lacks, and Wherry gives up too because no stored object needs it. */
+export const goneVersions: readonly string[] = [];
+
 /** Adds the further versions of OpenAPI schemas or protobuf messages, which are given by their full names. */
 export function withFurtherVersions<T>(types: Readonly<Record<string, T>>): Readonly<Record<string, T>> {
   const all = { ...types };

@@ -6,6 +6,9 @@ import { furtherVersionOf } from './further-versions.ts';
 /** Groups whose types get the plain name when two groups have one. */
 const groupOrder = ['core', 'meta', 'apps', 'batch', 'rbac', 'autoscaling', 'networking', 'admissionregistration'];
 
+/** @param group its name in the API, as `rbac.authorization.k8s.io` */
+export const isOrderedGroup = (group: string): boolean => groupOrder.includes(group.split('.')[0] || 'core');
+
 /** Definitions that are written in place wherever they are used, with the TypeScript type of each. */
 export const inlined: Readonly<Record<string, string>> = {
   'io.k8s.apimachinery.pkg.api.resource.Quantity': 'string',

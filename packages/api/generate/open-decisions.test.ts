@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { openDecisions } from './open-decisions.ts';
+import { clashingNames, openDecisions, removedVersions } from './open-decisions.ts';
 import { readUpstreamGates } from './upstream-gates.ts';
 
 const on = { stage: 'BETA', default: true };
@@ -51,4 +51,18 @@ it('reads each gate as it is in the release, under the name that the flag takes'
     Later: off,
     Quick: on,
   });
+});
+
+it('lists a version that is no longer served, until it is kept or given up', () => {
+  const [beta, stable] = ['v1beta1', 'v1'].map((version) => ({ group: 'apps', version, resource: 'tints' }));
+  expect(removedVersions([beta, stable], [stable], [])).toEqual(['Removed version: apps/v1beta1/tints']);
+  expect(removedVersions([beta, stable], [stable], ['apps/v1beta1/tints'])).toEqual([]);
+  expect(removedVersions([beta], [beta, stable], [])).toEqual([]);
+});
+
+it('lists a kind of two groups, until one of them is put first', () => {
+  const kinds = ['policy', 'policy', 'lifecycle.k8s.io'].map((group) => ({ group, kind: 'Eviction' }));
+  expect(clashingNames(kinds, () => false)).toEqual(['Clashing name: Eviction of policy and lifecycle.k8s.io']);
+  expect(clashingNames(kinds, (group) => group === 'policy')).toEqual([]);
+  expect(clashingNames(kinds.slice(0, 2), () => false)).toEqual([]);
 });

@@ -24,6 +24,39 @@ export function openDecisions(
   return [...gateDecisions(table, upstream), ...partDecisions(table, parts)];
 }
 
+interface ResourceVersion {
+  readonly group: string;
+  readonly version: string;
+  readonly resource: string;
+}
+
+/** Objects may be stored in a version, so none stops being served without a decision. */
+export function removedVersions(
+  before: readonly ResourceVersion[],
+  after: readonly ResourceVersion[],
+  gone: readonly string[],
+): readonly string[] {
+  const nameOf = ({ group, version, resource }: ResourceVersion): string => `${group}/${version}/${resource}`;
+  const decided = new Set([...after.map(nameOf), ...gone]);
+  return before.map(nameOf).flatMap((name) => (decided.has(name) ? [] : `Removed version: ${name}`));
+}
+
+interface GroupKind {
+  readonly group: string;
+  readonly kind: string;
+}
+
+/**
+ * A kind of another group could take a type's plain name, and the code that uses that name would change its meaning.
+ * @param isOrdered whether the order of the groups says that the group comes before all that it does not list
+ */
+export function clashingNames(kinds: readonly GroupKind[], isOrdered: (group: string) => boolean): readonly string[] {
+  return [...Map.groupBy(kinds, ({ kind }) => kind)].flatMap(([kind, same]) => {
+    const groups = [...new Set(same.map(({ group }) => group))];
+    return groups.length < 2 || groups.some(isOrdered) ? [] : `Clashing name: ${kind} of ${groups.join(' and ')}`;
+  });
+}
+
 function gateDecisions(table: Readonly<Record<string, Gate>>, upstream: UpstreamGates): readonly string[] {
   const lines: string[] = [];
   for (const [name, { stage, default: isOn }] of upstream) {

@@ -11,7 +11,7 @@ import {
   selfSignedPair,
   writeAtomically,
 } from '@wherry/daemon';
-import { omit } from '@wherry/formats';
+import { KUBERNETES_MINOR, omit } from '@wherry/formats';
 import { type ApiserverFlags, flags } from './boot/flags.ts';
 import { addressAt, parseServiceRanges } from './registry/allocation/ip-range.ts';
 import { checkAsUpstream } from './upstream-refusals.ts';
@@ -118,7 +118,10 @@ export const fixedFlags: FixedFlags = {
     'watch-cache': true,
     'watch-cache-sizes': '',
   },
-  oneWay: { 'emulated-version': fixedVersion(35), 'min-compatibility-version': fixedVersion(34) },
+  oneWay: {
+    'emulated-version': fixedVersion(KUBERNETES_MINOR),
+    'min-compatibility-version': fixedVersion(KUBERNETES_MINOR - 1),
+  },
   refused: {
     ...fixedServerFlags.refused,
     'admission-control': '',

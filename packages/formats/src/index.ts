@@ -8,6 +8,7 @@ export * from './cron/schedule.ts';
 export type { Gate, GatedComponent, UpstreamGate } from './gates/gate.ts';
 export { type GateName, gateTable, removedGates } from './gates/gate-table.ts';
 export * from './gates/gates.ts';
+export { KUBERNETES_MINOR } from './gates/version.ts';
 export { describeError, explained, explaining, hasCode, messageOf } from './go/error-text.ts';
 export { type Decoded, decodeStruct, hasShape, isBase64, type Shape } from './go/go-struct.ts';
 export { goText } from './go/go-text.ts';

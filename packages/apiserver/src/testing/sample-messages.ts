@@ -1,3 +1,4 @@
+import { jsonEqual } from '@wherry/formats';
 import {
   type FieldType,
   type Message,
@@ -15,35 +16,41 @@ export type Sample = Record<string, unknown>;
 /**
  * An object with every field of a kind set, as in upstream's test data: a string holds the field's name, and a number
  * its field number.
+ * @param outer the fields in which it lies. A list of a type that holds itself stays unset the second time, as in upstream.
  */
-export function sampleOf(message: Message): Sample {
+export function sampleOf(message: Message, outer: readonly MessageField[] = []): Sample {
   const sample: Sample = {};
   for (const field of message.fields) {
     if (retiredFields.has(`${message.name}.${field.name}`)) continue;
+    if (field.type.kind === 'message' && outer.some((each) => isOfSameType(each, field))) continue;
+    const path = [...outer, field];
     if (field.inline) {
-      Object.assign(sample, field.type.kind === 'message' ? sampleOf(messageAt(field.type.line)) : {});
+      Object.assign(sample, field.type.kind === 'message' ? sampleOf(messageAt(field.type.line), path) : {});
     } else {
-      sample[field.name] = sampleField(field);
+      sample[field.name] = sampleField(field, path);
     }
   }
   return sample;
 }
 
-function sampleField({ name, number, type, repeated }: MessageField): unknown {
+const isOfSameType = (one: MessageField, other: MessageField): boolean =>
+  one.repeated === other.repeated && jsonEqual(one.type, other.type);
+
+function sampleField({ name, number, type, repeated }: MessageField, path: readonly MessageField[]): unknown {
   if (type.kind === 'map') {
     const isTime = type.values.kind === 'scalar' && type.values.code === 't';
-    return { [`${name}Key`]: isTime ? null : sampleValue(type.values, name, number) };
+    return { [`${name}Key`]: isTime ? null : sampleValue(type.values, name, number, path) };
   }
-  const value = sampleValue(type, name, number);
+  const value = sampleValue(type, name, number, path);
   return repeated ? [value] : value;
 }
 
-function sampleValue(type: FieldType, name: string, number: number): unknown {
+function sampleValue(type: FieldType, name: string, number: number, path: readonly MessageField[]): unknown {
   if (type.kind === 'scalar') {
     return sampleScalar(type.code, name, number);
   }
   const message = messageAt(type.kind === 'message' ? type.line : -1);
-  return message.isList ? [`${name}Value`] : sampleOf(message);
+  return message.isList ? [`${name}Value`] : sampleOf(message, path);
 }
 
 function sampleScalar(code: ScalarCode, name: string, number: number): unknown {

@@ -1,4 +1,4 @@
-import { parseDuration } from '@wherry/formats';
+import { KUBERNETES_MINOR, parseDuration } from '@wherry/formats';
 import { type Flag, FlagError, type FlagSpec } from './flags.ts';
 
 /** By flag, the value that describes what the daemon does anyway. Giving that value is always right. */
@@ -58,8 +58,8 @@ export const fixedServerFlags: FixedFlags = {
     'show-hidden-metrics-for-version': '',
     'permit-address-sharing': true,
     'permit-port-sharing': false,
-    'emulated-version': '1.35',
-    'min-compatibility-version': '1.34',
+    'emulated-version': `1.${KUBERNETES_MINOR}`,
+    'min-compatibility-version': `1.${KUBERNETES_MINOR - 1}`,
   },
   refused: {
     'disabled-metrics': '',

@@ -1,6 +1,7 @@
+import { KUBERNETES_MINOR } from '@wherry/formats';
 import type { Metrics } from './metrics.ts';
 
-export const KUBERNETES_VERSION = 'v1.35.0';
+export const KUBERNETES_VERSION = `v1.${KUBERNETES_MINOR}.0`;
 
 export type VersionInfo = ReturnType<typeof versionInfo>;
 
@@ -8,11 +9,11 @@ export type VersionInfo = ReturnType<typeof versionInfo>;
 export function versionInfo(platform: string, nodeVersion: string) {
   return {
     major: '1',
-    minor: '35',
+    minor: String(KUBERNETES_MINOR),
     emulationMajor: '1',
-    emulationMinor: '35',
+    emulationMinor: String(KUBERNETES_MINOR),
     minCompatibilityMajor: '1',
-    minCompatibilityMinor: '34',
+    minCompatibilityMinor: String(KUBERNETES_MINOR - 1),
     gitVersion: KUBERNETES_VERSION,
     gitCommit: '',
     gitTreeState: 'clean',

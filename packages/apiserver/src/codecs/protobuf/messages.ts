@@ -87,7 +87,8 @@ export function messageAt(line: number): Message {
   return parsed[line];
 }
 
-const listWrappers = new Set(['ExtraValue', 'Verbs']);
+/** Protobuf cannot name a list, so Go's `type Verbs []string` becomes a message with only this field. */
+const LIST_WRAPPER = 'items 1 *s';
 
 function parseMessage(line: number): Message {
   const { lines, byKind, packages } = index();
@@ -108,7 +109,7 @@ function parseMessage(line: number): Message {
   }
   const schemaLine = byKind.get(`${packages[line] ?? ''}/JSONSchemaProps`) ?? -1;
   const fields = byNumber.filter((field) => field !== undefined);
-  return { name, line, fields, byNumber, isList: listWrappers.has(name), schemaLine };
+  return { name, line, fields, byNumber, isList: parts.join() === LIST_WRAPPER, schemaLine };
 }
 
 function parseType(code: string): FieldType {

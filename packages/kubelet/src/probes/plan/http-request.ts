@@ -2,7 +2,7 @@
 // headers.
 // Upstream: pkg/probe/http/request.go.
 import { type Container, type HTTPGetAction, quote } from '@wherry/api';
-import { formatHostPort, headerOfText } from '@wherry/formats';
+import { formatHostPort, headerOfText, KUBERNETES_MINOR } from '@wherry/formats';
 
 type Header = readonly [name: string, value: string];
 
@@ -81,7 +81,7 @@ function requestHeaders(action: HTTPGetAction, purpose: 'probe' | 'lifecycle'): 
   const hasClose = /\bclose\b/i.test(connection) || (/\bupgrade\b/i.test(connection) && Boolean(get('Upgrade')));
   return [
     ...unlessEmpty('Host', get('Host')),
-    ...unlessEmpty('User-Agent', get('User-Agent') ?? `kube-${purpose}/1.35`),
+    ...unlessEmpty('User-Agent', get('User-Agent') ?? `kube-${purpose}/1.${KUBERNETES_MINOR}`),
     ...copied,
     ...unlessEmpty(
       'Accept-Encoding',
