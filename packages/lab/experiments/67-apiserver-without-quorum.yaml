@@ -4,9 +4,11 @@ summary: >-
   Forbidden until it gave up.
 description: |
   An API server answers as soon as it listens, and authorizes from a cache that it fills afterwards. Until then it knows
-  no role, and answers everybody but the administrators with 403. Usually that lasts a moment, and fills the logs of a
-  restart with "forbidden". Here the store has no quorum, so it lasts until the server gives up: the post-start hook that
+  no role, and answers everybody but the group system:masters with 403. Usually that lasts a moment, and fills the logs of
+  a restart with "forbidden". Here the store has no quorum, so it lasts until the server gives up: the post-start hook that
   checks the allocations of Services has a minute.
+
+  kubeadm's admin.conf has its rights from a role, so it is refused too. Only super-admin.conf is in that group.
 
   With --mitigation startup-gate a request waits 5 s for the server to be ready.
 cluster: { stores: 3 }
