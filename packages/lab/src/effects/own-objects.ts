@@ -1,5 +1,5 @@
 // The user's objects: those that the run has created or changed, with their pods.
-import type { ApiObject, Pod } from '@wherry/api';
+import { type ApiObject, isConditionTrue, type Node, type Pod } from '@wherry/api';
 import { isOfUser } from '../record/event.ts';
 import { NAMESPACE } from '../run/invariant-checker.ts';
 import type { PlayedRun } from '../run/played-run.ts';
@@ -36,12 +36,24 @@ export class OwnObjects {
     this.#run = run;
     this.#written = new Set(run.result.events.filter(isOfUser).flatMap(({ objects = [] }) => objects));
     this.#pods = Map.groupBy(this.#all<Pod>('pods'), ([first]) => first && workloadOf('Pod', first.object));
-    this.workloads = workloadKinds.flatMap((kind) => this.#workloadsOf(kind));
+    const bare = this.#bareNodes();
+    const isOnBareNode = (versions: readonly Version<Pod>[]) => bare.has(versions.at(-1)?.object.spec?.nodeName ?? '');
+    const all = workloadKinds.flatMap((kind) => this.#workloadsOf(kind));
+    this.workloads = all.filter(({ pods }) => pods.length === 0 || !pods.every(isOnBareNode));
   }
 
   /** The versions of each of the user's objects of a resource. */
   of<T extends ApiObject>(resource: string): readonly (readonly Version<T>[])[] {
     return this.#all<T>(resource).filter((versions) => this.#isOwn(resource, versions));
+  }
+
+  /** The Nodes that a user has created, and that no kubelet has made ready. Their pods cannot run, whatever the fault. */
+  #bareNodes(): ReadonlySet<string | undefined> {
+    const isReady = ({ object }: Version<Node>) => isConditionTrue(object.status?.conditions, 'Ready');
+    const isNew = ([first]: readonly Version<Node>[]) =>
+      first !== undefined && first.fromMs >= this.#run.result.startedMs;
+    const nodes = this.#all<Node>('nodes').filter((versions) => isNew(versions) && !versions.some(isReady));
+    return new Set(nodes.map(([first]) => first?.object.metadata?.name));
   }
 
   #all<T extends ApiObject>(resource: string): readonly (readonly Version<T>[])[] {

@@ -10,6 +10,7 @@ import { whyNotReady } from './pods.ts';
 
 /** A workload that gets its new pods sooner has had an ordinary start. */
 const START_MS_MAX = 10_000;
+const TOLD_MS_MIN = 1_000;
 
 /** A time in which both numbers stayed the same. */
 interface Level extends Period {
@@ -27,9 +28,9 @@ export function shortfallOf(
   brokenMs: number,
 ): Finding | undefined {
   const states = workload.pods.flat().map(({ object, ...period }) => ({ ...period, pod: object }));
-  const short = levelsOf(readySeries(states, outages), wantedSeries(workload)).filter(
-    ({ ready, wanted }) => ready < wanted,
-  );
+  const shortLevels = (known: readonly Outage[]) =>
+    levelsOf(readySeries(states, known), wantedSeries(workload)).filter(({ ready, wanted }) => ready < wanted);
+  const short = shortLevels(outages);
   const periods = joinedWithin(short, main).filter(
     ({ isStart, fromMs, toMs }) => !isStart || (toMs - fromMs >= START_MS_MAX && toMs > brokenMs),
   );
@@ -43,7 +44,11 @@ export function shortfallOf(
     main,
   );
   const why = whyNotReady(workload, periods);
-  const text = `${withoutDefault(workload.label)} ${describe(workload, levels, periods, withoutAny, main)}${why && `: ${why}`}.`;
+  const byStatus = shortLevels([]);
+  const shownMs = totalMs(periods.flatMap((period) => joinedWithin(byStatus, period)));
+  const isHidden = totalMs(periods) - shownMs >= TOLD_MS_MIN;
+  const what = describe(workload, isHidden ? 'reachable' : 'ready', levels, periods, withoutAny, main);
+  const text = `${withoutDefault(workload.label)} ${what}${why && `: ${why}`}.${isHidden ? ` ${statusNote(shownMs)}` : ''}`;
   const lost = workload.pods.flat().find(({ fromMs }) => fromMs === first.fromMs);
   return {
     kind: withoutAny.length > 0 ? 'no-pod' : 'fewer-pods',
@@ -53,23 +58,31 @@ export function shortfallOf(
   };
 }
 
+/** @param shownMs for how long the pods' own conditions showed the shortfall */
+function statusNote(shownMs: number): string {
+  const shown = shownMs === 0 ? 'never showed that' : `showed that for only ${roughly(shownMs)}`;
+  return `Its status ${shown}, because a pod counts as ready until its node is NotReady.`;
+}
+
+/** @param state `reachable` if ready pods on a lost node were left out */
 function describe(
   { kind }: Workload,
+  state: 'ready' | 'reachable',
   levels: readonly Level[],
   periods: readonly Period[],
   withoutAny: readonly Period[],
   main: Period,
 ): string {
   if (kind === 'Pod') {
-    return `was not ready ${lasting(periods, main)}`;
+    return `was not ${state} ${lasting(periods, main)}`;
   }
   const [worst] = levels.toSorted((a, b) => a.ready - b.ready || b.wanted - a.wanted);
   const restMs = totalMs(periods) - totalMs(withoutAny);
   if (withoutAny.length === 0) {
-    return `was short of ready pods ${lasting(periods, main)}, with at worst ${worst?.ready} of ${worst?.wanted}`;
+    return `was short of ${state} pods ${lasting(periods, main)}, with at worst ${worst?.ready} of ${worst?.wanted}`;
   }
-  const rest = restMs < 1_000 ? '' : `, and too few for another ${roughly(restMs)}`;
-  return `had no ready pod ${lasting(withoutAny, main)}${rest}`;
+  const rest = restMs < TOLD_MS_MIN ? '' : `, and too few for another ${roughly(restMs)}`;
+  return `had no ${state} pod ${lasting(withoutAny, main)}${rest}`;
 }
 
 function wantedSeries({ kind, versions }: Workload): Series {

@@ -89,7 +89,11 @@ export function describeObstacles(obstacles: readonly Obstacle[]): string {
 }
 
 /** Without what the scheduler adds to each message about preemption and claims. */
-export function unschedulableReason({ status }: Pod): string | undefined {
+export function unschedulableReason({ spec, status }: Pod): string | undefined {
+  // A scheduler whose Binding came second sets the condition on a pod that has a node.
+  if (spec?.nodeName !== undefined) {
+    return undefined;
+  }
   const condition = getCondition(status?.conditions, 'PodScheduled');
   const message = condition?.status === 'False' ? (condition.message ?? condition.reason) : undefined;
   return message?.replace(/\.? (no new claims to deallocate, )?preemption: .*/s, '');

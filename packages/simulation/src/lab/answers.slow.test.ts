@@ -88,6 +88,11 @@ test.each([
     ],
   ],
   [
+    'a lost node keeps its pods ready until it is missed',
+    [create, ready, { fault: 'disconnect-node', target: 'node-1', for: '2m' }, { wait: '70s' }],
+    [/Deployment web had no reachable pod for 1m10s, until the end\. Its status showed that for only [12]\d(\.\d)?s,/],
+  ],
+  [
     'a fault spares the pods of a node whose name a step has saved',
     [
       create,
