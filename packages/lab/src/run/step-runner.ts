@@ -25,6 +25,8 @@ import type { LiveStep } from './result.ts';
 /** For a rolling drain without a name. */
 const DRAIN_NAME = 'rolling drain';
 const LIST_MS_MAX = 10_000;
+/** The longest name of an object. */
+const TOLD_VALUE_CHARACTERS_MAX = 253;
 
 export interface StepOptions extends Observers, ActivityOptions, WaitOptions {
   /** Without it, a condition is dated by the poll that saw it. */
@@ -114,16 +116,18 @@ export class StepRunner {
       let momentMs: number | undefined;
       // The record keeps the file's words, so that it has no saved secret and two runs have the same steps.
       let played: Step = step;
+      let what = describeStep(step);
       pace?.quicken();
       try {
         const resolved = await this.#resolve(step);
         if ('condition' in resolved) played = resolved;
         if (step.name !== undefined && step.kind === 'fault') await onMoment?.(step);
-        momentMs = await reportWaits(describeStep(step), this.#perform(resolved, attempt), this.#options);
+        momentMs = await reportWaits(what, this.#perform(resolved, attempt), this.#options);
         if (step.name !== undefined) this.#noteMoment(step.name, step, momentMs ?? clock.now(), overMs);
         if (step.name !== undefined && step.kind !== 'fault') await onMoment?.(step);
       } catch (error) {
         signal.throwIfAborted();
+        what = this.#withToldValues(what);
         problem = await withObstacles(messageOf(error), played, attempt, { ...this.#options, labNamespace: NAMESPACE });
       }
       overMs = momentMs === undefined || step.kind === 'fault' ? clock.now() : Math.max(overMs, momentMs);
@@ -140,11 +144,19 @@ export class StepRunner {
         unrecorded,
         momentMs,
       });
-      const result: LiveStep = { what: describeStep(step), startedMs, endedMs: clock.now(), ...more };
+      const result: LiveStep = { what, startedMs, endedMs: clock.now(), ...more };
       onStep(result, played);
       if (result.problem !== undefined) return result;
     }
     return undefined;
+  }
+
+  /** A failure names the objects that it is about, in the place of `{{name}}`. What may be a secret stays out. */
+  #withToldValues(what: string): string {
+    return what.replace(/\{\{([a-z]+)\}\}/g, (written, name: string) => {
+      const value = this.#unrecordedNames.has(name) ? undefined : this.variables.get(name);
+      return value === undefined || value.length > TOLD_VALUE_CHARACTERS_MAX ? written : value;
+    });
   }
 
   /** The step with the saved values, and with the name of the one daemon that its condition names by its kind. */
