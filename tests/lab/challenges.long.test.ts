@@ -36,7 +36,7 @@ const plays: readonly { name: string; shortcuts: readonly [string, string][]; re
       [
         `wherry patch deployment blog -n blog -p '{"spec":{"template":{"spec":{"nodeName":"hollow-node-1"}}}}'
          wherry rollout status deployment blog -n blog`,
-        'stay Pending',
+        'The three pods run',
       ],
       ['wherry delete deployment blog -n blog', 'no longer a Deployment'],
     ],

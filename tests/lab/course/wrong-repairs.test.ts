@@ -55,7 +55,7 @@ const repairs = [
     'pending-forever',
     'too little: the pods are placed by hand',
     [podSpec('deployment blog -n blog', { nodeName: 'hollow-node-1' }), 'rollout status deployment blog -n blog'],
-    'stay Pending',
+    'The three pods run',
   ],
   [
     'pending-forever',

@@ -26,12 +26,12 @@ check:
       - assert: { object: deployments/blog/blog, contains: { spec: { replicas: 3 } } }
   - symptom: New pods stay Pending.
     steps:
-      - assert: { daemon: scheduler-1, state: running }
-      # A new process waits until the Lease of the old one has expired.
-      - { until: { leader: scheduler }, within: 30s }
-      - { until: { object: deployments/blog/blog, contains: { status: { readyReplicas: 3 } } }, within: 15s }
-  - symptom: The three pods run, but the next new one stays Pending again.
+      # A new scheduler waits until the Lease of the old one has expired.
+      - { until: { object: deployments/blog/blog, contains: { status: { readyReplicas: 3 } } }, within: 30s }
+  - symptom: The three pods run, but the next new one stays Pending again, unless somebody chooses its node.
     steps:
+      - assert: { daemon: scheduler-1, state: running }
+      - { until: { leader: scheduler }, within: 30s }
       - run: delete pods -n blog -l app=blog --timeout 30s
       - { until: { pods: app=blog, namespace: blog, ready: 3 }, within: 15s }
 hints:
