@@ -51,6 +51,7 @@ steps:
         - until: { event: 'create pods/default/lab-contested-\d+/binding, answered with 409', logged: true }
           assumesDefaults: true
           within: 30s
+          phase: impact
           note: Both schedulers have bound the same pod, and the slower one is refused.
       - until: { run: status, matches: 'scheduler-1 .* yes .*\nscheduler-2 .* yes ' }
         assumesDefaults: true

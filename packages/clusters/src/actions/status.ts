@@ -55,7 +55,8 @@ function daemonTable({ daemons, columns = [] }: ClusterStatus): StatusTable {
   };
 }
 
-function rowOf({ name, kind, pid, state, healthy, leader, addresses }: DaemonStatus): readonly string[] {
-  const problem = state === 'gone' ? 'gone' : 'unhealthy';
+function rowOf({ name, kind, pid, state, healthy, isUnanswered, leader, addresses }: DaemonStatus): readonly string[] {
+  const ofRunning = isUnanswered ? 'no answer' : 'unhealthy';
+  const problem = state === 'gone' ? 'gone' : ofRunning;
   return [name, kind, String(pid || '-'), healthy ? 'healthy' : problem, leader ? 'yes' : '', addresses.join(',')];
 }

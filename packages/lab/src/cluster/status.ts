@@ -23,7 +23,7 @@ export interface DaemonStatus extends Pick<Member, 'name' | 'kind' | 'state' | '
   /** 0 or absent if it has no process. */
   readonly pid?: number;
   readonly healthy: boolean;
-  /** In a brief status: it runs, and has not answered in time. So `healthy` and `leader` say nothing. */
+  /** In a brief status, and in the playground: it runs, and has not answered in time. So `healthy` and `leader` say nothing. */
   readonly isUnanswered?: true;
 }
 

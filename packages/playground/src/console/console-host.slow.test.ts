@@ -6,6 +6,7 @@ import { experimentCluster } from '@wherry/simulation/lab';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { simulatedConsole } from './console-host.ts';
 import { consoleTransport } from './console-transport.ts';
+import { SimulatedDaemons } from './simulated-daemons.ts';
 
 const namespace = 'default';
 const labels = { app: 'web' };
@@ -25,7 +26,7 @@ async function start(settings, adjust = (parts) => parts) {
   await cluster.run(client.delete(resources.pods, 'gone', { namespace, gracePeriodSeconds: 0 }));
   await cluster.advance(1_000);
   const parts = adjust({
-    ...simulatedConsole(cluster, { experiments: () => [] }),
+    ...simulatedConsole(cluster, new SimulatedDaemons(cluster), { experiments: () => [] }),
     transport: consoleTransport(cluster),
     watched: experimentCluster(cluster),
   });
@@ -98,7 +99,7 @@ it('gives a revision from before its start its own time or none, and the daemons
   const revision = Number(note.metadata.resourceVersion);
   const atMs = world.clock.now();
   await cluster.advance(60_000);
-  const parts = simulatedConsole(cluster, { experiments: () => [] });
+  const parts = simulatedConsole(cluster, new SimulatedDaemons(cluster), { experiments: () => [] });
   const monitor = new Monitor(experimentCluster(cluster), parts, new ApiClient(consoleTransport(cluster)), world.clock);
   monitor.run(new AbortController().signal).catch((error) => world.timeline.fail(error));
   await cluster.advance(5_000);

@@ -2,16 +2,16 @@ import { type ConsoleHost, type Count, type Item, keyOf, nextCount, ratesOf } fr
 import { type FailureSettings, hasMitigation } from '@wherry/presets';
 import { type SimulatedCluster, whyNotSimulatedFault } from '@wherry/simulation';
 import { countServiceRequests } from './service-requests.ts';
-import { SimulatedDaemons } from './simulated-daemons.ts';
+import type { SimulatedDaemons } from './simulated-daemons.ts';
 
 const POD_RATES_EVERY_MS = 3_000;
 
 /** The playground as the console's host. What a page asks for is read from memory, also while time is paused. */
 export function simulatedConsole(
   cluster: SimulatedCluster,
+  daemons: SimulatedDaemons,
   experiments: Pick<ConsoleHost, 'experiments' | 'runExperiment' | 'clients'>,
 ): ConsoleHost {
-  const daemons = new SimulatedDaemons(cluster);
   const serviceRequests = countServiceRequests(cluster);
   let podRequests: ReadonlyMap<string, Count> = new Map();
   return {

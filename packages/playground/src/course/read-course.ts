@@ -1,6 +1,6 @@
 // The one reader of courses: of the built-in one when the playground is built, and of a teacher's folder, site or link.
 import { messageOf, sha256, withoutUndefined } from '@wherry/formats';
-import { type Challenge, type Experiment, readChallenge, readExperiment } from '@wherry/lab';
+import { allSteps, type Challenge, type Experiment, readChallenge, readExperiment } from '@wherry/lab';
 import { whyNotSimulated } from '@wherry/simulation/lab';
 import { experimentCatalog } from './catalog.ts';
 import { whyNotPlayable } from './challenges.ts';
@@ -74,7 +74,9 @@ function readPart(file: string, folder: Folder, named: NamedFiles): Part {
 
   const { run, result, ...written } = readLesson(file, named.read(file), named.namesFor(file));
   const { experiment, text } = experimentOf(file, run, named);
-  const hasResult = experiment.steps.some(({ name, phase }) => name === result?.name || phase === result?.name);
+  const hasResult = allSteps(experiment.steps).some(
+    ({ name, phase }) => name === result?.name || phase === result?.name,
+  );
   if (result !== undefined && !hasResult) {
     throw mistakeAt(file, result.line, `no step of ${run.name} has the name or the phase "${result.name}"`);
   }

@@ -5,7 +5,7 @@ import type { SimulatedCluster } from '@wherry/simulation';
 import type { CourseFiles } from '../course/course.ts';
 import type { ExperimentStatus } from '../protocol/status.ts';
 import type * as Lab from './lab.ts';
-import { RESULT_MS, RESULT_STEP } from './lesson-result.ts';
+import { CATCH_UP_MS, RESULT_STEP } from './lesson-result.ts';
 import { sentenceAfter, sentenceBefore } from './narration.ts';
 
 type Outcome = NonNullable<ExperimentStatus['outcome']>;
@@ -27,6 +27,7 @@ export class ExperimentRun {
   readonly setUp: Promise<unknown>;
   readonly ended: Promise<Outcome>;
   readonly #cluster: SimulatedCluster;
+  readonly #checkDaemons: () => Promise<void>;
   readonly #onNews: () => void;
   readonly #clients = new Map<string, StepClients>();
   readonly #stop = new AbortController();
@@ -41,6 +42,7 @@ export class ExperimentRun {
   /**
    * @param options.files what its steps can read
    * @param options.holdsAfter a number of steps
+   * @param options.checkDaemons brings the daemons' health on the map up to date
    * @param options.onNews called when the status has a new caption, or an outcome
    */
   constructor(
@@ -51,10 +53,12 @@ export class ExperimentRun {
       readonly seed: number;
       readonly files: CourseFiles;
       readonly holdsAfter: number;
+      readonly checkDaemons: () => Promise<void>;
       readonly onNews: () => void;
     },
   ) {
     this.#cluster = cluster;
+    this.#checkDaemons = options.checkDaemons;
     this.#onNews = options.onNews;
     this.#holdsAfter = options.holdsAfter;
     this.status = { name: experiment.name, told: [] };
@@ -110,8 +114,7 @@ export class ExperimentRun {
     const holds = this.#stepsBegun === this.#holdsAfter;
     this.#stepsBegun++;
     if (holds) return this.#hold().then(() => this.#announce(step));
-    this.#announce(step);
-    return undefined;
+    return this.#announce(step);
   }
 
   #hold(): Promise<void> {
@@ -125,11 +128,17 @@ export class ExperimentRun {
     return this.#released.promise.finally(() => timer.cancel());
   }
 
-  #announce(step: Step): void {
+  /** @returns a promise if the step must wait */
+  #announce(step: Step): Promise<void> | undefined {
     if (step.phase === 'cleanup') this.#change({ isCleaningUp: true, caption: 'The rest is clean-up.' });
-    if (step.name === RESULT_STEP)
-      this.#cluster.world.clock.setTimer(RESULT_MS / 2, () => this.#change({ hasResult: true }));
     this.#tell(sentenceBefore(step));
+    return step.name === RESULT_STEP ? this.#showResult() : undefined;
+  }
+
+  async #showResult(): Promise<void> {
+    await this.#cluster.world.clock.sleep(CATCH_UP_MS);
+    await this.#checkDaemons();
+    this.#change({ hasResult: true });
   }
 
   #afterStep(step: LiveStep): void {

@@ -3,6 +3,7 @@ import { omit, roughly } from '@wherry/formats';
 import { allSteps, type Experiment, missingFlags } from '@wherry/lab';
 import { failureOptions } from '@wherry/presets';
 import type { SimulatedCluster } from '@wherry/simulation';
+import type { SimulatedDaemons } from '../console/simulated-daemons.ts';
 import { experimentCatalog } from '../course/catalog.ts';
 import type { CourseFiles } from '../course/course.ts';
 import type { ExperimentStatus } from '../protocol/status.ts';
@@ -18,13 +19,21 @@ export class Experiments implements Pick<ConsoleHost, 'experiments' | 'runExperi
   onNews: () => void = () => undefined;
   last: ExperimentRun | undefined;
   readonly #cluster: SimulatedCluster;
+  readonly #daemons: SimulatedDaemons;
   readonly #seed: number;
   readonly #ofScene: Experiment | undefined;
   readonly #sceneFiles: CourseFiles;
 
   /** @param sceneFiles what the scene's experiment can read */
-  constructor(cluster: SimulatedCluster, seed: number, ofScene: Experiment | undefined, sceneFiles: CourseFiles = {}) {
+  constructor(
+    cluster: SimulatedCluster,
+    daemons: SimulatedDaemons,
+    seed: number,
+    ofScene: Experiment | undefined,
+    sceneFiles: CourseFiles = {},
+  ) {
     this.#cluster = cluster;
+    this.#daemons = daemons;
     this.#seed = seed;
     this.#ofScene = ofScene;
     this.#sceneFiles = sceneFiles;
@@ -106,6 +115,7 @@ export class Experiments implements Pick<ConsoleHost, 'experiments' | 'runExperi
       seed: this.#seed,
       files,
       holdsAfter,
+      checkDaemons: () => this.#daemons.checkAll(),
       onNews: () => this.onNews(),
     });
     return this.last;

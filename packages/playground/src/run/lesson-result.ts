@@ -1,11 +1,13 @@
-import type { Experiment } from '@wherry/lab';
+import { allSteps, type Experiment } from '@wherry/lab';
 
 type Step = Experiment['steps'][number];
 
 /** The name of the step in which a lesson shows its result. */
 export const RESULT_STEP = 'result of the lesson';
-/** The map has the first half of this to catch up, and time is then paused. */
-export const RESULT_MS = 1_000;
+/** Before that step, the map's watches get this long to catch up. The daemons are then checked, and time is paused. */
+export const CATCH_UP_MS = 500;
+/** What a student's commands can use of the pause, before the next step begins. */
+const RESULT_MS = 500;
 
 /**
  * Adds a wait after the step that answers a lesson's question, so that no later step has begun when time is paused.
@@ -16,10 +18,21 @@ export function withResult(experiment: Experiment, result: string | undefined): 
   const { steps } = experiment;
   const cleanUpIndex = steps.findIndex(({ phase }) => phase === 'cleanup');
   const proper = cleanUpIndex === -1 ? steps : steps.slice(0, cleanUpIndex);
-  const index = proper.findLastIndex(({ name, phase }) => result === undefined || name === result || phase === result);
-  if (index === -1 && result !== undefined) {
+  const rest: Step = { kind: 'wait', fromMs: RESULT_MS, toMs: RESULT_MS, name: RESULT_STEP };
+  if (result === undefined) {
+    return { ...experiment, steps: steps.toSpliced(proper.length, 0, rest) };
+  }
+  const answer = allSteps(proper).findLast(({ name, phase }) => name === result || phase === result);
+  if (answer === undefined) {
     throw new Error(`The experiment "${experiment.name}" has no step with the name or the phase "${result}".`);
   }
-  const rest: Step = { kind: 'wait', fromMs: RESULT_MS, toMs: RESULT_MS, name: RESULT_STEP };
-  return { ...experiment, steps: steps.toSpliced(index + 1, 0, rest) };
+  const withRest = (step: Step): readonly Step[] => {
+    if (step === answer) {
+      return [step, rest];
+    }
+    return [
+      step.kind === 'parallel' ? { ...step, branches: step.branches.map((each) => each.flatMap(withRest)) } : step,
+    ];
+  };
+  return { ...experiment, steps: steps.flatMap(withRest) };
 }

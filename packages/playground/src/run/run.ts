@@ -6,6 +6,7 @@ import { InFlight, type NextTurn, SimulatedCluster } from '@wherry/simulation';
 import { experimentCluster } from '@wherry/simulation/lab';
 import { simulatedConsole } from '../console/console-host.ts';
 import { consoleTransport } from '../console/console-transport.ts';
+import { SimulatedDaemons } from '../console/simulated-daemons.ts';
 import type { CourseFiles } from '../course/course.ts';
 import { ACTIONS_MAX } from '../link/check.ts';
 import type { FileChange, Output } from '../protocol/calls.ts';
@@ -88,17 +89,18 @@ export class Run {
     this.firstSettings = { ...this.cluster.settings };
     this.inFlight = new InFlight(this.cluster);
     this.draft = new Draft(this.cluster, () => this.monitor.objects.journal.latest.values());
-    this.experiments = new Experiments(this.cluster, recording.seed, scene.experiment, scene.files);
+    const daemons = new SimulatedDaemons(this.cluster);
+    this.experiments = new Experiments(this.cluster, daemons, recording.seed, scene.experiment, scene.files);
     const client = new ApiClient(consoleTransport(this.cluster));
     const watched = experimentCluster(this.cluster, new AbortController().signal);
     this.monitor = new Monitor(
       watched,
-      simulatedConsole(this.cluster, this.experiments),
+      simulatedConsole(this.cluster, daemons, this.experiments),
       client,
       this.cluster.world.clock,
     );
     this.api = consoleApi(this.monitor);
-    this.shell = new Shell(this.cluster, this.experiments, this.draft, host);
+    this.shell = new Shell(this.cluster, daemons, this.experiments, this.draft, host);
   }
 
   /** Of the start. The daemons count for half of it, and the scene for the rest. */

@@ -1,6 +1,7 @@
 import { messageOf, ownValue } from '@wherry/formats';
 import type { SimulatedCluster } from '@wherry/simulation';
 import { runLine } from '@wherry/simulation/lab';
+import type { SimulatedDaemons } from '../console/simulated-daemons.ts';
 import type { FileChange, Output } from '../protocol/calls.ts';
 import type { Action } from '../protocol/recording.ts';
 import type { RunStatus } from '../protocol/status.ts';
@@ -24,6 +25,7 @@ export class Shell {
   isReplayed = false;
   editing: RunStatus['editing'];
   readonly #cluster: SimulatedCluster;
+  readonly #daemons: SimulatedDaemons;
   readonly #experiments: Experiments;
   readonly #draft: Draft;
   readonly #host: ShellHost;
@@ -35,8 +37,15 @@ export class Shell {
   #onInterrupt: (() => void) | undefined;
   #edits = 0;
 
-  constructor(cluster: SimulatedCluster, experiments: Experiments, draft: Draft, host: ShellHost) {
+  constructor(
+    cluster: SimulatedCluster,
+    daemons: SimulatedDaemons,
+    experiments: Experiments,
+    draft: Draft,
+    host: ShellHost,
+  ) {
     this.#cluster = cluster;
+    this.#daemons = daemons;
     this.#experiments = experiments;
     this.#draft = draft;
     this.#host = host;
@@ -113,6 +122,7 @@ export class Shell {
       files,
       signal,
       commands: { lab },
+      status: () => this.#daemons.status(),
       write: (text, kind) => host.write({ kind, text }),
       onFile: (name, text) => host.onFile?.({ name, text, isReplayed: this.isReplayed }),
       onChange: (command) => this.#draft.add({ kind: 'run', command }),

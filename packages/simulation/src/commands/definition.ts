@@ -1,5 +1,6 @@
 import type { Transport } from '@wherry/client';
 import type * as kubectl from '@wherry/kubectl/portable';
+import type { Cluster } from '@wherry/lab';
 import type { Command } from 'commander';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
 
@@ -11,6 +12,8 @@ export interface Context extends kubectl.Context {
    * @param address by default that of the API
    */
   readonly connect: (address?: string) => Transport;
+  /** Given by a caller that shows the daemons' health itself, so that `status` agrees with it. */
+  readonly status?: Cluster['status'] | undefined;
 }
 
 /** Adds one command to its parent. Only its action may use the context. */

@@ -24,7 +24,7 @@ export interface CommandResult {
   readonly output: string;
 }
 
-export interface CommandOptions extends ProgramOptions {
+export interface CommandOptions extends ProgramOptions, Pick<Context, 'status'> {
   readonly files: kubectl.Files;
   readonly user?: User;
   readonly onResponse?: (request: ApiRequest, response: ApiResponse) => void;
@@ -86,6 +86,7 @@ export async function streamCommand(
   const context: Context = {
     cluster,
     connect,
+    status: options.status,
     home: '',
     environment: {},
     terminal: kubectl.textTerminal((stream, text) => write(text, stream)),

@@ -24,6 +24,7 @@ export function whyCommand(parent: Command, context: Context): void {
   kubectl.whyCommand(parent, context, () => whySite(context, open(context), connect));
 }
 
-function open({ cluster }: Context): Cluster {
-  return asCluster(cluster, () => Promise.reject(new Error('A command cannot run another one')));
+function open({ cluster, status }: Context): Cluster {
+  const own = asCluster(cluster, () => Promise.reject(new Error('A command cannot run another one')));
+  return { ...own, status: status ?? own.status };
 }

@@ -2,7 +2,7 @@ import { ownValue } from '@wherry/formats';
 import { describeError, Exit } from '@wherry/kubectl/failure';
 import { escapeControls, normalizeArguments } from '@wherry/kubectl/portable';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
-import type { Definition } from '../commands/definition.ts';
+import type { Context, Definition } from '../commands/definition.ts';
 import type { Editor } from '../commands/interaction.ts';
 import { streamCommand } from '../commands/run-command.ts';
 import { textFiles } from '../commands/text-files.ts';
@@ -31,7 +31,7 @@ import { notesOn } from './notes.ts';
 import { isReading } from './only-reads.ts';
 import { EDITORS, terminalPrograms } from './programs.ts';
 
-export interface LineOptions {
+export interface LineOptions extends Pick<Context, 'status'> {
   /** All that `-f` and similar flags can read, by name. */
   readonly files: Readonly<Record<string, string>>;
   /** Gets text in which the only control characters are tab and line feed. */
@@ -200,6 +200,7 @@ async function runWherry(
       for (const note of notesOn(request, response, cluster.settings.nodes > 0)) notes.add(note);
     },
     columns: options.columns,
+    status: options.status,
     more: Object.fromEntries(
       Object.entries(commands).map(([name, command]) => [name, callerCommand(name, command, args)]),
     ),
