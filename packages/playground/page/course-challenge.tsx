@@ -1,23 +1,20 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect } from 'preact/hooks';
 import type { ChallengeEntry } from '../src/course/course.ts';
-import { usePlayground } from './context.ts';
-import { Command, PlainText } from './course-prose.tsx';
+import type { Prose } from '../src/course/lesson.ts';
+import { filesOf } from '../src/course/offers.ts';
+import { useLayout, usePlayground } from './context.ts';
+import { Command, Text } from './course-prose.tsx';
 
 export function ChallengePage(props: {
   challenge: ChallengeEntry;
   /** Whether the cluster is this challenge's. */
   isRunning: boolean;
-  onSolved: () => void;
   next: ComponentChildren;
 }) {
   const { status, act } = usePlayground();
-  const { complaint, difficulty, hints, cause } = props.challenge;
+  const { complaint, difficulty, hints, cause, solutionFiles } = props.challenge;
   const { check = 'none', symptom, solution = [] } = (props.isRunning && status.challenge) || {};
   const isReady = props.isRunning && status.phase === 'ready';
-  useEffect(() => {
-    if (check === 'solved') props.onSolved();
-  }, [check]);
 
   const mayCheck = isReady && check !== 'running';
   const onCheck = () => {
@@ -33,7 +30,7 @@ export function ChallengePage(props: {
     <>
       <p class="soft">Challenge, {difficulty}. A user writes:</p>
       <blockquote>
-        <PlainText of={complaint} />
+        <Text of={complaint} />
       </blockquote>
       <p>
         Find the cause and repair it in the terminal. Good first commands are <Command line="kubectl get pods -A" />,{' '}
@@ -47,26 +44,33 @@ export function ChallengePage(props: {
         {isReady ? verdict : 'The cluster is starting…'}
       </p>
       <Hints hints={hints} index={0} />
-      <details open={check === 'solved'}>
-        <summary>Solution</summary>
-        <PlainText of={cause} />
+      <Folded summary="Solution" files={solutionFiles} isOpen={check === 'solved'}>
+        <Text of={cause} />
         {solution.map((line) => (
           <Command key={line} line={line} isBlock />
         ))}
-      </details>
+      </Folded>
       {check === 'solved' && props.next}
     </>
   );
 }
 
 /** Each hint holds the next, so they open one at a time. */
-const Hints = ({ hints, index }: { hints: readonly string[]; index: number }): ComponentChildren =>
+const Hints = ({ hints, index }: { hints: readonly Prose[]; index: number }): ComponentChildren =>
   index < hints.length && (
-    <details>
-      <summary>
-        Hint {index + 1} of {hints.length}
-      </summary>
-      <PlainText of={hints[index] ?? ''} />
+    <Folded summary={`Hint ${index + 1} of ${hints.length}`} files={filesOf(hints[index] ?? [])}>
+      <Text of={hints[index] ?? []} />
       <Hints hints={hints} index={index + 1} />
+    </Folded>
+  );
+
+/** Its files come into the editor when it is opened. */
+function Folded(props: { summary: string; files: readonly string[]; isOpen?: boolean; children: ComponentChildren }) {
+  const { session } = useLayout();
+  return (
+    <details open={props.isOpen ?? false} onToggle={() => session.files.reveal(props.files)}>
+      <summary>{props.summary}</summary>
+      {props.children}
     </details>
   );
+}

@@ -2,6 +2,7 @@ import { duration } from '@wherry/console/page';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { CHOICE_LETTERS, type Lesson } from '../src/course/lesson.ts';
+import { afterAnswer, filesOf } from '../src/course/offers.ts';
 import type { ExperimentStatus } from '../src/protocol/status.ts';
 import { useLayout, usePlayground } from './context.ts';
 import { Text } from './course-prose.tsx';
@@ -12,7 +13,6 @@ export function LessonPage(props: {
   lesson: Lesson;
   /** Whether the cluster is this lesson's. */
   isRunning: boolean;
-  onDone: (prediction: 'right' | 'wrong') => void;
   next: ComponentChildren;
 }) {
   const { lesson } = props;
@@ -28,8 +28,12 @@ export function LessonPage(props: {
     if (run === undefined || choice === undefined) return;
     notice.current?.scrollIntoView({ block: 'start' });
     showPane(outcome === undefined && !isAnswered ? 'Map' : 'Panel');
-    if (isAnswered) props.onDone(choice === lesson.right ? 'right' : 'wrong');
   }, [run === undefined, isAnswered, outcome === undefined]);
+  useEffect(() => {
+    if (isAnswered) {
+      session.files.reveal(filesOf(afterAnswer(lesson)));
+    }
+  }, [isAnswered]);
 
   const isReady = props.isRunning && status.phase === 'ready';
   const mayRun = isReady && choice !== undefined && run === undefined;

@@ -23,7 +23,7 @@ export default function Course() {
 function CoursePanel({ foreign }: { foreign: ForeignCourse | undefined }) {
   const parts = useMemo(() => partsOf(foreign), []);
   const { status, start: starting, open, showPane } = usePlayground();
-  const { chapter } = useLayout().session;
+  const { chapter, prediction } = useLayout().session;
   const running = partOf(parts, starting?.scene ?? status.scene);
   // Ahead of `running` from a click until the run before has been kept.
   const [part, setPart] = useState(running);
@@ -35,6 +35,21 @@ function CoursePanel({ foreign }: { foreign: ForeignCourse | undefined }) {
     setShowsList(false);
     if (running !== undefined) showPane('Panel');
   }, [running, chapter]);
+
+  useEffect(() => {
+    if (status.achievedUs === undefined || status.phase !== 'ready' || running === undefined) {
+      return;
+    }
+    const { key, lesson } = running;
+    if (lesson === undefined) {
+      change((old) => ({ ...old, challenges: { ...old.challenges, [key]: 'solved' } }));
+    } else if (prediction !== undefined) {
+      change((old) => ({
+        ...old,
+        lessons: { ...old.lessons, [key]: prediction === lesson.right ? 'right' : 'wrong' },
+      }));
+    }
+  }, [status.achievedUs]);
 
   // Each of these clicks removes its own button, so the focus goes to the heading of what is shown next.
   const root = useRef<HTMLDivElement>(null);
@@ -87,7 +102,7 @@ function CoursePanel({ foreign }: { foreign: ForeignCourse | undefined }) {
           reset={() => change(() => noProgress)}
         />
       )}
-      {/* It stays mounted behind the list, so that its result is noted there too. */}
+      {/* It stays mounted behind the list, so that its hints stay open. */}
       {part && (
         <article key={`${key} ${attempt}`} hidden={showsList}>
           <div class="buttons">
@@ -99,20 +114,8 @@ function CoursePanel({ foreign }: { foreign: ForeignCourse | undefined }) {
             </button>
           </div>
           <h2 tabIndex={-1}>{part.title}</h2>
-          {lesson && (
-            <LessonPage
-              {...common}
-              lesson={lesson}
-              onDone={(result) => change((old) => ({ ...old, lessons: { ...old.lessons, [key]: result } }))}
-            />
-          )}
-          {challenge && (
-            <ChallengePage
-              {...common}
-              challenge={challenge}
-              onSolved={() => change((old) => ({ ...old, challenges: { ...old.challenges, [key]: 'solved' } }))}
-            />
-          )}
+          {lesson && <LessonPage {...common} lesson={lesson} />}
+          {challenge && <ChallengePage {...common} challenge={challenge} />}
         </article>
       )}
     </div>

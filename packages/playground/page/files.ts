@@ -40,7 +40,8 @@ export class Files {
   #given = new Set<string>();
   readonly #warn: (text: string) => void;
   readonly #storageKey: string;
-  readonly #initial: ReadonlyMap<string, string>;
+  readonly #initial: Map<string, string>;
+  readonly #ofCourse: ForeignCourse['files'];
 
   /** @param course a teacher's has files of its own, apart from the student's */
   constructor({ warn, onChange }: FilesHost, course: ForeignCourse | undefined) {
@@ -49,6 +50,7 @@ export class Files {
     this.#warn = warn;
     this.#storageKey = storageKey;
     this.#initial = new Map(ofCourse ?? Object.entries<string>(JSON.parse(examples)));
+    this.#ofCourse = course?.files ?? {};
     this.texts = new Map(this.#initial);
     try {
       this.#takeStored(new Map(), parseStored(localStorage.getItem(storageKey)));
@@ -61,6 +63,15 @@ export class Files {
       this.written++;
       onChange();
     });
+  }
+
+  /** Adds the course's files that an answer, a hint or a solution names, when that is shown. The student's own texts stay. */
+  reveal(paths: readonly string[]): void {
+    for (const path of paths.filter((each) => !this.#initial.has(each))) {
+      const text = this.#ofCourse[path] ?? '';
+      this.#initial.set(path, text);
+      this.texts.set(path, this.texts.get(path) ?? text);
+    }
   }
 
   #takeStored(before: Stored, after: Stored): void {

@@ -6,6 +6,7 @@ import { challengeSettings, startChallenge } from '../../../packages/playground/
 import { builtInExperiment } from '../../../packages/playground/src/course/experiments.ts';
 import { textFolder } from '../../../packages/playground/src/course/folder.ts';
 import { challengeCatalog, lessons } from '../../../packages/playground/src/course/lessons.ts';
+import { commandsOf } from '../../../packages/playground/src/course/offers.ts';
 import { readAlone } from '../../../packages/playground/src/course/read-course.ts';
 import { withFlagsAtStart } from '../../../packages/playground/src/run/lesson-experiment.ts';
 import { testSeed } from '../../harness/seed.ts';
@@ -157,7 +158,7 @@ test('only the challenge about a certificate needs real processes', () => {
 
 test.each(playable)('the hints of $name name only commands that the terminal has', async ({ name, hints }) => {
   const { type } = await startPlay(name);
-  const lines = [...hints.join(' ').matchAll(/"(wherry [^"]*)"/g)].map(([, line]) => line);
+  const lines = hints.flatMap(commandsOf);
   expect(lines).not.toEqual([]);
   for (const line of lines)
     expect((await type(line)).output, line).not.toMatch(/^$|simulated|unknown (command|option|flag)|needs real/);

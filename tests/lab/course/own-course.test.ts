@@ -71,6 +71,32 @@ test("a site opens on its course, whose lesson and challenge can be played on a 
   await shows('.cm-content', '# Edited');
 });
 
+test("a hint's command is whole, and a solution's file is in the editor only once the solution is shown", async () => {
+  const CHALLENGE = '2-after-maintenance.yaml';
+  const patch = `kubectl patch node hollow-node-1 -p '{"spec":{"unschedulable":false}}'`;
+  const challenge = example.files[CHALLENGE].replace(/Ask the scheduler.*/, `Try "${patch}".`);
+  const fixed = { 'fixed.yaml': example.files['web.yaml'], [CHALLENGE]: `${challenge}    - kubectl apply -f fixed.yaml\n` };
+  publish(readCourse(textFolder({ ...example.files, ...fixed })));
+  const { page, shows, press, says, enter } = await visit(`class.html#course=${CHALLENGE}`);
+  const editorFiles = async () => {
+    await press('Editor');
+    await shows('.cm-content', 'kind: Deployment');
+    const names = await page.getByLabel('File', { exact: true }).locator('option').allTextContents();
+    await press('Course');
+    return names;
+  };
+  await says('Any repair counts');
+  await page.getByText('Hint 1 of 2').click();
+  await press(patch);
+  await shows('.xterm-rows', 'unschedulable');
+  await page.keyboard.press('Enter');
+  await shows('.xterm-rows', 'node/hollow-node-1 patched');
+  expect(await editorFiles()).toEqual(['web.yaml']);
+  await page.getByText('Solution', { exact: true }).click();
+  await expect.poll(editorFiles).toEqual(['web.yaml', 'fixed.yaml']);
+  await enter('kubectl apply -f fixed.yaml', /deployment.apps\/web (unchanged|configured)/);
+});
+
 test("a link opens on its lesson, which stays text, and leaves the student's files and progress alone", async () => {
   const markup = '<script>document.title = "run"</script>\n\n<img src="a.png"> [a](javascript:document.title="run")';
   // The names of a built-in lesson and of one of the student's files.

@@ -61,7 +61,7 @@ const onMap = {
   'follower-returns': /leader, term 1/,
   'apiserver-kill': /not running.*kubernetes1\/1 ready/,
   'manager-kill': /not running.*made-meanwhile/,
-  'leader-frozen': /scheduler-\dleader/,
+  'leader-frozen': /scheduler-1leader.*scheduler-2leader.*lab-node/,
   'node-dies': /lab-web4\/\d ready.*NotReady.*Terminating/,
   'node-cut-off': /NotReady.*Terminating/,
   'namespace-deleted': /Terminating.*Service × 50/,
@@ -156,6 +156,29 @@ test('a lesson by keyboard, with a wrong prediction; the progress outlasts the p
   page.once('dialog', (dialog) => dialog.accept());
   await press('Reset progress');
   await shows('.course .entry', /Raft and its leader\s*$/);
+});
+
+test('the button after a result is whole on a small screen, and neither it nor a reload undoes a reset', async () => {
+  const { page, predict, says, press, shows } = await visit('#experiment=leader-frozen', {
+    viewport: { width: 1280, height: 800 },
+  });
+  await predict(1);
+  await says('You predicted right');
+  const [button, panel] = await Promise.all(
+    [page.getByRole('button', { name: 'Play the rest' }), page.locator('aside')].map((each) => each.boundingBox()),
+  );
+  expect(button.y + button.height).toBeLessThanOrEqual(panel.y + panel.height);
+  await press('All lessons and challenges');
+  await shows('.course h2', 'Lessons 1 of 17');
+  page.once('dialog', (dialog) => dialog.accept());
+  await press('Reset progress');
+  await shows('.course h2', 'Lessons 0 of 17');
+  await page.reload();
+  await says('You predicted right');
+  await press('Play the rest');
+  await shows('.course', 'Open the report');
+  await press('All lessons and challenges');
+  expect(await page.locator('.course h2').first().textContent()).toBe('Lessons 0 of 17 done');
 });
 
 test('a pause is not overruled, and the prediction outlasts other tabs', async () => {

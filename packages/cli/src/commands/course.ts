@@ -31,18 +31,18 @@ export const courseCommand: CommandDefinition = (parent, context) => {
     .addHelpText('after', '\n"wherry playground <folder>" plays it.');
   course
     .command('check')
-    .description('run each experiment, and see that each challenge fails before its solution and passes after it')
+    .description('run each experiment and each command that is offered, and see that a solution repairs its challenge')
     .argument('<folder>', 'the course')
     .action(async (folder: string) => (await actions()).check(context, folder));
   course
     .command('publish')
-    .description('write the playground with this course as a static site')
+    .description('check the course, and write the playground with it as a static site')
     .argument('<folder>', 'the course')
     .argument('<site>', 'a new or empty folder, or an earlier site')
     .action(async (folder: string, site: string) => (await actions()).publish(context, folder, site));
   course
     .command('link')
-    .description('print a link that holds one lesson or challenge, with the files that it names')
+    .description('check one lesson or challenge, and print a link that holds it with the files that it names')
     .argument('<file>', 'the lesson or challenge')
     .requiredOption('--playground <url>', 'the address of a playground that your students can reach')
     .option('--course <folder>', "the course's folder (default: that of the file)")

@@ -9,7 +9,7 @@ import { readTree } from '../bundles/release.ts';
 import { releaseVersion, versionWithCommit } from '../bundles/release-version.ts';
 import { replaceFiles } from '../bundles/replace-files.ts';
 import { realPathOf } from '../host/real-path.ts';
-import { loadPlayground, readCourse, withFolder } from './read-course.ts';
+import { type Course, loadPlayground, readCourse, withFolder } from './read-course.ts';
 import { coursePage, siteFolder } from './site-folder.ts';
 
 const CHECK_FAILED = 2;
@@ -17,20 +17,27 @@ const marks = { passed: '✓', failed: '✗', skipped: '-' };
 
 /** @throws Exit if a lesson or a challenge fails */
 export async function check(context: Context, folder: string): Promise<void> {
-  const { clock, terminal, signal } = context;
-  const course = await readCourse(context, folder);
-  const { checkCourse } = await loadPlayground(context);
-  const nextTurn = (fn: () => void) => clock.setTimer(0, fn);
-  let failures = 0;
-  for await (const { file, verdict, text } of checkCourse(course, { nextTurn, signal })) {
-    terminal.out(escapeControls(`${marks[verdict]} ${file}: ${text.replaceAll('\n', '\n    ')}`));
-    if (verdict === 'failed') failures++;
-  }
-  if (failures === 0) return;
-  terminal.out(`\n${failures} of ${course.lessons.length + course.challenges.length} failed.`);
-  throw new Exit(CHECK_FAILED);
+  await requirePassing(context, await readCourse(context, folder), (line) => context.terminal.out(line));
 }
 
+/** The one check of `check`, `publish` and `link`. */
+async function requirePassing(context: Context, course: Course, print: (line: string) => void): Promise<void> {
+  const { clock, signal } = context;
+  const { checkCourse } = await loadPlayground(context);
+  const nextTurn = (fn: () => void) => clock.setTimer(0, fn);
+  const verdicts: string[] = [];
+  for await (const { file, verdict, text } of checkCourse(course, { nextTurn, signal })) {
+    print(escapeControls(`${marks[verdict]} ${file}: ${text.replaceAll('\n', '\n    ')}`));
+    verdicts.push(verdict);
+  }
+  const failures = verdicts.filter((verdict) => verdict === 'failed').length;
+  if (failures > 0) {
+    print(`\n${failures} of ${verdicts.length} failed.`);
+    throw new Exit(CHECK_FAILED);
+  }
+}
+
+/** @throws Exit before anything is written, if the course fails its check */
 export async function publish(context: Context, folder: string, out: string): Promise<void> {
   const course = await readCourse(context, folder);
   const { SITE_MARKER } = await loadPlayground(context);
@@ -44,6 +51,7 @@ export async function publish(context: Context, folder: string, out: string): Pr
   }
 
   const site = await siteFolder(context);
+  await requirePassing(context, course, (line) => context.terminal.err(line));
   const page = Buffer.from(await coursePage(context, site, course));
   const files = readTree(site, '.').map((file) => (file.path === 'index.html' ? { ...file, content: page } : file));
   await replaceFiles(out, files, context.terminal.err);
@@ -63,6 +71,7 @@ export interface LinkFlags {
   readonly course?: string;
 }
 
+/** @throws Exit if the lesson or the challenge fails its check */
 export async function link(context: Context, path: string, flags: LinkFlags): Promise<void> {
   const url = URL.parse(flags.playground);
   if (url === null || !['http:', 'https:'].includes(url.protocol)) {
@@ -79,5 +88,6 @@ export async function link(context: Context, path: string, flags: LinkFlags): Pr
   url.hash = await partFragment(version, file, course.files).catch((error: unknown) => {
     throw new Failure(messageOf(error));
   });
+  await requirePassing(context, course, (line) => context.terminal.err(line));
   context.terminal.out(url.href);
 }

@@ -6,7 +6,10 @@ import { tryItAsLesson } from './read-chapter.ts';
 import { blocksOf, manualLink, type Names, readProse } from './read-prose.ts';
 
 /** The build of the manual checks the chapters' links. */
-const names: Names = { command: (line) => line, link: (href) => manualLink('chapter.md', href, () => true) };
+const names: Names = {
+  command: (line) => ({ line, files: [] }),
+  link: (href) => manualLink('chapter.md', href, () => true),
+};
 
 const files = numberedFiles('docs/learn');
 const chapters = files.map(

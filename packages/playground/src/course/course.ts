@@ -10,9 +10,11 @@ export interface ChallengeEntry {
   readonly name: string;
   readonly title: string;
   readonly difficulty: string;
-  readonly complaint: string;
-  readonly hints: readonly string[];
-  readonly cause: string;
+  readonly complaint: Prose;
+  readonly hints: readonly Prose[];
+  readonly cause: Prose;
+  /** The files that the cause and the solution's commands name. */
+  readonly solutionFiles: readonly string[];
   /** Why it needs real processes, as the end of a sentence. */
   readonly whyNot?: string;
 }
@@ -30,7 +32,7 @@ export interface Course {
 export interface ReadCourse extends Course {
   /** Its lessons and challenges, and the files that they name. No other file of the folder is published. */
   readonly files: CourseFiles;
-  /** Those of `files` that a student's commands and links name. */
+  /** Those of `files` that are in the editor from the start. Those of an answer, a hint or a solution come with it. */
   readonly editorFiles: readonly string[];
 }
 

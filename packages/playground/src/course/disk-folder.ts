@@ -34,6 +34,7 @@ export function diskFolder(folder: string, isInManual: Folder['isInManual']): Fo
     // Without its zeros, UTF-16 that lacks a byte order mark is recognized, and then refused.
     peek: (path) => decodeText(startOf(path)).replaceAll('\0', ''),
     isInManual,
+    isExcerpt: false,
   };
 }
 

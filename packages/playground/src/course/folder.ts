@@ -16,6 +16,8 @@ export interface Folder {
   peek(path: string): string;
   /** Whether the site's manual has a page for this path of Wherry's repository. */
   isInManual(path: string): boolean;
+  /** Whether it may lack the other lessons and challenges, as the files of a link do. */
+  readonly isExcerpt: boolean;
 }
 
 /** The files that a site or a link holds. Their links into the manual were checked when they were published. */
@@ -35,6 +37,7 @@ export function textFolder(files: CourseFiles): Folder {
     },
     peek,
     isInManual: () => true,
+    isExcerpt: true,
   };
 }
 

@@ -30,6 +30,10 @@ export interface ProseElement {
   readonly href?: string;
   /** Of a numbered list. */
   readonly start?: number;
+  /** Of a `command` that stands within a sentence. */
+  readonly isInline?: true;
+  /** The files of the course that it names. They are in the editor once it is shown. */
+  readonly files?: readonly string[];
   readonly children: Prose;
 }
 

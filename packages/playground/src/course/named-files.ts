@@ -31,10 +31,6 @@ export class NamedFiles {
     return Object.fromEntries(this.#texts);
   }
 
-  get editorFiles(): readonly string[] {
-    return [...this.#forEditor];
-  }
-
   /** @throws Error beyond a limit */
   read(path: string): string {
     const known = this.#texts.get(path);
@@ -93,20 +89,25 @@ export class NamedFiles {
     }
   }
 
-  /** A word that names no file of the course stays as it is, since the student may write that file. */
-  #command(file: string, line: string): string {
+  /** A word that names no file of the course stays as it is, since an earlier command may write that file. */
+  #command(file: string, line: string): ReturnType<Names['command']> {
+    const files: string[] = [];
     const words = splitArguments(line);
     const locate = (named: string, isManifest: boolean): string => {
       const path = isManifest || /[./]/.test(named) ? resolveFrom(file, named) : undefined;
       const kind = path === undefined || named === '' ? undefined : this.#folder.kindOf(path);
       if (path === undefined || kind === undefined || (kind === 'folder' && !isManifest)) return named;
-      for (const each of this.#filesAt(path)) this.#giveToEditor(each);
+      for (const each of this.#filesAt(path)) {
+        this.#giveToEditor(each);
+        files.push(each);
+      }
       return path || '.';
     };
-    return mapArguments(line, (word, index) => {
+    const located = mapArguments(line, (word, index) => {
       const isManifest = ['-f', '--filename'].includes(words[index - 1] ?? '') || /^(-f|--filename)=/.test(word);
       return word.replace(/[^=,]+/g, (named) => locate(named, isManifest && !named.startsWith('-')));
     });
+    return { line: located, files };
   }
 
   #link(file: string, href: string): ReturnType<Names['link']> {
@@ -114,17 +115,21 @@ export class NamedFiles {
     if (named === '') return undefined;
     const path = resolveFrom(file, named);
     if (path === undefined) return manualLink(file, href, this.#folder.isInManual);
-    if (this.#parts?.includes(path)) return { tag: 'part', href: path };
-    // It is another lesson or challenge, as the reader of the whole course has seen.
-    if (this.#parts === undefined && !this.#isEditable(path)) return undefined;
+    if (this.#parts?.includes(path) ?? this.#isOtherPart(path)) {
+      return { tag: 'part', href: path };
+    }
     if (this.#folder.kindOf(this.find(file, named)) !== 'file')
       throw new Error(`a link cannot lead to the folder "${named}"`);
     this.#giveToEditor(path);
-    return { tag: 'file', href: path };
+    return { tag: 'file', href: path, files: [path] };
   }
 
-  #isEditable(path: string): boolean {
-    return this.#folder.kindOf(path) === 'file' && partKindOf(path, this.#folder) === undefined;
+  /** What an excerpt lacks is a lesson or a challenge, since its links were checked when it was made. */
+  #isOtherPart(path: string): boolean {
+    const kind = this.#folder.kindOf(path);
+    return kind === undefined
+      ? this.#folder.isExcerpt
+      : kind === 'file' && partKindOf(path, this.#folder) !== undefined;
   }
 }
 

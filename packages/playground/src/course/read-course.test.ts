@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { diskFolder } from './disk-folder.ts';
 import { textFolder } from './folder.ts';
+import { commandsOf, filesOf } from './offers.ts';
 import { readAlone, readCourse } from './read-course.ts';
 import { pageWithCourse } from './site.ts';
 
@@ -52,13 +53,13 @@ const read = (files) => readFolder(write(files));
 test('a course has its parts in order, and only the files that they name', () => {
   const unnamed = { 'notes.md': 'Grades', 'big.yaml': 'x'.repeat(1 << 20), '.old/1.md': '## Predict' };
   const site = { 'site/wherry-version.txt': '', 'site/1.md': '## Predict' };
-  const { title, introduction, lessons, challenges, files, editorFiles } = read({ ...course, ...unnamed, ...site });
+  const { title, introduction, lessons, challenges, files } = read({ ...course, ...unnamed, ...site });
   expect([title, introduction]).toEqual(['A course', [{ tag: 'p', children: ['Welcome.'] }]]);
   expect(lessons.map(({ file }) => file)).toEqual(['2-dir.md', '10-last.md', 'my lessons/2 first.md']);
-  expect(challenges).toMatchObject([{ name: 'fix', hints: ['a', 'Try "kubectl diff -f apps/fixed.yaml".'] }]);
+  expect(challenges).toMatchObject([{ name: 'fix', solutionFiles: ['apps/fixed.yaml'] }]);
+  expect(challenges[0].hints.map(commandsOf)).toEqual([[], ['kubectl diff -f apps/fixed.yaml']]);
   expect({ ...files, 'README.md': course['README.md'] }).toEqual(course);
   expect(files).not.toHaveProperty(['README.md']);
-  expect(editorFiles).toEqual(['apps/fixed.yaml', 'apps/my app.yaml']);
   expect(lessons[1].explanation[0].children[0]).toMatchObject({ tag: 'part', href: 'my lessons/2 first.md' });
 });
 
@@ -76,6 +77,32 @@ test('a part that is read alone has its own files, with paths from the folder, a
   expect(fix.part.challenge.setup[0].command).toBe('apply -f apps/web/a.yaml');
   expect(fix.part.challenge.solution.commands).toEqual(['cat apps/fixed.yaml | kubectl apply -f -']);
   expect(fix.course.id).not.toBe(first.course.id);
+});
+
+test('the editor begins without the files of answers, hints and solutions', () => {
+  const first = lesson('all.yaml').replace('Which?', '[Which?](apps/web/a.yaml)');
+  const { editorFiles, challenges } = read({ ...course, '2-dir.md': first });
+  expect(editorFiles).toEqual(['apps/web/a.yaml']);
+  expect(challenges[0].hints.map(filesOf)).toEqual([[], ['apps/fixed.yaml']]);
+  expect(readAlone(textFolder(course), 'challenges/1-fix.yaml').course.editorFiles).toEqual([]);
+});
+
+test.each(['[a](b.md)', '[a](apps)'])('a lesson with the link %s is refused alone as it is in its course', (link) => {
+  const folder = diskFolder(write({ ...course, '2-dir.md': lesson('all.yaml', link) }), () => false);
+  for (const read of [() => readCourse(folder), () => readAlone(folder, '2-dir.md')]) {
+    expect(read).toThrow(/^2-dir.md: line 16: (the course has no file|a link cannot lead to the folder)/);
+  }
+});
+
+test.each([
+  `kubectl patch deployment web -p '{"spec":{"replicas":1}}'`,
+  'kubectl annotate pod a note="two words" b=""',
+  String.raw`kubectl patch pod a -p "{\"spec\":{}}"`,
+  `kubectl get nodes -o jsonpath='{.items[?(@.kind=="Node")]}' | grep "a b"`,
+])('the command %s of a hint stays whole', (command) => {
+  const hint = JSON.stringify(`It's "web": try "${command}", and then "wherry status". Don't wait.`);
+  const [{ hints }] = read({ ...course, 'a.yaml': challenge().replace(/hints: .*/, `hints: [a, ${hint}]`) }).challenges;
+  expect(commandsOf(hints[1])).toEqual([command, 'wherry status']);
 });
 
 const utf16 = (text) => Buffer.from(`\uFEFF${text}`, 'utf16le');
@@ -117,6 +144,10 @@ test.each([
   [{ 'b.yaml': challenge().replace('complaint', 'complain') }, 'b.yaml: line 3: this challenge has no key "complain"'],
   [{ 'b.yaml': challenge('{ fault: kill, target: store }') }, 'b.yaml: line 5: a challenge cannot have a fault'],
   [{ 'b.yaml': challenge('until: { writes: stopped }') }, 'b.yaml: line 5: a challenge cannot have the condition'],
+  [
+    { 'b.yaml': challenge('{ run: get pods, saveAs: pod }').replace('symptom: s', 'symptom: "{{pod}} is gone"') },
+    'b.yaml: {{pod}} gets its value only in steps',
+  ],
   [{ 'apps/web/a.yaml': '#'.repeat((256 << 10) + 1) }, 'all.yaml: line 4: apps/web/a.yaml is larger than 256 KiB'],
   [many(200, manifest), 'its limit of 200 files and 4 MiB'],
   [many(17, '#'.repeat(256 << 10)), 'its limit of 200 files and 4 MiB'],

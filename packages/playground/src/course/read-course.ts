@@ -7,9 +7,11 @@ import { whyNotPlayable } from './challenges.ts';
 import { BadCourse, type ChallengeEntry, type Course, type ForeignCourse, type ReadCourse } from './course.ts';
 import { builtInText } from './experiments.ts';
 import type { Folder } from './folder.ts';
-import type { Lesson } from './lesson.ts';
+import type { Lesson, Prose } from './lesson.ts';
 import { NamedFiles, partKindOf } from './named-files.ts';
+import { beforeAnswer, filesOf } from './offers.ts';
 import { readLesson, type WrittenLesson } from './read-lesson.ts';
+import { readPlainText } from './read-plain-text.ts';
 import { blocksOf, mistakeAt, readProse, textOf } from './read-prose.ts';
 
 const README = /^readme\.md$/i;
@@ -34,7 +36,7 @@ export function readCourse(folder: Folder): ReadCourse {
   const readme = paths.find((path) => README.test(path) && !partFiles.includes(path));
   const head = readme === undefined ? { introduction: [] } : readHead(readme, folder, named);
   const parts = partFiles.map((file) => readPart(file, folder, named));
-  return { ...head, ...listsOf(parts), files: named.files, editorFiles: named.editorFiles };
+  return { ...head, ...listsOf(parts), files: named.files, editorFiles: firstFiles(head.introduction, parts) };
 }
 
 /**
@@ -47,9 +49,14 @@ export function readAlone(folder: Folder, file: string): { readonly part: Part; 
   if (part.kind === 'challenge' && part.entry.whyNot !== undefined) {
     throw new BadCourse(`${file}: the playground cannot play it: ${part.entry.whyNot}`);
   }
-  const { files, editorFiles } = named;
+  const { files } = named;
   const id = `link-${sha256(JSON.stringify(files)).toString('hex')}`;
-  return { part, course: { id, introduction: [], ...listsOf([part]), files, editorFiles } };
+  return { part, course: { id, introduction: [], ...listsOf([part]), files, editorFiles: firstFiles([], [part]) } };
+}
+
+function firstFiles(introduction: Prose, parts: readonly Part[]): readonly string[] {
+  const shown = parts.flatMap((part) => (part.kind === 'lesson' ? beforeAnswer(part.lesson) : part.entry.complaint));
+  return [...new Set(filesOf([...introduction, ...shown]))];
 }
 
 const listsOf = (parts: readonly Part[]): Pick<Course, 'lessons' | 'challenges'> => ({
@@ -109,20 +116,34 @@ function experimentOf(
 
 function readChallengePart(file: string, named: NamedFiles): Part {
   const written = readChallenge(file, named.read(file), named.locateFor(file));
-  const { command } = named.namesFor(file);
-  // The page offers what is in double quotes or indented.
-  const withCommands = (text: string): string =>
-    text.replace(/(?<=")(kubectl|wherry) [^"]*(?=")|(?<=\n\n +)\S.*/g, (line) => command(line));
+  const names = named.namesFor(file);
   const { title, difficulty, complaint, hints, solution } = written;
+  refuseSavedValues(file, written);
   const name = nameOf(file);
-  const challenge = { ...written, name, solution: { ...solution, commands: solution.commands.map(command) } };
+  const commands = solution.commands.map(names.command);
+  const challenge = { ...written, name, solution: { ...solution, commands: commands.map(({ line }) => line) } };
+  const cause = readPlainText(solution.cause, names);
   const texts = {
-    complaint: withCommands(complaint),
-    hints: hints.map(withCommands),
-    cause: withCommands(solution.cause),
+    complaint: readPlainText(complaint, names),
+    hints: hints.map((hint) => readPlainText(hint, names)),
+    cause,
+    solutionFiles: [...filesOf(cause), ...commands.flatMap(({ files }) => files)],
   };
   const entry = { file, name, title, difficulty, ...texts, ...withoutUndefined({ whyNot: whyNotPlayable(written) }) };
   return { kind: 'challenge', entry, challenge };
+}
+
+/** A student would see such a name in the place of its value. */
+function refuseSavedValues(file: string, { setup, check, complaint, hints, solution }: Challenge): void {
+  const steps = allSteps([...setup, ...check.flatMap(({ steps }) => steps)]);
+  const saved = steps.flatMap((step) => ('saveAs' in step ? `{{${step.saveAs}}}` : []));
+  const texts = [complaint, ...hints, solution.cause, ...check.map(({ symptom }) => symptom)];
+  const used = saved.find((each) => texts.some((text) => text.includes(each)));
+  if (used !== undefined) {
+    throw new BadCourse(
+      `${file}: ${used} gets its value only in steps and in the solution's commands, and not in a text`,
+    );
+  }
 }
 
 /** Without the folder, the number and the extension. */

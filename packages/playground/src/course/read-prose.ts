@@ -13,13 +13,13 @@ export const BUILT_IN_FOLDER = 'docs/learn/course';
 
 /** Says what the paths in a text mean. Each function throws an Error for one that is not allowed. */
 export interface Names {
-  /** @returns the line for the terminal */
-  command(line: string): string;
+  /** @returns the line for the terminal, and the files that it names */
+  command(line: string): { readonly line: string; readonly files: readonly string[] };
   /**
    * For a link that is no web or mail address.
    * @returns undefined if only its text is shown
    */
-  link(href: string): Pick<ProseElement, 'tag' | 'href'> | undefined;
+  link(href: string): Pick<ProseElement, 'tag' | 'href' | 'files'> | undefined;
 }
 
 /** A heading, a paragraph, a whole list, or the like. */
@@ -81,6 +81,22 @@ export function manualLink(
   return { tag: 'a', href: siteFileOf(path) + (anchor === undefined ? '' : `#${anchor}`) };
 }
 
+export function commandBlock(written: string, names: Names): ProseElement {
+  const { line, files } = names.command(written);
+  return { ...element('command', line), ...(files.length > 0 && { files }) };
+}
+
+/** It is a command if it works in the terminal as it stands: not one of the lab's, and without a placeholder such as FILE. */
+export function inlineCode(text: string, names: Names): ProseElement {
+  if (!/^(kubectl|wherry) /.test(text)) {
+    return element('code', text);
+  }
+  const command = commandBlock(text, names);
+  return /^\w+ lab | [A-Z]{2,}\b|<[\w-]+>|…/.test(text)
+    ? { ...command, tag: 'code' }
+    : { ...command, isInline: true };
+}
+
 const shownOf = (html: string): string => html.replace(UNSHOWN_HTML, '');
 const element = (tag: ProseElement['tag'], text: string): ProseElement => ({ tag, children: [text] });
 
@@ -137,7 +153,7 @@ class ProseReader {
       case 'hr':
         return [];
       case 'code_inline':
-        return [element('code', /^(kubectl|wherry) /.test(content) ? this.#names.command(content) : content)];
+        return [inlineCode(content, this.#names)];
       case 'fence':
       case 'code_block':
         return this.#code(content, info.trim());
@@ -159,7 +175,7 @@ class ProseReader {
     const hasPrompts = lines.some((line) => line.startsWith('$ '));
     return lines.map((line) => {
       const isCommand = hasPrompts ? line.startsWith('$ ') : !line.startsWith('#');
-      return isCommand ? element('command', this.#names.command(line.replace(/^\$ /, ''))) : element('pre', line);
+      return isCommand ? commandBlock(line.replace(/^\$ /, ''), this.#names) : element('pre', line);
     });
   }
 }

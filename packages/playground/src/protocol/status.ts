@@ -102,4 +102,6 @@ export interface RunStatus {
   readonly election?: 'slow' | 'over';
   readonly experiment?: ExperimentStatus;
   readonly challenge?: ChallengeStatus;
+  /** When the lesson's result was reached or the challenge last solved. Absent if that was only replayed. */
+  readonly achievedUs?: number;
 }

@@ -22,6 +22,15 @@ hints: [a, b]
 solution: { cause: c, commands: ${JSON.stringify(commands)} }`,
 });
 
+const tryIt = (...lines) => {
+  const files = lesson('{ wait: 1s }');
+  return { ...files, '1.md': `${files['1.md']}## Try it in the playground\n~~~sh\n${lines.join('\n')}\n~~~\n` };
+};
+
+const withHint = (command) => ({
+  '1.yaml': challenge('wait: 1s', 'kubectl apply -f a.yaml')['1.yaml'].replace('[a, b]', `[a, 'Try "${command}".']`),
+});
+
 const hotLoop = `{ run: apply -f ../a.yaml }, { run: create rolebinding o --clusterrole edit --user lab-crowd },
   { clients: 1, name: o, method: PATCH, request: /api/v1/namespaces/default/configmaps/a, body: { data: { a: $n$padding } }, padding: 100, rate: 10 },
   { until: { writes: stopped } }, { run: store alarm list, matches: NOSPACE }`;
@@ -40,11 +49,25 @@ test.each([
   ],
   ['passed', /fails before/, challenge('wait: 1s', 'cat a.yaml > b.yaml', 'kubectl apply -f b.yaml')],
   ['failed', /^its check passes before any repair$/, challenge('run: apply -f a.yaml', 'ls')],
+  ['failed', /after its solution: It is missing.\n\$ ls\n?/, challenge('wait: 1s', 'ls')],
   [
     'failed',
-    /after its solution: It is missing.\n\$ kubectl apply -f b.yaml\nerror/,
-    challenge('wait: 1s', 'kubectl apply -f b.yaml'),
+    /^a command of its solution fails\n\$ kubectl delete pod b\nError from server/,
+    challenge('wait: 1s', 'kubectl delete pod b', 'kubectl apply -f a.yaml'),
   ],
+  ['passed', /^its check fails before its solution, and passes after it$/, withHint('kubectl create -f a.yaml')],
+  ['failed', /refuses one of its commands\n\$ kubectl get pods --wide\n/, withHint('kubectl get pods --wide')],
+  [
+    'passed',
+    /^its experiment passes\nnote: kubectl get pod b exits with 1: Error from server \(NotFound\)[^\n]*$/,
+    tryIt('kubectl get pods -w', 'vi b.yaml', 'cat a.yaml > b.yaml', 'kubectl apply -f b.yaml', 'kubectl get pod b'),
+  ],
+  ['failed', /\n\$ kubectl apply -f aa.yaml\nerror: the path/, tryIt('kubectl apply -f aa.yaml')],
+  ['failed', /\ncat: /, tryIt('cat aa.yaml | head -1')],
+  ['failed', /no command "gett"/, tryIt('kubectl gett pods')],
+  ['failed', /\njq: /, tryIt('kubectl get pods -o json | jq .')],
+  ['failed', /\nsh: /, tryIt('kubectl logs <pod>')],
+  ['failed', /\nwherry get pod kube-\w+: /, lesson(`{ run: get ns -o name, matches: '(kube-\\w+)', saveAs: pod }, { run: 'get pod {{pod}}' }`)],
   ['failed', /its solution waits for input/, challenge('wait: 1s', 'vi a.yaml')],
   ['failed', /The step "wherry delete pod a" failed/, challenge('run: delete pod a', 'ls')],
   ['failed', /the playground cannot play it/, challenge('run: pki renew', 'ls')],

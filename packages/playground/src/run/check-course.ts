@@ -1,20 +1,22 @@
 // Plays a course's lessons and challenges as the page does, with the seed that every student gets.
 import { messageOf } from '@wherry/formats';
-import type { NextTurn } from '@wherry/simulation';
 import { builtInFiles } from '../course/built-in.ts';
 import type { ChallengeEntry, CourseFiles, ReadCourse } from '../course/course.ts';
-import { newRecording } from '../link/link.ts';
-import type { Output } from '../protocol/calls.ts';
-import { Run } from './run.ts';
+import type { Lesson, Prose } from '../course/lesson.ts';
+import { afterAnswer, beforeAnswer, commandsOf, filesOf } from '../course/offers.ts';
+import { Student, type StudentOptions, type Typed } from './student.ts';
 
-const PORTION_US = 1e5;
-const COMMAND_MINUTES_MAX = 30;
-const OUTPUT_CHARACTERS_MAX = 4_000;
+const SOLUTION_MINUTES_MAX = 30;
+/** Any other command may be one that watches, which a student ends with Ctrl-C. */
+const OFFER_MINUTES_MAX = 1;
 
-export interface CheckOptions {
-  readonly nextTurn: NextTurn;
-  readonly signal: AbortSignal;
-}
+/** What the terminal says of a file that is not in the editor, and of a command or a flag that it does not know. */
+const NO_FILE = /; (the files here are: |there are no files here)|^cat: .*No such file/m;
+const NO_COMMAND = /unknown (command|option|flag|shorthand flag)|cluster has no command/;
+/** The shell's exit code for a line that it cannot parse, or a program that it lacks. */
+const MISUSE = 2;
+/** Commands of `wherry` have that code too, and their messages begin otherwise. */
+const OF_SHELL = /^(?!error|warning|wherry)[\w-]+: /i;
 
 export interface CheckedPart {
   readonly file: string;
@@ -24,36 +26,55 @@ export interface CheckedPart {
 }
 
 /** Gives the result of each lesson and challenge as soon as it has one. */
-export async function* checkCourse(course: ReadCourse, options: CheckOptions): AsyncGenerator<CheckedPart> {
-  const judge = async (file: string, play: (student: Student) => Promise<string>): Promise<CheckedPart> => {
+export async function* checkCourse(course: ReadCourse, options: StudentOptions): AsyncGenerator<CheckedPart> {
+  const judge = async (file: string, play: () => Promise<readonly string[]>): Promise<CheckedPart> => {
     try {
-      return { file, verdict: 'passed', text: await play(await Student.start(course, file, options)) };
+      return { file, verdict: 'passed', text: (await play()).join('\n') };
     } catch (error) {
       options.signal.throwIfAborted();
       return { file, verdict: 'failed', text: messageOf(error) };
     }
   };
-  for (const { file } of course.lessons) yield await judge(file, playLesson);
+  const start = (file: string) => Student.start(course, { kind: 'course', file }, options);
+  if (commandsOf(course.introduction).length > 0) {
+    yield await judge('README.md', async () => {
+      const student = await Student.start(course, { kind: 'application' }, options);
+      return ['its commands run', ...(await tryOffers(student, course.introduction))];
+    });
+  }
+  for (const lesson of course.lessons) {
+    yield await judge(lesson.file, () => playLesson(lesson, () => start(lesson.file)));
+  }
   for (const challenge of course.challenges) {
     const { file, name, whyNot } = challenge;
     if (whyNot !== undefined && isBuiltIn(challenge, course.files)) {
       yield { file, verdict: 'skipped', text: `only "wherry lab challenge start ${name}" plays it` };
     } else {
-      yield await judge(file, playChallenge);
+      yield await judge(file, () => playChallenge(challenge, () => start(file)));
     }
   }
 }
 
 const isBuiltIn = ({ file }: ChallengeEntry, files: CourseFiles): boolean => builtInFiles[file] === files[file];
 
-async function playLesson(student: Student): Promise<string> {
-  const { run } = student;
-  const { experiments } = run;
+async function playLesson(lesson: Lesson, start: () => Promise<Student>): Promise<readonly string[]> {
+  const student = await start();
+  await passExperiment(student);
+  const later = await tryOffers(student, afterAnswer(lesson));
+  return ['its experiment passes', ...(await tryApart(start, [beforeAnswer(lesson)])), ...later];
+}
+
+async function passExperiment(student: Student): Promise<void> {
+  const { experiments } = student.run;
   // The experiment has ended already if its set-up has failed.
-  if (experiments.status?.outcome === undefined) await student.act({ kind: 'experiment' });
+  if (experiments.status?.outcome === undefined) {
+    await student.act({ kind: 'experiment' });
+  }
   await student.until(() => experiments.status?.outcome !== undefined);
   const { verdict, expectations = [], violations = [] } = experiments.status?.outcome ?? {};
-  if (verdict === 'passed') return 'its experiment passes';
+  if (verdict === 'passed') {
+    return;
+  }
 
   const steps = experiments.last?.result?.steps ?? [];
   const lines = [
@@ -65,75 +86,74 @@ async function playLesson(student: Student): Promise<string> {
   throw new Error(lines.join('\n'));
 }
 
-async function playChallenge(student: Student): Promise<string> {
-  if ((await student.check()) === undefined) throw new Error('its check passes before any repair');
-  for (const line of student.run.scene.challenge?.status.solution ?? []) await student.type(line);
-  const symptom = await student.check();
-  if (symptom !== undefined) throw new Error(`its check fails after its solution: ${symptom}\n${student.terminal}`);
-  return 'its check fails before its solution, and passes after it';
-}
-
-/** Takes the page's actions, and lets time pass until each is done. */
-class Student {
-  readonly run: Run;
-  readonly #files: Map<string, string>;
-  readonly #output: Output[];
-  readonly #signal: AbortSignal;
-
-  static async start(course: ReadCourse, file: string, { nextTurn, signal }: CheckOptions): Promise<Student> {
-    const files = new Map(course.editorFiles.map((path) => [path, course.files[path] ?? '']));
-    const output: Output[] = [];
-    const run = await Run.start(newRecording('check', { kind: 'course', file }), {
-      nextTurn,
-      courseFiles: course.files,
-      write: (each) => output.push(each),
-      onFile: ({ name, text }) => (text === undefined ? files.delete(name) : files.set(name, text)),
-    });
-    return new Student(run, files, output, signal);
+async function playChallenge(challenge: ChallengeEntry, start: () => Promise<Student>): Promise<readonly string[]> {
+  const student = await start();
+  if ((await student.check()) === undefined) {
+    throw new Error('its check passes before any repair');
   }
-
-  private constructor(run: Run, files: Map<string, string>, output: Output[], signal: AbortSignal) {
-    this.run = run;
-    this.#files = files;
-    this.#output = output;
-    this.#signal = signal;
-  }
-
-  /** The end of what the terminal shows. */
-  get terminal(): string {
-    const texts = this.#output.map(({ kind, text }) => (kind === 'line' ? `$ ${text}\n` : text));
-    return texts.join('').trimEnd().slice(-OUTPUT_CHARACTERS_MAX);
-  }
-
-  async act(action: Parameters<Run['act']>[0]): Promise<void> {
-    const { result } = await this.run.act(action);
-    let isDone = false;
-    const done = result.finally(() => {
-      isDone = true;
-    });
-    await Promise.all([done, this.until(() => isDone)]);
-  }
-
-  async until(isDone: () => boolean): Promise<void> {
-    while (!isDone()) {
-      this.#signal.throwIfAborted();
-      await this.run.advanceTo(this.run.nowUs + PORTION_US);
+  student.reveal(challenge.solutionFiles);
+  for (const line of student.run.scene.challenge?.status.solution ?? []) {
+    const problem = problemOfSolution(await student.type(line, SOLUTION_MINUTES_MAX));
+    if (problem !== undefined) {
+      throw new Error(`a command of its solution ${problem}\n${student.terminal}`);
     }
   }
-
-  /** @returns the symptom that remains */
-  async check(): Promise<string | undefined> {
-    await this.act({ kind: 'check' });
-    return this.run.scene.challenge?.status.symptom;
+  const symptom = await student.check();
+  if (symptom !== undefined) {
+    throw new Error(`its check fails after its solution: ${symptom}\n${student.terminal}`);
   }
+  return [
+    'its check fails before its solution, and passes after it',
+    ...(await tryApart(start, [challenge.complaint, ...challenge.hints])),
+    ...(await tryOffers(student, challenge.cause)),
+  ];
+}
 
-  async type(line: string): Promise<void> {
-    const { run } = this;
-    const endUs = run.nowUs + COMMAND_MINUTES_MAX * 60e6;
-    await this.act({ kind: 'command', line, files: Object.fromEntries(this.#files) });
-    await this.until(() => !run.shell.isRunning || run.shell.isAsking || run.nowUs >= endUs);
-    if (!run.shell.isRunning) return;
-    const problem = run.shell.isAsking ? 'waits for input' : `has not ended after ${COMMAND_MINUTES_MAX} minutes`;
-    throw new Error(`a command of its solution ${problem}\n${this.terminal}`);
+function problemOfSolution(typed: Typed): string | undefined {
+  if (typed.end !== 'exited') {
+    return typed.end === 'asked' ? 'waits for input' : `has not ended after ${SOLUTION_MINUTES_MAX} minutes`;
   }
+  return typed.code !== 0 || isMistake(typed) ? 'fails' : undefined;
+}
+
+/** On a cluster of their own, since these commands may change what the experiment or the solution finds. */
+async function tryApart(start: () => Promise<Student>, texts: readonly Prose[]): Promise<readonly string[]> {
+  if (commandsOf(texts.flat()).length === 0) {
+    return [];
+  }
+  const student = await start();
+  const notes: string[] = [];
+  for (const text of texts) {
+    notes.push(...(await tryOffers(student, text)));
+  }
+  return notes;
+}
+
+/**
+ * Runs the commands of a text. One may fail because of the cluster, since that can be what it is meant to show.
+ * @returns a line for each of those
+ * @throws Error for one that could work on no cluster
+ */
+async function tryOffers(student: Student, text: Prose): Promise<readonly string[]> {
+  student.reveal(filesOf(text));
+  const notes: string[] = [];
+  for (const line of commandsOf(text)) {
+    const typed = await student.type(line, OFFER_MINUTES_MAX);
+    if (isMistake(typed)) {
+      throw new Error(`the terminal refuses one of its commands\n$ ${line}\n${typed.stderr}`);
+    }
+    if (typed.end === 'exited' && typed.code !== 0) {
+      const [reason = ''] = typed.stderr.split('\n');
+      notes.push(`note: ${line} exits with ${typed.code}${reason && `: ${reason}`}`);
+    }
+  }
+  return notes;
+}
+
+function isMistake({ code, stderr }: Typed): boolean {
+  // Such an error is that of a program in a container.
+  if (stderr.includes('command terminated with exit code')) {
+    return false;
+  }
+  return NO_FILE.test(stderr) || NO_COMMAND.test(stderr) || (code === MISUSE && OF_SHELL.test(stderr));
 }

@@ -3,7 +3,7 @@ import { namedScene, newRecording } from '../link/link.ts';
 import { Player } from './player.ts';
 
 /** Its real time passes without a wait, and ends with the test. */
-async function start(scene) {
+async function start(scene, recording = newRecording('1', scene)) {
   let nowMs = 0;
   let hasEnded = false;
   const sleep = (ms) => {
@@ -18,7 +18,7 @@ async function start(scene) {
     { monotonicMs: () => nowMs, sleep },
     expect.unreachable,
   );
-  await player.start(newRecording('1', scene), 1);
+  await player.start(recording, 1);
   await player.recording();
   const until = async (isReached) => {
     while (!isReached(player.status)) await new Promise(setImmediate);
@@ -56,6 +56,17 @@ test('skipping over the election leaves no slow motion, and does not pass the re
     election: 'over',
     experiment: { caption: expect.stringMatching(/^Writes succeed/) },
   });
+}, 180_000);
+
+test('a result counts as achieved when it is reached, and not when it is replayed', async () => {
+  const { player, until } = await start(namedScene('experiment', 'manager-kill'));
+  await player.act({ kind: 'experiment' });
+  await until(({ speed }) => speed === 0);
+  expect(player.status.achievedUs).toBe(player.status.nowUs);
+
+  const again = await start(undefined, await player.recording());
+  await again.until(({ phase }) => phase === 'ready');
+  expect([again.player.status.experiment.hasResult, again.player.status.achievedUs]).toEqual([true, undefined]);
 }, 180_000);
 
 test('a pause during a check leaves real time after it', async () => {

@@ -58,6 +58,9 @@ export class Player implements Calls {
   #pausedFor: ExperimentRun | undefined;
   /** When the check that runs began. */
   #checkUs: number | undefined;
+  /** Whether the lesson has its result, or the challenge is solved. */
+  #isAchieved = false;
+  #achievedUs: number | undefined;
   #measured = { atMs: 0, nowUs: 0, reached: 0 };
 
   /** @param onFailure called if an event of the simulation throws; time then stops */
@@ -89,6 +92,7 @@ export class Player implements Calls {
       ...(election && { election }),
       ...(run.experiments.status && { experiment: run.experiments.status }),
       ...(run.scene.challenge && { challenge: run.scene.challenge.status }),
+      ...(this.#achievedUs !== undefined && { achievedUs: this.#achievedUs }),
     };
   }
 
@@ -268,6 +272,11 @@ export class Player implements Calls {
     if (this.#election.state === 'slow') this.#election.endIfShown(run);
     this.#pace?.follow();
     this.#checkUs = run.scene.challenge?.status.check === 'running' ? (this.#checkUs ?? run.nowUs) : undefined;
+    const isAchieved = status?.hasResult === true || run.scene.challenge?.status.check === 'solved';
+    if (isAchieved && !this.#isAchieved && !this.#isReplaying) {
+      this.#achievedUs = run.nowUs;
+    }
+    this.#isAchieved = isAchieved;
     if (status?.hasResult && this.#pausedFor !== last) {
       this.#pausedFor = last;
       this.#isPaused = true;

@@ -21,6 +21,8 @@ export interface ShellHost {
 export class Shell {
   /** Resolves when the last line has ended. */
   ended: Promise<void> = Promise.resolve();
+  /** That of the last line that has ended. */
+  exitCode = 0;
   /** Whether the last action came from a recording, and not from the user. */
   isReplayed = false;
   editing: RunStatus['editing'];
@@ -72,8 +74,13 @@ export class Shell {
     write({ kind: 'line', text: command.line });
     this.ended = this.#run(command, this.#running.signal)
       .then(
-        () => undefined,
-        (error: unknown) => write({ kind: 'stderr', text: `${messageOf(error)}\n` }),
+        (code) => {
+          this.exitCode = code;
+        },
+        (error: unknown) => {
+          this.exitCode = 1;
+          write({ kind: 'stderr', text: `${messageOf(error)}\n` });
+        },
       )
       .finally(() => {
         this.#running = undefined;

@@ -56,6 +56,13 @@ test("the installed package plays, checks, publishes and links a teacher's cours
   expect(linked.stdout).toMatch(/^https:\/\/example.org\/a\/#version=.*\n$/);
   expect(await wherry('playground', '--replay', linked.stdout.trim())).toMatchObject({ code: 0 });
 
+  const text = readFileSync(join(user.cwd, lesson), 'utf8');
+  writeFileSync(join(user.cwd, lesson), text.replace('apply -f web.yaml', 'apply -f wbe.yaml'));
+  const refused = { code: 2, stdout: '', stderr: expect.stringContaining('"wbe.yaml" does not exist') };
+  expect(await wherry('course', 'publish', 'my course', 'other')).toMatchObject(refused);
+  expect(existsSync(join(user.cwd, 'other'))).toBe(false);
+  expect(await wherry('course', 'link', lesson, '--playground', 'https://example.org/a/')).toMatchObject(refused);
+
   const { child, link } = await serve(user, 'my course');
   onTestFinished(() => void child.kill());
   expect(await (await fetch(link)).text()).toContain('The scheduler is down');
