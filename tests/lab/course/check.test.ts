@@ -9,6 +9,5 @@ test.each([...lessons, ...challengeCatalog.filter(({ whyNot }) => !whyNot)])('$f
   const { course } = readAlone(textFolder(builtInFiles), file);
   const options = { nextTurn: setImmediate, signal: new AbortController().signal };
   const [{ verdict, text }] = await Array.fromAsync(checkCourse(course, options));
-  console.log('TEXT', file, text);
   expect(verdict, text).toBe('passed');
 });
