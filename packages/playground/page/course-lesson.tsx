@@ -92,7 +92,7 @@ export function LessonPage(props: {
       {(isAnswered || outcome !== undefined) && <h3>What happened</h3>}
       {run !== undefined && <Narration {...run} />}
       {isAnswered && outcome === undefined && (
-        <p>
+        <p class="play-rest">
           <button type="button" class="action" aria-disabled={status.speed > 0} onClick={playRest}>
             Play the rest
           </button>{' '}

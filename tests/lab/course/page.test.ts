@@ -159,10 +159,10 @@ test('a lesson by keyboard, with a wrong prediction; the progress outlasts the p
 });
 
 test('the button after a result is whole on a small screen, and neither it nor a reload undoes a reset', async () => {
-  const { page, predict, says, press, shows } = await visit('#experiment=leader-frozen', {
+  const { page, predict, says, press, shows } = await visit('#experiment=leader-cut-off', {
     viewport: { width: 1280, height: 800 },
   });
-  await predict(1);
+  await predict(2);
   await says('You predicted right');
   const [button, panel] = await Promise.all(
     [page.getByRole('button', { name: 'Play the rest' }), page.locator('aside')].map((each) => each.boundingBox()),

@@ -50,8 +50,8 @@ export async function publish(context: Context, folder: string, out: string): Pr
     throw new Failure(`Cannot write the site to ${out}: the course's folder is among the site's files`);
   }
 
-  const site = await siteFolder(context);
   await requirePassing(context, course, (line) => context.terminal.err(line));
+  const site = await siteFolder(context);
   const page = Buffer.from(await coursePage(context, site, course));
   const files = readTree(site, '.').map((file) => (file.path === 'index.html' ? { ...file, content: page } : file));
   await replaceFiles(out, files, context.terminal.err);
