@@ -75,7 +75,10 @@ test("a hint's command is whole, and a solution's file is in the editor only onc
   const CHALLENGE = '2-after-maintenance.yaml';
   const patch = `kubectl patch node hollow-node-1 -p '{"spec":{"unschedulable":false}}'`;
   const challenge = example.files[CHALLENGE].replace(/Ask the scheduler.*/, `Try "${patch}".`);
-  const fixed = { 'fixed.yaml': example.files['web.yaml'], [CHALLENGE]: `${challenge}    - kubectl apply -f fixed.yaml\n` };
+  const fixed = {
+    'fixed.yaml': example.files['web.yaml'],
+    [CHALLENGE]: `${challenge}    - kubectl apply -f fixed.yaml\n`,
+  };
   publish(readCourse(textFolder({ ...example.files, ...fixed })));
   const { page, shows, press, says, enter } = await visit(`class.html#course=${CHALLENGE}`);
   const editorFiles = async () => {

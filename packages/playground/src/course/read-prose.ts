@@ -92,9 +92,7 @@ export function inlineCode(text: string, names: Names): ProseElement {
     return element('code', text);
   }
   const command = commandBlock(text, names);
-  return /^\w+ lab | [A-Z]{2,}\b|<[\w-]+>|…/.test(text)
-    ? { ...command, tag: 'code' }
-    : { ...command, isInline: true };
+  return /^\w+ lab | [A-Z]{2,}\b|<[\w-]+>|…/.test(text) ? { ...command, tag: 'code' } : { ...command, isInline: true };
 }
 
 const shownOf = (html: string): string => html.replace(UNSHOWN_HTML, '');

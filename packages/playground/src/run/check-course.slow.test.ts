@@ -67,7 +67,11 @@ test.each([
   ['failed', /no command "gett"/, tryIt('kubectl gett pods')],
   ['failed', /\njq: /, tryIt('kubectl get pods -o json | jq .')],
   ['failed', /\nsh: /, tryIt('kubectl logs <pod>')],
-  ['failed', /\nwherry get pod kube-\w+: /, lesson(`{ run: get ns -o name, matches: '(kube-\\w+)', saveAs: pod }, { run: 'get pod {{pod}}' }`)],
+  [
+    'failed',
+    /\nwherry get pod kube-\w+: /,
+    lesson(`{ run: get ns -o name, matches: '(kube-\\w+)', saveAs: pod }, { run: 'get pod {{pod}}' }`),
+  ],
   ['failed', /its solution waits for input/, challenge('wait: 1s', 'vi a.yaml')],
   ['failed', /The step "wherry delete pod a" failed/, challenge('run: delete pod a', 'ls')],
   ['failed', /the playground cannot play it/, challenge('run: pki renew', 'ls')],
