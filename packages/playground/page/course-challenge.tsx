@@ -1,7 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { ChallengeEntry } from '../src/course/course.ts';
-import type { Prose } from '../src/course/lesson.ts';
-import { filesOf } from '../src/course/offers.ts';
+import { filesOf, type Prose } from '../src/course/lesson.ts';
 import { useLayout, usePlayground } from './context.ts';
 import { Command, Text } from './course-prose.tsx';
 

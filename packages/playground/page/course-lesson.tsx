@@ -1,8 +1,7 @@
 import { duration } from '@wherry/console/page';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { CHOICE_LETTERS, type Lesson } from '../src/course/lesson.ts';
-import { afterAnswer, filesOf } from '../src/course/offers.ts';
+import { afterAnswer, CHOICE_LETTERS, filesOf, type Lesson } from '../src/course/lesson.ts';
 import type { ExperimentStatus } from '../src/protocol/status.ts';
 import { useLayout, usePlayground } from './context.ts';
 import { Text } from './course-prose.tsx';

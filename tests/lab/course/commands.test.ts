@@ -5,8 +5,8 @@ import { builtInFiles, challengeFileOf } from '../../../packages/playground/src/
 import { challengeSettings, startChallenge } from '../../../packages/playground/src/course/challenges.ts';
 import { builtInExperiment } from '../../../packages/playground/src/course/experiments.ts';
 import { textFolder } from '../../../packages/playground/src/course/folder.ts';
+import { commandsOf } from '../../../packages/playground/src/course/lesson.ts';
 import { challengeCatalog, lessons } from '../../../packages/playground/src/course/lessons.ts';
-import { commandsOf } from '../../../packages/playground/src/course/offers.ts';
 import { readAlone } from '../../../packages/playground/src/course/read-course.ts';
 import { withFlagsAtStart } from '../../../packages/playground/src/run/lesson-experiment.ts';
 import { testSeed } from '../../harness/seed.ts';

@@ -72,3 +72,19 @@ export interface ChapterText {
 }
 
 export const CHOICE_LETTERS = 'ABCDEF';
+
+const elementsOf = (prose: Prose): readonly ProseElement[] =>
+  prose.flatMap((node) => (typeof node === 'string' ? [] : [node, ...elementsOf(node.children)]));
+
+/** The lines that a text offers for the terminal. */
+export const commandsOf = (prose: Prose): readonly string[] =>
+  elementsOf(prose).flatMap(({ tag, children }) => (tag === 'command' ? children.join('') : []));
+
+export const filesOf = (prose: Prose): readonly string[] => elementsOf(prose).flatMap(({ files = [] }) => files);
+
+export const beforeAnswer = ({ introduction, question, choices }: Lesson): Prose =>
+  [introduction, question, ...choices].flat();
+
+/** The exercises come first, since they expect the cluster as the experiment has left it. */
+export const afterAnswer = ({ exercises, explanation, questions, source }: Lesson): Prose =>
+  [exercises, explanation, ...questions.flatMap(({ question, answer }) => [question, answer]), source].flat();

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { diskFolder } from './disk-folder.ts';
 import { textFolder } from './folder.ts';
-import { commandsOf, filesOf } from './offers.ts';
+import { commandsOf, filesOf } from './lesson.ts';
 import { readAlone, readCourse } from './read-course.ts';
 import { pageWithCourse } from './site.ts';
 

@@ -7,12 +7,10 @@ import { whyNotPlayable } from './challenges.ts';
 import { BadCourse, type ChallengeEntry, type Course, type ForeignCourse, type ReadCourse } from './course.ts';
 import { builtInText } from './experiments.ts';
 import type { Folder } from './folder.ts';
-import type { Lesson, Prose } from './lesson.ts';
+import { beforeAnswer, filesOf, type Lesson, type Prose } from './lesson.ts';
 import { NamedFiles, partKindOf } from './named-files.ts';
-import { beforeAnswer, filesOf } from './offers.ts';
 import { readLesson, type WrittenLesson } from './read-lesson.ts';
-import { readPlainText } from './read-plain-text.ts';
-import { blocksOf, mistakeAt, readProse, textOf } from './read-prose.ts';
+import { blocksOf, mistakeAt, readPlainText, readProse, textOf } from './read-prose.ts';
 
 const README = /^readme\.md$/i;
 const EXPERIMENT_FILE = /\.(ya?ml|json)$/i;

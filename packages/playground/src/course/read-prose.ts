@@ -9,6 +9,9 @@ import { siteFileOf } from './site.ts';
 /** Comments, and what folds a lesson's answer in the manual. The page shows the answer when the run has ended. */
 const UNSHOWN_HTML = /<!--[\s\S]*?-->|<\/?details>|<summary>[^<]*<\/summary>/g;
 const SHELL_LANGUAGES = ['', 'sh', 'bash', 'shell', 'console'];
+/** Double quotes within a command open where an argument or a value begins. Any other one ends the command. */
+const INNER_QUOTES = /'[^']*'|(?<=[\s=:,([{])"(?![\s.,;)])(?:\\.|[^"\\])*"/;
+const QUOTED_COMMAND = new RegExp(`"((?:kubectl|wherry) (?:${INNER_QUOTES.source}|\\\\.|[^"'\\\\])*)"`);
 export const BUILT_IN_FOLDER = 'docs/learn/course';
 
 /** Says what the paths in a text mean. Each function throws an Error for one that is not allowed. */
@@ -81,13 +84,24 @@ export function manualLink(
   return { tag: 'a', href: siteFileOf(path) + (anchor === undefined ? '' : `#${anchor}`) };
 }
 
-export function commandBlock(written: string, names: Names): ProseElement {
+/** Reads a text of a challenge's file. A command in it is in double quotes, or is a paragraph that is indented. */
+export function readPlainText(text: string, names: Names): Prose {
+  return text.split('\n\n').map((paragraph) => {
+    if (paragraph.startsWith(' ')) {
+      return commandBlock(paragraph.trim(), names);
+    }
+    const pieces = paragraph.trim().replaceAll('\n', ' ').split(QUOTED_COMMAND);
+    return { tag: 'p', children: pieces.map((piece, index) => (index % 2 === 0 ? piece : inlineCode(piece, names))) };
+  });
+}
+
+function commandBlock(written: string, names: Names): ProseElement {
   const { line, files } = names.command(written);
   return { ...element('command', line), ...(files.length > 0 && { files }) };
 }
 
 /** It is a command if it works in the terminal as it stands: not one of the lab's, and without a placeholder such as FILE. */
-export function inlineCode(text: string, names: Names): ProseElement {
+function inlineCode(text: string, names: Names): ProseElement {
   if (!/^(kubectl|wherry) /.test(text)) {
     return element('code', text);
   }

@@ -3,7 +3,7 @@ import type { ReadCourse } from '../course/course.ts';
 import { newRecording } from '../link/link.ts';
 import type { Output } from '../protocol/calls.ts';
 import type { Scene } from '../protocol/recording.ts';
-import { Run } from './run.ts';
+import { Run } from '../run/run.ts';
 
 const PORTION_US = 1e5;
 const OUTPUT_CHARACTERS_MAX = 4_000;

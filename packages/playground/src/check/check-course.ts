@@ -2,8 +2,7 @@
 import { messageOf } from '@wherry/formats';
 import { builtInFiles } from '../course/built-in.ts';
 import type { ChallengeEntry, CourseFiles, ReadCourse } from '../course/course.ts';
-import type { Lesson, Prose } from '../course/lesson.ts';
-import { afterAnswer, beforeAnswer, commandsOf, filesOf } from '../course/offers.ts';
+import { afterAnswer, beforeAnswer, commandsOf, filesOf, type Lesson, type Prose } from '../course/lesson.ts';
 import { Student, type StudentOptions, type Typed } from './student.ts';
 
 const SOLUTION_MINUTES_MAX = 30;
