@@ -24,7 +24,8 @@ export interface Page {
   readonly view: View;
   /** An object's key, a daemon's name, or empty. */
   readonly selected: string;
-  readonly select: (id: string) => void;
+  /** @param entry `replace` adds no entry to the browser's history */
+  readonly select: (id: string, entry?: 'replace') => void;
   /** Shows a past revision, or the present. */
   readonly travel: (revision: number | undefined) => void;
   /** Shows a past time. */

@@ -1,6 +1,6 @@
 // What is selected, and the moment that is shown. Both are in the URL's fragment, so that a reload keeps them.
 import { useCallback, useEffect, useState } from 'preact/hooks';
-import type { Moment } from './api.ts';
+import type { Moment, Page } from './api.ts';
 
 /** The console's own keys. The rest of the fragment stays as it is. */
 export const FRAGMENT_KEYS = ['show', 'revision', 'atMs'] as const;
@@ -22,10 +22,12 @@ function urlWith(values: Partial<Record<Key, string>>): URL {
 }
 
 /** Back returns to the selection before. */
-export function useSelection(): readonly [string, (id: string) => void] {
+export function useSelection(): readonly [string, Page['select']] {
   const [selected, setSelected] = useState(() => valueInUrl('show'));
-  const select = useCallback((id: string) => {
-    if (id !== valueInUrl('show')) history.pushState(history.state, '', urlWith({ show: id }));
+  const select = useCallback((id: string, entry?: 'replace') => {
+    if (id !== valueInUrl('show')) {
+      history[entry === 'replace' ? 'replaceState' : 'pushState'](history.state, '', urlWith({ show: id }));
+    }
     setSelected(id);
   }, []);
   useEffect(() => {

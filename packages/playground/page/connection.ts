@@ -22,7 +22,12 @@ export class Connection {
       if (data.kind === 'result') waiting?.resolve(data.value);
       else waiting?.reject(new Error(data.message));
     };
-    this.#worker.onerror = ({ message = 'its script did not load' }) => {
+    this.#worker.onerror = ({ message }) => {
+      // The event has no message if the script never ran. A cluster that runs in another Worker goes on.
+      if (message === undefined) {
+        this.close(new Error('Cannot start a cluster: its script did not load. Check the connection, and try again.'));
+        return;
+      }
       this.close(new Error(`The cluster has stopped: ${message}`));
       onNotice({ kind: 'failure', message });
     };

@@ -8,14 +8,23 @@ import { download } from './files.ts';
 export default function Editor() {
   const { status, course } = usePlayground();
   const { editing } = status;
-  return editing === undefined ? <FileEditor key={course?.id} /> : <CommandEditor key={editing.count} {...editing} />;
+  const { run } = useLayout().session;
+  if (editing === undefined) {
+    return <FileEditor key={course?.id} />;
+  }
+  return <CommandEditor key={`${run?.id} ${editing.count}`} {...editing} />;
 }
 
 /** The text that `kubectl edit` or `vi` waits for. */
-function CommandEditor({ name, text }: NonNullable<RunStatus['editing']>) {
+function CommandEditor({ name, text: original, count }: NonNullable<RunStatus['editing']>) {
   const { act } = usePlayground();
-  const edited = useRef(text);
-  const save = () => act({ kind: 'answer', text: edited.current });
+  const { session } = useLayout();
+  const typed = (): string => {
+    const edited = session.run?.screen.edited;
+    // After a step back, another command may ask under the same count.
+    return edited?.count === count && edited.original === original ? edited.text : original;
+  };
+  const save = () => act({ kind: 'answer', text: typed() });
   return (
     <div class="editor">
       <div class="buttons">
@@ -29,11 +38,9 @@ function CommandEditor({ name, text }: NonNullable<RunStatus['editing']>) {
       </div>
       <Code
         name={name}
-        text={text}
+        text={typed()}
         takesFocus
-        onChange={(changed) => {
-          edited.current = changed;
-        }}
+        onChange={(text) => session.keep({ edited: { count, original, text } })}
         onSubmit={save}
       />
       <p class="soft figures">The terminal’s command waits for this text. Ctrl-Enter saves and closes.</p>

@@ -6,12 +6,15 @@ import { useEffect, useRef } from 'preact/hooks';
 export const panes = ['Map', 'Panel', 'Terminal'] as const;
 export type Pane = (typeof panes)[number];
 
-/** The inspector covers the tabs, so it closes when a tab is asked for. */
+/**
+ * The inspector covers the tabs, so it closes when a tab is asked for. A replay may ask for one too, and a new entry of
+ * the browser's history would then remove all that Forward leads to.
+ */
 export function Deselect({ on }: { on: unknown }) {
   const { select } = usePage();
   const first = useRef(on);
   useEffect(() => {
-    if (on !== first.current) select('');
+    if (on !== first.current) select('', 'replace');
   }, [on]);
   return null;
 }

@@ -130,28 +130,32 @@ export class Files {
 
   /**
    * Adds the last version of each file that a link has used, as far as there is room.
-   * @param isOwn whether this page has made the link, so that a file of the same name is a newer version
+   * @returns the names that the files got, by those in the link. The one that was used last is at the end
    */
-  adopt({ scene, actions }: Recording, isOwn: boolean): void {
+  adopt({ scene, actions }: Recording): ReadonlyMap<string, string> {
     const used = new Map<string, string>();
     for (const [, action] of actions) {
       if (action.kind !== 'command') continue;
       for (const [name, text] of Object.entries(action.files ?? {})) {
-        if (text !== '') used.set(name, text);
+        if (text !== '') {
+          used.delete(name);
+          used.set(name, text);
+        }
       }
     }
     if (scene.kind === 'experiment' && scene.text !== undefined) {
-      used.set(`${scene.name}.yaml`, scene.text);
       for (const [name, text] of Object.entries(scene.files ?? {})) used.set(name, text);
+      used.set(`${scene.name}.yaml`, scene.text);
     }
+    const names = new Map<string, string>();
     try {
       for (const [name, text] of used) {
-        const isThere = isOwn ? this.texts.has(name) : this.texts.get(name) === text;
-        if (!isThere) this.add(name, text);
+        names.set(name, this.texts.get(name) === text ? name : this.add(name, text));
       }
     } catch (error) {
       this.#warn((error as Error).message);
     }
+    return names;
   }
 
   /**

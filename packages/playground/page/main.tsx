@@ -21,11 +21,9 @@ const VIEW_EVERY_MS = 250;
 if (siteCourse?.title !== undefined) document.title = siteCourse.title;
 
 const session = new Session();
-void session.followLink();
+session.followHistory();
 // This event comes as soon as the fragment changes. By the time of `hashchange`, the run may have written its own link there.
-addEventListener('popstate', () => {
-  void session.followLink();
-});
+addEventListener('popstate', () => session.followHistory());
 
 /** A component whose code is loaded when it is first wanted. */
 function lazy<Props extends object>(load: () => Promise<{ default: ComponentType<Props> }>) {
@@ -53,15 +51,22 @@ function App() {
   const file = texts.has(chosenFile) ? chosenFile : ([...texts.keys()][0] ?? '');
   const [message, openMessage] = useState<number>();
   const [report, setReport] = useState<string>();
-  const { status, start, toast, course, changes, moves, generation, complain } = session;
+  const { status, start, toast, course, changes, moves, newRuns, linkedFile, complain } = session;
   useEffect(() => {
     session.listeners.add(() => redraw({}));
     redraw({});
   }, []);
   // A new cluster lacks what was selected in the old one. Asking for the same tab again closes the inspector.
   useEffect(() => {
-    if (generation > 1) setTab(({ name }) => ({ name }));
-  }, [generation]);
+    if (newRuns > 0) {
+      setTab(({ name }) => ({ name }));
+    }
+  }, [newRuns]);
+  useEffect(() => {
+    if (linkedFile !== undefined) {
+      edit(linkedFile);
+    }
+  }, [linkedFile]);
 
   const showTab = (name: string) => setTab({ name });
   const isEditing = status?.editing !== undefined && status.phase === 'ready';

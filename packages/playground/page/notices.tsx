@@ -1,6 +1,7 @@
 // What the page shows by itself: the state of time, toasts, and the splash screen.
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
+import type { KeptRun } from '../src/link/kept-runs.ts';
 import type { RunStatus } from '../src/protocol/status.ts';
 import { useLayout, usePlayground } from './context.ts';
 import type { Session } from './session.ts';
@@ -35,9 +36,9 @@ export function ToastNotice() {
     const timer = setTimeout(dismiss, TOAST_MS);
     return () => clearTimeout(timer);
   }, [toast]);
-  const returnTo = (link: string) => {
+  const returnTo = (run: KeptRun) => {
     dismiss();
-    location.assign(link);
+    session.returnTo(run);
   };
   const earlierRun = toast?.earlierRun;
   return (

@@ -186,8 +186,16 @@ export class Prompt {
   }
 
   #takeKeys(): void {
+    const count = this.#keys.length;
     while (!this.#isBusy && this.#keys.length > 0) this.#take(this.#keys.shift() as string);
+    if (this.#keys.length < count) {
+      this.#keepLine();
+    }
     if (!this.#isBusy) this.#draw();
+  }
+
+  #keepLine(): void {
+    this.#session.keep({ line: this.#pending + this.#line.text });
   }
 
   #take(key: string): void {
@@ -263,6 +271,7 @@ export class Prompt {
       this.#leave(`${line.text}\n${candidates.slice(0, CANDIDATES_MAX).join('  ')}${more}`, line);
     }
     this.#isBusy = false;
+    this.#keepLine();
     this.#takeKeys();
   }
 

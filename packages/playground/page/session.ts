@@ -1,19 +1,19 @@
-import { FRAGMENT_KEYS } from '@wherry/console/page';
 import type { ForeignCourse } from '../src/course/course.ts';
-import { fromLink, handWritten, newRecording, toFragment } from '../src/link/link.ts';
+import type { KeptRun, Screen } from '../src/link/kept-runs.ts';
+import { handWritten, newRecording, toFragment } from '../src/link/link.ts';
+import { type Origin, RunHistory } from '../src/link/run-history.ts';
 import type { Calls, Output } from '../src/protocol/calls.ts';
 import type { Action, Recording, Scene } from '../src/protocol/recording.ts';
 import type { RunStatus, StartProgress } from '../src/protocol/status.ts';
+import { browserTab } from './browser-tab.ts';
 import { chapterCommands } from './chapter-link.ts';
 import { Connection, type Notice, Replaced } from './connection.ts';
 import { Files } from './files.ts';
-import { keepRecording, keepScreen, keptRun, type Screen } from './kept-run.ts';
 import { courseOf, siteCourse } from './site-course.ts';
 
 declare const WHERRY_VERSION: string;
 
 const UNSHOWN_MAX = 1_000;
-const LEAVE_MS_MAX = 5_000;
 /** Ctrl-E and Ctrl-U: go to the end of the line, and erase all before it. */
 const ERASE_LINE_KEYS = '\x05\x15';
 /** The calls that act on the present, or let time pass at once. */
@@ -31,8 +31,8 @@ interface Terminal {
 export interface Toast {
   readonly text: string;
   readonly tone: 'bad' | 'busy' | 'idle';
-  /** The link of an earlier run, to which a button returns. */
-  readonly earlierRun?: string;
+  /** The run that was left, to which a button returns. */
+  readonly earlierRun?: KeptRun;
 }
 
 const LOADING: StartProgress = { text: 'Loading the programs', share: 0 };
@@ -44,20 +44,18 @@ export class Session {
   /** The cluster that is starting, and how far it has come. */
   start: { readonly scene: Scene; readonly progress: StartProgress } | undefined;
   toast: Toast | undefined;
-  /** The chapter of the book whose link opened this run. */
-  chapter: string | undefined;
   /** Whether the terminal has shown or offered a command. */
   isTerminalUsed = false;
   /** Where the current replay ends. */
   replayUntilUs = 0;
-  /** Counts the runs. */
-  generation = 0;
+  /** Counts the new runs, which lack what was selected in the one before. */
+  newRuns = 0;
+  /** The editor's name of the file that the last link has used last. */
+  linkedFile: string | undefined;
   /** Counts the calls after which the console should ask again at once. */
   changes = 0;
   /** Counts the occasions on which the map must leave the past, so that it shows the same moment as the terminal. */
   moves = 0;
-  /** The student's answer to the lesson's question, as an index of its choices. */
-  prediction: number | undefined;
   /** A teacher's course; undefined for the built-in one. */
   course: ForeignCourse | undefined = siteCourse;
   readonly listeners = new Set<() => void>();
@@ -70,21 +68,42 @@ export class Session {
   #unshown: Output[] = [];
   /** Commands of a link that wait for the terminal's code. */
   #unoffered: readonly string[] = [];
+  /** The kept line of the prompt, which waits for the terminal's code and the end of the replay. */
+  #untyped = '';
   #current: Connection | undefined;
+  /** Its last status. */
+  #reported: RunStatus | undefined;
   #starting: Connection | undefined;
   /** Settles when no cluster is starting. */
   #started: Promise<unknown> = Promise.resolve();
-  /** The part of the URL's fragment that names this run. */
-  #linked = '';
-  /** Marks the entries of the browser's history that belong to this run. */
-  #mark = 0;
-  #hasFailed = false;
   /** Until the user has acted or used the controls of time, a reload need not replay the time that has passed. */
   #isTouched = false;
   /** Whether the editor has had the files of the replayed commands already. */
   #hasFiles = false;
-  /** The link of the run that `open` has left. */
-  #left: string | undefined;
+  /** Whether the user knows that the browser does not store this run. */
+  #hasWarned = false;
+  readonly #history = new RunHistory(
+    browserTab,
+    {
+      start: (run, origin, onSet) => this.#start(run, origin, onSet),
+      cancelStart: () => this.#endStart(),
+      complain: (error) => this.complain(error),
+    },
+    WHERRY_VERSION,
+  );
+
+  /** Undefined until the first cluster runs. */
+  get run(): KeptRun | undefined {
+    return this.#history.shown;
+  }
+
+  get prediction(): number | undefined {
+    return this.run?.screen.prediction;
+  }
+
+  get chapter(): string | undefined {
+    return this.run?.screen.chapter;
+  }
 
   /** Those of the course. */
   get files(): Files {
@@ -94,35 +113,13 @@ export class Session {
     return files;
   }
 
-  /** Opens the run in the URL. After a bad link the cluster goes on, or a new one starts. */
-  async followLink(): Promise<void> {
-    // Back and Forward within a run change only the console's selection.
-    if (this.#current !== undefined && (history.state === this.#mark || runInUrl() === this.#linked))
-      return this.#writeUrl(this.#linked);
-    const linked = runInUrl();
-    if (this.#current === undefined && (await this.#resume(linked))) return;
-    const isOwn = history.state !== null || linked === this.#left;
-    // An entry of the history without a run in its URL is that of a new cluster.
-    const fragment = linked === '' && history.state !== null ? 'seed=1' : location.hash;
-    const recording = await fromLink(fragment, WHERRY_VERSION).catch(this.complain);
-    if (recording !== undefined && (await this.#start(recording))) {
-      this.#writeUrl(linked);
-      this.files.adopt(recording, isOwn);
-      this.#offerChapter(linked);
-      if (recording.version !== WHERRY_VERSION)
-        this.say(`This link is from Wherry ${recording.version}. In ${WHERRY_VERSION} its run may differ.`, 'busy');
-    } else if (this.#current === undefined && this.#starting === undefined) {
-      await this.#start(newRecording(WHERRY_VERSION, { kind: 'application' }));
-    }
+  /** Shows the run of the current entry of the browser's history. */
+  followHistory(): void {
+    this.#history.follow().catch(this.complain);
   }
 
-  /** @returns whether the tab had a run before it was reloaded, and that has started */
-  async #resume(linked: string): Promise<boolean> {
-    const kept = keptRun(history.state, WHERRY_VERSION);
-    if (kept === undefined || !(await this.#start(kept.recording, kept.screen))) return false;
-    this.#writeUrl(linked);
-    if (new URLSearchParams(linked).has('chapter')) this.#offerChapter(linked);
-    return true;
+  returnTo(run: KeptRun): void {
+    this.#history.returnTo(run).catch(this.complain);
   }
 
   /**
@@ -131,42 +128,18 @@ export class Session {
    */
   async open(scene: Scene): Promise<boolean> {
     this.say(undefined);
-    const left = await this.#leave();
-    const earlierRun = location.href;
-    this.#left = runInUrl();
-    if (left === 'too long' && !confirm('This run is too long to be kept as a link. Discard it?')) return false;
     const recording = newRecording(WHERRY_VERSION, scene);
     // A student's own experiment may hold a Secret, so only `link` puts it into the URL.
-    const fragment = handWritten(scene) ?? (scene.kind === 'course' ? await toFragment(recording) : '');
-    if (!(await this.#start(recording))) return false;
-    history.pushState(this.#mark, '');
-    this.#writeUrl(fragment);
-    if (left === 'kept') {
-      this.toast = { text: 'This is a new cluster. Your earlier run is kept.', tone: 'idle', earlierRun };
-      this.#notify();
-    }
-    return true;
-  }
-
-  /** Puts the run up to now into the URL. One in which the user has only started its experiment counts as untouched. */
-  async #leave(): Promise<'kept' | 'too long' | 'untouched'> {
-    if (this.#current === undefined || this.#starting !== undefined || this.#hasFailed) return 'untouched';
-    // A Worker that hangs must not keep the user from a new cluster. The URL has the run up to its last action.
-    const late = new Promise<'kept'>((resolve) => setTimeout(resolve, LEAVE_MS_MAX, 'kept'));
-    const keep = async () => {
-      const { actions } = await this.call('recording');
-      if (actions.length > 0) await this.link();
-      return actions.every(([, { kind }]) => kind === 'experiment') ? 'untouched' : 'kept';
-    };
-    return Promise.race([late, keep().catch(() => 'too long' as const)]);
+    const link = handWritten(scene) ?? (scene.kind === 'course' ? await toFragment(recording) : '');
+    return this.#history.open(recording, link);
   }
 
   /** Replays the run up to a time of the cluster's clock. Later actions follow again, unless the user acts first. */
   async rewind(atMs: number): Promise<void> {
-    const recording = await this.call('recording');
     const epochMs = this.status?.epochMs ?? 0;
-    const untilUs = Math.max(1, Math.round((atMs - epochMs) * 1000));
-    if (await this.#start({ ...recording, untilUs }, this)) this.#writeUrl(this.#linked);
+    if (await this.#history.rewind(Math.max(1, Math.round((atMs - epochMs) * 1000)))) {
+      await this.#updateLink();
+    }
   }
 
   /** Waits for a cluster that is starting. */
@@ -189,31 +162,40 @@ export class Session {
     }
   }
 
-  /** The tab and the URL then hold the run. */
   act(action: Action): Promise<unknown> {
-    return this.call('act', action).finally(() => this.#remember());
-  }
-
-  async #remember(): Promise<void> {
-    const mark = this.#mark;
-    const recording = await this.call('recording');
-    if (mark !== this.#mark) return;
-    keepRecording(mark, { ...recording, version: WHERRY_VERSION });
-    // The error is shown when the user asks for the link.
-    await this.link().catch(() => this.#writeUrl(''));
+    return this.call('act', action);
   }
 
   predict(choice: number): void {
-    this.prediction = choice;
+    this.keep({ prediction: choice });
     this.#notify();
+  }
+
+  /** Keeps what the user has chosen or typed with the run. */
+  keep(changes: Partial<Screen>): void {
+    this.#history.noteScreen(changes);
   }
 
   /** Puts the run up to now into the URL. */
   async link(): Promise<string> {
-    const { generation } = this;
-    const fragment = await toFragment({ ...(await this.call('sharedRecording')), version: WHERRY_VERSION });
-    if (generation === this.generation) this.#writeUrl(fragment);
-    return new URL(`#${fragment}`, location.href).href;
+    const current = this.#current;
+    if (current === undefined) {
+      throw new Error('No cluster runs.');
+    }
+    let link = '';
+    try {
+      link = await toFragment({ ...(await current.call('sharedRecording')), version: WHERRY_VERSION });
+      return new URL(`#${link}`, location.href).href;
+    } finally {
+      if (current === this.#current) {
+        this.keep({ link });
+      }
+    }
+  }
+
+  async #updateLink(): Promise<void> {
+    // The URL then has no run. The error is shown when the user asks for the link.
+    await this.link().catch(() => undefined);
   }
 
   attachTerminal(terminal: Terminal): void {
@@ -221,6 +203,7 @@ export class Session {
     terminal.show(this.#unshown);
     this.#unshown = [];
     terminal.offer(this.#unoffered);
+    this.#restoreLine();
   }
 
   /** Replaces what is at the terminal's prompt. */
@@ -254,7 +237,10 @@ export class Session {
       const commands = chapterCommands(fragment);
       if (this.#terminal === undefined) this.#unoffered = commands;
       else this.#terminal.offer(commands);
-      this.chapter = new URLSearchParams(fragment).get('chapter') ?? undefined;
+      const chapter = new URLSearchParams(fragment).get('chapter');
+      if (chapter !== null) {
+        this.keep({ chapter });
+      }
       this.isTerminalUsed ||= commands.length > 0;
       this.#notify();
     } catch (error) {
@@ -262,11 +248,9 @@ export class Session {
     }
   }
 
-  /**
-   * The old cluster stays until the new one's scene is set, so a bad scene loses nothing. A replay ends paused.
-   * @param same given if this is the user's own run once more
-   */
-  #start(recording: Recording, same?: Pick<Screen, 'prediction' | 'chapter'>): Promise<boolean> {
+  /** The old cluster stays until the new one's scene is set, so a bad scene loses nothing. A replay ends paused. */
+  #start(run: KeptRun, origin: Origin, onSet: () => void): Promise<boolean> {
+    const recording = { ...run.recording, untilUs: run.screen.untilUs };
     const early: Notice[] = [];
     const next = new Connection((notice) => {
       if (next === this.#current) {
@@ -285,33 +269,26 @@ export class Session {
     this.#notify();
     const started = next.call('start', recording, recording.untilUs > 0 ? 0 : 1, siteCourse?.files).then(
       (linked) => {
+        if (this.#starting !== next) {
+          return false;
+        }
+        const left = this.run;
+        onSet();
         this.course = courseOf(recording.scene, linked, this.course);
         this.#current?.close();
         this.#current = next;
         this.#starting = undefined;
         this.start = undefined;
-        this.replayUntilUs = recording.untilUs;
-        if (this.generation > 0) this.moves++;
-        this.generation++;
-        this.#hasFailed = false;
-        this.#isTouched = false;
-        this.#hasFiles = same !== undefined;
-        this.chapter = same?.chapter;
-        this.prediction = same?.prediction;
-        this.#mark = Math.random();
-        keepRecording(this.#mark, recording);
-        this.#show([{ kind: 'restart', text: '' }]);
+        this.#enterRun(run, origin, left);
         for (const notice of early) this.#receive(notice);
         this.#changed();
         return true;
       },
       (error: unknown) => {
-        next.close();
-        if (this.#starting !== next) return false;
-        this.#starting = undefined;
-        this.start = undefined;
-        if (this.status !== undefined) this.status = { ...this.status, phase: 'ready' };
-        this.complain(error);
+        if (this.#starting === next) {
+          this.#endStart();
+          this.complain(error);
+        }
         return false;
       },
     );
@@ -319,21 +296,102 @@ export class Session {
     return started;
   }
 
+  /** The old cluster goes on. */
+  #endStart(): void {
+    if (this.#starting === undefined) {
+      return;
+    }
+    this.#starting.close();
+    this.#starting = undefined;
+    this.start = undefined;
+    this.status = this.#reported;
+    this.#changed();
+  }
+
+  /** @param left the run that was shown before */
+  #enterRun({ id, recording, screen }: KeptRun, origin: Origin, left: KeptRun | undefined): void {
+    this.replayUntilUs = screen.untilUs;
+    this.#isTouched = false;
+    this.#hasWarned = false;
+    this.#hasFiles = origin === 'kept' || origin === 'rewound';
+    this.#untyped = origin === 'kept' ? (screen.line ?? '') : '';
+    if (origin === 'new') {
+      this.newRuns++;
+    }
+    if (left !== undefined) {
+      this.moves++;
+    }
+    this.#show([{ kind: 'restart', text: '' }]);
+    if (left !== undefined && left.id !== id) {
+      // A run in which the user has only started its experiment is not worth a message.
+      const hasWork = left.recording.actions.some(([, { kind }]) => kind !== 'experiment');
+      const text = `This is ${origin === 'new' ? 'a new' : 'another'} cluster. Your earlier run is kept.`;
+      this.toast = hasWork ? { text, tone: 'idle', earlierRun: left } : undefined;
+    }
+    if (origin === 'link') {
+      this.#adopt(recording);
+    }
+    if (origin !== 'rewound') {
+      this.#offerChapter(screen.link);
+    }
+  }
+
+  /** Takes a link's files, and says where the page differs from what its sender saw. */
+  #adopt(recording: Recording): void {
+    const names = [...this.files.adopt(recording)];
+    this.linkedFile = names.at(-1)?.[1];
+    const notes = names
+      .filter(([wanted, given]) => wanted !== given)
+      .map(([wanted, given]) => `The editor has this link’s ${wanted} as ${given}, beside your own.`);
+    if (recording.version !== WHERRY_VERSION) {
+      notes.unshift(`This link is from Wherry ${recording.version}. In ${WHERRY_VERSION} its run may differ.`);
+    }
+    if (notes.length > 0) {
+      this.say(notes.join(' '), 'busy');
+    }
+  }
+
+  #restoreLine(): void {
+    if (this.#untyped === '' || this.#terminal === undefined || this.status?.phase !== 'ready') {
+      return;
+    }
+    const keys = this.#untyped.replaceAll('\n', '\r');
+    this.#untyped = '';
+    this.#terminal.input(ERASE_LINE_KEYS + keys);
+  }
+
+  #noteAction(recording: Recording): void {
+    const isStored = this.#history.noteAction(recording);
+    if (!isStored && !this.#hasWarned) {
+      this.#hasWarned = true;
+      this.say('This browser does not store the run, so a reload has only what the address bar has.', 'busy');
+    }
+    void this.#updateLink();
+  }
+
   #receive(notice: Notice): void {
     if (notice.kind === 'starting') return;
+    if (notice.kind === 'action') {
+      this.#noteAction(notice.recording);
+      return;
+    }
     if (notice.kind === 'file') {
       if (!notice.isReplayed || !this.#hasFiles) this.files.take(notice);
       this.#notify();
       return;
     }
     if (notice.kind === 'failure') {
-      this.#hasFailed = true;
       this.say(`The cluster has stopped: ${notice.message}`, 'bad');
       return;
     }
     if (notice.status.phase !== this.status?.phase) this.changes++;
+    this.#reported = notice.status;
     this.status = this.#starting === undefined ? notice.status : { ...notice.status, phase: 'starting' };
+    if (this.#isTouched && notice.status.nowUs > (this.run?.screen.untilUs ?? 0)) {
+      this.keep({ untilUs: notice.status.nowUs });
+    }
     if (notice.output.length > 0) this.#show(notice.output);
+    this.#restoreLine();
     this.#notify();
   }
 
@@ -346,30 +404,12 @@ export class Session {
     this.#unshown = [...this.#unshown, ...output].slice(-UNSHOWN_MAX);
   }
 
-  #writeUrl(run: string): void {
-    const ofConsole = [...new URLSearchParams(location.hash.slice(1))].filter(([key]) => isOfConsole(key));
-    const fragment = [run, String(new URLSearchParams(ofConsole))].filter(Boolean).join('&');
-    history.replaceState(this.#mark, '', fragment === '' ? location.pathname + location.search : `#${fragment}`);
-    this.#linked = runInUrl();
-  }
-
   #changed(): void {
     this.changes++;
     this.#notify();
   }
 
   #notify(): void {
-    const { status, replayUntilUs, prediction, chapter } = this;
-    const untilUs = this.#isTouched && status !== undefined ? Math.max(replayUntilUs, status.nowUs) : replayUntilUs;
-    if (this.#current !== undefined) keepScreen(this.#mark, { untilUs, prediction, chapter });
     for (const listener of this.listeners) listener();
   }
-}
-
-const isOfConsole = (key: string): boolean => FRAGMENT_KEYS.some((each) => each === key);
-
-/** Without the console's selection and moment, which Back and Forward change. */
-function runInUrl(): string {
-  const values = [...new URLSearchParams(location.hash.slice(1))];
-  return String(new URLSearchParams(values.filter(([key]) => !isOfConsole(key))));
 }

@@ -1,4 +1,4 @@
-// A reload loses nothing, and the map, the terminal and the text show one moment.
+// Back, Forward and a reload lose nothing, and the map, the terminal and the text show one moment.
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { startSite } from './site.ts';
 
@@ -74,6 +74,97 @@ test('a reload keeps the moment after a skip, on the slider, and after going bac
   await reload();
   expect(await clock()).toBe(past);
   expect((await share()).link).not.toContain('atMs');
+});
+
+test('Back and Forward change the selection and not the run, also after a reload and after going back in time', async () => {
+  const { page, enter, press, shows, reload, slideBack } = await visit();
+  const selects = (name) => shows('.inspector h2', name);
+  await page.locator('[data-id="nodes//node-1"]').first().click();
+  await page.locator('[data-id="nodes//node-2"]').first().click();
+  await selects('node-2');
+  await press('Kill node');
+  await enter('scale deployment echo --replicas 5; sleep 2; echo do"ne"', 'done');
+  await reload();
+  await page.goBack();
+  await selects('node-1');
+  await page.goBack();
+  await reload();
+  await shows('.fault', 'node-2');
+  await shows('.xterm-rows', 'scaled');
+  await page.goForward();
+  await selects('node-1');
+  await page.goForward();
+  await selects('node-2');
+
+  await slideBack(10);
+  await press('Go back to here');
+  await page.locator('main.past').waitFor({ state: 'detached' });
+  await shows('.time-notice', 'Time is paused');
+  await press('Play');
+  await page.keyboard.press('Escape');
+  await enter('create namespace later', 'later created');
+  await page.goBack();
+  await page.goBack();
+  await selects('node-1');
+  await reload();
+  await shows('.xterm-rows', 'later created');
+});
+
+test('Back returns to a run with the values of its Secret, and Forward to the one after it', async () => {
+  const { page, enter, press, shows } = await visit();
+  await enter('create secret generic db --from-literal=user=postgres', 'db created');
+  await page.locator('[data-id="nodes//node-1"]').first().click();
+  await press('New cluster');
+  await shows('.toast', 'earlier run is kept');
+  await enter('create namespace second', 'second created');
+  await page.goBack();
+  await shows('.xterm-rows', 'user=postgres');
+  await shows('.inspector h2', 'node-1');
+  await page.goForward();
+  await shows('.xterm-rows', 'second created');
+});
+
+test('a reload keeps what is typed at the prompt, and into the editor of a command', async () => {
+  const { page, enter, press, shows, reload } = await visit();
+  await enter('kubectl edit deployment echo', 'edit deployment');
+  await shows('.cm-content', 'Please edit the object below');
+  await page.keyboard.press('Control+Home');
+  await page.locator('.cm-content').pressSequentially('# typed ');
+  await page.reload();
+  await shows('.cm-content', '# typed ');
+  await press('Cancel');
+  await press('Play');
+  await shows('.xterm-rows', /cancelled.*\$\s*$/);
+  await enter('cat <<EOF\nfirst line', /first line\s*>/);
+  await page.keyboard.type('second');
+  await reload();
+  await shows('.xterm-rows', /cat <<EOF\s*> first line\s*> second\s*$/);
+});
+
+test('a link opens the text that its sender has applied, and says where it is', async () => {
+  const { page, press, shows, share } = await visit();
+  await press('Editor');
+  await write(page, configMap('mine'));
+  await press('Apply');
+  await shows('.xterm-rows', 'configmap/mine created');
+  const stranger = await visit(new URL((await share()).link).hash);
+  await stranger.shows('.toast', 'echo.yaml as echo-2.yaml');
+  await stranger.press('Editor');
+  await stranger.shows('.cm-content', 'name: mine');
+});
+
+test('a cluster whose script does not load leaves the one that runs, and says so', async () => {
+  const { page, enter, press, shows } = await visit();
+  const script = site.files.get('worker.js');
+  site.files.delete('worker.js');
+  onTestFinished(() => {
+    site.files.set('worker.js', script);
+  });
+  await press('New cluster');
+  await shows('.toast', 'Cannot start a cluster');
+  await enter('get deployment echo', '3/3');
+  expect(await page.locator('.toast').textContent()).not.toContain('stopped');
+  expect(site.mishaps.splice(0)).toContainEqual(expect.stringContaining('worker.js'));
 });
 
 test('a command brings the map back from the past', async () => {

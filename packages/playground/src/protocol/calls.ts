@@ -35,8 +35,7 @@ export interface Calls {
   complete(line: string, files: readonly string[]): Promise<readonly string[]>;
   /** What the editor marks in a file. */
   fileProblems(name: string, text: string): Promise<readonly FileProblem[]>;
-  recording(): Promise<Recording>;
-  /** The same without the values of Secrets, for a link. */
+  /** The recording without the values of Secrets, for a link. */
   sharedRecording(): Promise<Recording>;
   /** The run as an experiment file. */
   experimentFile(): Promise<string>;
@@ -78,6 +77,8 @@ export type FromWorker =
   | { readonly kind: 'refusal'; readonly id: number; readonly message: string }
   | { readonly kind: 'status'; readonly status: RunStatus; readonly output: readonly Output[] }
   | { readonly kind: 'starting'; readonly progress: StartProgress }
+  /** The user's action is recorded. Its result may come much later. */
+  | { readonly kind: 'action'; readonly recording: Recording }
   | ({ readonly kind: 'file' } & FileChange)
   /** The run cannot go on. */
   | { readonly kind: 'failure'; readonly message: string };

@@ -24,6 +24,8 @@ export interface RunHost {
   readonly nextTurn: NextTurn;
   readonly write: (output: Output) => void;
   readonly onFile?: (change: FileChange) => void;
+  /** Gets the recording as soon as it has a new action of the user. */
+  readonly onAction?: (recording: Recording) => void;
   /** Those of the site's course. */
   readonly courseFiles?: CourseFiles | undefined;
 }
@@ -149,6 +151,7 @@ export class Run {
     if (this.#done >= ACTIONS_MAX || characters > ACTION_CHARACTERS_MAX)
       throw new Error('A run holds at most 10,000 actions and 16 MiB of them. Start a new cluster.');
     this.#actions.splice(this.#done, Infinity, [this.nowUs, action]);
+    this.#host.onAction?.(this.recording);
     this.shell.isReplayed = false;
     return this.#take(action);
   }

@@ -2,6 +2,7 @@
 import { type Clock, sleepOn } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { Call, FileChange, FromWorker, Output } from '../protocol/calls.ts';
+import type { Recording } from '../protocol/recording.ts';
 import { Player } from '../run/player.ts';
 import { nextTurn } from './next-turn.ts';
 
@@ -48,7 +49,9 @@ function dropOldOutput(): void {
 
 const onFile = (change: FileChange): void => scope.postMessage({ kind: 'file', ...change });
 
-const player = new Player({ nextTurn, write, onFile }, clock, (error) =>
+const onAction = (recording: Recording): void => scope.postMessage({ kind: 'action', recording });
+
+const player = new Player({ nextTurn, write, onFile, onAction }, clock, (error) =>
   scope.postMessage({ kind: 'failure', message: messageOf(error) }),
 );
 
