@@ -15,8 +15,8 @@ const ignore: OnValue = () => undefined;
 const MAY_HAVE_VALUES = /secret|token|password|\bConfig\b/i;
 /** A parameter, a saved value or a variable says where a value comes from, and is none. */
 const PLACEHOLDER = /^(\{\{ *[\w-]+ *\}\}|\$[({]?\w+[)}]?)$/;
-/** A word of a command line, in which quotes may begin anywhere. */
-const WORD = /(?:"[^"]*"|'[^']*'|[^\s"'])+/g;
+/** A word of a command line, in which quotes and a shell's `$(…)` may begin anywhere. */
+const WORD = /(?:"[^"]*"|'[^']*'|\$\([^)]*\)|[^\s"'])+/g;
 const CREDENTIAL_FLAG = /^(--(?:docker-)?password|--token|--exec-env(?:=[^=]*)?)(?:=(.*))?$/s;
 const VALUE_FLAG = /^(--from-literal(?:=[^=]*)?|-p|--patch|--for=jsonpath=\{\.data[^}]*\})(?:=(.*))?$/s;
 /** The ID before the dot is public. */
@@ -192,19 +192,19 @@ export function redactParameters<T>(
  * A file of YAML or JSON without the values of its Secrets. One that has any is written anew, without its comments.
  * @returns undefined if it cannot be parsed, and may have some
  */
-export function redactFile(text: string): string | undefined {
+export function redactFile(text: string, onValue = ignore): string | undefined {
   const documents = MAY_HAVE_VALUES.test(text) ? documentsIn(text) : [];
   if (documents === undefined) {
     return /secret/i.test(text) ? undefined : text;
   }
-  const redacted = documents.map(redactWholeDocument);
+  const redacted = documents.map((document) => redactWholeDocument(document, onValue));
   const isSame = JSON.stringify(redacted) === JSON.stringify(documents);
   return isSame ? text : redacted.map((document) => toYaml(document)).join('---\n');
 }
 
-function redactWholeDocument(document: unknown): unknown {
+function redactWholeDocument(document: unknown, onValue: OnValue): unknown {
   const { hasValues, parameters } = secretInputsOf(document);
-  const redacted = redactDocument(document);
+  const redacted = redactDocument(document, onValue);
   if (!hasValues || !isObject(redacted)) {
     return redacted;
   }
