@@ -2,15 +2,21 @@
 import { facts, type Resource, type SchemaNode } from '@wherry/api';
 import { isObject, suggest } from '@wherry/formats';
 
+interface FieldProblem {
+  /** The keys and indexes that lead to the field. */
+  readonly path: readonly (string | number)[];
+  readonly text: string;
+}
+
 const schemaOf = ({ group, version, kind }: Resource): SchemaNode | undefined => facts.ofKind(group, version, kind);
 
 /** @returns why no object of the resource can ever contain these fields, or lack them for a reason; undefined if one can */
 export function containsProblem(resource: Resource, contains: object): string | undefined {
-  return problemIn(schemaOf(resource), contains, resource.kind, true);
+  return problemIn(schemaOf(resource), contains, resource.kind, true)?.text;
 }
 
 /** @returns the first field that the kind does not have. The API server judges the values */
-export function unknownField(resource: Resource, object: object): string | undefined {
+export function unknownField(resource: Resource, object: object): FieldProblem | undefined {
   return problemIn(schemaOf(resource), object, resource.kind, false);
 }
 
@@ -34,7 +40,7 @@ function problemIn(
   value: unknown,
   place: string,
   checksTypes: boolean,
-): string | undefined {
+): FieldProblem | undefined {
   if (node === undefined || node.type === 'any' || value === null) {
     return undefined;
   }
@@ -43,12 +49,12 @@ function problemIn(
   if (!jsonTypes[node.type].includes(type)) {
     const advice = wanted === 'string' ? ': put it in quotes' : '';
     return checksTypes
-      ? `${place} is a ${wanted}, so it never is the ${type} ${JSON.stringify(value)}${advice}`
+      ? { path: [], text: `${place} is a ${wanted}, so it never is the ${type} ${JSON.stringify(value)}${advice}` }
       : undefined;
   }
   for (const [key, item] of typeof value === 'object' ? Object.entries(value) : []) {
     if (node.type === 'object' && !node.isOpen && !node.fields.has(key) && !key.includes('{{')) {
-      return `${place} has no field "${key}"${suggest(key, [...node.fields.keys()])}`;
+      return { path: [key], text: `${place} has no field "${key}"${suggest(key, [...node.fields.keys()])}` };
     }
     const problem = problemIn(
       childOf(node, key),
@@ -57,7 +63,7 @@ function problemIn(
       checksTypes,
     );
     if (problem !== undefined) {
-      return problem;
+      return { ...problem, path: [node.type === 'array' ? Number(key) : key, ...problem.path] };
     }
   }
   return undefined;

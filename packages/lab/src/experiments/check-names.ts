@@ -136,7 +136,7 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
       const resource = all.find((each) => each.kind === kind && groupVersion(each) === apiVersion);
       // Another cluster may know more fields.
       const mustPass = isSized && step.kind === 'apply' && !step.fails && step.optional !== true;
-      refuse(mustPass && resource ? unknownField(resource, object) : undefined, at);
+      refuse(mustPass && resource ? unknownField(resource, object)?.text : undefined, at);
     }
   };
   mapAll([...placedSteps(experiment.steps)], ({ step, path }) => checkStep(step, path));

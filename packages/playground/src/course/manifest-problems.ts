@@ -22,7 +22,7 @@ interface Document {
   readonly lines: string[];
 }
 
-function documentsOf(text: string): readonly Document[] {
+export function documentsOf(text: string): readonly Document[] {
   const documents: Document[] = [{ firstLine: 1, lines: [] }];
   for (const [index, line] of text.split(/\r?\n/).entries()) {
     if (/^---(\s|#|$)/.test(line)) documents.push({ firstLine: index + 1, lines: [line.slice(3)] });
