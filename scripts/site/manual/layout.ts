@@ -37,7 +37,7 @@ export function layout({ version, topics, pages }: Manual, { path, title, html, 
     return page === undefined ? '' : link(page, ` rel="${rel}"`);
   };
   // Pagefind indexes only pages with this mark.
-  const kind = pages.has(path) ? 'data-pagefind-body' : 'class="source"';
+  const kind = pages.has(path) ? `data-pagefind-body${weightOf(path)}` : 'class="source"';
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -68,6 +68,9 @@ Wherry ${version} · <a href="${url('LICENSE.txt')}">Licence</a> ·
 </html>
 `;
 }
+
+/** A search finds the users' pages before the notes on design and tests, which are short and so would rank higher. */
+const weightOf = (path: string): string => (/^(packages|tests)\//.test(path) ? ' data-pagefind-weight="0.2"' : '');
 
 function contents(headings: readonly Heading[]): string {
   const levelMax = headings.length > CONTENTS_MAX ? 2 : 3;

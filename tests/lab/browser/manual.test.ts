@@ -20,6 +20,8 @@ test("the manual's search and sidebar work below a subpath, at a phone's width, 
 
   await page.goto(`${base}docs/`);
   await page.keyboard.press('Control+k');
+  await page.locator('dialog input:focus').fill('NetworkPolicy');
+  expect(await page.locator('dialog a').first().getAttribute('href')).toMatch(/use\/networking\.html/);
   await page.locator('dialog input:focus').fill('pre-vote');
   await page.locator('dialog a[href$="3-return.html"]').first().click();
   await page.waitForURL(`${base}docs/learn/course/3-return.html*`);
