@@ -56,6 +56,6 @@ function daemonTable({ daemons, columns = [] }: ClusterStatus): StatusTable {
 }
 
 function rowOf({ name, kind, pid, state, healthy, leader, addresses }: DaemonStatus): readonly string[] {
-  const problem = state === 'gone' ? 'gone' : 'unhealthy';
+  const problem = state === 'running' ? 'unhealthy' : state;
   return [name, kind, String(pid || '-'), healthy ? 'healthy' : problem, leader ? 'yes' : '', addresses.join(',')];
 }

@@ -80,6 +80,13 @@ describe('runCommand', () => {
     await wherry('fault clear --all');
   });
 
+  it('reports a paused daemon as paused', async () => {
+    cluster.process('scheduler').pause();
+    const { stdout } = await wherry('status');
+    cluster.process('scheduler').resume();
+    expect(stdout).toMatch(/scheduler-1 .* paused/);
+  });
+
   it('reports a daemon that has just been started as unhealthy', async () => {
     cluster.process('apiserver').kill();
     cluster.process('apiserver').start();
