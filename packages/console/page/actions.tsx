@@ -23,7 +23,10 @@ export function FaultRow({ fault: { id, text, owner, endsAtMs } }: { fault: Faul
       <b class="name">{text}</b>
       {view.past === undefined && (
         <>
-          <span class="soft figures">ends in {left}</span>
+          <span class="soft figures" title="Until it ends">
+            <span class="ends-in">ends in </span>
+            {left}
+          </span>
           <Act path="undo" body={{ id }}>
             Undo
           </Act>
@@ -211,7 +214,7 @@ export function ObjectActions({ item, related }: { item: Item; related: readonly
           {isProbed ? 'Stop requests' : 'Send requests'}
         </Act>
         <span class="soft">
-          {hasNodePort ? `${probeRate} a second, to the first node’s NodePort` : 'needs a NodePort'}
+          {hasNodePort ? `${probeRate} a second, to the NodePort of the first node that is up` : 'needs a NodePort'}
         </span>
       </div>
     </div>

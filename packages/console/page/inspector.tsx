@@ -45,7 +45,9 @@ function Title(props: { kind: string; name: string; status: string; tone: Tone; 
 
 function DaemonDetails({ daemon }: { daemon: DaemonView }) {
   const { name, kind, raft } = daemon;
-  const load = usePage().view.load?.find((history) => history.daemon === name);
+  const { view } = usePage();
+  const load = view.load?.find((history) => history.daemon === name);
+  const atMs = view.past?.atMs === undefined ? undefined : Math.floor(view.past.atMs);
   const stateOf = (index: number): string => {
     if (index > (raft?.committed ?? 0)) return 'not committed';
     return index > (raft?.applied ?? 0) ? 'committed' : 'applied';
@@ -74,7 +76,8 @@ function DaemonDetails({ daemon }: { daemon: DaemonView }) {
           ))}
         </table>
       )}
-      <Sections path={query('daemon-log', { key: name })} everyMs={LOG_EVERY_MS} />
+      {view.past !== undefined && atMs === undefined && <p class="soft">As of now: this revision has no time.</p>}
+      <Sections path={query('daemon-log', { key: name, atMs })} everyMs={LOG_EVERY_MS} />
     </>
   );
 }

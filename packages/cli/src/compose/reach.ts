@@ -71,16 +71,17 @@ export class Ports {
 
 /** Where the nodes' addresses are out of reach, a container of the control plane sends the users' requests. */
 export function reachService(project: Project, directly: Cluster['reach']): Cluster['reach'] {
-  return async (name, client) => {
+  return async (name, client, lost) => {
     const sender = (await project.services()).find(({ role, state }) => role === 'store' && state === 'running');
     if (sender === undefined) {
       throw new Failure(`Cannot reach Service ${name}: no container of the store runs`);
     }
     if (isOnThisHost(sender)) {
-      return directly(name, client);
+      return directly(name, client, lost);
     }
-    const script = `timeout ${VISIT_SECONDS_MAX} busybox wget -Y off -qO- ${quoted(await nodePortUrl(client, name))}`;
+    const url = await nodePortUrl(client, name, lost);
     return async (signal) => {
+      const script = `timeout ${VISIT_SECONDS_MAX} busybox wget -Y off -qO- ${quoted(url())}`;
       const { code, output } = await project.run(sender, script).catch(() => ({ code: 1, output: '' }));
       return code === 0 && !signal.aborted ? output.slice(0, ANSWER_CHARACTERS_MAX) : undefined;
     };

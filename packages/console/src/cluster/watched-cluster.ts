@@ -8,8 +8,10 @@ import {
   type DaemonState,
   followLogs,
   historyText,
+  type LostNodes,
   objectHistory,
   parseFaultFlags,
+  parseLogEvent,
   readLogs,
   type TimelineEvent,
   type Visit,
@@ -80,15 +82,26 @@ export class WatchedCluster {
    * @param service `namespace/name`
    * @throws Error if there is no way to send it a request
    */
-  reach(service: string, client: ApiClient): Promise<Visit> {
-    return this.#cluster.reach(service, client);
+  reach(service: string, client: ApiClient, lost: LostNodes): Promise<Visit> {
+    return this.#cluster.reach(service, client, lost);
   }
 
-  async daemonLog(name: string): Promise<string> {
+  /** @param untilMs a past time, up to which the lines are wanted */
+  async daemonLog(name: string, untilMs?: number): Promise<string> {
     requireDaemon(await this.#cluster.daemons(), name);
     const log = (await this.#cluster.logs()).find(({ member, isAudit }) => member === name && !isAudit);
-    const read = await log?.tail(LOG_LINES);
-    return read?.lines.join('\n') ?? `The log of ${name} is out of reach.`;
+    if (log === undefined) {
+      return `The log of ${name} is out of reach.`;
+    }
+    if (untilMs === undefined) {
+      return (await log.tail(LOG_LINES)).lines.join('\n');
+    }
+    const { lines } = await log.tail(HISTORY_LINES);
+    const end = lines.findLastIndex((line) => (parseLogEvent(name, line)?.atMs ?? Number.POSITIVE_INFINITY) <= untilMs);
+    if (end === -1) {
+      return `The log of ${name} has no line from before that time.`;
+    }
+    return lines.slice(Math.max(0, end + 1 - LOG_LINES), end + 1).join('\n');
   }
 
   /** @param isServed false if the API cannot return the object now */

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { ActivityLog } from './activity-log.ts';
 import { DaemonSamples } from './daemon-samples.ts';
+import { News } from './news.ts';
+import { OutageLog } from './outage-log.ts';
 import { RevisionTimes } from './revision-times.ts';
 
 test('gives each revision the earliest time known, whatever the order of the notes', () => {
@@ -68,4 +70,33 @@ test("reports only the first of several warnings, and keeps a person's change be
   expect(log.rows(Infinity).at(-1).text).toBe('alice: patch');
   expect(log.rows(7)[1]).toMatchObject({ text: 'x', repeats: { total: 1, lastMs: 7 } });
   expect(log.rows(6)[1]).not.toHaveProperty('repeats');
+});
+
+test('servers that the cluster no longer lists are down, unless others of their kind are left', () => {
+  const log = new OutageLog(() => undefined);
+  const sample = (atMs, ...names) => {
+    const daemons = names.map((name) => ({ name, kind: name.replace(/-\d$/, ''), state: 'running' }));
+    log.noteDaemons(atMs, daemons);
+  };
+  sample(1, 'store-1', 'store-2', 'apiserver-1', 'dns');
+  sample(2, 'store-1', 'apiserver-1');
+  sample(3, 'store-1');
+  sample(4);
+  sample(5, 'store-1', 'apiserver-1');
+  expect(log.all).toMatchObject([
+    { what: 'apiserver-1 down', fromMs: 3, toMs: 5 },
+    { what: 'store-1 down', fromMs: 4, toMs: 5 },
+  ]);
+});
+
+test('news has the last state of each subject, and a detail only if there is nothing else', () => {
+  const news = new News();
+  news.add({ text: 'A log line', isDetail: true });
+  expect(news.since(0)).toBe('A log line.');
+  for (const text of ['a is Pending', 'b is gone', 'a is Running']) {
+    news.add({ text, subject: text[0] });
+  }
+  news.add({ text: 'The endpoints have changed', isDetail: true });
+  expect(news.since(0)).toBe('a is Running. b is gone.');
+  expect(news.since(4)).toBe('The endpoints have changed.');
 });

@@ -3,6 +3,8 @@ import type { DaemonView, FaultView } from '../view/view.ts';
 import { makeRoom } from './sorted.ts';
 
 const OUTAGES_MAX = 500;
+/** A cluster may lose single ones of these daemons for good, but not all. */
+const SERVER_KINDS = ['store', 'apiserver'];
 
 /** `toMs` is infinite while it lasts. */
 export interface SeenOutage extends Outage {
@@ -17,6 +19,8 @@ export class OutageLog {
   readonly all: SeenOutage[] = [];
   readonly #onChange: (text: string) => void;
   #faultsSeenMs = 0;
+  /** The servers of each kind, when the cluster last listed any. */
+  readonly #servers = new Map<string, readonly DaemonView[]>();
 
   constructor(onChange: (text: string) => void) {
     this.#onChange = onChange;
@@ -39,13 +43,26 @@ export class OutageLog {
   /** @param lastMs when the daemons were sampled before */
   noteDaemons(lastMs: number, daemons: readonly DaemonView[]): void {
     const explained = this.all.flatMap(({ fault, members, toMs }) => (fault && toMs >= lastMs ? members : []));
-    const down = daemons.filter(({ name, state }) => state !== 'running' && !explained.includes(name));
+    const all = [...daemons, ...this.#stoppedServers(daemons)];
+    const down = all.filter(({ name, state }) => state !== 'running' && !explained.includes(name));
     const outages = down.map(({ name, state }) => {
       const kind = state === 'gone' ? 'down' : 'pause';
       const what = state === 'gone' ? `${name} down` : `${name} paused`;
       return { id: what, what, kind, members: [name], fromMs: lastMs, toMs: Number.POSITIVE_INFINITY };
     });
     this.#update(outages, ({ fault }) => (fault ? undefined : lastMs));
+  }
+
+  /** `down` and a restore stop the daemons in order, and the cluster then does not list them at all. */
+  #stoppedServers(daemons: readonly DaemonView[]): readonly DaemonView[] {
+    return SERVER_KINDS.flatMap((kind) => {
+      const listed = daemons.filter((daemon) => daemon.kind === kind);
+      if (listed.length > 0) {
+        this.#servers.set(kind, listed);
+        return [];
+      }
+      return (this.#servers.get(kind) ?? []).map((server): DaemonView => ({ ...server, state: 'gone' }));
+    });
   }
 
   /** @param endOf for an outage that is not among the current ones; undefined if it goes on */

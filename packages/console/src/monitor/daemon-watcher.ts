@@ -44,7 +44,7 @@ export class DaemonWatcher {
     this.activity = new ActivityLog(watching.limits.events);
     this.outages = new OutageLog((text) => {
       this.activity.endFolds();
-      watching.tell(text);
+      watching.tell({ text });
     });
   }
 
@@ -70,6 +70,15 @@ export class DaemonWatcher {
     this.outages.noteFaults(this.#clock.now(), this.#cluster.faults(), daemons);
   }
 
+  /** The nodes that a fault has taken away, or of whose daemons none runs. */
+  lostNodes(): ReadonlySet<string> {
+    const faults = this.outages.faultsAt(this.#clock.now());
+    const taken = faults.filter(({ kind }) => kind === 'kill-node' || kind === 'disconnect-node');
+    const byNode = Map.groupBy(this.samples.last?.daemons ?? [], ({ node = '' }) => node);
+    const off = [...byNode].filter(([, daemons]) => daemons.every(({ state }) => state === 'gone'));
+    return new Set([...taken.flatMap(({ targets }) => targets), ...off.map(([node]) => node)]);
+  }
+
   async #sample(): Promise<void> {
     const daemons = await this.#cluster.host.daemons();
     const lastMs = this.samples.last?.atMs ?? this.#clock.now();
@@ -77,7 +86,9 @@ export class DaemonWatcher {
     const change = this.samples.add(this.#clock.now(), daemons);
     this.noteFaults(daemons);
     this.outages.noteDaemons(lastMs, daemons);
-    if (change !== undefined) this.#watching.tell(change);
+    if (change !== undefined) {
+      this.#watching.tell({ text: change });
+    }
   }
 
   async #read(times: RevisionTimes, signal: AbortSignal): Promise<void> {
@@ -99,7 +110,9 @@ export class DaemonWatcher {
       for (const revision of event.wrote ?? []) times.note(Number(revision), event.atMs);
       this.countdowns.add(event);
       const row = this.activity.add(event);
-      if (row !== undefined) this.#watching.tell(`${row.lane}: ${row.text}`);
+      if (row !== undefined) {
+        this.#watching.tell({ text: `${row.lane}: ${row.text}`, isDetail: true });
+      }
     }
   }
 

@@ -116,8 +116,10 @@ export async function logs(monitor: Monitor, key: string): Promise<readonly Sect
   ];
 }
 
-export async function daemonLog({ cluster }: Monitor, daemon: string): Promise<Section> {
-  return { title: `Log of ${daemon}`, text: (await cluster.daemonLog(daemon)).split('\n').map(readable).join('\n') };
+export async function daemonLog({ cluster }: Monitor, daemon: string, untilMs?: number): Promise<Section> {
+  const until = untilMs === undefined ? '' : `, until ${new Date(untilMs).toISOString().slice(11, 19)} UTC`;
+  const lines = (await cluster.daemonLog(daemon, untilMs)).split('\n');
+  return { title: `Log of ${daemon}${until}`, text: lines.map(readable).join('\n') };
 }
 
 /** Shortens a JSON log record to its time, message and fields. Other lines stay as they are. */

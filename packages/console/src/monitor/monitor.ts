@@ -6,6 +6,7 @@ import { listed } from '@wherry/lab';
 import { type ConsoleHost, Refused } from '../cluster/console-host.ts';
 import { WatchedCluster } from '../cluster/watched-cluster.ts';
 import { SAMPLE_MS_MAX } from '../history/daemon-samples.ts';
+import { News, type NewsItem } from '../history/news.ts';
 import { countWhile } from '../history/sorted.ts';
 import { heartbeatsOf } from '../objects/heartbeats.ts';
 import { describeChange, type Journal } from '../objects/journal.ts';
@@ -49,8 +50,8 @@ export class Monitor {
   readonly daemons: DaemonWatcher;
   readonly traffic: TrafficWatcher;
   readonly experiments: ExperimentRunner;
+  readonly news = new News();
   readonly #stories: Stories;
-  #news = { count: 0, text: '' };
   #shown: { readonly journal: Journal; readonly version: string; readonly map: ObjectMap } | undefined;
 
   constructor(cluster: Cluster, host: ConsoleHost, client: ApiClient, clock: Clock) {
@@ -58,20 +59,14 @@ export class Monitor {
     this.host = host;
     this.client = client;
     this.clock = clock;
-    const tell = (text: string) => {
-      this.#news = { count: this.#news.count + 1, text };
-    };
+    const tell = (item: NewsItem) => this.news.add(item);
     const watching = { clock, tell, limits: host.simulation === undefined ? realLimits : simulatedLimits };
     this.objects = new ObjectWatcher(client, watching);
     this.daemons = new DaemonWatcher(this.cluster, watching);
-    this.traffic = new TrafficWatcher((service) => this.cluster.reach(service, client), watching);
+    const lostNodes = () => this.daemons.lostNodes();
+    this.traffic = new TrafficWatcher((service) => this.cluster.reach(service, client, lostNodes), watching);
     this.experiments = new ExperimentRunner(host);
     this.#stories = new Stories(this);
-  }
-
-  /** `count` grows with each new row of Activity, and each change of what the map shows. `text` tells the last. */
-  get news(): { readonly count: number; readonly text: string } {
-    return this.#news;
   }
 
   async run(signal: AbortSignal): Promise<void> {

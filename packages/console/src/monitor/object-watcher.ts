@@ -14,7 +14,7 @@ import { Refused } from '../cluster/console-host.ts';
 import { GapLog } from '../history/gap-log.ts';
 import { RevisionTimes } from '../history/revision-times.ts';
 import { makeRoom } from '../history/sorted.ts';
-import { type Change, hasHistory, Journal } from '../objects/journal.ts';
+import { type Change, hasHistory, Journal, subjectOf } from '../objects/journal.ts';
 import { mapChange, mapped } from '../objects/map.ts';
 import { type ObjectRecord, type Objects, toRecord } from '../objects/record.ts';
 import type { Watching } from './watching.ts';
@@ -167,7 +167,10 @@ export class ObjectWatcher {
     const onChange = (change: Change) => {
       this.times.note(change.revision, this.#clock.now());
       const text = mapChange(change);
-      if (text !== undefined) this.#watching.tell(text);
+      const { item, slice } = subjectOf(change);
+      if (text !== undefined) {
+        this.#watching.tell({ text, subject: item.key, isDetail: slice !== undefined });
+      }
     };
     return new Journal(revision, this.#watching.limits.characters, onChange);
   }
@@ -182,7 +185,7 @@ export class ObjectWatcher {
     }
     if (outage === undefined) return;
     outage.toMs = this.#clock.now();
-    this.#watching.tell('The API serves reads again');
+    this.#watching.tell({ text: 'The API serves reads again' });
   }
 
   #noteFailure(reason: string, askedMs: number): void {
@@ -192,7 +195,7 @@ export class ObjectWatcher {
     }
     makeRoom(this.outages, OUTAGES_MAX);
     this.outages.push({ reason, fromMs: askedMs, failedMs: this.#clock.now(), toMs: Number.POSITIVE_INFINITY });
-    this.#watching.tell('The console’s reads fail');
+    this.#watching.tell({ text: 'The console’s reads fail' });
   }
 
   /**

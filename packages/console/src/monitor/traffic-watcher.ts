@@ -61,7 +61,9 @@ export class TrafficWatcher {
       times.push(sentMs);
       if (traffic.visits.length >= this.settings.recent) traffic.visits.shift();
       const isFailing = answer === undefined || traffic.visits.some((each) => each.answer === undefined);
-      if (isFailing !== wasFailing) this.#tell(`Requests to ${name} ${isFailing ? 'fail' : 'are answered again'}`);
+      if (isFailing !== wasFailing) {
+        this.#tell({ text: `Requests to ${name} ${isFailing ? 'fail' : 'are answered again'}` });
+      }
       wasFailing = isFailing;
       return answer;
     };

@@ -1,4 +1,5 @@
 import type { Clock } from '@wherry/daemon';
+import type { NewsItem } from '../history/news.ts';
 
 /** How much history is kept, and how much the console asks of the cluster. */
 interface Limits {
@@ -34,5 +35,5 @@ export interface Watching {
   readonly clock: Clock;
   readonly limits: Limits;
   /** Reports something that the page would show. */
-  tell(text: string): void;
+  tell(item: NewsItem): void;
 }

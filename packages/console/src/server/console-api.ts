@@ -32,17 +32,20 @@ function route<Input>(required: object, optional: object, answer: (monitor: Moni
 }
 
 const past = { revision: { type: 'integer', minimum: 1 } };
+const time = { atMs: { type: 'integer' } };
 const keyed = (answer: (monitor: Monitor, query: Query) => unknown) => route({ key: text }, past, answer);
 
 const reads: Readonly<Record<string, Route>> = {
-  view: route<{ revision?: number; atMs?: number }>({}, { ...past, atMs: { type: 'integer' } }, (monitor, query) =>
+  view: route<{ revision?: number; atMs?: number }>({}, { ...past, ...time }, (monitor, query) =>
     monitor.view(query.revision, query.atMs),
   ),
   search: keyed((monitor, { key, revision }) => search(monitor, key, revision)),
   object: keyed((monitor, { key, revision }) => inspect(monitor, key, revision)),
   logs: keyed((monitor, { key }) => logs(monitor, key)),
   why: keyed(async (monitor, { key }) => [await why(monitor, key)]),
-  'daemon-log': keyed(async (monitor, { key }) => [await daemonLog(monitor, key)]),
+  'daemon-log': route<{ key: string; atMs?: number }>({ key: text }, time, async (monitor, { key, atMs }) => [
+    await daemonLog(monitor, key, atMs),
+  ]),
   experiments: route({}, past, ({ host }) => host.experiments()),
 };
 

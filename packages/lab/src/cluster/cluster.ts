@@ -16,7 +16,7 @@ import type { PacketLoss } from '../faults/packet-loss.ts';
 import type { PodStep } from '../faults/plan.ts';
 import type { FaultPlan, Faults } from '../faults/record.ts';
 import type { FaultRequest } from '../faults/request.ts';
-import type { Visit } from '../load/traffic.ts';
+import type { LostNodes, Visit } from '../load/traffic.ts';
 import type { Need } from '../members/capabilities.ts';
 import type { DaemonState, Member } from '../members/member.ts';
 import type { DaemonLog } from '../record/daemon-log.ts';
@@ -65,7 +65,7 @@ export interface Cluster {
    * @param service `namespace/name`
    * @throws Error if they cannot
    */
-  reach(service: string, client: ApiClient): Promise<Visit>;
+  reach(service: string, client: ApiClient, lost: LostNodes): Promise<Visit>;
   /** A serving certificate, its key and its new CA, as PEM. */
   certificate(dnsName: string): Promise<{ readonly cert: string; readonly key: string; readonly ca: string }>;
 

@@ -10,6 +10,9 @@ const RECENT = 20;
 /** Sends one request to an application. Resolves to the start of its answer, or to undefined if it failed or was aborted. */
 export type Visit = (signal: AbortSignal) => Promise<string | undefined>;
 
+/** Gives the nodes that have no power or no network now. */
+export type LostNodes = () => ReadonlySet<string>;
+
 /** One request to the application. */
 export interface TrafficRequest {
   readonly sentMs: number;

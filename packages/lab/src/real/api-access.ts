@@ -23,7 +23,7 @@ export function apiAccess(
       }
       return reloadingTransport(connection, clock);
     },
-    reach: async (service, client) => httpVisit(await nodePortUrl(client, service)),
+    reach: async (service, client, lost) => httpVisit(await nodePortUrl(client, service, lost)),
     certificate: (dnsName) => serviceCertificate(dnsName, clock.now()),
   };
 }

@@ -18,7 +18,7 @@ test('traffic counts errors and broken answers as failures, and forgets them aft
   const server = createServer((request, response) => (bad.shift() ?? good)(request, response));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const traffic = new Traffic(
-    withoutTimeout(httpVisit(`http://127.0.0.1:${(server.address() as AddressInfo).port}`)),
+    withoutTimeout(httpVisit(() => `http://127.0.0.1:${(server.address() as AddressInfo).port}`)),
     systemClock,
   );
   onTestFinished(async () => {

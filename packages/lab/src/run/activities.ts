@@ -52,6 +52,8 @@ export class Activities {
   readonly ledBefore = new Map<string, string>();
   readonly #options: ActivityOptions;
   readonly #loader: Loader;
+  /** By a command, and not by a fault. */
+  readonly #killedNodes = new Set<string>();
   /** How to stop what is active, by step name or fault ID. A fault returns the time of its end. */
   readonly #active = new Map<string, () => Promise<number> | Promise<void>>();
 
@@ -111,7 +113,7 @@ export class Activities {
     if (this.traffic.has(name)) throw new Error(`there is traffic called "${name}" already`);
     try {
       const entry = this.#loader.entryFor(service);
-      const visit = await cluster.reach(entry ?? service, client);
+      const visit = await cluster.reach(entry ?? service, client, () => this.lostNodes().union(this.#killedNodes));
       const isAnswered = async () => (await withTimeout(clock, VISIT_MS_MAX, visit)) !== undefined;
       const endMs = clock.now() + FIRST_ANSWERS_MS_MAX;
       while (entry !== undefined && !(await isAnswered())) {
@@ -125,6 +127,16 @@ export class Activities {
       this.noTraffic.set(name, messageOf(error));
       this.startNothing(name);
       throw error;
+    }
+  }
+
+  /** @param command one that has succeeded */
+  noteCommand(command: string): void {
+    const [, verb, node = ''] = /^node (kill|start) +(\S+)/.exec(command) ?? [];
+    if (verb === 'kill') {
+      this.#killedNodes.add(node);
+    } else {
+      this.#killedNodes.delete(node);
     }
   }
 

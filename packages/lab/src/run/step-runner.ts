@@ -232,6 +232,7 @@ export class StepRunner {
         break;
       case 'run':
         this.#save(step.saveAs, await runAndMatch(step, cluster, attempt), attempt);
+        this.activities.noteCommand(step.command);
         break;
       case 'clients':
         await this.activities.startClients(name, step.request);

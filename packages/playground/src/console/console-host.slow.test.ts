@@ -49,13 +49,27 @@ it('answers every GET while time is paused, and runs the same whether or not it 
       await cluster.advance(1_000);
       for (const path of asked) await get(path);
     }
-    return { get, outcome: [cluster.world.trace.hash, cluster.world.random.next(), monitor.news] };
+    return { get, outcome: [cluster.world.trace.hash, cluster.world.random.next(), monitor.news.count] };
   };
   const { get, outcome } = await run(paths);
   expect(outcome).toEqual((await run([])).outcome);
   expect((await get('logs?key=pods/default/web'))[0].text).toContain('"msg":"listening"');
   expect((await get('why?key=pods/default/web'))[0].text).toContain('create pods/default/web');
   await expect(get('view?revision=99999')).rejects.toMatchObject({ statusCode: 404 });
+});
+
+it("gives a daemon's log up to a past time", async () => {
+  const { cluster, get, post } = await start();
+  const atMs = Math.floor(cluster.world.clock.now());
+  const [before] = await get('daemon-log?key=scheduler-1');
+  await cluster.advance(1_000);
+  await post('fault', { kind: 'kill', targets: ['scheduler-1'], for: '1s' });
+  await cluster.advance(3_000);
+  expect((await get('daemon-log?key=scheduler-1'))[0].text).not.toBe(before.text);
+  expect(await get(`daemon-log?key=scheduler-1&atMs=${atMs}`)).toEqual([
+    { title: expect.stringContaining('until'), text: before.text },
+  ]);
+  expect((await get('daemon-log?key=scheduler-1&atMs=1'))[0].text).toContain('no line from before that time');
 });
 
 it('does not show the failure of its own API server as that of the cluster', async () => {
@@ -167,9 +181,10 @@ describe('on three store members', () => {
   it('breaks a pod, and refuses what it cannot do', async () => {
     const { cluster, monitor, get, post } = shared;
     const fault = { targets: ['pods/default/web'], for: '1m' };
+    const { count } = monitor.news;
     await post('fault', { ...fault, kind: 'disconnect-node' });
     await cluster.advance(4_000);
-    expect(monitor.news.text).toBe('Requests to default/web fail');
+    expect(monitor.news.since(count)).toMatch(/begins\. Requests to default\/web fail\.$/);
     await post('undo', { id: (await get('view')).faults[0].id });
     await cluster.advance(8_000);
     expect(told(await get('view'))).toMatch(

@@ -18,6 +18,9 @@ const LAG_MS_MAX = 200;
 const PORTION_US = 1e6;
 const SKIP_PORTION_US = 1e5;
 const SKIP_US_MAX = 15 * 60e6;
+/** A skip goes on until nothing has happened for the first of these times, and at most for the second. */
+const SKIP_QUIET_US = 1e6;
+const SKIP_FOLLOWING_US_MAX = 5e6;
 /** A step includes the messages that follow its first within this time, such as one event for several watchers. */
 const STEP_GROUP_US = 200;
 const STEP_US_MAX = 5e6;
@@ -170,9 +173,25 @@ export class Player implements Calls {
         if (this.#run.nowUs - nowUs >= SKIP_US_MAX) return 'Nothing has happened in 15 minutes.';
         await this.#inTurn((run) => run.advanceTo(run.nowUs + SKIP_PORTION_US));
       }
-      return this.#skip === skip ? monitor.news.text : '';
+      await this.#passFollowingNews(skip);
+      return this.#skip === skip ? monitor.news.since(count) : '';
     } finally {
       if (this.#skip === skip) this.#skip = undefined;
+    }
+  }
+
+  /** One thing that happens, such as an eviction, is many changes in a row. */
+  async #passFollowingNews(skip: object): Promise<void> {
+    const { monitor, nowUs } = this.#run;
+    let last = { count: monitor.news.count, atUs: nowUs };
+    while (
+      this.#skip === skip &&
+      this.#run.nowUs < Math.min(last.atUs + SKIP_QUIET_US, nowUs + SKIP_FOLLOWING_US_MAX)
+    ) {
+      await this.#inTurn((run) => run.advanceTo(run.nowUs + SKIP_PORTION_US));
+      if (monitor.news.count !== last.count) {
+        last = { count: monitor.news.count, atUs: this.#run.nowUs };
+      }
     }
   }
 

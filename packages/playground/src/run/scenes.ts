@@ -1,5 +1,6 @@
 import { type ApiObject, resources } from '@wherry/api';
 import { readDocuments } from '@wherry/client';
+import { goJson } from '@wherry/formats';
 import { ensureObjects } from '@wherry/presets/addons';
 import { untilNoProblem } from '@wherry/simulation';
 import type { CourseFiles } from '../course/course.ts';
@@ -45,10 +46,17 @@ async function experimentScene(scene: Extract<Scene, { kind: 'experiment' }>): P
 export const applicationObjects = (): readonly ApiObject[] =>
   readDocuments(JSON.parse(examples)['echo.yaml']) as readonly ApiObject[];
 
+/** As `kubectl apply` creates it, which warns of an object without this annotation. kubectl's code is loaded only later. */
+function asApplied(object: ApiObject, namespace: string): ApiObject {
+  const metadata = { ...object.metadata, namespace, annotations: {} };
+  const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': `${goJson({ ...object, metadata })}\n` };
+  return { ...object, metadata: { ...metadata, annotations } };
+}
+
 async function startApplication({ cluster, api }: Stage): Promise<void> {
   const { client, world, nodes } = cluster;
   const where = { namespace: 'default' };
-  const objects = applicationObjects().map((each) => ({ ...each, metadata: { ...each.metadata, ...where } }));
+  const objects = applicationObjects().map((each) => asApplied(each, where.namespace));
   await ensureObjects(client, objects, { signal: new AbortController().signal, isNewCluster: true });
   await untilNoProblem(world.clock, async () => {
     const { spec, status } = await client.get(resources.deployments, 'echo', where);

@@ -45,7 +45,7 @@ export function asCluster(cluster: SimulatedCluster, command: Cluster['command']
 
     connect: async ({ server } = {}) => cluster.transport(server?.addresses[0]),
     command,
-    reach: (service, client) => reach(cluster, service, client),
+    reach: (service, client, lost) => reach(cluster, service, client, lost),
     certificate: async (dnsName) => serviceCertificate(dnsName),
 
     logs: async () => processes().map(logOf),

@@ -1,5 +1,5 @@
 import type { ApiClient } from '@wherry/client';
-import { nodePortUrl, type Visit } from '@wherry/lab';
+import { type LostNodes, nodePortUrl, type Visit } from '@wherry/lab';
 import type { SimulatedCluster } from './cluster.ts';
 
 /**
@@ -7,19 +7,24 @@ import type { SimulatedCluster } from './cluster.ts';
  * @param service `namespace/name`
  * @throws Error if they cannot
  */
-export async function reach({ nodes }: SimulatedCluster, service: string, client: ApiClient): Promise<Visit> {
-  const url = await nodePortUrl(client, service);
+export async function reach(
+  { nodes }: SimulatedCluster,
+  service: string,
+  client: ApiClient,
+  lost: LostNodes,
+): Promise<Visit> {
+  const url = await nodePortUrl(client, service, lost);
   const [namespace] = service.split('/');
   if (nodes.machines.some(({ runtime }) => runtime.notes.some(({ pod }) => pod.namespace === namespace))) {
     // Failed requests would look like an outage.
-    const note = await nodes.request({ url }).then(
+    const note = await nodes.request({ url: url() }).then(
       () => undefined,
       (error: { readonly note?: string }) => error.note,
     );
     if (note !== undefined) throw new Error(note);
   }
   return async (signal) => {
-    const response = await nodes.request({ url, signal }).catch(() => undefined);
+    const response = await nodes.request({ url: url(), signal }).catch(() => undefined);
     nodes.onVisit?.(service, response?.status === 200);
     return response?.status === 200 ? response.body : undefined;
   };
