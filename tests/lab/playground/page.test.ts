@@ -246,6 +246,7 @@ test('a saved run is an experiment that passes', async () => {
     'apply',
     'until',
     'traffic',
+    'until',
     'fault',
     'until',
     'apply',
@@ -335,6 +336,19 @@ test.each([
     const isBeside = other.x + other.width <= toast.x;
     expect(isBeside || other.y + other.height <= toast.y || other.y >= toast.y + toast.height).toBe(true);
   }
+});
+
+test('at 1440 pixels the header has the whole names of four faults, and their buttons', async () => {
+  const { page, enter, press, shows } = await visit('', { viewport: { width: 1440, height: 900 } });
+  const links = ['store-1 store-2', 'store-1 store-3', 'scheduler-1 apiserver', 'kubelet-node-2 apiserver'];
+  await enter(links.map((link) => `fault add partition ${link}`).join('; '), 'ends in');
+  await shows('header .fault', 'kubelet-node-2');
+  await press('Pause');
+  await shows('.time-notice', 'Time is paused');
+  const cut = await page.locator('.faults, .faults .name').evaluateAll((all) =>
+    all.filter((each) => each.scrollWidth > each.clientWidth).map(({ textContent }) => textContent),
+  );
+  expect(cut).toEqual([]);
 });
 
 test('a new cluster shows its progress in the place of the map, beside its lesson', async () => {

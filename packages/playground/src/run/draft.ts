@@ -13,8 +13,8 @@ export type Change =
 export interface Entry {
   readonly atMs: number;
   readonly change: Change;
-  /** The objects of that moment that a controller has named, and that may have other names in another run. */
-  readonly generated: readonly ObjectRecord[];
+  /** The pods of that moment, and the other objects that a controller has named. Another run has other names and places. */
+  readonly objects: readonly ObjectRecord[];
 }
 
 /** Far more than fit in a file, since those that have failed are left out of it. */
@@ -50,10 +50,10 @@ export class Draft {
   add(change: Change): void {
     this.hasOverflown ||= this.entries.length >= ENTRIES_MAX;
     if (this.hasOverflown) return;
-    const isGenerated = ({ item: { kind }, parent }: ObjectRecord) =>
-      kind === 'PersistentVolume' || (parent !== undefined && kind !== 'Event');
-    const generated = [...this.#objects()].filter(isGenerated);
-    this.entries.push({ atMs: this.#cluster.world.clock.now(), change, generated });
+    const mayDiffer = ({ item: { kind }, parent }: ObjectRecord) =>
+      kind === 'Pod' || kind === 'PersistentVolume' || (parent !== undefined && kind !== 'Event');
+    const objects = [...this.#objects()].filter(mayDiffer);
+    this.entries.push({ atMs: this.#cluster.world.clock.now(), change, objects });
   }
 
   /** Notes a POST of the console as the command that does the same. */

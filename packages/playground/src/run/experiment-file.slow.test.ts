@@ -74,10 +74,14 @@ async function play(sequence, seed) {
 }
 
 /** With another seed, so that names and leaders differ. */
-async function problemsOf(text, seed) {
+function resultOf(text, seed) {
   const options = { seed, nextTurn: setImmediate, profile: 'upstream', signal: new AbortController().signal };
   const experiment = readExperiment('saved', text, true);
-  const { steps } = await simulate(experiment, { ...options, command: '', node: '', onStep: () => undefined });
+  return simulate(experiment, { ...options, command: '', node: '', onStep: () => undefined });
+}
+
+async function problemsOf(text, seed) {
+  const { steps } = await resultOf(text, seed);
   return steps.filter(({ problem }) => problem !== undefined).map(({ what, problem }) => `${what}: ${problem}`);
 }
 
@@ -102,6 +106,42 @@ test('two pods stay two, and the texts of files stay as they are', async () => {
   ];
   expect(await problemsOf(text + checks.map((step) => `  - ${JSON.stringify(step)}\n`).join(''), 2)).toEqual([]);
 }, 180_000);
+
+const ONLY_POD = ['scale deployment echo --replicas 1; sleep 35', 0];
+const NODE_OF_POD = '$(get pods -o jsonpath={..nodeName})';
+const EMPTY_NODE = `$(get nodes -o name | cut -d/ -f2 | grep -v ${NODE_OF_POD} | head -1)`;
+
+test.each([
+  ['no fault', 'get pods', 'none'],
+  ['the loss of the only pod’s node', `fault add kill-node ${NODE_OF_POD}`, 'all'],
+  ['the loss of an empty node', `fault add kill-node ${EMPTY_NODE}`, 'none'],
+  ['a command that kills an empty node', `node kill ${EMPTY_NODE}`, 'none'],
+  [
+    'the loss of the only pod’s node while the API is down',
+    `NODE=${NODE_OF_POD}; fault add kill apiserver-1; sleep 3; fault add kill-node $NODE`,
+    'all',
+  ],
+])(
+  'with every seed, a run with %s fails the same requests',
+  async (_, line, failing) => {
+    const text = experimentFile(await play([ONLY_POD, [line, 5_000]]));
+    for (const seed of [2, 3, 4, 5]) {
+      const { steps, traffic } = await resultOf(text, seed);
+      const since = (times, atMs) => times.filter((each) => each > atMs).length;
+      const lastWait = steps.at(-1);
+      const setUpMs = steps.find(({ phase }) => phase === 'setup').endedMs;
+      expect(steps.filter(({ problem }) => problem !== undefined)).toEqual([]);
+      if (failing === 'all') {
+        expect(since(traffic.acknowledgedMs, lastWait.startedMs), `seed ${seed}`).toBe(0);
+      } else {
+        expect(since(traffic.failedMs, setUpMs), `seed ${seed}`).toBe(0);
+      }
+      const others = failing === 'all' ? traffic.failedMs : traffic.acknowledgedMs;
+      expect(since(others, lastWait.startedMs), `seed ${seed}`).toBeGreaterThan(50);
+    }
+  },
+  600_000,
+);
 
 test('saving names the command that an experiment cannot repeat, and what it would lack', async () => {
   const run = await play([]);

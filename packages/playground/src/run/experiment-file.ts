@@ -30,7 +30,12 @@ export function experimentFile(run: Run): string {
       `The experiment ${experiments.last.status.name} has changed this cluster, and a saved run would lack its steps. Start a new cluster, or run a lesson before you save it.`,
     );
   }
-  const changes = savedSteps(draft.entries, draft.beganMs, cluster.world.clock.now() + 1);
+  const changes = savedSteps(draft.entries, {
+    beganMs: draft.beganMs,
+    endedMs: cluster.world.clock.now() + 1,
+    nodeCount: run.firstSettings.nodes,
+    outages: run.monitor.objects.outages,
+  });
   const steps = [...(scene.kind === 'application' ? applicationSteps() : []), ...changes];
   if (steps.length > STEPS_MAX || draft.hasOverflown) {
     throw new Error(`This run has more than ${STEPS_MAX} steps, the limit of an experiment.`);
@@ -68,4 +73,6 @@ const applicationSteps = (): Step[] => [
   { apply: applicationObjects() },
   { until: { endpoints: 'default/echo', count: 3 } },
   { traffic: 'default/echo', name: 'requests' },
+  // The first requests fail, until the proxies have their rules.
+  { until: { traffic: 'requests', is: 'succeeding' }, phase: 'setup', note: 'The application answers every request.' },
 ];

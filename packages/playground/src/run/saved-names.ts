@@ -14,24 +14,24 @@ export class GeneratedNames {
 
   /**
    * @param words arguments of a command, or targets of a fault
-   * @param generated the objects that existed then
+   * @param objects those that existed then
    * @returns `variables` by the names in the words
    */
   lookUp(
     words: readonly string[],
-    generated: readonly ObjectRecord[],
+    objects: readonly ObjectRecord[],
   ): { readonly steps: readonly Step[]; readonly variables: ReadonlyMap<string, string> } {
     const names = new Set(words.flatMap((word) => word.split(/[/,=]/)));
-    const named = generated.filter((record) => names.has(record.item.name) && patternOf(record) !== undefined);
-    const steps = named.flatMap((record) => this.#stepsFor(record, generated));
+    const named = objects.filter((record) => names.has(record.item.name) && patternOf(record) !== undefined);
+    const steps = named.flatMap((record) => this.#stepsFor(record, objects));
     return { steps, variables: new Map(named.map((record) => [record.item.name, this.#variableOf(record)])) };
   }
 
-  #stepsFor(record: ObjectRecord, generated: readonly ObjectRecord[]): readonly Step[] {
+  #stepsFor(record: ObjectRecord, objects: readonly ObjectRecord[]): readonly Step[] {
     const { key, namespace, status } = record.item;
     const pattern = patternOf(record);
     // Two pods stay two, also when different commands name them.
-    const others = generated
+    const others = objects
       .filter(({ item }) => item.key !== key && this.#variables.has(item.key) && item.status === status)
       .filter((other) => other.item.namespace === namespace && patternOf(other) === pattern)
       .map((other) => `(?!{{${this.#variableOf(other)}}} )`);
@@ -39,24 +39,30 @@ export class GeneratedNames {
     const state = status === 'Terminating' ? '' : '(?!.*Terminating)';
     const run = `get ${record.resource.resource}${namespace === '' ? '' : ` -n ${namespace}`}`;
     const matches = `\\n${others.join('')}(${pattern}) ${isRunning ? '.*Running' : state}`;
-    return [
-      { until: { run, matches }, within: PATIENCE },
-      { run, matches, saveAs: this.#variableOf(record) },
-    ];
+    return lookUpSteps(run, matches, this.#variableOf(record));
   }
 
-  /** A variable's name has only letters: `poda`, `podb`. */
   #variableOf({ item }: ObjectRecord): string {
-    const digits = [...this.#variables.size.toString(26)];
-    const letters = digits.map((digit) => String.fromCharCode(97 + Number.parseInt(digit, 26))).join('');
-    const variable = this.#variables.get(item.key) ?? `${item.kind.toLowerCase().replace(/[^a-z]/g, '')}${letters}`;
+    const variable = this.#variables.get(item.key) ?? variableName(item.kind, this.#variables.size);
     this.#variables.set(item.key, variable);
     return variable;
   }
 }
 
+/** Waits until a command's output matches, and saves the first group. */
+export const lookUpSteps = (run: string, matches: string, saveAs: string): readonly Step[] => [
+  { until: { run, matches }, within: PATIENCE },
+  { run, matches, saveAs },
+];
+
+/** A variable's name has only letters: `poda`, `podb`. */
+export function variableName(kind: string, index: number): string {
+  const letters = [...index.toString(26)].map((digit) => String.fromCharCode(97 + Number.parseInt(digit, 26)));
+  return `${kind.toLowerCase().replace(/[^a-z]/g, '')}${letters.join('')}`;
+}
+
 /** A regular expression for its name in any run; undefined if the name is always the same, as in a StatefulSet. */
-function patternOf({ item: { name }, json }: ObjectRecord): string | undefined {
+export function patternOf({ item: { name }, json }: ObjectRecord): string | undefined {
   const { generateName, labels = {} } = (JSON.parse(json) as ApiObject).metadata ?? {};
   const hash = labels['pod-template-hash'];
   const literal = name.replaceAll('.', '\\.');

@@ -5,19 +5,32 @@ import type { ChangingCommand } from '@wherry/simulation/lab';
 import type { Change, Entry } from './draft.ts';
 import { savedCommands } from './saved-command.ts';
 import { asArgument, GeneratedNames, PATIENCE, type Step, withVariables } from './saved-names.ts';
+import { SavedNodes } from './saved-nodes.ts';
 
 /** Other faults wait for a request, a packet or a write. One that gets none would fail its run. */
 const SURE_HITS = ['daemon', 'node', 'machine', 'pod'];
 
+/** The console sends a read each second, so an outage of the API may have begun this much before its first failed one. */
+const UNNOTICED_MS = 1_100;
+
+/** The playground's run, apart from the user's changes. */
+interface Circumstances {
+  readonly beganMs: number;
+  readonly endedMs: number;
+  readonly nodeCount: number;
+  /** When the API served no read. */
+  readonly outages: readonly { readonly fromMs: number; readonly toMs: number }[];
+}
+
 /** @throws Error that names a command which cannot be saved */
-export function savedSteps(entries: readonly Entry[], beganMs: number, endedMs: number): readonly Step[] {
-  const writer = new StepWriter(beganMs);
+export function savedSteps(entries: readonly Entry[], run: Circumstances): readonly Step[] {
+  const writer = new StepWriter(run);
   const placed = entries
     .filter((entry) => !isExpiry(entry, entries))
     .map((entry) => ({ ...entry, atMs: placeOf(entry, entries) }))
     .sort((a, b) => a.atMs - b.atMs);
   for (const [index, entry] of placed.entries()) writer.add(entry, placed[index + 1]?.atMs ?? Infinity);
-  writer.waitUntil(endedMs);
+  writer.waitUntil(run.endedMs);
   return writer.steps;
 }
 
@@ -43,13 +56,22 @@ function placeOf({ atMs, change }: Entry, entries: readonly Entry[]): number {
 class StepWriter {
   readonly steps: Step[] = [];
   readonly #names = new GeneratedNames();
+  readonly #nodes: SavedNodes;
+  readonly #outages: Circumstances['outages'];
+  /** The steps that may have stopped the API, with their times. */
+  readonly #disturbances: { readonly atMs: number; readonly step: Step }[] = [];
   /** The time of the playground's run that the steps have reached. */
   #lastMs: number;
-  /** Whether a fault or a command may have stopped a daemon. Another run then recovers at other times. */
-  #isDisturbed = false;
 
-  constructor(beganMs: number) {
+  constructor({ beganMs, nodeCount, outages }: Circumstances) {
     this.#lastMs = beganMs;
+    this.#nodes = new SavedNodes(nodeCount);
+    this.#outages = outages;
+  }
+
+  /** Whether a fault or a command may have stopped a daemon. Another run then recovers at other times. */
+  get #isDisturbed(): boolean {
+    return this.#disturbances.length > 0;
   }
 
   waitUntil(atMs: number): void {
@@ -63,60 +85,91 @@ class StepWriter {
     const endMs = change.kind === 'run' ? (change.command.end?.atMs ?? Infinity) : atMs;
     const isOverlapped = endMs > nextMs;
     const steps = this.#stepsOf(entry, isOverlapped);
-    if (steps.length === 0) return;
+    const step = steps.at(-1);
+    if (step === undefined) {
+      return;
+    }
 
     this.waitUntil(atMs);
     this.steps.push(...steps);
     const takesItsTime = change.kind === 'run' && change.command.end?.outcome === 'succeeded' && !isOverlapped;
     if (takesItsTime) this.#lastMs = endMs;
-    this.#isDisturbed ||= change.kind !== 'run' || change.command.writes.length === 0;
+    if (change.kind !== 'run' || change.command.writes.length === 0) {
+      this.#disturbances.push({ atMs, step });
+    }
   }
 
-  #stepsOf({ change, generated }: Entry, isOverlapped: boolean): readonly Step[] {
+  /**
+   * A look-up needs the API. During an outage no pod moves, so it is then put before the step that has caused that.
+   * @returns those that have their place now
+   */
+  #place(lookUps: readonly Step[], atMs: number): readonly Step[] {
+    const outage = this.#outages.find(({ fromMs, toMs }) => fromMs - UNNOTICED_MS <= atMs && atMs < toMs);
+    if (outage === undefined) {
+      return lookUps;
+    }
+    const before = this.#disturbances.filter((each) => each.atMs <= outage.fromMs);
+    const justBefore = before.find((each) => each.atMs >= outage.fromMs - UNNOTICED_MS);
+    const cause = justBefore ?? (atMs > outage.fromMs ? before.at(-1) : undefined);
+    if (cause === undefined) {
+      return lookUps;
+    }
+    this.steps.splice(this.steps.indexOf(cause.step), 0, ...lookUps);
+    return [];
+  }
+
+  #stepsOf(entry: Entry, isOverlapped: boolean): readonly Step[] {
+    const { change } = entry;
     switch (change.kind) {
       case 'fault':
-        return this.#faultSteps(change, generated);
+        return this.#faultSteps(change, entry);
       case 'undo':
         return this.steps.some(({ name }) => name === `fault-${change.id}`) ? [{ stop: `fault-${change.id}` }] : [];
       case 'run':
         try {
-          return this.#commandSteps(change.command, generated, isOverlapped);
+          return this.#commandSteps(change.command, entry, isOverlapped);
         } catch (cause) {
           throw new Error(`"${change.command.args.join(' ')}" cannot be saved: ${messageOf(cause)}.`, { cause });
         }
     }
   }
 
-  #commandSteps(command: ChangingCommand, generated: Entry['generated'], isOverlapped: boolean): readonly Step[] {
+  #commandSteps(command: ChangingCommand, { atMs, objects }: Entry, isOverlapped: boolean): readonly Step[] {
+    const usesApi = command.writes.length > 0 || command.args[0] === 'delete';
     const steps = savedCommands(command).flatMap((saved): readonly Step[] => {
-      if ('apply' in saved) return [saved];
+      if ('apply' in saved) {
+        const json = JSON.stringify(saved);
+        return [...this.#nodes.lookUp([json], objects), JSON.parse(this.#nodes.fill(json))];
+      }
       const { args } = saved;
       const [name = ''] = args;
-      const { steps: lookUps, variables } = this.#names.lookUp(args, generated);
-      const words = args.map((word) => asArgument(word, variables));
+      const { steps: lookUps, variables } = this.#names.lookUp(args, objects);
+      const nodeLookUps = this.#nodes.lookUp(args, objects);
+      const words = args.map((word) => this.#nodes.fill(asArgument(word, variables)));
       if (name === 'delete' && isOverlapped) words.push('--wait=false');
       // The pod may be one that an earlier command has labelled.
       if (['label', 'annotate'].includes(name) && variables.size > 0) words.push('--overwrite');
-      return [...lookUps, { run: words.join(' ') }];
+      const all = [...lookUps, ...nodeLookUps];
+      return [...(usesApi ? all : this.#place(all, atMs)), { run: words.join(' ') }];
     });
-    const usesApi = command.writes.length > 0 || command.args[0] === 'delete';
     const waitsForApi = this.#isDisturbed && usesApi && steps.length > 0;
     return waitsForApi ? [{ until: { writes: 'acknowledged' }, within: PATIENCE }, ...steps] : steps;
   }
 
   /** Another member may lead in another run, so a single member is named by its role. */
-  #faultSteps({ id, request, leader }: Change & { kind: 'fault' }, generated: Entry['generated']): readonly Step[] {
-    const { steps: lookUps, variables } = this.#names.lookUp(request.targets, generated);
+  #faultSteps({ id, request, leader }: Change & { kind: 'fault' }, { atMs, objects }: Entry): readonly Step[] {
+    const { steps: lookUps, variables } = this.#names.lookUp(request.targets, objects);
+    const nodeLookUps = this.#nodes.lookUp(request.targets, objects);
     const isSingle = leader !== undefined && request.targets.join().match(/store-\d/g)?.length === 1;
     const byRole = (name: string): string => (name === leader ? 'store-leader' : 'store-follower');
     const target = request.targets
-      .map((each) => withVariables(each, variables))
+      .map((each) => this.#nodes.fill(withVariables(each, variables)))
       .map((each) => (isSingle ? each.replace(/store-\d/, byRole) : each));
     const conditions = this.#isDisturbed ? target.flatMap((each) => each.split(',')).flatMap(conditionFor) : [];
     const mayMiss = !SURE_HITS.includes(unitOfHits(request)) && { optional: true };
     return [
       ...conditions.map((until) => ({ until, within: PATIENCE })),
-      ...lookUps,
+      ...this.#place([...lookUps, ...nodeLookUps], atMs),
       { fault: request.kind, target, name: `fault-${id}`, ...optionsOf(request), ...mayMiss },
     ];
   }
