@@ -21,10 +21,7 @@ export const browserTab: Tab = {
     },
     set(key, text) {
       try {
-        sessionStorage.removeItem(key);
-        if (text !== undefined) {
-          sessionStorage.setItem(key, text);
-        }
+        write(key, text);
         return true;
       } catch {
         return false;
@@ -32,6 +29,20 @@ export const browserTab: Tab = {
     },
   },
 };
+
+/** @throws DOMException if the browser refuses its storage, or that is full */
+function write(key: string, text: string | undefined): void {
+  if (text === undefined) {
+    sessionStorage.removeItem(key);
+    return;
+  }
+  try {
+    sessionStorage.setItem(key, text);
+  } catch (error) {
+    sessionStorage.removeItem(key);
+    throw error;
+  }
+}
 
 /** The console has its selection and its moment in the fragment. The rest names the run. */
 function fragmentOf(owner: 'console' | 'run'): string {
