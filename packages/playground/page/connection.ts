@@ -24,7 +24,7 @@ export class Connection {
     };
     this.#worker.onerror = ({ message }) => {
       // The event has no message if the script never ran. A cluster that runs in another Worker goes on.
-      if (message === undefined) {
+      if (!message) {
         this.close(new Error('Cannot start a cluster: its script did not load. Check the connection, and try again.'));
         return;
       }

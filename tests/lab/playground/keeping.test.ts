@@ -155,10 +155,11 @@ test('a link opens the text that its sender has applied, and says where it is', 
 
 test('a cluster whose script does not load leaves the one that runs, and says so', async () => {
   const { page, enter, press, shows } = await visit();
-  const script = site.files.get('worker.js');
-  site.files.delete('worker.js');
+  const name = [...site.files.keys()].find((each) => each.endsWith('worker.js'));
+  const script = site.files.get(name);
+  site.files.delete(name);
   onTestFinished(() => {
-    site.files.set('worker.js', script);
+    site.files.set(name, script);
   });
   await press('New cluster');
   await shows('.toast', 'Cannot start a cluster');

@@ -345,9 +345,11 @@ test('at 1440 pixels the header has the whole names of four faults, and their bu
   await shows('header .fault', 'kubelet-node-2');
   await press('Pause');
   await shows('.time-notice', 'Time is paused');
-  const cut = await page.locator('.faults, .faults .name').evaluateAll((all) =>
-    all.filter((each) => each.scrollWidth > each.clientWidth).map(({ textContent }) => textContent),
-  );
+  const cut = await page
+    .locator('.faults, .faults .name')
+    .evaluateAll((all) =>
+      all.filter((each) => each.scrollWidth > each.clientWidth).map(({ textContent }) => textContent),
+    );
   expect(cut).toEqual([]);
 });
 
