@@ -115,7 +115,7 @@ const workOf = (run) => ({ lines: linesOf(run), untilUs: run.screen.untilUs, typ
 const moves = ['back', 'back', 'forward', 'forward', 'reload', 'select', 'new cluster', 'link', 'bad link'];
 const edits = ['act', 'act', 'type', 'wait', 'rewind'];
 
-test.each([1, 2, 3])('no sequence of Back, Forward and reloads loses work, with seed %i', async (seed) => {
+test('no sequence of Back, Forward and reloads loses work', async () => {
   // A step that is hasty is followed by the next one before its cluster has started.
   const steps = fc.array(fc.tuple(fc.constantFrom(...moves, ...edits), fc.boolean()), { maxLength: 40, size: 'max' });
   const property = fc.property(steps, async (sequence) => {
@@ -176,7 +176,7 @@ test.each([1, 2, 3])('no sequence of Back, Forward and reloads loses work, with 
       await settle();
     }
   });
-  await fc.assert(property, { seed, numRuns: 100 });
+  await fc.assert(property, { numRuns: 300 });
 });
 
 async function browserWithWork() {

@@ -11,7 +11,7 @@ test.each([
   ['no kind', `${object}---\n# b\napiVersion: v1\nmetadata: { name: b }\n`, [[7, 'no "kind"']]],
   ['no apiVersion', 'kind: Pod\n', [[1, 'no "apiVersion"']]],
   ['a repeated key', `${object}---\n${object}  name: b\n`, [[10, '"name" is given twice']]],
-  ['a misspelt field', `${object}---\n${pod}`, [[11, 'has no field "imgae": did you mean "image"?']]],
+  ['a misspelt field', `${object}---\n${pod}`, [[11, 'has no field "imgae"; did you mean "image"?']]],
   ['a field of a custom resource', pod.replace('v1', 'example.com/v1'), []],
   ['bad YAML', `${object}---\na: 1\n b: 2\n`, [[7, 'indentation']]],
   ['a bad experiment', 'title: x\nsteps:\n  - wiat: 1s\n', [[3, 'wiat']]],

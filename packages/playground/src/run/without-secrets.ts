@@ -11,7 +11,7 @@ const PIPELINE =
   /((?:<<-? ?['"]?(\w+)['"]?.*(?=\n[\s\S]*?^\t*\2$)|"[^"]*"|'[^']*'|\([^)]*\)|\{ [^}]*\}|\\[\s\S]|>&|\|(?!\|)|[^;&|\n"'])+)(\n[\s\S]*?^(?=\t*\2$)(?=\t*\w))?/gm;
 /** What the user types for a pipe, a file or a variable. */
 const SHELL_INPUT =
-  /(?<=(?:^ *|[;&|({] *|\b(?:do|then|else) +)(?:echo |printf |(?:export )?\w+=(?!"?\$\())|<<< ?)(?: *(?:"[^"]*"|'[^']*'|[^\s|>;&)"']))+/g;
+  /(?<=(?:^ *|[;&|({] *|\b(?:do|then|else) +)(?:echo |printf |(?:export )?\w+=(?!"?\$\())|<<<(?: |(?! )))(?: *(?:"[^"]*"|'[^']*'|[^\s|>;&)"']))+/g;
 /** A variable that gets a value, or a file that is written. */
 const TARGET = /(?<!\S)(\w+)=|(?:>+|\b(?:tee|read)(?: -\w)? ) *([^\s&|;]+)/g;
 /** The files that a command on a Secret reads. Its other words are names. */
