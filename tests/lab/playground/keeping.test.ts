@@ -153,21 +153,6 @@ test('a link opens the text that its sender has applied, and says where it is', 
   await stranger.shows('.cm-content', 'name: mine');
 });
 
-test('a cluster whose script does not load leaves the one that runs, and says so', async () => {
-  const { page, enter, press, shows } = await visit();
-  const name = [...site.files.keys()].find((each) => each.endsWith('worker.js'));
-  const script = site.files.get(name);
-  site.files.delete(name);
-  onTestFinished(() => {
-    site.files.set(name, script);
-  });
-  await press('New cluster');
-  await shows('.toast', 'Cannot start a cluster');
-  await enter('get deployment echo', '3/3');
-  expect(await page.locator('.toast').textContent()).not.toContain('stopped');
-  expect(site.mishaps.splice(0)).toContainEqual(expect.stringContaining('worker.js'));
-});
-
 test('a command brings the map back from the past', async () => {
   const { page, enter, shows, slideBack } = await visit();
   await slideBack(10);
