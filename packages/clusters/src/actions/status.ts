@@ -57,6 +57,6 @@ function daemonTable({ daemons, columns = [] }: ClusterStatus): StatusTable {
 
 function rowOf({ name, kind, pid, state, healthy, isUnanswered, leader, addresses }: DaemonStatus): readonly string[] {
   const ofRunning = isUnanswered ? 'no answer' : 'unhealthy';
-  const problem = state === 'gone' ? 'gone' : ofRunning;
+  const problem = state === 'running' ? ofRunning : state;
   return [name, kind, String(pid || '-'), healthy ? 'healthy' : problem, leader ? 'yes' : '', addresses.join(',')];
 }
