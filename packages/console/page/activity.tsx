@@ -1,7 +1,8 @@
+import { roughly } from '@wherry/formats';
 import type { ComponentChildren } from 'preact';
 import type { Activity, ActivityRow, StoryView } from '../src/view/view.ts';
 import { usePage } from './api.ts';
-import { clockTime, counted, duration, More } from './parts.tsx';
+import { clockTime, counted, More } from './parts.tsx';
 
 /** The stories of the last faults, then what people changed and daemons did. */
 export function ActivityList({ children }: { children: ComponentChildren }) {
@@ -109,7 +110,7 @@ function Story({ story, isNewest }: { story: StoryView; isNewest: boolean }) {
           {phase !== lines[index - 1]?.phase && <h4>{phase}</h4>}
           <p>
             <span class="soft figures">
-              +{duration(Math.max(0, atMs - fromMs))} {!hasSubject(phase, text) && <b>{lane}</b>}
+              +{roughly(Math.max(0, atMs - fromMs))} {!hasSubject(phase, text) && <b>{lane}</b>}
             </span>{' '}
             {text}
           </p>

@@ -17,7 +17,6 @@ import './workloads.css';
 export type * from '../src/view/view.ts';
 export { type Backend, usePage } from './api.ts';
 export { FRAGMENT_KEYS } from './fragment.ts';
-export { duration } from './parts.tsx';
 export { pointOn, wireBetween } from './wires.tsx';
 
 const LIVE_EVERY_MS = 700;

@@ -1,6 +1,7 @@
+import { roughly } from '@wherry/formats';
 import type { BandView, LoadHistory, LoadView } from '../src/view/view.ts';
 import { usePage } from './api.ts';
-import { count, duration } from './parts.tsx';
+import { count } from './parts.tsx';
 
 /** Of the drawing, which is stretched to its card. */
 const WIDTH = 300;
@@ -19,7 +20,7 @@ const charts: readonly Chart[] = [
     title: 'Latency',
     figure: 'latencyMs',
     tone: 'term-1',
-    text: (ms) => (ms < 1000 ? `${Math.round(ms)} ms` : duration(ms)),
+    text: roughly,
   },
   { title: 'Rejected', figure: 'rejected', tone: 'bad', text: (rate) => `${count(Math.round(rate))}/s` },
   { title: 'CPU', figure: 'cpuPercent', tone: 'term-3', text: (percent) => `${Math.round(percent)} % of a core` },

@@ -6,8 +6,6 @@ import { useAnswer, usePage } from './api.ts';
 
 /** In UTC, as the daemons log it. */
 export const clockTime = (ms: number): string => new Date(ms).toISOString().slice(11, 19);
-export const duration = (ms: number): string =>
-  ms < 60_000 ? `${(ms / 1000).toFixed(1)} s` : `${Math.floor(ms / 60_000)} min ${Math.floor((ms % 60_000) / 1000)} s`;
 export const count = (number: number): string => number.toLocaleString('en');
 export const counted = (number: number, noun: string): string => `${count(number)} ${noun}${number === 1 ? '' : 's'}`;
 export const fullName = ({ namespace, name }: Item): string =>

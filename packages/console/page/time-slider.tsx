@@ -1,6 +1,7 @@
+import { roughly } from '@wherry/formats';
 import type { ComponentChildren } from 'preact';
 import { type Moment, usePage } from './api.ts';
-import { clockTime, duration } from './parts.tsx';
+import { clockTime } from './parts.tsx';
 
 /** Up to this length, the slider's step is a tenth of a second. */
 const FINE_MS_MAX = 120_000;
@@ -48,7 +49,7 @@ export function TimeSlider({ wanted, children }: { wanted: Moment; children: Com
               type="button"
               class={`band band-${kind}`}
               style={{ left: `${percent(fromMs)}%`, width: `${percent(toMs) - percent(fromMs)}%` }}
-              title={`${text}: ${duration(toMs - fromMs)} from ${clockTime(fromMs)}`}
+              title={`${text}: ${roughly(toMs - fromMs)} from ${clockTime(fromMs)}`}
               onClick={() => travelToTime(Math.round((fromMs + toMs) / 2))}
             />
           ))}

@@ -1,4 +1,4 @@
-import { duration } from '@wherry/console/page';
+import { roughly } from '@wherry/formats';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { afterAnswer, CHOICE_LETTERS, filesOf, type Lesson } from '../src/course/lesson.ts';
@@ -172,7 +172,7 @@ function Narration({ told, problem, hasResult, outcome }: ExperimentStatus) {
     >
       {told.map(({ afterMs, text }, index) => (
         <li key={index}>
-          <span class="soft figures">{duration(afterMs)}</span> <span>{text}</span>
+          <span class="soft figures">{roughly(afterMs)}</span> <span>{text}</span>
         </li>
       ))}
       {problem !== undefined && <li class="notice bad">{problem}</li>}
@@ -194,7 +194,7 @@ const Story = ({ answer = [], episodes, violations }: NonNullable<ExperimentStat
           {lines.map(({ phase, afterMs, text }, index) => (
             <li key={index} class={phaseTones[phase]}>
               <span class="soft figures">
-                {phase} · {afterMs === undefined ? 'overall' : `${(afterMs / 1000).toFixed(1)} s`}
+                {phase} · {afterMs === undefined ? 'overall' : roughly(afterMs)}
               </span>
               {text}
             </li>

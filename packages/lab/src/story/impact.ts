@@ -26,8 +26,10 @@ export function writeStatements(
   // The writers stop at the first acknowledgement after the last step. Waiting for their last answers is no outage.
   const lastMs = acknowledgedMs.at(-1) ?? 0;
   const stoppedMs = lastMs > (steps.at(-1)?.endedMs ?? endedMs) ? lastMs : endedMs;
+  // As the measure `writeGap` does, a gap counts from the last write before it.
+  const beforeMs = acknowledgedMs.findLast((atMs) => atMs <= period.fromMs && atMs > period.fromMs - PAUSE_MS / 2);
   const times = [
-    period.fromMs,
+    beforeMs ?? period.fromMs,
     ...acknowledgedMs.filter((atMs) => isWithin(period, atMs)),
     Math.min(period.toMs, stoppedMs),
   ];
@@ -46,7 +48,7 @@ export function writeStatements(
     : 'The API acknowledged no write';
   const impact: Statement = {
     phase: 'impact',
-    atMs: isPause ? gap.fromMs : (failed[0] ?? period.fromMs),
+    atMs: isPause ? Math.max(gap.fromMs, period.fromMs) : (failed[0] ?? period.fromMs),
     lane: 'writes',
     text: [...(isPause ? [`${pause} for ${roughly(gapMs)}.`] : []), ...failures].join(' '),
   };

@@ -70,3 +70,17 @@ test('a file loses its text if a Secret is made from it, in whichever command, a
   ];
   expect(shared(...run('postgres'))).toEqual(run('REDACTED'));
 });
+
+test.each([
+  ['cp a b', `${create} --from-file=b`],
+  ['mv a b', `${create} --from-file=b`],
+  ['. ./a', `${create} --from-literal=pin=$PIN`],
+])('a value that reaches a Secret by "%s" is not in a link', (line, last) => {
+  const text = 'PIN=4711\n';
+  const actions = shared(
+    command('echo PIN=4711 > a'),
+    command(line, { a: text }),
+    command(last, last.includes('--from-file') ? { b: text } : undefined),
+  );
+  expect(JSON.stringify(actions)).not.toContain('4711');
+});

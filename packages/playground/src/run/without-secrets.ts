@@ -80,7 +80,10 @@ function inputsOf(commands: string, hereDocument: string, sources: Sources): str
 /** Whether what is typed into these commands ends in a Secret. A text in base64 is pasted into one, or from one. */
 function makesValue(commands: string, sources: Sources): boolean {
   const targets = [...commands.matchAll(TARGET)].map(([, variable, file]) => variable ?? file ?? '');
+  // Where a file goes by these commands is not followed, so it counts as a source if there is any.
+  const mayFeedSource = sources.size > 0 && /(?:^|[\s({])(?:cp|mv|source|\.) /.test(commands);
   return (
+    mayFeedSource ||
     /\b(create|patch)\s(.*\s)?secrets?[\s/]|\bkind"?: *"?Secret\b|\bbase64\b/s.test(commands) ||
     targets.some((target) => sources.has(target.replace(/^\.\//, '')))
   );
