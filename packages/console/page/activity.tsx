@@ -1,4 +1,4 @@
-import { roughly } from '@wherry/formats';
+import { roughly } from '@wherry/formats/duration';
 import type { ComponentChildren } from 'preact';
 import type { Activity, ActivityRow, StoryView } from '../src/view/view.ts';
 import { usePage } from './api.ts';

@@ -1,4 +1,4 @@
-import { roughly } from '@wherry/formats';
+import { roughly } from '@wherry/formats/duration';
 import type { BandView, LoadHistory, LoadView } from '../src/view/view.ts';
 import { usePage } from './api.ts';
 import { count } from './parts.tsx';

@@ -1,4 +1,4 @@
-import { roughly } from '@wherry/formats';
+import { roughly } from '@wherry/formats/duration';
 import type { ComponentChildren } from 'preact';
 import { type Moment, usePage } from './api.ts';
 import { clockTime } from './parts.tsx';

@@ -1,4 +1,4 @@
-import { roughly } from '@wherry/formats';
+import { roughly } from '@wherry/formats/duration';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { afterAnswer, CHOICE_LETTERS, filesOf, type Lesson } from '../src/course/lesson.ts';
