@@ -81,9 +81,9 @@ describe('runCommand', () => {
   });
 
   it('reports a paused daemon as paused', async () => {
-    cluster.process('scheduler').pause();
+    cluster.process('scheduler-1').pause();
     const { stdout } = await wherry('status');
-    cluster.process('scheduler').resume();
+    cluster.process('scheduler-1').resume();
     expect(stdout).toMatch(/scheduler-1 .* paused/);
   });
 
