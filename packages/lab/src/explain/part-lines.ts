@@ -4,6 +4,7 @@ import { NO_SETTING, sumOf } from './parts.ts';
 
 /** With more parts than this, those with the same reason are added up. */
 const PARTS_MAX = 10;
+const SETTING_INDENT = ' '.repeat(13);
 export const UNEXPLAINED = 'not known';
 
 /** The parts as a reader gets them: in order, or if they are many, each reason once, where it first comes. */
@@ -51,6 +52,10 @@ export function partLines(parts: readonly TimePart[], width = Number.POSITIVE_IN
     if (setting === '') {
       return start;
     }
-    return column + setting.length <= width ? start.padEnd(column) + setting : [start, `${' '.repeat(13)}${setting}`];
+    if (column + setting.length <= width) {
+      return start.padEnd(column) + setting;
+    }
+    const pieces = SETTING_INDENT.length + setting.length <= width ? [setting] : setting.split(/(?<=,) /);
+    return [start, ...pieces.map((piece) => SETTING_INDENT + piece)];
   });
 }
