@@ -28,7 +28,7 @@ check:
     steps:
       # A new scheduler waits until the Lease of the old one has expired.
       - { until: { object: deployments/blog/blog, contains: { status: { readyReplicas: 3 } } }, within: 30s }
-  - symptom: The three pods run, but the next new one stays Pending again, unless somebody chooses its node.
+  - symptom: The three pods run, but the next new one stays Pending again, unless it has a nodeName.
     steps:
       - assert: { daemon: scheduler-1, state: running }
       - { until: { leader: scheduler }, within: 30s }

@@ -10,7 +10,7 @@ export type Unit = 's' | '%' | '';
 
 export interface Figure {
   readonly name: string;
-  /** Null if its last step was never played, and in a run that 0.8.0 or an earlier release has saved. */
+  /** Null if its last step was never played, or if the record does not have it. */
   readonly period: FigurePeriod | null;
   readonly unit: Unit;
   /** In its unit. Null if it never came, and `text` then says why. */

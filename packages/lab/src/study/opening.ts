@@ -12,7 +12,7 @@ export function openingOf(study: Study): readonly string[] {
   return [...faultSentences(study), sidesSentence(study), ...factSentences(study)];
 }
 
-/** None for a study that 0.8.0 or an earlier release has saved. */
+/** None if the runs had no fault, or if their faults are not known. */
 export function faultSentences({ runs, varied }: Pick<Study, 'runs' | 'varied'>): readonly string[] {
   const groups = groupsOf(runs, varied).filter((group) => faultsOf(group.runs).length > 0);
   const alike = [...Map.groupBy(groups, (group) => describeFaults(faultsOf(group.runs)))];

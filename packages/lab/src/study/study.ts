@@ -72,7 +72,7 @@ export interface StudyRun {
   readonly faults?: readonly string[];
   /** One for each of the study's measurements, in its unit; null if the value never came. */
   readonly measured: readonly (number | null)[];
-  /** The rest of each one's figure. Absent, like `faults`, in a study that 0.8.0 or an earlier release has saved. */
+  /** The rest of each one's figure. Absent if that is not known, like `faults`. */
   readonly figures?: readonly Omit<Figure, 'name' | 'unit' | 'value'>[];
   /** For each null among them, why. Absent if that is not known, like `parts`. */
   readonly absences?: readonly (Absence | null)[];
