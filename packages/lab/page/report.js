@@ -244,7 +244,7 @@ function invariants() {
 }
 
 function steps() {
-  const items = run.steps.map(({ what, note, problem, ignoredProblem, output, startedMs, tookMs }) =>
+  const items = run.steps.map(({ what, note, problem, ignoredProblem, isNotKnown, output, startedMs, tookMs }) =>
     make(
       'li',
       {},
@@ -255,7 +255,12 @@ function steps() {
         what,
         note && make('div', { class: 'soft small' }, note),
         problem && make('div', { class: 'bad' }, problem),
-        ignoredProblem && make('div', { class: 'soft small' }, `This optional step failed: ${ignoredProblem}`),
+        ignoredProblem &&
+          make(
+            'div',
+            { class: 'soft small' },
+            `${isNotKnown ? 'Whether this came about is' : 'This optional step failed:'} ${ignoredProblem}`,
+          ),
         output && make('pre', { tabindex: 0 }, output),
       ),
       make('span', { class: 'soft' }, time(tookMs)),

@@ -28,7 +28,8 @@ export const UNLIKE_KUBERNETES = 'Unlike Kubernetes:';
 
 export function stepLine(step: StepResult): string {
   const { what, problem, ignoredProblem } = step;
-  if (ignoredProblem !== undefined) return `  - ${what} (optional): ${indented(ignoredProblem)}`;
+  if (ignoredProblem !== undefined)
+    return `  - ${what}${step.isNotKnown ? '' : ' (optional)'}: ${indented(ignoredProblem)}`;
   const took = roughly(stepMs(step));
   return problem === undefined ? `  ✓ ${what} (${took})` : `  ✗ ${what}: ${indented(problem)}`;
 }

@@ -38,7 +38,12 @@ interface FactsRecord extends Happenings {
   readonly startedMs: number;
   readonly endedMs: number;
   readonly gaps?: readonly Gap[];
-  readonly steps: readonly { readonly what: string; readonly problem?: string; readonly ignoredProblem?: string }[];
+  readonly steps: readonly {
+    readonly what: string;
+    readonly problem?: string;
+    readonly ignoredProblem?: string;
+    readonly isNotKnown?: true;
+  }[];
   readonly expectations: readonly {
     readonly name: string;
     readonly held: boolean;
@@ -50,7 +55,7 @@ interface FactsRecord extends Happenings {
 
 export function factsOf(record: FactsRecord): Facts {
   const { startedMs, endedMs } = record;
-  const steps = record.steps.filter(({ what }) => !what.startsWith('wait '));
+  const steps = record.steps.filter(({ what, isNotKnown }) => !what.startsWith('wait ') && !isNotKnown);
   const verdicts = steps.map(({ what, problem, ignoredProblem }) => ({
     name: what,
     held: (problem ?? ignoredProblem) === undefined,

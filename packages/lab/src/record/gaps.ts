@@ -7,6 +7,9 @@ export interface Gap {
   readonly text: string;
 }
 
+/** Whether the record lacks all of a part, so that waiting cannot bring any of it. */
+export const isTotal = (gap: Gap): boolean => gap === NO_LOGS || gap === NO_AUDIT_LOG;
+
 export const NO_LOGS: Gap = {
   of: ['events', 'requests', 'exits'],
   text: "what the daemons did, and which requests were refused, because the cluster's logs are out of reach",

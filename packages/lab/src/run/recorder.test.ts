@@ -2,6 +2,7 @@ import { systemClock } from '@wherry/daemon';
 import { expect, test } from 'vitest';
 import { factRows } from '../facts/compare-facts.ts';
 import { factsOf } from '../facts/facts.ts';
+import { NO_AUDIT_LOG } from '../record/gaps.ts';
 import { checkCondition } from '../steps/conditions.ts';
 import { Recorder } from './recorder.ts';
 
@@ -60,9 +61,21 @@ test('a fact that a record cannot show is not known, in a comparison and in a co
   expect(rows).toContainEqual({ fact: 'a write hung', values: [false, true] });
 
   const context = { clock: systemClock, gaps: () => gaps, events: async () => [], observed: async () => [] };
-  expect(await checkCondition({ kind: 'fact', fact: 'scheduler exited', seen: false }, context)).toMatch(
-    /^not known: /,
-  );
-  expect(await checkCondition({ kind: 'event', event: 'a', logged: false }, context)).toMatch(/^not known: /);
+  const exited = { kind: 'fact', fact: 'scheduler exited', seen: false };
+  await expect(checkCondition(exited, context)).rejects.toThrow(/^not known: /);
+  await expect(checkCondition({ kind: 'event', event: 'a', logged: false }, context)).rejects.toThrow(/^not known: /);
   expect(await checkCondition({ kind: 'fact', fact: 'a write hung', seen: false }, context)).toBe(true);
+});
+
+test('the lack of an audit log is known before the record ends, and no longer when its first line comes', async () => {
+  const lines = [];
+  const recorder = new Recorder({ logs: async () => [log('apiserver-1', lines)], members: async () => [] });
+  await recorder.start(0);
+  await recorder.logged();
+  expect(recorder.gaps).toEqual([]);
+  await recorder.logged(true);
+  expect(recorder.gaps).toEqual([NO_AUDIT_LOG]);
+  lines.push(audited);
+  await recorder.logged();
+  expect(recorder.gaps).toEqual([]);
 });

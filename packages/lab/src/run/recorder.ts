@@ -31,6 +31,7 @@ export class Recorder {
   readonly #gaps = new Map<string, Gap>();
   /** The requests of the background load show whether there is an audit log. */
   #isAudited = false;
+  #hasWritten = false;
 
   constructor(cluster: Pick<Cluster, 'logs' | 'members'>, eventsMax = EVENTS_MAX) {
     this.#cluster = cluster;
@@ -57,14 +58,19 @@ export class Recorder {
     if (this.#read.size === 0) {
       return [NO_LOGS];
     }
-    return [...this.#gaps.values()];
+    const lacksAuditLog = this.#hasWritten && !this.#isAudited;
+    return [...(lacksAuditLog ? [NO_AUDIT_LOG] : []), ...this.#gaps.values()];
   }
 
-  /** The events logged since `start`, grouped by log. */
-  async logged(): Promise<readonly TimelineEvent[]> {
+  /**
+   * The events logged since `start`, grouped by log.
+   * @param hasWritten whether an audit log would by now have a write that the background load has made since `start`
+   */
+  async logged(hasWritten = false): Promise<readonly TimelineEvent[]> {
     for (const log of await this.#cluster.logs()) {
       this.#read.set(log.name, await this.#readOn(log, this.#read.get(log.name) ?? UNREAD));
     }
+    this.#hasWritten ||= hasWritten;
     return withoutOwnRequests([...this.#read.values()].flatMap(({ events }) => events));
   }
 
@@ -78,10 +84,7 @@ export class Recorder {
    * @param hasWritten whether a write of the background load was acknowledged since `start`
    */
   async stop(own: readonly TimelineEvent[], hasWritten: boolean): Promise<readonly TimelineEvent[]> {
-    const events = inOrderOfTime([...this.#leaders, ...own, ...(await this.logged())]);
-    if (hasWritten && !this.#isAudited) {
-      this.#note(NO_AUDIT_LOG);
-    }
+    const events = inOrderOfTime([...this.#leaders, ...own, ...(await this.logged(hasWritten))]);
     if (events.length > this.#eventsMax) {
       const text = `what happened after the first ${this.#eventsMax} events, because a record has no more`;
       this.#note({ of: ['events', 'requests'], text });

@@ -138,6 +138,8 @@ export interface StepResult {
   readonly problem?: string;
   /** Why an optional step failed. It then has no `problem`. */
   readonly ignoredProblem?: string;
+  /** It waits for something that this cluster cannot show, so it has neither passed nor failed. `ignoredProblem` says why. */
+  readonly isNotKnown?: true;
   /** Who was not ready when it gave up waiting, and why. Its problem names the first of them. */
   readonly obstacles?: readonly Obstacle[];
   /** The end of what the step's last command printed, if that is known to hold no Secret. Otherwise a note. */

@@ -49,6 +49,8 @@ import { type StepOptions, StepRunner } from './step-runner.ts';
 const REQUEST_MS_MAX = 10_000;
 const WARM_WRITES = 20;
 const READY_MS_MAX = 60_000;
+/** An API server writes an audit event after its answer, and the log of a host takes time to arrive. */
+const AUDIT_DELAY_MS_MAX = 5_000;
 /** A run goes on this long after its steps, so that its facts include what the last step has set off. */
 const AFTERWARDS_MS = 5_000;
 
@@ -115,6 +117,7 @@ class Run {
   readonly #steps: StepResult[] = [];
   /** Without the steps of an outside script. */
   readonly #played: PlayedStep[] = [];
+  #startedMs = Number.POSITIVE_INFINITY;
   #endsBroken = false;
 
   constructor(experiment: Experiment, options: RunOptions, transport: Transport) {
@@ -188,6 +191,7 @@ class Run {
       const hasLoad = !isQuiet(this.#experiment.steps);
       if (!hasLoad) await this.#checker.stopRequests();
       const startedMs = clock.now();
+      this.#startedMs = startedMs;
       await this.#recorder.start(startedMs);
       const load = cpus && measureLoad(cpus, clock, ended.signal);
       const observing = this.#absences.run(ended.signal);
@@ -282,9 +286,15 @@ class Run {
   }
 
   async #observedFrom(fromMs: number): Promise<readonly Observation[]> {
-    const events = await this.#recorder.logged();
+    const events = await this.#recorder.logged(this.#hasWrittenBy(this.#options.clock.now() - AUDIT_DELAY_MS_MAX));
     const observations = this.#observations.firstFrom(fromMs);
     return allObservations({ observations, exits: this.#exits(events), events });
+  }
+
+  /** Whether a write of the background load was acknowledged between the start of the record and this time. */
+  #hasWrittenBy(toMs: number): boolean {
+    const firstMs = this.#checker.writer.acknowledgedMs.find((atMs) => atMs > this.#startedMs);
+    return firstMs !== undefined && firstMs <= toMs;
   }
 
   #allowedLoss(): LostWriteWindow | undefined {
@@ -303,8 +313,7 @@ class Run {
     const endedMs = clock.now();
     const observations = this.#observations.all;
     const outages = this.#outages();
-    const hasWritten = writer.acknowledgedMs.some((atMs) => atMs > startedMs);
-    const events = await this.#recorder.stop(this.#steps.map(stepEvent), hasWritten);
+    const events = await this.#recorder.stop(this.#steps.map(stepEvent), this.#hasWrittenBy(endedMs));
     const { gaps } = this.#recorder;
     const exits = this.#exits(events);
     const visits = [...this.#runner.activities.traffic.values()].flatMap((traffic) => traffic.visits);

@@ -1,6 +1,7 @@
 import { seededRandom, systemClock } from '@wherry/daemon';
 import { expect, test } from 'vitest';
 import { readExperiment } from '../experiments/read-experiment.ts';
+import { NO_AUDIT_LOG } from '../record/gaps.ts';
 import { StepRunner } from './step-runner.ts';
 
 /** `run: await X` ends only after `run: signal X`, and every command prints its words. */
@@ -22,6 +23,8 @@ async function run(steps) {
       command,
       faults: { begin: async () => ({ id: 'f1', steps: [] }), end: async (id) => ended.push(id), recorded: () => [] },
     },
+    observed: async () => [],
+    gaps: () => [NO_AUDIT_LOG],
     clock: systemClock,
     random: seededRandom(1),
     profile: 'fast',
@@ -70,4 +73,16 @@ test('saved output is put into objects, and other templates stay', async () => {
   const map = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data: { text: '{{word}} {{other}}' } };
   const { applied } = await run([{ run: `print 'a"b'`, matches: 'print (.*)', saveAs: 'word' }, { apply: [map] }]);
   expect(applied[0].data.text).toBe('a"b {{other}}');
+});
+
+test('without an audit log, a wait for a list is not known and the run goes on, but an assertion fails', async () => {
+  const fact = 'scheduler listed again';
+  const { failed, done, moments } = await run([
+    { until: { fact }, within: '1h', name: 'listed' },
+    { assert: { fact, seen: false } },
+  ]);
+  expect(done[0]).toMatchObject({ isNotKnown: true, ignoredProblem: expect.stringMatching(/^not known: .*audit log/) });
+  expect(moments.has('listed')).toBe(false);
+  expect(failed).toBe(done[1]);
+  expect(failed.problem).toMatch(/^not known: /);
 });

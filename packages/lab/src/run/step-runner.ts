@@ -10,7 +10,7 @@ import { checkCondition, daemonsNamed, rowOf } from '../steps/conditions.ts';
 import { chooseNodes, nameOfNode, nodesMatching } from '../steps/nodes.ts';
 import { applyAll, findObject } from '../steps/objects.ts';
 import { planSteps } from '../steps/plan-steps.ts';
-import { pollMs, pollUntil } from '../steps/polling.ts';
+import { NotKnown, pollMs, pollUntil } from '../steps/polling.ts';
 import { reportWaits, type WaitOptions } from '../steps/report-waits.ts';
 import { drainSteps } from '../steps/rolling-drain.ts';
 import { recoveredMs } from '../workloads/harm.ts';
@@ -113,6 +113,7 @@ export class StepRunner {
         usesSecret: usesSecret(step, this.#unrecordedNames),
       };
       let problem: string | undefined;
+      let isNotKnown: true | undefined;
       let momentMs: number | undefined;
       // The record keeps the file's words, so that it has no saved secret and two runs have the same steps.
       let played: Step = step;
@@ -128,13 +129,14 @@ export class StepRunner {
       } catch (error) {
         signal.throwIfAborted();
         what = this.#withToldValues(what);
+        if (step.kind === 'until' && error instanceof NotKnown) isNotKnown = true;
         problem = await withObstacles(messageOf(error), played, attempt, { ...this.#options, labNamespace: NAMESPACE });
       }
       overMs = momentMs === undefined || step.kind === 'fault' ? clock.now() : Math.max(overMs, momentMs);
       // A fault may have run out long before its `stop`.
       sinceMs = step.kind === 'stop' ? (momentMs ?? overMs) : overMs;
       const { startedMs, output, unrecorded, obstacles } = attempt;
-      const failure = step.optional === true ? { ignoredProblem: problem } : { problem };
+      const failure = step.optional === true || isNotKnown ? { ignoredProblem: problem, isNotKnown } : { problem };
       const more = withoutUndefined({
         note: step.note,
         phase: step.phase,

@@ -28,13 +28,13 @@ import type { Need } from '../members/capabilities.ts';
 import type { Member } from '../members/member.ts';
 import { CHECK_EVERY_MS } from '../models/model-checker.ts';
 import type { TimelineEvent } from '../record/event.ts';
-import { type Gap, lacks } from '../record/gaps.ts';
+import { type Gap, isTotal, lacks } from '../record/gaps.ts';
 import { needsOfCommand, splitArguments } from './command-line.ts';
 import type { ConditionContext } from './condition-context.ts';
 import { judgeEndpoints, judgeNode, judgeObject, judgePods, podsOf, slicesOf, unmetSpecsOf } from './judge-objects.ts';
 import { type ObjectQuery, selecting } from './object-query.ts';
 import { findObject } from './objects.ts';
-import { NeverHolds, POLL_MS_MAX, type PollOptions } from './polling.ts';
+import { NeverHolds, NotKnown, POLL_MS_MAX, type PollOptions } from './polling.ts';
 
 /** Writes count as stopped after this long without an acknowledgement. */
 const SILENCE_MS = 2_000;
@@ -317,9 +317,17 @@ export async function observedSince(
   return (await observed(fromMs)).filter(({ atMs }) => atMs >= fromMs);
 }
 
+/** @throws NotKnown if the record has nothing of that part */
 function notKnown(part: Gap['of'][number] | undefined, { gaps }: ConditionContext): string | undefined {
   const gap = part && lacks(gaps(), part);
-  return gap && `not known: ${gap.text}`;
+  if (gap === undefined) {
+    return undefined;
+  }
+  const answer = `not known: ${gap.text}`;
+  if (isTotal(gap)) {
+    throw new NotKnown(answer);
+  }
+  return answer;
 }
 
 async function checkSettled(

@@ -13,6 +13,9 @@ export const NOT_WITHIN = 'not within';
 /** Ends the wait for a condition before its time is over. */
 export class NeverHolds extends Error {}
 
+/** This cluster cannot show whether a condition holds. A step that waits for it goes on, and one that asserts it fails. */
+export class NotKnown extends NeverHolds {}
+
 export interface PollOptions {
   readonly clock: Clock;
   readonly signal: AbortSignal;

@@ -93,7 +93,7 @@ export function isFound(
     case 'step': {
       const played = steps.filter(({ name, what }) => name === sought.name || what === sought.name);
       const hasFailed = played.some(({ problem, ignoredProblem }) => (problem ?? ignoredProblem) !== undefined);
-      return played.length === 0 ? undefined : hasFailed;
+      return played.length === 0 || played.some(({ isNotKnown }) => isNotKnown) ? undefined : hasFailed;
     }
     case 'expectation': {
       const result = expectations[sought.index];
